@@ -156,8 +156,6 @@ void ctl_prose(FILE *out, int margin, const char *text);
 const char *ctl_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* "a, b, and c" from an array of strings. */
 const char *ctl_list(const json_t *texts);
-/* "3 s", "12 min", "5 h", "40 d" */
-const char *ctl_duration(int64_t milliseconds);
 const char *ctl_moment(int64_t milliseconds);
 
 /* Sorts an array of objects by a number they hold.  Equal ones keep their order. */

@@ -165,18 +165,6 @@ void ctl_table(const struct ctl *ctl, const json_t *rows, const char *empty,
     }
 }
 
-const char *ctl_duration(int64_t milliseconds)
-{
-    static const struct {
-        int64_t size;
-        const char *unit;
-    } units[] = {{WF_DAY, "d"}, {WF_HOUR, "h"}, {WF_MINUTE, "min"}, {WF_SECOND, "s"}, {1, "ms"}};
-    size_t i = 0;
-    while (i < 4 && milliseconds < 2 * units[i].size)
-        i++;
-    return ctl_format("%lld %s", (long long)(milliseconds / units[i].size), units[i].unit);
-}
-
 const char *ctl_moment(int64_t milliseconds)
 {
     char text[WF_TIME_TEXT];

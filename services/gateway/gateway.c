@@ -130,7 +130,7 @@ void gateway_destroy(struct gateway **out)
     registry_feed_close(&gateway->registry);
     gateway_kept_fini(&gateway->badges);
     portal_door_fini(&gateway->portals);
-    ops_view_clear(&gateway->ops);
+    json_decref(gateway->beats);
     free(gateway->forms);
     free(gateway->ethics);
     g_free(gateway->brandings);
@@ -177,6 +177,8 @@ static void on_request(void *context, const struct wf_http_request *request)
     const struct http_route *route = find_route(request, &params, &status);
     if (route && !route->serve && route->share == GATEWAY_PORTALS) {
         api_serve(gateway, request, &params, pages[route - gateway_routes]);
+    } else if (route && !route->serve && route->share == GATEWAY_OPERATIONS) {
+        ops_serve(gateway, request, &params, pages[route - gateway_routes]);
     } else if (route && !route->serve) {
         /* A rater's text is saved while it is being typed, so it keeps the space at its end. */
         gateway_serve_page(gateway, request, &params, pages[route - gateway_routes],

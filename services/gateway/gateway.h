@@ -68,7 +68,8 @@ struct gateway {
     struct gateway_letters letters;
     const struct wf_config *config;
     char tier[16];
-    struct ops_view ops;
+    json_t *beats; /* owned; the rows of struct wf_snapshot */
+    struct wf_history waiting[WF_SERVICE_COUNT];
     wf_time ops_read_at;    /* monotonic */
     wf_time store_heard_at; /* monotonic; of the last answer of the store */
     uint64_t counters[GATEWAY_COUNTER_COUNT];
@@ -170,6 +171,9 @@ wf_http_refuse_f gateway_refuse;
 bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_request *request);
 /* Like gateway_is_operator(), but also sends the refusal. */
 bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_request *request);
+/* Every page of the share GATEWAY_OPERATIONS is served through this, so only to operators. */
+void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
+               const struct http_params *params, page_f *serve);
 
 /* Sets `next`, which a client passes as `after`.  Without a cursor, this is the last page. */
 void gateway_page_next(json_t *page, const char *cursor);

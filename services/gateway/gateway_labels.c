@@ -63,16 +63,3 @@ const char *gateway_role_label(int role)
 {
     return roles[in_range(role, (int)(sizeof roles / sizeof roles[0]))];
 }
-
-void gateway_age_text(wf_time age, char text[static GATEWAY_AGE_TEXT])
-{
-    long long s = age > 0 ? age / WF_SECOND : 0;
-    if (s < 60)
-        (void)snprintf(text, GATEWAY_AGE_TEXT, "%lld s", s);
-    else if (s < 3600)
-        (void)snprintf(text, GATEWAY_AGE_TEXT, "%lld min", s / 60);
-    else if (s < 86400)
-        (void)snprintf(text, GATEWAY_AGE_TEXT, "%lld h %lld min", s / 3600, s / 60 % 60);
-    else
-        (void)snprintf(text, GATEWAY_AGE_TEXT, "%lld d %lld h", s / 86400, s / 3600 % 24);
-}

@@ -10,7 +10,6 @@
 struct wf_edition;
 
 enum { GATEWAY_CATEGORY_COUNT = 9, GATEWAY_LINE_COUNT = 3 }; /* 0 is none */
-enum { GATEWAY_AGE_TEXT = 32 };
 
 /* "IFS".  Empty if the association has its own name for the category, which the abbreviation would not fit. */
 const char *gateway_abbreviation(const struct wf_edition *edition, int category, int line);
@@ -20,8 +19,5 @@ int gateway_category_find(const char *text);
 const char *gateway_line_code(int line);
 int gateway_line_find(const char *text);
 const char *gateway_role_label(int role);
-
-/* Formats a duration in milliseconds: "3 min", "2 d 4 h". */
-void gateway_age_text(wf_time age, char text[static GATEWAY_AGE_TEXT]);
 
 #endif

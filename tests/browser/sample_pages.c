@@ -3,7 +3,7 @@
 #include "gateway_assets.h"
 #include "gateway_page.h"
 #include "mail_view.h"
-#include "ops_view.h"
+#include "ops_metrics.h"
 #include "rate_model.h"
 #include "registry_model.h"
 
@@ -156,7 +156,7 @@ static void registry_page(const char *file, unsigned people, const char *name, b
 
 /* ---- operations ---- */
 
-static void add_row(struct ops_view *view, const char *field, int ready, int dead, wf_time at)
+static void add_row(json_t *rows, const char *field, int ready, int dead, wf_time at)
 {
     char json[400];
     int length =
@@ -167,49 +167,39 @@ static void add_row(struct ops_view *view, const char *field, int ready, int dea
                  "\"version\":\"0.1.0\",\"metrics\":{\"commits_total\":17}}",
                  (long long)(at - 5 * WF_HOUR), (long long)at, ready, ready / 3, ready * 700,
                  dead * 3, dead, (long long)(at + 40 * WF_MINUTE), (long long)(at - 900));
-    if (!ops_view_add(view, field, (struct wf_bytes){(uint8_t *)json, (size_t)length}))
-        exit(1);
+    (void)json_array_append_new(rows, json_pack("{s:s}", "name", field));
+    wf_snapshot_take(rows, field, (struct wf_bytes){(uint8_t *)json, (size_t)length});
 }
 
-static void judge_rows(const struct ops_view *view, wf_time now, struct wf_health *health)
+static void ops_page(const char *file, const json_t *rows, wf_time now)
 {
-    json_t *rows = ops_view_rows(view);
+    struct wf_health health;
+    struct wf_history waiting[WF_SERVICE_COUNT] = {0};
+    for (int i = 0; i < 60; i++) {
+        wf_history_note(&waiting[WF_INTAKE], WF_HOUR, i * WF_MINUTE, 40 + (i * 37) % 50);
+        wf_history_note(&waiting[WF_COURIER], WF_HOUR, i * WF_MINUTE, i > 30 ? 0 : 12);
+    }
     wf_health_judge(&(struct wf_snapshot){.now = now, .rows = rows, .disk_free = 700000000},
-                    health);
-    json_decref(rows);
+                    &health);
+    json_t *model = ops_page_model(&health, waiting);
+    wf_put_text(model, "tier",
+                "Tier A, one Redis node. Every commit is on disk before it is acknowledged.");
+    write_page(
+        file, "ops.html", model,
+        (struct gateway_frame){.title = "Operations", .wide = true, .local = true, .here = "/ops"});
 }
 
 static void ops_pages(void)
 {
-    struct wf_health health;
-    struct ops_view *view = calloc(1, sizeof *view);
     wf_time now = 1795248000000;
-    if (!view)
-        exit(1);
-    struct ops_facts facts = {.now = now,
-                              .tier = "A \xe2\x80\x93 one Redis node; every commit is on disk "
-                                      "before it is acknowledged (appendfsync always).",
-                              .tier_known = true,
-                              .health = &health};
-    judge_rows(view, now, &health);
-    write_page(
-        "ops-empty.html", "ops.html", ops_page_model(view, &facts),
-        (struct gateway_frame){.title = "Operations", .wide = true, .local = true, .here = "/ops"});
-    for (int i = 0; i < 60; i++) {
-        ops_view_clear(view);
-        add_row(view, "intake.0", 40 + (i * 37) % 50, 0, now);
-        add_row(view, "reference.0", i % 9, 2, now);
-        add_row(view, "reference.1", i % 5, 0, now - WF_MINUTE);
-        add_row(view, "renewal.0", 0, 0, now);
-        add_row(view, "courier.0", i > 30 ? 0 : 12, 0, now);
-        ops_view_close(view, now - (60 - i) * 6 * WF_SECOND);
-    }
-    judge_rows(view, now, &health);
-    write_page(
-        "ops.html", "ops.html", ops_page_model(view, &facts),
-        (struct gateway_frame){.title = "Operations", .wide = true, .local = true, .here = "/ops"});
-    ops_view_clear(view);
-    free(view);
+    json_auto_t *rows = json_array();
+    ops_page("ops-empty.html", rows, now);
+    add_row(rows, "intake.0", 73, 0, now);
+    add_row(rows, "reference.0", 5, 2, now);
+    add_row(rows, "reference.1", 4, 0, now - WF_MINUTE);
+    add_row(rows, "renewal.0", 0, 0, now);
+    add_row(rows, "courier.0", 0, 0, now);
+    ops_page("ops.html", rows, now);
 }
 
 /* ---- mail, front page, messages ---- */

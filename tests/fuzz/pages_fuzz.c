@@ -6,7 +6,7 @@
 #include "gateway_page.h"
 #include "held_page.h"
 #include "mail_view.h"
-#include "ops_view.h"
+#include "ops_metrics.h"
 #include "page_site.h"
 #include "rate_merge.h"
 #include "registry_view.h"
@@ -87,18 +87,14 @@ static void registry(const char *text)
 
 static void heartbeat(const uint8_t *data, size_t size)
 {
-    static struct ops_view view;
+    static const struct wf_history waiting[WF_SERVICE_COUNT];
     struct wf_health health;
-    struct ops_facts facts = {.now = 1000000, .tier = "A", .health = &health};
-    ops_view_clear(&view);
-    if (!ops_view_add(&view, "endorse-intake.0", (struct wf_bytes){data, size}))
-        return;
-    ops_view_close(&view, facts.now);
-    json_t *rows = ops_view_rows(&view);
-    wf_health_judge(&(struct wf_snapshot){.now = facts.now, .rows = rows, .disk_free = -1},
-                    &health);
-    json_decref(rows);
-    page("ops.html", ops_page_model(&view, &facts));
+    json_auto_t *rows = json_pack("[{s:s,s:s}]", "name", "intake.0", "state", "silent");
+    wf_snapshot_take(rows, "endorse-intake.0", (struct wf_bytes){data, size});
+    wf_health_judge(&(struct wf_snapshot){.now = 1000000, .rows = rows, .disk_free = -1}, &health);
+    json_t *model = ops_page_model(&health, waiting);
+    wf_put_text(model, "tier", "A");
+    page("ops.html", model);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

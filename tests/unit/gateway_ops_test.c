@@ -2,6 +2,7 @@
 /* GATEWAY 5, 6: heartbeat rows as queues and metrics, and the kept mails. */
 #include "mail_view.h"
 #include "ops_metrics.h"
+#include "wf_member.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -10,77 +11,98 @@
 
 enum { NOW = 1000000000 };
 
-static struct ops_view *view;
+static json_t *rows;
+static struct wf_health health;
+static const struct wf_history no_history[WF_SERVICE_COUNT];
 
 static void setup(void)
 {
-    view = calloc(1, sizeof *view);
-    ck_assert_ptr_nonnull(view);
+    static const char *const names[] = {"intake.0", "reference.0", "reference.1",
+                                        "exam.0",   "exam.1",      "audit.0"};
+    rows = json_array();
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        json_array_append_new(rows, json_pack("{s:s,s:s}", "name", names[i], "state", "silent"));
+    health = (struct wf_health){0};
 }
 
 static void teardown(void)
 {
-    ops_view_clear(view);
-    free(view);
+    json_decref(rows);
 }
 
+/* True if one more instance has reported. */
 static bool add(const char *field, const char *json)
 {
-    return ops_view_add(view, field, (struct wf_bytes){(const uint8_t *)json, strlen(json)});
+    unsigned before = health.all.reported;
+    wf_snapshot_take(rows, field, wf_bytes_of(json));
+    wf_health_judge(&(struct wf_snapshot){.now = NOW, .rows = rows, .disk_free = -1}, &health);
+    return health.all.reported > before;
 }
 
 START_TEST(instances_of_a_program_add_up)
 {
+    const struct wf_sums *own = &health.programs[WF_REFERENCE].own;
     ck_assert(add("endorse-reference.1",
                   "{\"at\":1000000000,\"ready\":3,\"in_flight\":1,\"oldest_ms\":90,"
                   "\"parked\":1,\"dead\":2,\"timers\":5,\"state\":\"running\"}"));
+    ck_assert_int_eq(own->timers, 5);
     ck_assert(add("endorse-reference.0",
                   "{\"at\":999980000,\"ready\":4,\"oldest_ms\":20,\"next_due_ms\":5000,"
                   "\"business_ms\":2000}"));
-    ops_view_close(view, NOW);
-    ck_assert_uint_eq(view->queue_count, 1);
-    const struct ops_queue *queue = &view->queues[0];
-    ck_assert_str_eq(queue->program, "reference");
-    ck_assert_int_eq(queue->ready, 7);
-    ck_assert_int_eq(queue->in_flight, 1);
-    ck_assert_int_eq(queue->oldest_age, 90);
-    ck_assert_int_eq(queue->dead, 2);
-    ck_assert_int_eq(queue->next_due, 999980000 + 3000); /* by the real clock */
-    ck_assert_str_eq(view->rows[0].worker, "reference.0");
-    ck_assert(ops_row_is_stale(&view->rows[0], NOW));
-    ck_assert(!ops_row_is_stale(&view->rows[1], NOW));
+    ck_assert(add("endorse-intake.0", "{\"at\":1000000000,\"ready\":10}"));
+    ck_assert_int_eq(own->ready, 7);
+    ck_assert_int_eq(health.all.ready, 17);
+    ck_assert_int_eq(own->in_flight, 1);
+    ck_assert_int_eq(own->oldest, 90);
+    ck_assert_int_eq(own->dead, 2);
+    ck_assert_int_eq(own->next_due, 999980000 + 3000); /* by the real clock */
+    ck_assert(!wf_health_live_row(&health, WF_REFERENCE, 0));
+    ck_assert(wf_health_live_row(&health, WF_REFERENCE, 1));
+    ck_assert(!wf_health_is_running(&health, WF_REFERENCE));
+    ck_assert(wf_health_is_running(&health, WF_INTAKE));
 }
 END_TEST
 
-static void judge(struct wf_health *health)
+START_TEST(no_backlog_counts_the_exam)
 {
-    json_t *rows = ops_view_rows(view);
-    wf_health_judge(&(struct wf_snapshot){.now = NOW, .rows = rows, .disk_free = -1}, health);
-    json_decref(rows);
+    static const char row[] =
+        "{\"queues\":{\"courier\":{\"ready\":2,\"in_flight\":1},\"exam\":{\"ready\":5},"
+        "\"desk\":{\"ready\":5}}}";
+    ck_assert(add("intake.0", row) && add("exam.0", row));
+    ck_assert_int_eq(health.programs[WF_COURIER].backlog, 3);
+    ck_assert_int_eq(health.programs[WF_EXAM].backlog + health.programs[WF_DESK].backlog, 0);
 }
+END_TEST
+
+START_TEST(durations_are_short_or_in_words)
+{
+    ck_assert_str_eq(wf_age(-5), "0 ms");
+    ck_assert_str_eq(wf_age(2 * WF_MINUTE - 1), "119 s");
+    ck_assert_str_eq(wf_age(2 * WF_DAY), "2 d");
+    ck_assert_str_eq(wf_age_words(WF_MINUTE - 1), "less than a minute");
+    ck_assert_str_eq(wf_age_words(WF_MINUTE), "1 minute");
+    ck_assert_str_eq(wf_age_words(WF_DAY - 1), "23 hours");
+}
+END_TEST
 
 static void metrics_text(const struct ops_own *own, struct wf_buffer *text)
 {
-    struct wf_health health;
-    judge(&health);
-    ops_metrics(view, &health, own, "0.1.0", NOW, text);
+    ops_metrics(&health, own, "0.1.0", text);
     wf_buffer_append(text, "", 1);
 }
 
 START_TEST(conditions_are_shown_and_counted)
 {
     struct wf_buffer text = {0};
-    struct wf_health health;
     struct ops_own own = {0};
-    struct ops_facts facts = {.now = NOW, .tier = "A", .health = &health};
     ck_assert(
         add("endorse-audit.0",
             "{\"at\":1000000000,\"audit\":{\"state\":\"following\",\"error\":\"\",\"alarms\":2,"
             "\"first\":\"stream-shorter\",\"stream\":\"exam:12\",\"since\":999760000}}"));
-    ck_assert(add("endorse-exam.0", "{\"at\":1000000000}"));
-    ops_view_close(view, NOW);
-    judge(&health);
-    json_t *model = ops_page_model(view, &facts);
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        if (!wf_health_has_reported(json_array_get(rows, i)))
+            ck_assert(add(wf_text_in(json_array_get(rows, i), "name"), "{\"at\":1000000000}"));
+    json_t *model = ops_page_model(&health, no_history);
     const json_t *conditions = json_object_get(model, "conditions");
     const json_t *first = json_array_get(conditions, 0);
     ck_assert_uint_eq(json_array_size(conditions), 1);
@@ -108,8 +130,7 @@ START_TEST(a_discreet_program_tells_no_deadlines)
     ck_assert(add("endorse-exam.0", "{\"at\":1000000000,\"metrics\":{\"dead_total\":1}}"));
     ck_assert(add("endorse-exam.1", "{\"at\":1000000000,\"timers\":4}"));
     ck_assert(add("endorse-intake.0", "{\"at\":1000000000,\"timers\":7}"));
-    ops_view_close(view, NOW);
-    ck_assert_int_eq(view->queues[0].timers, -1);
+    ck_assert_int_eq(health.programs[WF_EXAM].own.timers, -1);
     metrics_text(&own, &text);
     ck_assert_ptr_null(strstr((char *)text.data, "endorse_timers{program=\"exam\"}"));
     ck_assert_ptr_nonnull(strstr((char *)text.data, "endorse_timers{program=\"intake\"} 7\n"));
@@ -118,46 +139,41 @@ START_TEST(a_discreet_program_tells_no_deadlines)
 }
 END_TEST
 
-static const char *const bad_rows[][2] = {
-    {"intake.0", "not json"}, {"intake.0", "[]"},
-    {"intake", "{}"},         {".0", "{}"},
-    {"in\"take.0", "{}"},     {"a-name-that-is-longer-than-any-program-has.0", "{}"}};
+static const char *const bad_rows[][2] = {{"intake.0", "not json"},
+                                          {"intake.0", "[]"},
+                                          {"intake", "{}"},
+                                          {"intake.1", "{}"},
+                                          {".0", "{}"},
+                                          {"in\"take.0", "{}"},
+                                          {"a-name-that-is-longer-than-any-program-has.0", "{}"}};
 
 START_TEST(what_is_no_row_is_left_out)
 {
     ck_assert(!add(bad_rows[_i][0], bad_rows[_i][1]));
-    ck_assert_uint_eq(view->row_count, 0);
+    ck_assert_uint_eq(health.all.reported, 0);
 }
 END_TEST
 
 START_TEST(rows_of_odd_types_do_no_harm)
 {
-    ck_assert(add("intake.0", "{\"at\":\"x\",\"ready\":{},\"state\":7,\"metrics\":[],"
-                              "\"version\":\"a-version-that-is-longer-than-the-field-for-it\"}"));
-    ops_view_close(view, NOW);
-    ck_assert_int_eq(view->rows[0].ready, 0);
-    ck_assert_uint_eq(strlen(view->rows[0].version), sizeof view->rows[0].version - 1);
+    ck_assert(add("intake.0",
+                  "{\"at\":\"x\",\"ready\":{},\"state\":7,\"metrics\":[],\"name\":\"other\"}"));
+    ck_assert_int_eq(health.all.ready, 0);
+    json_auto_t *model = ops_page_model(&health, no_history);
+    ck_assert_str_eq(wf_text_in(json_array_get(json_object_get(model, "workers"), 0), "worker"),
+                     "intake.0");
 }
 END_TEST
 
-START_TEST(history_is_a_ring)
+START_TEST(history_is_a_ring_of_peaks)
 {
-    struct wf_buffer svg = {0};
-    for (int i = 0; i < 3 * OPS_SAMPLES; i++) {
-        char json[64];
-        (void)snprintf(json, sizeof json, "{\"ready\":%d}", i);
-        ops_view_clear(view);
-        ck_assert(add("intake.0", json));
-        ops_view_close(view, NOW + i * (wf_time)OPS_SAMPLE_MS);
-    }
-    ck_assert_uint_eq(view->history[0].count, OPS_SAMPLES);
-    ops_plot(view, "intake", &svg);
-    wf_buffer_append(&svg, "", 1);
-    ck_assert_ptr_nonnull(strstr((char *)svg.data, "at most 359"));
-    ck_assert_ptr_null(strstr((char *)svg.data, "style"));
-    wf_buffer_fini(&svg);
-    ops_plot(view, "nobody", &svg);
-    ck_assert_uint_eq(svg.length, 0);
+    struct wf_history history = {0};
+    ck_assert_ptr_null(wf_history_plot(&history));
+    for (int i = 0; i < 6 * WF_HISTORY_SLOTS; i++) /* two figures in each slot, for three days */
+        wf_history_note(&history, WF_DAY, i * (WF_DAY / WF_HISTORY_SLOTS / 2), 1000 - i);
+    json_auto_t *svg = wf_history_plot(&history);
+    ck_assert_ptr_nonnull(strstr(json_string_value(svg), "At most 616"));
+    ck_assert_ptr_null(strstr(json_string_value(svg), "style"));
 }
 END_TEST
 
@@ -171,11 +187,11 @@ START_TEST(metrics_are_well_formed)
     ck_assert(add("intake.0",
                   "{\"at\":1000000000,\"metrics\":{\"commits_total\":5,\"frames_in_total\":-1,"
                   "\"unknown_total\":3}}"));
-    ops_view_close(view, NOW);
     metrics_text(&own, &text);
     ck_assert_ptr_nonnull(
         strstr((char *)text.data, "endorse_commits_total{worker=\"intake.0\"} 5\n"));
     ck_assert_ptr_null(strstr((char *)text.data, "unknown_total"));
+    ck_assert_ptr_null(strstr((char *)text.data, "=\"reference")); /* it has never reported */
     ck_assert_ptr_null(strstr((char *)text.data, "frames_in_total"));
     for (char *line = strtok((char *)text.data, "\n"); line; line = strtok(NULL, "\n")) {
         if (sscanf(line, "# TYPE %127s %31s", name, type) == 2 || strncmp(line, "# HELP ", 7) == 0)
@@ -291,12 +307,14 @@ int main(void)
     TCase *test = tcase_create("ops");
     tcase_add_checked_fixture(test, setup, teardown);
     tcase_add_test(test, instances_of_a_program_add_up);
+    tcase_add_test(test, no_backlog_counts_the_exam);
+    tcase_add_test(test, durations_are_short_or_in_words);
     tcase_add_test(test, conditions_are_shown_and_counted);
     tcase_add_test(test, a_discreet_program_tells_no_deadlines);
     tcase_add_loop_test(test, what_is_no_row_is_left_out, 0,
                         (int)(sizeof bad_rows / sizeof bad_rows[0]));
     tcase_add_test(test, rows_of_odd_types_do_no_harm);
-    tcase_add_test(test, history_is_a_ring);
+    tcase_add_test(test, history_is_a_ring_of_peaks);
     tcase_add_test(test, metrics_are_well_formed);
     tcase_add_test(test, a_quoted_printable_mail_is_read);
     tcase_add_test(test, only_applications_and_standings_are_cases);

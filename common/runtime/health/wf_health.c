@@ -2,11 +2,93 @@
 
 #include "wf_member.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
 static const int64_t disk_full = (int64_t)64 << 20;
 static const int64_t disk_short = (int64_t)1 << 30;
+
+/* ---- programs and their queues ---- */
+
+bool wf_health_has_reported(const json_t *row)
+{
+    return strcmp(wf_text_in(row, "state"), "silent") != 0;
+}
+
+bool wf_health_is_live(const struct wf_health *health, const json_t *row)
+{
+    return wf_health_has_reported(row) &&
+           health->now - wf_number_in(row, "at") <= WF_HEALTH_STALE_MS;
+}
+
+const json_t *wf_health_live_row(const struct wf_health *health, enum wf_service service,
+                                 unsigned instance)
+{
+    g_autofree char *name = g_strdup_printf("%s.%u", wf_service_name(service), instance);
+    for (size_t i = 0; i < json_array_size(health->rows); i++) {
+        const json_t *row = json_array_get(health->rows, i);
+        if (strcmp(wf_text_in(row, "name"), name) == 0 && wf_health_is_live(health, row))
+            return row;
+    }
+    return NULL;
+}
+
+bool wf_health_is_running(const struct wf_health *health, enum wf_service service)
+{
+    const struct wf_sums *own = &health->programs[service].own;
+    return own->live && own->live == own->instances;
+}
+
+static void add_up(const struct wf_health *health, const json_t *row, struct wf_sums *sums)
+{
+    wf_time due = wf_number_in(row, "next_due_ms"), business = wf_number_in(row, "business_ms");
+    bool tells_timers = sums->timers >= 0 && json_object_get(row, "timers");
+    sums->instances++;
+    if (!wf_health_has_reported(row))
+        return;
+    sums->reported++;
+    sums->live += wf_health_is_live(health, row);
+    sums->ready += wf_number_in(row, "ready");
+    sums->in_flight += wf_number_in(row, "in_flight");
+    sums->parked += wf_number_in(row, "parked");
+    sums->dead += wf_number_in(row, "dead");
+    sums->timers = tells_timers ? sums->timers + wf_number_in(row, "timers") : -1;
+    sums->oldest = MAX(sums->oldest, wf_number_in(row, "oldest_ms"));
+    /* Deadlines use the business clock, which may be advanced, so the row includes that clock's time. */
+    if (due > 0)
+        sums->next_due =
+            MIN(sums->next_due, business > 0 ? wf_number_in(row, "at") + (due - business) : due);
+}
+
+static bool is_of(const char *name, enum wf_service service)
+{
+    return g_str_has_prefix(name, wf_service_name(service));
+}
+
+static void sum_program(struct wf_health *health, enum wf_service service)
+{
+    struct wf_program_health *program = &health->programs[service];
+    program->own.next_due = WF_NEVER;
+    for (size_t i = 0; i < json_array_size(health->rows); i++) {
+        const json_t *row = json_array_get(health->rows, i);
+        const char *name = wf_text_in(row, "name");
+        if (is_of(name, service)) {
+            add_up(health, row, &program->own);
+            add_up(health, row, &health->all);
+        }
+        if (service == WF_EXAM || service == WF_DESK || is_of(name, WF_EXAM) ||
+            is_of(name, WF_DESK))
+            continue;
+        const json_t *queue =
+            json_object_get(json_object_get(row, "queues"), wf_service_name(service));
+        program->backlog += wf_number_in(queue, "ready") + wf_number_in(queue, "in_flight");
+        program->backlog_age = MAX(program->backlog_age, wf_number_in(queue, "oldest_ms"));
+    }
+    /* The instance that keeps a program's pause is the first to tell of it. */
+    unsigned keeper = wf_partition("all") % MAX(program->own.instances, 1);
+    program->halt = json_object_get(wf_health_live_row(health, service, keeper), "halt");
+}
 
 /* ---- collecting ---- */
 
@@ -74,23 +156,16 @@ static bool is_told_of(const struct wf_health *health, const char *name)
            lists(health->findings[WF_CONDITION_PROGRAM_MISCONFIGURED].detail, name);
 }
 
-static bool is_silent(const struct wf_snapshot *snapshot, const json_t *row)
-{
-    wf_time at = wf_number_in(row, "at");
-    return strcmp(wf_text_in(row, "state"), "silent") == 0 ||
-           (!snapshot->is_store_silent && snapshot->now - at > WF_HEALTH_STALE_MS);
-}
-
-static void judge_rules(struct wf_health *health, const json_t *row, const char **digest)
+static void judge_rules(struct wf_health *health, const json_t *row)
 {
     const json_t *rules = json_object_get(row, "rules");
     const char *own = wf_text_in(rules, "digest");
     if (*wf_text_in(rules, "error"))
         (void)find(health, WF_CONDITION_RULES_REFUSED, wf_number_in(rules, "refused"),
                    wf_text_in(rules, "error"));
-    if (*own && **digest && strcmp(own, *digest) != 0)
+    if (*own && *health->digest && strcmp(own, health->digest) != 0)
         (void)find(health, WF_CONDITION_RULES_DIFFER, 0, "");
-    *digest = *own ? own : *digest;
+    health->digest = *own ? own : health->digest;
 }
 
 static void judge_audit(struct wf_health *health, const json_t *row)
@@ -107,7 +182,7 @@ static void judge_audit(struct wf_health *health, const json_t *row)
     (void)find(health, WF_CONDITION_AUDIT_ALARM, wf_number_in(audit, "since"), first);
 }
 
-static void judge_row(struct wf_health *health, const json_t *row, const char **digest)
+static void judge_row(struct wf_health *health, const json_t *row)
 {
     const json_t *healthy = json_object_get(row, "healthy");
     wf_time stuck = wf_number_in(row, "stuck_ms");
@@ -115,7 +190,8 @@ static void judge_row(struct wf_health *health, const json_t *row, const char **
         (void)find(health, WF_CONDITION_STORE_AWAY, wf_number_in(row, "progress_ms"), "");
     find_count(health, WF_CONDITION_PARKED, stuck,
                wf_number_in(row, "parked") + wf_number_in(row, "dead"), "message");
-    judge_rules(health, row, digest);
+    health->is_sandbox |= wf_flag_in(row, "sandbox");
+    judge_rules(health, row);
     judge_audit(health, row);
     take_told(health, row);
 }
@@ -124,12 +200,12 @@ static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *hea
 {
     size_t i = 0;
     size_t silent = 0;
-    const char *digest = "";
     const json_t *row = NULL;
     json_array_foreach(snapshot->rows, i, row)
     {
-        if (!is_silent(snapshot, row)) {
-            judge_row(health, row, &digest);
+        if (snapshot->is_store_silent ? wf_health_has_reported(row)
+                                      : wf_health_is_live(health, row)) {
+            judge_row(health, row);
             continue;
         }
         silent++;
@@ -179,7 +255,10 @@ void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *healt
 {
     size_t i = 0;
     const json_t *name = NULL;
-    memset(health, 0, sizeof *health);
+    *health = (struct wf_health){
+        .now = snapshot->now, .rows = snapshot->rows, .all.next_due = WF_NEVER, .digest = ""};
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++)
+        sum_program(health, service);
     json_array_foreach(json_object_get(snapshot->supervisor, "starting"), i, name)
         append(health->starting, ", ", json_is_string(name) ? json_string_value(name) : "");
     take_told(health, snapshot->supervisor);

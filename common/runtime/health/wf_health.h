@@ -1,11 +1,14 @@
-/* wf_health.h - finds the conditions that hold in an installation, from the heartbeat rows (SPEC 8) and
- * the caller's own observations.  endorsectl status, /ops, /metrics and /readyz all use it.  The
- * sentences are in wf_conditions.def. */
+/* wf_health.h - the one model of operations: programs, queues, halts, and conditions, from the heartbeat rows
+ * (SPEC 8) and the caller's own observations.  The workspace, /ops, /metrics, /readyz, and endorsectl only show it.
+ * The sentences are in wf_conditions.def. */
 #ifndef WF_HEALTH_H
 #define WF_HEALTH_H
 
 #include "wf_address.h"
 #include "wf_condition.h"
+#include "wf_config.h"
+#include "wf_say.h"
+#include "wf_store.h"
 #include "wf_time.h"
 
 #include <jansson.h>
@@ -13,15 +16,16 @@
 enum {
     WF_HEALTH_DETAIL = 400,
     WF_HEALTH_STALE_MS = 15 * 1000, /* a worker writes its row every 10 s at least */
+    WF_HISTORY_SLOTS = 96,
 };
 
 /* The caller's observations.  JSON is borrowed; NULL means unknown. */
 struct wf_snapshot {
     wf_time now; /* wall clock, as all times here */
-    /* One object for every program that should run, with "name" ("intake.0"); "state" is "silent" where it was
-     * asked and did not answer. */
+    /* One object for every program that should run, with "name" ("intake.0"), a program's instances in
+     * order; "state" is "silent" where it has not reported or answered. */
     const json_t *rows;
-    const json_t *supervisor; /* from wf_snapshot_supervisor */
+    const json_t *supervisor; /* what the supervisor and the agent of this machine say */
     bool is_store_silent;     /* the caller cannot reach Redis, so the rows are stale */
     wf_time store_heard;      /* when Redis last answered; 0: unknown */
     int64_t disk_free;        /* bytes for the state folder; -1: unknown */
@@ -35,7 +39,31 @@ struct wf_finding {
     char detail[WF_HEALTH_DETAIL];
 };
 
+/* Sums over the rows of one program, or of all. */
+struct wf_sums {
+    unsigned instances, reported, live;
+    int64_t ready, in_flight, parked, dead;
+    int64_t timers;   /* -1: a discreet program does not tell */
+    wf_time oldest;   /* age of the oldest waiting message; 0: none waits */
+    wf_time next_due; /* by the wall clock; WF_NEVER: none */
+};
+
+struct wf_program_health {
+    struct wf_sums own;
+    /* What others have for it, and the age of the oldest.  Messages from or for the exam are never counted. */
+    int64_t backlog;
+    wf_time backlog_age;
+    const json_t *halt; /* {"mode", "since"} while an operator has stopped it */
+};
+
+/* It borrows the snapshot's rows. */
 struct wf_health {
+    wf_time now;
+    const json_t *rows;
+    struct wf_program_health programs[WF_SERVICE_COUNT];
+    struct wf_sums all;
+    const char *digest; /* of the rules in force; "": unknown */
+    bool is_sandbox;
     struct wf_finding findings[WF_CONDITION_COUNT];
     unsigned troubles, watches;
     char starting[WF_HEALTH_DETAIL]; /* programs that are coming up; "": none */
@@ -43,19 +71,43 @@ struct wf_health {
 
 /* Pure. */
 void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *health);
+bool wf_health_has_reported(const json_t *row);
+bool wf_health_is_live(const struct wf_health *health, const json_t *row);
+/* The row of an instance that can be asked; NULL if it is silent. */
+const json_t *wf_health_live_row(const struct wf_health *health, enum wf_service service,
+                                 unsigned instance);
+/* True if all its instances are live. */
+bool wf_health_is_running(const struct wf_health *health, enum wf_service service);
 /* The findings as people read them, trouble first: [{"id","kind","sentence","detail","since","remedy"}], `since`
  * in milliseconds, 0 where it is unknown.  The caller owns it. */
 json_t *wf_health_list(const struct wf_health *health);
 
 /* ---- wf_snapshot.c: looking, for those who run beside the programs ---- */
 
-/* The rows for struct wf_snapshot, owned by the caller: one for each instance that should run, taken from `beats`
- * ({"intake.0": row}), or silent if it has never reported. */
-json_t *wf_snapshot_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT]);
-/* What the supervisor, and the agent of one machine of several, left in `run_dir`.  The caller owns it.
- * NULL: there is no agent, and no supervisor that runs. */
-json_t *wf_snapshot_supervisor(const char *run_dir);
-/* Bytes that are free for `folder`; -1: unknown. */
-int64_t wf_snapshot_disk_free(const char *folder);
+/* Appends the rows for struct wf_snapshot.  False: the store does not answer. */
+bool wf_snapshot_read(struct wf_store *store, const struct wf_config *config, json_t *rows);
+/* Puts a heartbeat in the place of the row with its name.  Those of removed instances stay in Redis and find none. */
+void wf_snapshot_take(void *rows, const char *field, struct wf_bytes json);
+/* Adds the supervisor's report and the free disk space, and judges. */
+void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char *state_dir,
+                    struct wf_health *health);
+
+/* ---- wf_figures.c: durations and plots ---- */
+
+/* "90 s" in tables, "9 minutes" in the workspace.  Each lives until the end of the enclosing block. */
+#define wf_age(length) wf_age_text(length, (char[WF_FIGURE]){0})
+#define wf_age_words(length) wf_age_in_words(length, (char[WF_FIGURE]){0})
+const char *wf_age_text(wf_time length, char text[static WF_FIGURE]);
+const char *wf_age_in_words(wf_time length, char text[static WF_FIGURE]);
+
+/* The highest figure in each slot of time, as a ring. */
+struct wf_history {
+    int64_t most[WF_HISTORY_SLOTS];
+    int64_t slot, count;
+};
+/* `span` is the time that all slots cover together. */
+void wf_history_note(struct wf_history *history, wf_time span, wf_time monotonic, int64_t figure);
+/* An SVG as a string that the caller owns, or NULL while there is too little to draw. */
+json_t *wf_history_plot(const struct wf_history *history);
 
 #endif

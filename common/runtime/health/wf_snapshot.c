@@ -1,4 +1,4 @@
-/* Observations from outside the programs: the supervisor's report and the free disk space. */
+/* Observations: the heartbeats, the supervisor's report, and the free disk space. */
 #include "wf_health.h"
 
 #include "wf_member.h"
@@ -6,22 +6,34 @@
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/statvfs.h>
 
-json_t *wf_snapshot_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT])
+void wf_snapshot_take(void *rows, const char *field, struct wf_bytes json)
 {
-    json_t *rows = json_array();
-    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
-        for (unsigned i = 0; service != WF_ENDORSECTL && i < instances[service]; i++) {
-            json_t *name = json_sprintf("%s.%u", wf_service_name(service), i);
-            json_t *beat = json_object_get(beats, json_string_value(name));
-            json_t *row =
-                json_is_object(beat) ? json_copy(beat) : json_pack("{s:s}", "state", "silent");
-            wf_put(row, "name", name);
-            (void)json_array_append_new(rows, row);
+    static const char prefix[] = "endorse-";
+    const char *name = strncmp(field, prefix, strlen(prefix)) == 0 ? field + strlen(prefix) : field;
+    json_auto_t *beat =
+        json_loadb((const char *)json.data, json.length, JSON_REJECT_DUPLICATES, NULL);
+    for (size_t i = 0; json_is_object(beat) && i < json_array_size(rows); i++) {
+        if (strcmp(wf_text_in(json_array_get(rows, i), "name"), name) == 0) {
+            wf_put_text(beat, "name", name);
+            (void)json_array_set(rows, i, beat);
         }
     }
-    return rows;
+}
+
+bool wf_snapshot_read(struct wf_store *store, const struct wf_config *config, json_t *rows)
+{
+    struct wf_error error = {0};
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        for (unsigned i = 0; service != WF_ENDORSECTL && i < wf_config_instances(config, service);
+             i++)
+            (void)json_array_append_new(
+                rows, json_pack("{s:s,s:o}", "state", "silent", "name",
+                                json_sprintf("%s.%u", wf_service_name(service), i)));
+    }
+    return wf_store_beats(store, wf_snapshot_take, rows, &error) == 0;
 }
 
 static json_t *read_report(const char *run_dir, const char *name)
@@ -38,7 +50,9 @@ static bool is_current(const json_t *report)
     return pid > 0 && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
 }
 
-json_t *wf_snapshot_supervisor(const char *run_dir)
+/* What the supervisor, and the agent of one machine of several, left.  NULL: there is no agent, and no supervisor
+ * that runs. */
+static json_t *read_supervisor(const char *run_dir)
 {
     json_auto_t *said = read_report(run_dir, "supervisor.json");
     json_auto_t *agent = read_report(run_dir, "machines.json");
@@ -54,10 +68,13 @@ json_t *wf_snapshot_supervisor(const char *run_dir)
     return both;
 }
 
-int64_t wf_snapshot_disk_free(const char *folder)
+void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char *state_dir,
+                    struct wf_health *health)
 {
     struct statvfs disk;
-    if (statvfs(folder, &disk) != 0 || disk.f_blocks == 0)
-        return -1;
-    return (int64_t)disk.f_bavail * (int64_t)disk.f_frsize;
+    json_auto_t *supervisor = read_supervisor(run_dir);
+    bool is_known = statvfs(state_dir, &disk) == 0 && disk.f_blocks > 0;
+    snapshot.supervisor = supervisor;
+    snapshot.disk_free = is_known ? (int64_t)disk.f_bavail * (int64_t)disk.f_frsize : -1;
+    wf_health_judge(&snapshot, health);
 }

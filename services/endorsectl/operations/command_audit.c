@@ -3,6 +3,7 @@
 #include "ctl.h"
 #include "ctl_installation.h"
 #include "ctl_rows.h"
+#include "wf_health.h"
 
 #include "audit_copy.h"
 #include "wf_arena.h"
@@ -280,7 +281,7 @@ static void print_state(const json_t *value)
         (void)puts("The audit program is still checking its own files. Copying starts after that.");
     else
         (void)printf("The journals are being copied. The last check was %s ago.\n",
-                     ctl_duration(ctl_wall_clock() - followed));
+                     wf_age(ctl_wall_clock() - followed));
     if (!json_array_size(alarms))
         (void)puts("There are no alarms.");
     json_array_foreach(alarms, index, row)

@@ -20,14 +20,14 @@ static void explain(json_t *rows)
     {
         int64_t oldest = wf_number_in(row, "oldest_ms");
         int64_t progress = wf_number_in(row, "progress_ms");
-        wf_put_text(row, "oldest", oldest > 0 ? ctl_duration(oldest) : "-");
+        wf_put_text(row, "oldest", oldest > 0 ? wf_age(oldest) : "-");
         int64_t started =
             wf_number_in(row, "started"); /* a silent instance has reported neither time */
         wf_put_text(row, "progress",
                     !started                         ? "-"
-                    : progress > 0 && now > progress ? ctl_duration(now - progress)
+                    : progress > 0 && now > progress ? wf_age(now - progress)
                                                      : "now");
-        wf_put_text(row, "up", started ? ctl_duration(now - started) : "-");
+        wf_put_text(row, "up", started ? wf_age(now - started) : "-");
         wf_put_text(row, "next_due", ctl_moment(wf_number_in(row, "next_due_ms")));
     }
 }
@@ -86,18 +86,6 @@ static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
     return NULL;
 }
 
-static void judge(struct ctl *ctl, const json_t *rows, struct wf_health *health)
-{
-    json_t *supervisor = wf_snapshot_supervisor(ctl_installation_text(ctl, "run_dir"));
-    struct wf_snapshot snapshot = {.now = ctl_wall_clock(),
-                                   .rows = rows,
-                                   .supervisor = supervisor,
-                                   .disk_free = wf_snapshot_disk_free(ctl->state_dir),
-                                   .lost_secret = lost_secret(ctl, rows)};
-    wf_health_judge(&snapshot, health);
-    json_decref(supervisor);
-}
-
 /* The first of the two conditions that holds, or else `well`. */
 static void part_line(const struct wf_health *health, enum wf_condition one,
                       enum wf_condition other, const char *well, char *text, size_t size)
@@ -111,20 +99,6 @@ static void part_line(const struct wf_health *health, enum wf_condition one,
         (void)snprintf(text, size, "%s", well);
 }
 
-static const char *digest_of(const json_t *rows)
-{
-    size_t i = 0;
-    const json_t *row = NULL;
-    json_array_foreach(rows, i, row)
-    {
-        const char *digest =
-            json_string_value(json_object_get(json_object_get(row, "rules"), "digest"));
-        if (digest && *digest)
-            return digest;
-    }
-    return "unknown";
-}
-
 static void print_finding(const json_t *finding, wf_time now)
 {
     enum { MARGIN = 9 };
@@ -134,7 +108,7 @@ static void print_finding(const json_t *finding, wf_time now)
                  wf_text_in(finding, "sentence"));
     ctl_line(MARGIN, wf_text_in(finding, "detail"));
     if (since)
-        ctl_line(MARGIN, ctl_fill(TEXT_SINCE, {"duration", ctl_duration(now - since)},
+        ctl_line(MARGIN, ctl_fill(TEXT_SINCE, {"duration", wf_age(now - since)},
                                   {"time", ctl_moment(since)}));
     ctl_line(MARGIN, wf_text_in(finding, "remedy"));
 }
@@ -150,26 +124,24 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
     size_t i = 0;
     const json_t *finding = NULL;
     const json_t *conditions = json_object_get(value, "conditions");
-    json_int_t programs = (json_int_t)json_array_size(json_object_get(value, "workers"));
     (void)puts(health->troubles    ? TEXT_TROUBLE
                : *health->starting ? TEXT_STARTING
                : health->watches   ? TEXT_WATCH
                                    : TEXT_WELL);
-    json_array_foreach(conditions, i, finding) print_finding(finding, ctl_wall_clock());
+    json_array_foreach(conditions, i, finding) print_finding(finding, health->now);
     if (json_array_size(conditions))
         (void)puts("");
     if (ctl_stands_by(ctl)) {
         (void)puts(TEXT_STANDS_BY);
         return;
     }
-    print_part("sandbox", wf_flag_in(value, "sandbox") ? TEXT_SANDBOX : "");
+    print_part("sandbox", health->is_sandbox ? TEXT_SANDBOX : "");
     print_part("starting", health->starting);
-    print_part("programs", ctl_fill(TEXT_PROGRAMS,
-                                    {"count", wf_number(programs - wf_number_in(value, "silent"))},
-                                    {"total", wf_number(programs)}));
+    print_part("programs", ctl_fill(TEXT_PROGRAMS, {"count", wf_number(health->all.reported)},
+                                    {"total", wf_number(health->all.instances)}));
     print_part("waiting", wf_counted(wf_number_in(value, "waiting"), "message", "messages"));
-    print_part("parked", wf_number(wf_number_in(value, "parked")));
-    print_part("dead", wf_number(wf_number_in(value, "dead")));
+    print_part("parked", wf_number(health->all.parked));
+    print_part("dead", wf_number(health->all.dead));
     print_part("rules", wf_text_in(value, "rules"));
     print_part("audit", wf_text_in(value, "audit"));
     print_part("durability", ctl_has_machines(ctl) ? TEXT_DURABILITY_MACHINES : TEXT_DURABILITY);
@@ -185,36 +157,25 @@ int ctl_status(struct ctl *ctl)
         json_decref(rows);
         return ctl_complain(&error);
     }
-    int64_t ready = 0;
-    int64_t parked = 0;
-    int64_t dead = 0;
-    int silent = 0;
-    bool is_sandbox = false;
-    size_t index = 0;
-    json_t *row = NULL;
-    json_array_foreach(rows, index, row)
-    {
-        const char *state = json_string_value(json_object_get(row, "state"));
-        ready += wf_number_in(row, "ready") + wf_number_in(row, "in_flight");
-        parked += wf_number_in(row, "parked");
-        dead += wf_number_in(row, "dead");
-        is_sandbox |= wf_flag_in(row, "sandbox");
-        silent += !state || strcmp(state, "silent") == 0;
-    }
-    judge(ctl, rows, &health);
+    wf_health_look((struct wf_snapshot){.now = ctl_wall_clock(),
+                                        .rows = rows,
+                                        .lost_secret = lost_secret(ctl, rows)},
+                   ctl_installation_text(ctl, "run_dir"), ctl->state_dir, &health);
     char rules[WF_HEALTH_DETAIL + 120];
     char audit[WF_HEALTH_DETAIL + 120];
-    const char *digest = ctl_fill(TEXT_SAME_RULES, {"digest", digest_of(rows)});
+    const char *digest =
+        ctl_fill(TEXT_SAME_RULES, {"digest", *health.digest ? health.digest : "unknown"});
     part_line(&health, WF_CONDITION_RULES_REFUSED, WF_CONDITION_RULES_DIFFER, digest, rules,
               sizeof rules);
     part_line(&health, WF_CONDITION_AUDIT_STOPPED, WF_CONDITION_AUDIT_ALARM, TEXT_AUDIT_WELL, audit,
               sizeof audit);
-    json_t *value =
-        json_pack("{s:b,s:I,s:I,s:I,s:i,s:s,s:s,s:o,s:s,s:o}", "well", !health.troubles, "waiting",
-                  (json_int_t)ready, "parked", (json_int_t)parked, "dead", (json_int_t)dead,
-                  "silent", silent, "rules", rules, "audit", audit, "conditions",
-                  wf_health_list(&health), "starting", health.starting, "workers", rows);
-    wf_put_flag(value, "sandbox", is_sandbox);
+    json_t *value = json_pack(
+        "{s:b,s:I,s:I,s:I,s:i,s:s,s:s,s:o,s:s,s:o}", "well", !health.troubles, "waiting",
+        (json_int_t)health.all.ready + health.all.in_flight, "parked",
+        (json_int_t)health.all.parked, "dead", (json_int_t)health.all.dead, "silent",
+        (int)(health.all.instances - health.all.reported), "rules", rules, "audit", audit,
+        "conditions", wf_health_list(&health), "starting", health.starting, "workers", rows);
+    wf_put_flag(value, "sandbox", health.is_sandbox);
     if (ctl->json)
         ctl_json(value);
     else

@@ -1,84 +1,91 @@
 #include "ops_metrics.h"
 
+#include "wf_member.h"
 #include "wf_metrics.h"
 
 #include <stdio.h>
-#include <string.h>
 
 static void head(struct wf_buffer *text, const char *name, const char *type, const char *help)
 {
     wf_buffer_format(text, "# HELP endorse_%s %s\n# TYPE endorse_%s %s\n", name, help, name, type);
 }
 
-/* Milliseconds as seconds, exactly. */
-static void seconds(struct wf_buffer *text, wf_time ms)
+static void of_worker(struct wf_buffer *text, const char *name, const json_t *row, int64_t value)
 {
-    wf_buffer_format(text, "%lld.%03lld\n", (long long)(ms / 1000), (long long)(ms % 1000));
+    wf_buffer_format(text, "endorse_%s{worker=\"%s\"} %lld\n", name, wf_text_in(row, "name"),
+                     (long long)value);
 }
 
-static void queue_messages(const struct ops_view *view, struct wf_buffer *text)
+/* Milliseconds as seconds, exactly. */
+static void instant(struct wf_buffer *text, const char *name, const char *label, const char *value,
+                    wf_time ms)
 {
+    wf_buffer_format(text, "endorse_%s{%s=\"%s\"} %lld.%03lld\n", name, label, value,
+                     (long long)(ms / 1000), (long long)(ms % 1000));
+}
+
+static void queue_messages(const struct wf_health *health, struct wf_buffer *text)
+{
+    static const char *const states[] = {"ready", "inflight", "parked", "dead"};
     head(text, "queue_messages", "gauge", "Messages of a program, by what they wait for.");
-    for (unsigned i = 0; i < view->queue_count; i++) {
-        const struct ops_queue *queue = &view->queues[i];
-        const struct {
-            const char *state;
-            int64_t count;
-        } rows[] = {{"ready", queue->ready},
-                    {"inflight", queue->in_flight},
-                    {"parked", queue->parked},
-                    {"dead", queue->dead}};
-        for (unsigned k = 0; k < sizeof rows / sizeof rows[0]; k++)
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        const struct wf_sums *own = &health->programs[service].own;
+        const int64_t counts[] = {own->ready, own->in_flight, own->parked, own->dead};
+        for (unsigned k = 0; own->reported && k < sizeof counts / sizeof counts[0]; k++)
             wf_buffer_format(text, "endorse_queue_messages{program=\"%s\",state=\"%s\"} %lld\n",
-                             queue->program, rows[k].state, (long long)rows[k].count);
+                             wf_service_name(service), states[k], (long long)counts[k]);
     }
 }
 
-static void queue_times(const struct ops_view *view, wf_time now, struct wf_buffer *text)
+static void queue_times(const struct wf_health *health, struct wf_buffer *text)
 {
-    head(text, "queue_oldest_timestamp_seconds", "gauge",
-         "Since when the oldest waiting message waits; now, if none does.");
-    for (unsigned i = 0; i < view->queue_count; i++) {
-        wf_buffer_format(text, "endorse_queue_oldest_timestamp_seconds{program=\"%s\"} ",
-                         view->queues[i].program);
-        seconds(text, now - view->queues[i].oldest_age);
+    static const char oldest[] = "queue_oldest_timestamp_seconds",
+                      due[] = "timer_next_due_timestamp_seconds";
+    head(text, oldest, "gauge", "Since when the oldest waiting message waits; now, if none does.");
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        const struct wf_sums *own = &health->programs[service].own;
+        if (own->reported)
+            instant(text, oldest, "program", wf_service_name(service), health->now - own->oldest);
     }
     head(text, "timers", "gauge", "Deadlines that a program waits for.");
-    for (unsigned i = 0; i < view->queue_count; i++) {
-        if (view->queues[i].timers >= 0)
-            wf_buffer_format(text, "endorse_timers{program=\"%s\"} %lld\n", view->queues[i].program,
-                             (long long)view->queues[i].timers);
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        const struct wf_sums *own = &health->programs[service].own;
+        if (own->reported && own->timers >= 0)
+            wf_buffer_format(text, "endorse_timers{program=\"%s\"} %lld\n",
+                             wf_service_name(service), (long long)own->timers);
     }
-    head(text, "timer_next_due_timestamp_seconds", "gauge",
+    head(text, due, "gauge",
          "When the next deadline of a program comes, if the clock is not advanced.");
-    for (unsigned i = 0; i < view->queue_count; i++) {
-        if (view->queues[i].next_due == WF_NEVER)
-            continue;
-        wf_buffer_format(text, "endorse_timer_next_due_timestamp_seconds{program=\"%s\"} ",
-                         view->queues[i].program);
-        seconds(text, view->queues[i].next_due);
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        const struct wf_sums *own = &health->programs[service].own;
+        if (own->next_due != WF_NEVER)
+            instant(text, due, "program", wf_service_name(service), own->next_due);
     }
 }
 
-static void workers(const struct ops_view *view, wf_time now, struct wf_buffer *text)
+static void worker_instants(const struct wf_health *health, const char *member, const char *name,
+                            const char *help, struct wf_buffer *text)
+{
+    head(text, name, "gauge", help);
+    for (size_t i = 0; i < json_array_size(health->rows); i++) {
+        const json_t *row = json_array_get(health->rows, i);
+        if (wf_health_has_reported(row))
+            instant(text, name, "worker", wf_text_in(row, "name"), wf_number_in(row, member));
+    }
+}
+
+static void workers(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "worker_up", "gauge", "1 if a worker was heard within the last 15 seconds.");
-    for (unsigned i = 0; i < view->row_count; i++)
-        wf_buffer_format(text, "endorse_worker_up{worker=\"%s\"} %d\n", view->rows[i].worker,
-                         !ops_row_is_stale(&view->rows[i], now));
-    head(text, "worker_last_progress_timestamp_seconds", "gauge",
-         "When a worker last committed something, or found that nothing waits.");
-    for (unsigned i = 0; i < view->row_count; i++) {
-        wf_buffer_format(text, "endorse_worker_last_progress_timestamp_seconds{worker=\"%s\"} ",
-                         view->rows[i].worker);
-        seconds(text, view->rows[i].progress);
+    for (size_t i = 0; i < json_array_size(health->rows); i++) {
+        const json_t *row = json_array_get(health->rows, i);
+        if (wf_health_has_reported(row))
+            of_worker(text, "worker_up", row, wf_health_is_live(health, row));
     }
-    head(text, "worker_start_timestamp_seconds", "gauge", "When a worker was started.");
-    for (unsigned i = 0; i < view->row_count; i++) {
-        wf_buffer_format(text, "endorse_worker_start_timestamp_seconds{worker=\"%s\"} ",
-                         view->rows[i].worker);
-        seconds(text, view->rows[i].started);
-    }
+    worker_instants(health, "progress_ms", "worker_last_progress_timestamp_seconds",
+                    "When a worker last committed something, or found that nothing waits.", text);
+    worker_instants(health, "started", "worker_start_timestamp_seconds",
+                    "When a worker was started.", text);
 }
 
 /* Inactive conditions are exported too, so that an alert can clear. */
@@ -92,21 +99,22 @@ static void conditions(const struct wf_health *health, struct wf_buffer *text)
     }
 }
 
-static void audit(const struct ops_view *view, struct wf_buffer *text)
+static void audit(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "audit_alarms", "gauge",
          "Alarms about journals or their copy that nobody has acknowledged.");
-    for (unsigned i = 0; i < view->row_count; i++)
-        if (view->rows[i].has_audit)
-            wf_buffer_format(text, "endorse_audit_alarms{worker=\"%s\"} %lld\n",
-                             view->rows[i].worker, (long long)view->rows[i].audit_alarms);
+    for (size_t i = 0; i < json_array_size(health->rows); i++) {
+        const json_t *row = json_array_get(health->rows, i), *copy = json_object_get(row, "audit");
+        if (json_is_object(copy))
+            of_worker(text, "audit_alarms", row, wf_number_in(copy, "alarms"));
+    }
 }
 
 /* Whole percents: exact bytes would show when a reader hands in scores. */
-static void store(const struct ops_view *view, struct wf_buffer *text)
+static void store(const struct wf_health *health, struct wf_buffer *text)
 {
-    for (unsigned i = 0; i < view->row_count; i++) {
-        const json_t *memory = json_object_get(view->rows[i].beat, "store");
+    for (size_t i = 0; i < json_array_size(health->rows); i++) {
+        const json_t *memory = json_object_get(json_array_get(health->rows, i), "store");
         double most = json_number_value(json_object_get(memory, "most"));
         if (most <= 0)
             continue;
@@ -118,20 +126,20 @@ static void store(const struct ops_view *view, struct wf_buffer *text)
 }
 
 /* The counters that every worker reports, by the runtime's own table. */
-static void worker_counters(const struct ops_view *view, struct wf_buffer *text)
+static void worker_counters(const struct wf_health *health, struct wf_buffer *text)
 {
     for (unsigned i = 0; i < WF_METRIC_COUNT; i++) {
         const char *name = wf_metric_name((enum wf_metric)i);
         bool said = false;
-        for (unsigned k = 0; k < view->row_count; k++) {
-            const json_t *value = json_object_get(view->rows[k].metrics, name);
+        for (size_t k = 0; k < json_array_size(health->rows); k++) {
+            const json_t *row = json_array_get(health->rows, k);
+            const json_t *value = json_object_get(json_object_get(row, "metrics"), name);
             if (!json_is_integer(value) || json_integer_value(value) < 0)
                 continue;
             if (!said)
                 head(text, name, "counter", wf_metric_help((enum wf_metric)i));
             said = true;
-            wf_buffer_format(text, "endorse_%s{worker=\"%s\"} %lld\n", name, view->rows[k].worker,
-                             (long long)json_integer_value(value));
+            of_worker(text, name, row, json_integer_value(value));
         }
     }
 }
@@ -166,18 +174,17 @@ static void own_counters(const struct ops_own *own, struct wf_buffer *text)
                      (unsigned long long)own->registry_entries);
 }
 
-void ops_metrics(const struct ops_view *view, const struct wf_health *health,
-                 const struct ops_own *own, const char *version, wf_time now,
+void ops_metrics(const struct wf_health *health, const struct ops_own *own, const char *version,
                  struct wf_buffer *text)
 {
     head(text, "build_info", "gauge", "The version of this program; the value is always 1.");
     wf_buffer_format(text, "endorse_build_info{version=\"%s\"} 1\n", version);
     conditions(health, text);
-    queue_messages(view, text);
-    queue_times(view, now, text);
-    workers(view, now, text);
-    audit(view, text);
-    store(view, text);
-    worker_counters(view, text);
+    queue_messages(health, text);
+    queue_times(health, text);
+    workers(health, text);
+    audit(health, text);
+    store(health, text);
+    worker_counters(health, text);
     own_counters(own, text);
 }

@@ -1,8 +1,8 @@
-/* ops_metrics.h - the view and the gateway's own counters as Prometheus text.  Pure.  GATEWAY 5. */
+/* ops_metrics.h - the model of operations as Prometheus text, with the gateway's own counters, and as /ops.  Pure.  GATEWAY 5. */
 #ifndef OPS_METRICS_H
 #define OPS_METRICS_H
 
-#include "ops_view.h"
+#include "wf_health.h"
 #include "wf_http.h"
 
 /*      symbol                  name                            what it counts */
@@ -30,8 +30,10 @@ struct ops_own {
     uint64_t registry_entries;
 };
 
-void ops_metrics(const struct ops_view *view, const struct wf_health *health,
-                 const struct ops_own *own, const char *version, wf_time now,
+void ops_metrics(const struct wf_health *health, const struct ops_own *own, const char *version,
                  struct wf_buffer *text);
+/* For ops.html, which also needs "tier". */
+json_t *ops_page_model(const struct wf_health *health,
+                       const struct wf_history waiting[static WF_SERVICE_COUNT]);
 
 #endif

@@ -5,10 +5,7 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "gateway_texts.def"
 
@@ -37,67 +34,34 @@ static const char *tier_sentence(const struct gateway *gateway)
 
 /* ---- reading ---- */
 
-/* Checks that an instance ("endorse-intake.1") is still configured; heartbeats of removed instances
- * stay in Redis. */
-static bool is_expected(const struct gateway *gateway, const char *field)
-{
-    static const char prefix[] = "endorse-";
-    char program[OPS_NAME_MAX + 1];
-    enum wf_service service;
-    unsigned instance = 0;
-    char end = '\0';
-    if (strncmp(field, prefix, sizeof prefix - 1) == 0)
-        field += sizeof prefix - 1;
-    return sscanf(field, "%31[a-z].%u%c", program, &instance, &end) == 2 &&
-           wf_service_find(program, &service) &&
-           instance < wf_config_instances(gateway->config, service);
-}
-
-static void take_beat(void *context, const char *field, struct wf_bytes json)
-{
-    struct gateway *gateway = context;
-    if (is_expected(gateway, field))
-        (void)ops_view_add(&gateway->ops, field, json);
-}
-
 void gateway_read_beats(struct gateway *gateway)
 {
-    struct wf_error error = {0};
+    struct wf_health health;
     if (gateway->monotonic - gateway->ops_read_at < GATEWAY_OPS_MS)
         return;
     gateway->ops_read_at = gateway->monotonic;
-    ops_view_clear(&gateway->ops);
-    if (wf_store_beats(wf_worker_store(gateway->worker), take_beat, gateway, &error) == 0)
+    json_decref(gateway->beats);
+    gateway->beats = json_array();
+    if (wf_snapshot_read(wf_worker_store(gateway->worker), gateway->config, gateway->beats))
         gateway->store_heard_at = gateway->monotonic;
-    ops_view_close(&gateway->ops, gateway->monotonic);
-}
-
-static json_t *expected_rows(const struct gateway *gateway)
-{
-    unsigned instances[WF_SERVICE_COUNT];
-    json_auto_t *reported = ops_view_rows(&gateway->ops), *beats = json_object();
-    for (unsigned i = 0; i < gateway->ops.row_count; i++)
-        (void)json_object_set(beats, gateway->ops.rows[i].worker, json_array_get(reported, i));
-    for (unsigned i = 0; i < WF_SERVICE_COUNT; i++)
-        instances[i] = wf_config_instances(gateway->config, (enum wf_service)i);
-    return wf_snapshot_rows(beats, instances);
+    wf_health_judge(&(struct wf_snapshot){.rows = gateway->beats, .disk_free = -1}, &health);
+    for (unsigned service = 0; service < WF_SERVICE_COUNT; service++) {
+        const struct wf_sums *own = &health.programs[service].own;
+        wf_history_note(&gateway->waiting[service], 10 * WF_MINUTE, gateway->monotonic,
+                        own->ready + own->in_flight);
+    }
 }
 
 static void judge(const struct gateway *gateway, struct wf_health *health)
 {
     wf_time silence = gateway->monotonic - gateway->store_heard_at;
-    json_t *rows = expected_rows(gateway);
-    json_t *supervisor = wf_snapshot_supervisor(wf_config_text(gateway->config, "run_dir"));
-    struct wf_snapshot snapshot = {
-        .now = wall(gateway),
-        .rows = rows,
-        .supervisor = supervisor,
-        .is_store_silent = silence > GATEWAY_READY_MS,
-        .store_heard = gateway->store_heard_at ? wall(gateway) - silence : 0,
-        .disk_free = wf_snapshot_disk_free(wf_config_text(gateway->config, "state_dir"))};
-    wf_health_judge(&snapshot, health);
-    json_decref(supervisor);
-    json_decref(rows);
+    struct wf_snapshot snapshot = {.now = wall(gateway),
+                                   .rows = gateway->beats,
+                                   .is_store_silent = silence > GATEWAY_READY_MS,
+                                   .store_heard =
+                                       gateway->store_heard_at ? wall(gateway) - silence : 0};
+    wf_health_look(snapshot, wf_config_text(gateway->config, "run_dir"),
+                   wf_config_text(gateway->config, "state_dir"), health);
 }
 
 /* ---- the pages ---- */
@@ -136,32 +100,32 @@ static bool wants_workspace(const struct wf_http_request *request)
            !(cookies && strstr(cookies, "endorse-ops="));
 }
 
-void serve_ops(void *context, const struct wf_http_request *request,
-               const struct http_params *params)
+void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
+               const struct http_params *params, page_f *serve)
 {
-    struct gateway *gateway = context;
-    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_OPERATIONS, "/ops");
     const char *staff_url = wf_config_text(gateway->config, "staff_url");
-    json_auto_t *workspace = *staff_url ? json_sprintf("%s/staff/ops", staff_url) : NULL;
-    (void)params;
-    if (workspace && wants_workspace(request)) {
+    if (serve == serve_ops && *staff_url && wants_workspace(request)) {
+        g_autofree char *workspace = g_strconcat(staff_url, "/staff/ops", NULL);
         struct wf_http_response response = {.status = 303};
-        http_field(&response, "Location", json_string_value(workspace));
+        http_field(&response, "Location", workspace);
         wf_http_answer(gateway->site.http, request->ticket, &response);
-        return;
+    } else if (gateway_admits_operator(gateway, request)) {
+        gateway_serve_page(gateway, request, params, serve, true);
     }
-    if (!gateway_admits_operator(gateway, request))
-        return;
+}
+
+void serve_ops(struct page *page)
+{
+    const struct gateway *gateway = page->gateway;
     struct wf_health health;
-    frame.wide = true;
     judge(gateway, &health);
-    struct ops_facts facts = {.now = wall(gateway),
-                              .tier = tier_sentence(gateway),
-                              .tier_known = gateway->tier[0] == 'A' || gateway->tier[0] == 'B',
-                              .health = &health};
-    json_t *model = ops_page_model(&gateway->ops, &facts);
-    wf_put_optional(model, "workspace", json_string_value(workspace));
-    gateway_send_html(gateway, request->ticket, 200, "ops.html", model, &frame);
+    json_t *model = ops_page_model(&health, gateway->waiting);
+    wf_put_text(model, "tier", tier_sentence(gateway));
+    wf_put_flag(model, "is_unsure", gateway->tier[0] != 'A' && gateway->tier[0] != 'B');
+    wf_put_text(model, "staff_url", wf_config_text(gateway->config, "staff_url"));
+    gateway_page_in_english(page, "/ops");
+    page->frame.wide = true;
+    page_show(page, "ops.html", TEXT_OPERATIONS, model);
 }
 
 void serve_metrics(void *context, const struct wf_http_request *request,
@@ -177,7 +141,7 @@ void serve_metrics(void *context, const struct wf_http_request *request,
         return;
     memcpy(own.counters, gateway->counters, sizeof own.counters);
     judge(gateway, &health);
-    ops_metrics(&gateway->ops, &health, &own, WF_VERSION, wall(gateway), &text);
+    ops_metrics(&health, &own, WF_VERSION, &text);
     struct wf_http_response response = {.status = 200,
                                         .type = "text/plain; version=0.0.4; charset=utf-8",
                                         .body = wf_buffer_bytes(&text)};
@@ -200,7 +164,7 @@ static json_t *letter_model(const Endorse__V1__DeadLetter *letter)
     return row;
 }
 
-static void show_dead(struct page *page)
+void serve_ops_dead(struct page *page)
 {
     Endorse__V1__DeadList list = ENDORSE__V1__DEAD_LIST__INIT;
     enum wf_service service;
@@ -230,11 +194,4 @@ static void show_dead(struct page *page)
     wf_put(model, "letters", letters);
     page->frame.wide = true;
     page_show_status(page, is_whole ? 200 : 503, "dead.html", TEXT_DEAD_LETTERS, model);
-}
-
-void serve_ops_dead(void *context, const struct wf_http_request *request,
-                    const struct http_params *params)
-{
-    if (gateway_admits_operator(context, request))
-        gateway_serve_page(context, request, params, show_dead, true);
 }

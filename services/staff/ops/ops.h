@@ -21,33 +21,15 @@ enum { OPS_PATIENCE_MS = 4000 };
 
 /* ---- ops_snapshot.c: what the heartbeats show ---- */
 
-struct ops_snapshot {
-    json_t *rows; /* as in struct wf_snapshot; they live as long as the page's run */
-    wf_time wall;
-    struct wf_health health;
-};
-void ops_look(struct page *page, struct ops_snapshot *snapshot);
-bool ops_holds(const struct ops_snapshot *snapshot, enum wf_condition condition);
-/* The row of an instance that can be asked; NULL if it is silent or the store is away. */
-const json_t *ops_live_row(const struct ops_snapshot *snapshot, enum wf_service service,
-                           unsigned instance);
-bool ops_is_running(struct page *page, const struct ops_snapshot *snapshot,
-                    enum wf_service service);
-
-/* What waits for a program.  Messages from or for the exam are never counted. */
-struct ops_backlog {
-    int64_t count;
-    wf_time oldest; /* an age */
-};
-struct ops_backlog ops_backlog(const json_t *rows, enum wf_service service);
+/* Its rows live as long as the page's run; there are none if the store does not answer. */
+void ops_look(struct page *page, struct wf_health *health);
 wf_time ops_sample(struct wf_worker *worker, wf_time monotonic);
-/* {"points", "most"} of the last 24 hours, or NULL while there is too little to draw. */
+/* A program's backlog over the last 24 hours (wf_history_plot). */
 json_t *ops_plot(enum wf_service service);
 
 /* ---- ops_words.c ---- */
 
-const char *ops_duration(struct page *page, wf_time length); /* "9 minutes" */
-const char *ops_moment(struct page *page, wf_time time);     /* date and time; "" for 0 */
+const char *ops_moment(struct page *page, wf_time time); /* date and time; "" for 0 */
 /* [{"words"} or {"code"}]: the sentence, split at its backticks. */
 json_t *ops_with_code(const char *sentence);
 /* Adds an empty object to the model's list, and lends it. */
@@ -65,22 +47,22 @@ page_f ops_health;
 
 page_f ops_dead, ops_dead_trial, ops_dead_retry, ops_dead_discard, ops_dead_restore;
 /* All programs' dead letters: {"letters", "discarded", "confidential", "more", "lastMended", "incomplete"}. */
-json_t *ops_dead_letters(struct page *page, const struct ops_snapshot *snapshot, const char *find);
+json_t *ops_dead_letters(struct page *page, const struct wf_health *health, const char *find);
 /* What the letters on one card share. */
 const char *ops_dead_cause(struct page *page, const json_t *letter);
 const char *ops_dead_heading(const json_t *letter);
 const char *ops_dead_summary(struct page *page, const json_t *all);
 
 page_f ops_mail, ops_mail_resend, ops_mail_today, ops_undelivered;
-const char *ops_mail_part(struct page *page, const struct ops_snapshot *snapshot);
+const char *ops_mail_part(struct page *page, const struct wf_health *health);
 /* The finding that says no email leaves, or NULL. */
-const struct wf_finding *ops_mail_trouble(const struct ops_snapshot *snapshot);
+const struct wf_finding *ops_mail_trouble(const struct wf_health *health);
 
 page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
-const char *ops_portals_part(struct page *page, const struct ops_snapshot *snapshot, size_t most);
+const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t most);
 
 page_f ops_queues, ops_queue_change;
-const char *ops_queues_part(struct page *page, const struct ops_snapshot *snapshot);
-void ops_queues_alarm(struct page *page, const struct ops_snapshot *snapshot);
+const char *ops_queues_part(struct page *page, const struct wf_health *health);
+void ops_queues_alarm(struct page *page, const struct wf_health *health);
 
 #endif

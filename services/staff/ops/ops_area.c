@@ -35,10 +35,10 @@ static const struct staff_link links[] = {
 
 static void frame(struct page *page)
 {
-    struct ops_snapshot snapshot;
-    ops_look(page, &snapshot);
-    ops_queues_alarm(page, &snapshot);
-    if (!page->policy && ops_mail_trouble(&snapshot))
+    struct wf_health health;
+    ops_look(page, &health);
+    ops_queues_alarm(page, &health);
+    if (!page->policy && ops_mail_trouble(&health))
         staff_alarm(page, TEXT_NO_MAIL_LEAVES, NULL, staff_url(page, "/mail"));
 }
 

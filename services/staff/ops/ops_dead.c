@@ -103,7 +103,7 @@ static void take_cards(struct page *page, enum wf_service service, const json_t 
         (void)json_object_set(all, "lastMended", json_object_get(answer, "lastMended"));
 }
 
-json_t *ops_dead_letters(struct page *page, const struct ops_snapshot *snapshot, const char *find)
+json_t *ops_dead_letters(struct page *page, const struct wf_health *health, const char *find)
 {
     json_t *all = page_keep(page, json_pack("{s:{}}", "confidential"));
     Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
@@ -115,7 +115,7 @@ json_t *ops_dead_letters(struct page *page, const struct ops_snapshot *snapshot,
     for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {
         call.to = wf_service_name(service);
         for (call.instance = 0; call.instance < page_instances(page, service); call.instance++) {
-            const json_t *answer = ops_live_row(snapshot, service, call.instance)
+            const json_t *answer = wf_health_live_row(health, service, call.instance)
                                        ? page_query(page, &call)->json
                                        : NULL;
             if (answer)
@@ -178,10 +178,10 @@ const char *ops_dead_summary(struct page *page, const json_t *all)
 
 void ops_dead(struct page *page)
 {
-    struct ops_snapshot snapshot;
+    struct wf_health health;
     const char *find = page_field(page, "find");
-    ops_look(page, &snapshot);
-    json_t *all = ops_dead_letters(page, &snapshot, ops_sought(page)), *model = json_copy(all);
+    ops_look(page, &health);
+    json_t *all = ops_dead_letters(page, &health, ops_sought(page)), *model = json_copy(all);
     json_t *cards = cards_of(page, all);
     wf_time last = wf_number_in(all, "lastMended");
     (void)json_object_set(model, "cards", cards);

@@ -10,43 +10,44 @@ struct fact {
     const char *sentence;
     bool is_worrying;
 };
-typedef struct fact fact_f(struct page *page, const struct ops_snapshot *snapshot);
+typedef struct fact fact_f(struct page *page, const struct wf_health *health);
 
 /* ---- facts ---- */
 
-static bool are_all_running(struct page *page, const struct ops_snapshot *snapshot)
+static bool are_all_running(const struct wf_health *health)
 {
     for (unsigned service = 0; service < WF_GATEWAY; service++) {
-        if (!ops_is_running(page, snapshot, (enum wf_service)service))
+        if (!wf_health_is_running(health, (enum wf_service)service))
             return false;
     }
     return true;
 }
 
-static struct fact mail_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact mail_fact(struct page *page, const struct wf_health *health)
 {
-    if (json_object_get(ops_live_row(snapshot, WF_COURIER, 0), "halt"))
+    (void)page;
+    if (health->programs[WF_COURIER].halt)
         return (struct fact){TEXT_ITS_QUEUE_STANDS, true};
-    return (struct fact){ops_is_running(page, snapshot, WF_COURIER) ? TEXT_MAIL_FINE : NULL, false};
+    return (struct fact){wf_health_is_running(health, WF_COURIER) ? TEXT_MAIL_FINE : NULL, false};
 }
 
-static struct fact dead_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact dead_fact(struct page *page, const struct wf_health *health)
 {
-    return (struct fact){are_all_running(page, snapshot) ? TEXT_DEAD_FINE : NULL, false};
+    (void)page;
+    return (struct fact){are_all_running(health) ? TEXT_DEAD_FINE : NULL, false};
 }
 
-static struct fact portals_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact portals_fact(struct page *page, const struct wf_health *health)
 {
-    struct fact courier = mail_fact(page, snapshot);
+    struct fact courier = mail_fact(page, health);
     if (!courier.sentence || courier.is_worrying)
         return courier;
-    return (struct fact){ops_is_running(page, snapshot, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL,
-                         false};
+    return (struct fact){wf_health_is_running(health, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL, false};
 }
 
-static struct fact storage_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact storage_fact(struct page *page, const struct wf_health *health)
 {
-    const json_t *store = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "store");
+    const json_t *store = json_object_get(wf_health_live_row(health, WF_AUDIT, 0), "store");
     int64_t used = wf_number_in(store, "used"), most = wf_number_in(store, "most");
     if (!most)
         return (struct fact){0};
@@ -54,46 +55,44 @@ static struct fact storage_fact(struct page *page, const struct ops_snapshot *sn
         page_say(page, TEXT_STORAGE_FINE, {"percent", wf_number(100 * used / most + 1)}), false};
 }
 
-static struct fact work_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact work_fact(struct page *page, const struct wf_health *health)
 {
     wf_time oldest = 0;
     for (unsigned service = 0; service < WF_SERVICE_COUNT; service++)
-        oldest = MAX(oldest, ops_backlog(snapshot->rows, (enum wf_service)service).oldest);
+        oldest = MAX(oldest, health->programs[service].backlog_age);
     if (oldest >= late_after)
-        return (struct fact){page_say(page, TEXT_WORK_LATE, {"age", ops_duration(page, oldest)}),
-                             true};
-    return (struct fact){are_all_running(page, snapshot) ? TEXT_WORK_FINE : NULL, false};
+        return (struct fact){page_say(page, TEXT_WORK_LATE, {"age", wf_age_words(oldest)}), true};
+    return (struct fact){are_all_running(health) ? TEXT_WORK_FINE : NULL, false};
 }
 
-static struct fact programs_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact programs_fact(struct page *page, const struct wf_health *health)
 {
-    size_t count = json_array_size(snapshot->rows);
+    size_t count = json_array_size(health->rows);
     wf_time started = 0;
-    if (snapshot->health.starting[0])
-        return (struct fact){page_say(page, TEXT_STARTING, {"programs", snapshot->health.starting}),
-                             true};
+    if (health->starting[0])
+        return (struct fact){page_say(page, TEXT_STARTING, {"programs", health->starting}), true};
     for (size_t i = 0; i < count; i++)
-        started = MAX(started, wf_number_in(json_array_get(snapshot->rows, i), "started"));
+        started = MAX(started, wf_number_in(json_array_get(health->rows, i), "started"));
     return (struct fact){page_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
-                                  {"age", ops_duration(page, snapshot->wall - started)}),
+                                  {"age", wf_age_words(health->now - started)}),
                          false};
 }
 
-static struct fact backup_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact backup_fact(struct page *page, const struct wf_health *health)
 {
-    const json_t *backup = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "backup");
+    const json_t *backup = json_object_get(wf_health_live_row(health, WF_AUDIT, 0), "backup");
     wf_time saved = wf_number_in(backup, "saved_ms"), checked = wf_number_in(backup, "checked_ms");
     if (!saved)
         return (struct fact){0};
     return (struct fact){page_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
-                                  {"saved", ops_duration(page, snapshot->wall - saved)},
-                                  {"checked", ops_duration(page, snapshot->wall - checked)}),
+                                  {"saved", wf_age_words(health->now - saved)},
+                                  {"checked", wf_age_words(health->now - checked)}),
                          false};
 }
 
-static struct fact audit_fact(struct page *page, const struct ops_snapshot *snapshot)
+static struct fact audit_fact(struct page *page, const struct wf_health *health)
 {
-    const json_t *audit = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "audit");
+    const json_t *audit = json_object_get(wf_health_live_row(health, WF_AUDIT, 0), "audit");
     (void)page;
     return (struct fact){
         strcmp(wf_text_in(audit, "state"), "following") == 0 ? TEXT_AUDIT_FINE : NULL, false};
@@ -156,7 +155,7 @@ static void add_line(json_t *item, const char *sentence, const char *detail, con
     wf_put(line, "help", ops_with_code(help));
 }
 
-static void add_finding(struct page *page, const struct ops_snapshot *snapshot,
+static void add_finding(struct page *page, const struct wf_health *health,
                         enum wf_condition condition, json_t *item)
 {
     /* These have a button here, so the table's advice for the terminal gives way. */
@@ -166,10 +165,10 @@ static void add_finding(struct page *page, const struct ops_snapshot *snapshot,
         [WF_CONDITION_WEBHOOK_DEAD] = TEXT_HELP_WEBHOOK,
         [WF_CONDITION_PAUSED] = TEXT_HELP_PAUSED};
     const struct wf_condition_row *row = wf_condition_row(condition);
-    const struct wf_finding *finding = &snapshot->health.findings[condition];
+    const struct wf_finding *finding = &health->findings[condition];
     /* Its own count and time include the exam's letters. */
     if (condition == WF_CONDITION_PARKED) {
-        add_line(item, ops_dead_summary(page, ops_dead_letters(page, snapshot, "")), "",
+        add_line(item, ops_dead_summary(page, ops_dead_letters(page, health, "")), "",
                  TEXT_HELP_DEAD);
         return;
     }
@@ -181,30 +180,29 @@ static void add_finding(struct page *page, const struct ops_snapshot *snapshot,
         return;
     }
     /* Only trouble tells its time: that of a paper or a reader's email could reveal whose it is. */
-    const char *age = row->is_trouble && finding->since
-                          ? ops_duration(page, snapshot->wall - finding->since)
-                          : "";
+    const char *age =
+        row->is_trouble && finding->since ? wf_age_words(health->now - finding->since) : "";
     const char *sentence =
         page_format(page, "%s %s", row->sentence, page_say(page, TEXT_BEGAN, {"age", age}));
     add_line(item, sentence, condition == WF_CONDITION_PAUSED ? "" : finding->detail,
              helps[condition] ? helps[condition] : row->remedy);
 }
 
-static enum verdict answer(struct page *page, const struct ops_snapshot *snapshot,
+static enum verdict answer(struct page *page, const struct wf_health *health,
                            const struct question *question, json_t *item)
 {
     enum verdict verdict = FINE;
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         enum wf_condition condition = (enum wf_condition)i;
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (!ops_holds(snapshot, condition) || question_of(row->id) != question)
+        if (!health->findings[condition].holds || question_of(row->id) != question)
             continue;
-        add_finding(page, snapshot, condition, item);
+        add_finding(page, health, condition, item);
         verdict = row->is_trouble || verdict == TROUBLE ? TROUBLE : WATCH;
     }
     if (verdict != FINE)
         return verdict;
-    struct fact fact = question->fact(page, snapshot);
+    struct fact fact = question->fact(page, health);
     add_line(item, fact.sentence, "", fact.sentence ? "" : question->if_unknown);
     if (!fact.sentence)
         return UNKNOWN;
@@ -232,7 +230,7 @@ static const char *summary(struct page *page, json_t *const items[static VERDICT
     return sentence;
 }
 
-static json_t *questions_model(struct page *page, const struct ops_snapshot *snapshot)
+static json_t *questions_model(struct page *page, const struct wf_health *health)
 {
     static const char *const tags[VERDICTS] = {"ok", "none", "watch", "bad"};
     static const char *const words[VERDICTS] = {"", TEXT_UNKNOWN, TEXT_WATCH, TEXT_TROUBLE};
@@ -241,7 +239,7 @@ static json_t *questions_model(struct page *page, const struct ops_snapshot *sna
         items[verdict] = page_keep(page, json_array());
     for (size_t i = 0; i < G_N_ELEMENTS(questions); i++) {
         json_t *item = json_pack("{s:s}", "question", questions[i].text);
-        enum verdict verdict = answer(page, snapshot, &questions[i], item);
+        enum verdict verdict = answer(page, health, &questions[i], item);
         wf_put_text(item, "tag", tags[verdict]);
         wf_put_text(item, "verdict", words[verdict]);
         wf_put_text(item, "path", verdict == UNKNOWN ? "" : questions[i].path);
@@ -257,12 +255,12 @@ static json_t *questions_model(struct page *page, const struct ops_snapshot *sna
 
 void ops_health(struct page *page)
 {
-    struct ops_snapshot snapshot;
-    ops_look(page, &snapshot);
-    json_t *model = questions_model(page, &snapshot);
-    wf_put_text(model, "checked", ops_moment(page, snapshot.wall));
-    wf_put_text(model, "mail", ops_mail_part(page, &snapshot));
-    wf_put_text(model, "portals", ops_portals_part(page, &snapshot, PORTALS_SHOWN));
-    wf_put_text(model, "queues", ops_queues_part(page, &snapshot));
+    struct wf_health health;
+    ops_look(page, &health);
+    json_t *model = questions_model(page, &health);
+    wf_put_text(model, "checked", ops_moment(page, health.now));
+    wf_put_text(model, "mail", ops_mail_part(page, &health));
+    wf_put_text(model, "portals", ops_portals_part(page, &health, PORTALS_SHOWN));
+    wf_put_text(model, "queues", ops_queues_part(page, &health));
     page_show(page, "ops_health.html", TEXT_HEALTH, model);
 }

@@ -27,12 +27,12 @@ static const struct cause *cause_of(const json_t *row)
     return causes;
 }
 
-const struct wf_finding *ops_mail_trouble(const struct ops_snapshot *snapshot)
+const struct wf_finding *ops_mail_trouble(const struct wf_health *health)
 {
-    enum wf_condition condition = ops_holds(snapshot, WF_CONDITION_MAIL_REFUSED)
+    enum wf_condition condition = health->findings[WF_CONDITION_MAIL_REFUSED].holds
                                       ? WF_CONDITION_MAIL_REFUSED
                                       : WF_CONDITION_MAIL_UNREACHABLE;
-    return ops_holds(snapshot, condition) ? &snapshot->health.findings[condition] : NULL;
+    return health->findings[condition].holds ? &health->findings[condition] : NULL;
 }
 
 /* ---- asking the couriers ---- */
@@ -144,9 +144,9 @@ static void add_cause(struct page *page, json_t *found, json_t *model)
     }
 }
 
-const char *ops_mail_part(struct page *page, const struct ops_snapshot *snapshot)
+const char *ops_mail_part(struct page *page, const struct wf_health *health)
 {
-    json_t *all = ops_is_running(page, snapshot, WF_COURIER)
+    json_t *all = wf_health_is_running(health, WF_COURIER)
                       ? ask_causes(page, page_field(page, "run"), 0)
                       : NULL;
     json_auto_t *model = begin_model(page, all);
@@ -159,18 +159,18 @@ const char *ops_mail_part(struct page *page, const struct ops_snapshot *snapshot
                 add_cause(page, found, model);
         }
     }
-    if (ops_holds(snapshot, WF_CONDITION_DESK_MAILS_FAILED))
+    if (health->findings[WF_CONDITION_DESK_MAILS_FAILED].holds)
         ops_add_weeks(page, ask_exam_weeks(page), model);
     return page_render(page, "ops_mail.html", model);
 }
 
 void ops_mail(struct page *page)
 {
-    struct ops_snapshot snapshot;
-    ops_look(page, &snapshot);
-    page_show(page, "ops_part.html", TEXT_MAILS_STUCK,
-              json_pack("{s:s,s:s}", "heading", TEXT_MAILS_STUCK, "part",
-                        ops_mail_part(page, &snapshot)));
+    struct wf_health health;
+    ops_look(page, &health);
+    page_show(
+        page, "ops_part.html", TEXT_MAILS_STUCK,
+        json_pack("{s:s,s:s}", "heading", TEXT_MAILS_STUCK, "part", ops_mail_part(page, &health)));
 }
 
 /* ---- for a coordinator ---- */
@@ -226,7 +226,7 @@ static void add_failed_line(struct page *page, struct staff_todo todo)
 
 void ops_mail_today(struct page *page)
 {
-    struct ops_snapshot snapshot;
+    struct wf_health health;
     const char *url = staff_url(page, "/undelivered");
     struct staff_todo todo = {.key = "mail-server",
                               .title = TEXT_TODAY_NO_MAIL,
@@ -234,14 +234,14 @@ void ops_mail_today(struct page *page)
                               .url = url,
                               .button = TEXT_SEE_EMAILS,
                               .button_url = url};
-    ops_look(page, &snapshot);
-    const struct wf_finding *trouble = ops_mail_trouble(&snapshot);
+    ops_look(page, &health);
+    const struct wf_finding *trouble = ops_mail_trouble(&health);
     if (trouble) {
         todo.since = trouble->since +
-                     wf_number_in(ops_live_row(&snapshot, WF_COURIER, 0), "clock_offset_ms");
+                     wf_number_in(wf_health_live_row(&health, WF_COURIER, 0), "clock_offset_ms");
         staff_todo(page, &todo);
     }
-    if (ops_holds(&snapshot, WF_CONDITION_MAILS_FAILED))
+    if (health.findings[WF_CONDITION_MAILS_FAILED].holds)
         add_failed_line(page, todo);
 }
 

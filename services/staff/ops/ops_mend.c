@@ -65,9 +65,9 @@ static bool is_confidential(struct page *page)
 
 static const json_t *letters_now(struct page *page)
 {
-    struct ops_snapshot snapshot;
-    ops_look(page, &snapshot);
-    return json_object_get(ops_dead_letters(page, &snapshot, ops_sought(page)), "letters");
+    struct wf_health health;
+    ops_look(page, &health);
+    return json_object_get(ops_dead_letters(page, &health, ops_sought(page)), "letters");
 }
 
 /* ---- the trial ---- */

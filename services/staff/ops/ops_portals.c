@@ -92,8 +92,7 @@ static void describe(struct page *page, const portal_row *portal, json_t *row)
     wf_put_text(row, "prefix", portal->id_prefix);
     wf_put_flag(row, "bars_readers", portal->bars_readers);
     wf_put_text(row, "heard",
-                portal->last_heard_ms ? ops_duration(page, page->web.now - portal->last_heard_ms)
-                                      : "");
+                portal->last_heard_ms ? wf_age_words(page->web.now - portal->last_heard_ms) : "");
     wf_put_text(row, "webhook", webhook_in_words(portal));
     wf_put_text(row, "answer",
                 is_troubled(portal) ? answer_in_words(page, portal->webhook_answer) : "");
@@ -108,10 +107,10 @@ static void describe(struct page *page, const portal_row *portal, json_t *row)
                                 (unsigned long long)portal->outcomes));
 }
 
-const char *ops_portals_part(struct page *page, const struct ops_snapshot *snapshot, size_t most)
+const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t most)
 {
     g_autoptr(GPtrArray) portals =
-        ops_is_running(page, snapshot, WF_INTAKE) ? ask_portals(page, 0) : NULL;
+        wf_health_is_running(health, WF_INTAKE) ? ask_portals(page, 0) : NULL;
     json_auto_t *model =
         json_pack("{s:b,s:b}", "known", portals != NULL, "any", portals && portals->len);
     for (guint i = 0; portals && i < portals->len; i++) {
@@ -128,11 +127,11 @@ const char *ops_portals_part(struct page *page, const struct ops_snapshot *snaps
 
 void ops_portals(struct page *page)
 {
-    struct ops_snapshot snapshot;
-    ops_look(page, &snapshot);
+    struct wf_health health;
+    ops_look(page, &health);
     page_show(page, "ops_part.html", TEXT_PORTALS,
               json_pack("{s:s,s:s}", "heading", TEXT_PORTALS, "part",
-                        ops_portals_part(page, &snapshot, SIZE_MAX)));
+                        ops_portals_part(page, &health, SIZE_MAX)));
 }
 
 /* Takes the model. */

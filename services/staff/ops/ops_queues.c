@@ -23,16 +23,10 @@ static const struct change {
 
 /* ---- showing ---- */
 
-/* The instance that keeps a program's pause is the first to tell of it. */
-static const json_t *halt_of(struct page *page, const struct ops_snapshot *snapshot,
-                             const struct queue *queue)
+static const json_t *halt_of(const struct wf_health *health, const struct queue *queue)
 {
-    const json_t *halt = NULL;
-    for (enum wf_service service = queue->first; service <= queue->last && !halt; service++) {
-        unsigned keeper = wf_partition("all") % MAX(page_instances(page, service), 1);
-        halt = json_object_get(ops_live_row(snapshot, service, keeper), "halt");
-    }
-    return halt;
+    const json_t *halt = health->programs[queue->first].halt;
+    return halt ? halt : health->programs[queue->last].halt;
 }
 
 static const char *state_in_words(const json_t *halt, bool is_anything_moving)
@@ -42,52 +36,51 @@ static const char *state_in_words(const json_t *halt, bool is_anything_moving)
     return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
 }
 
-static void add_queue(struct page *page, const struct ops_snapshot *snapshot,
-                      const struct queue *queue, json_t *model)
+static void add_queue(const struct wf_health *health, const struct queue *queue, json_t *model)
 {
-    const json_t *halt = halt_of(page, snapshot, queue);
-    struct ops_backlog backlog = ops_backlog(snapshot->rows, queue->first);
+    const json_t *halt = halt_of(health, queue);
+    const struct wf_program_health *program = &health->programs[queue->first];
     json_t *row = ops_add_row(model, "rows");
     wf_put_text(row, "word", queue->word);
     wf_put_text(row, "name", queue->name);
     wf_put_flag(row, "blind", queue->first == WF_EXAM);
     wf_put_flag(row, "silent",
-                !ops_is_running(page, snapshot, queue->first) ||
-                    !ops_is_running(page, snapshot, queue->last));
-    wf_put_number(row, "waiting", backlog.count);
-    wf_put_text(row, "oldest", backlog.count ? ops_duration(page, backlog.oldest) : "");
+                !wf_health_is_running(health, queue->first) ||
+                    !wf_health_is_running(health, queue->last));
+    wf_put_number(row, "waiting", program->backlog);
+    wf_put_text(row, "oldest", program->backlog ? wf_age_words(program->backlog_age) : "");
     wf_put(row, "plot", ops_plot(queue->first));
     wf_put_flag(model, halt ? "any_halted" : "any_running", true);
     if (!halt)
         return;
-    wf_put_text(row, "halted", state_in_words(halt, backlog.count > 0));
-    wf_put_text(row, "age", ops_duration(page, snapshot->wall - wf_number_in(halt, "since")));
+    wf_put_text(row, "halted", state_in_words(halt, program->backlog > 0));
+    wf_put_text(row, "age", wf_age_words(health->now - wf_number_in(halt, "since")));
 }
 
-const char *ops_queues_part(struct page *page, const struct ops_snapshot *snapshot)
+const char *ops_queues_part(struct page *page, const struct wf_health *health)
 {
-    json_auto_t *model = json_pack("{s:b}", "known", json_array_size(snapshot->rows) > 0);
+    json_auto_t *model = json_pack("{s:b}", "known", json_array_size(health->rows) > 0);
     for (size_t i = 0; i < G_N_ELEMENTS(queues); i++)
-        add_queue(page, snapshot, &queues[i], model);
+        add_queue(health, &queues[i], model);
     return page_render(page, "ops_queues.html", model);
 }
 
 void ops_queues(struct page *page)
 {
-    struct ops_snapshot snapshot;
-    ops_look(page, &snapshot);
+    struct wf_health health;
+    ops_look(page, &health);
     page_show(
         page, "ops_part.html", TEXT_QUEUES,
-        json_pack("{s:s,s:s}", "heading", TEXT_QUEUES, "part", ops_queues_part(page, &snapshot)));
+        json_pack("{s:s,s:s}", "heading", TEXT_QUEUES, "part", ops_queues_part(page, &health)));
 }
 
-void ops_queues_alarm(struct page *page, const struct ops_snapshot *snapshot)
+void ops_queues_alarm(struct page *page, const struct wf_health *health)
 {
     const char *names[G_N_ELEMENTS(queues)];
     struct wf_buffer list = {0};
     size_t count = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(queues); i++) {
-        if (halt_of(page, snapshot, &queues[i]))
+        if (halt_of(health, &queues[i]))
             names[count++] = queues[i].name;
     }
     if (!count)

@@ -1,22 +1,6 @@
 /* Small pieces of the models. */
 #include "ops.h"
 
-const char *ops_duration(struct page *page, wf_time length)
-{
-    static const struct {
-        wf_time length;
-        const char *one, *many;
-    } units[] = {{WF_DAY, TEXT_DAY, TEXT_DAYS},
-                 {WF_HOUR, TEXT_HOUR, TEXT_HOURS},
-                 {WF_MINUTE, TEXT_MINUTE, TEXT_MINUTES}};
-    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
-        if (length >= units[i].length)
-            return page_format(page, "%s",
-                               wf_counted(length / units[i].length, units[i].one, units[i].many));
-    }
-    return TEXT_UNDER_A_MINUTE;
-}
-
 const char *ops_moment(struct page *page, wf_time time)
 {
     if (!time)
