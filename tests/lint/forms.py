@@ -30,6 +30,8 @@ FORBIDDEN = [
      r'json_object_del\(|wf_put\w*\(\w+, "\w+",[^;]*\b(state|application|registration|person|entry|rater|brief)->',
      "a record is shown by a row in application_members.def or person_members.def"),
     (r"services/staff/files/.*\.c", r'g_str_has_suffix\(\w+, "_', "application_members.def names the words beside a member"),
+    (r"services/.*\.c", r'\bwf_store_beats\(|wf_number_in\(\w+, "in_flight"\)|<polyline|"%lld min"',
+     "heartbeats, their sums, durations, and plots: wf_health.h"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),
