@@ -90,17 +90,19 @@ def main():
 
         # A mistake: nothing stops, the old rules stay, and the place of the mistake is told wherever one looks.
         edit(rules, "CoAIMH.conf", "shows_inactive = false", "shows_inactive = perhaps")
+        with open(os.path.join(rules, "CoAIMH.conf"), encoding="utf-8") as file:
+            place = next(f"CoAIMH.conf:{number}" for number, line in enumerate(file, 1) if "perhaps" in line)
         os.kill(system.running_pid("intake.0"), signal.SIGHUP)
         wait_until("intake tells of it", lambda: rules_of(system)["intake.0"]["error"])
         told = rules_of(system)["intake.0"]
-        assert told["error"].startswith("CoAIMH.conf:6: shows_inactive:"), told
+        assert told["error"].startswith(f"{place}: shows_inactive:"), told
         assert {told["digest"]} == digests
         assert '"id":"RELOAD-REFUSED"' in system.log("intake.0")
         code, said = reload(system)
-        assert code == REFUSED and said.count("kept the old rules") == len(READERS) and "CoAIMH.conf:6" in said, said
+        assert code == REFUSED and said.count("kept the old rules") == len(READERS) and place in said, said
         status = system.doors.ctl("status", may_fail=True)
-        assert not status["well"] and "CoAIMH.conf:6" in status["rules"], status["rules"]
-        wait_until("/ops shows it", lambda: b"CoAIMH.conf:6" in fetch(system.http + "/ops").body)
+        assert not status["well"] and place in status["rules"], status["rules"]
+        wait_until("/ops shows it", lambda: place.encode() in fetch(system.http + "/ops").body)
         wait_until("it is counted", lambda: system.metric("endorse_reloads_refused_total", worker="intake.0") == 2)
         assert portal.post(registration("works-on", "A-1")).status == 202
 

@@ -232,10 +232,13 @@ START_TEST(an_escape_cannot_make_a_text_unreadable)
     copy_folder(0);
     char *good = saved(0, "UTF-8", &(gsize){0});
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        char **parts = g_strsplit(good, "Colorado", 2);
+        char **parts = g_strsplit(good, "Colorado Association", 2);
         char *bad = g_strjoinv(names[i], parts);
         char *text = reading(0, bad, strlen(bad));
-        ck_assert_msg(g_str_has_prefix(text, "CoAIMH.conf:2: name: one line of UTF-8"), "%s", text);
+        g_auto(GStrv) lines = g_strsplit(parts[0], "\n", -1);
+        g_autofree char *wanted =
+            g_strdup_printf("CoAIMH.conf:%u: name: one line of UTF-8", g_strv_length(lines));
+        ck_assert_msg(g_str_has_prefix(text, wanted), "%s", text);
         g_free(text);
         g_free(bad);
         g_strfreev(parts);

@@ -6,7 +6,7 @@
  * records the edition it used.  network.conf holds what the whole network has in common; on each
  * date the newest figure of the association's own file counts, else the newest of network.conf, so
  * an association's file shows only what is its own.  Figures carry their source in the file's
- * comments (keys of the domain dossier) or "# assumed". */
+ * comments (a name from the list at its head) or "# assumed". */
 #ifndef WF_POLICY_H
 #define WF_POLICY_H
 
