@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A17 in a real browser: desk, exam and intake are killed (-9) between any two steps of a reader, and each button is pressed twice at
+"""In a real browser: desk, exam and intake are killed (-9) between any two steps of a reader, and each button is pressed twice at
 once.  The session, the draft and the code stay; no sheet is lost or doubled, and no connection is said where one types."""
 import os
 import subprocess

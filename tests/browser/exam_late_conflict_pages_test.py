@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A6 in a real browser: after locking it turns out that a reader works where the writer does.  The sheet is set aside: its page is
+"""In a real browser: after locking it turns out that a reader works where the writer does.  The sheet is set aside: its page is
 gone, an open tab of it too; a fresh reader gets a code of their own; the other reader's pages stay the same bytes."""
 from browser import Browser
 from desk_pages import GONE, Pages, assert_same

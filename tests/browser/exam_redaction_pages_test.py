@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A9 in a real browser: what both readers see of an essay that holds the writer's own name, a misspelt surname, the nickname, the agency
+"""In a real browser: what both readers see of an essay that holds the writer's own name, a misspelt surname, the nickname, the agency
 and the vignette's people; and of an answer of which redaction leaves nothing."""
 from browser import Browser
 from desk_pages import Pages
@@ -57,7 +57,7 @@ def main():
         exams.sit(case, (FIRST, SECOND))
         redact(exams)
         first, second = (pages.reader(each).enter() for each in exams.asked(2, before=mark))
-        assert exams.readers[2] not in (first.examiner, second.examiner), "a colleague of the writer was asked (A5)"
+        assert exams.readers[2] not in (first.examiner, second.examiner), "a colleague of the writer was asked"
         assert check(first, first.new_code()) == check(second, second.new_code()), "both readers do not have the same text"
         pages.check_console()
     print("exam_redaction_pages_test: ok")

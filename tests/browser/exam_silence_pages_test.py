@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A7 in a real browser: while the first of two readers goes from a draft to a locked sheet and the last question, nothing that the other
+"""In a real browser: while the first of two readers goes from a draft to a locked sheet and the last question, nothing that the other
 reader, operations, the coordinator, the portal or the public can ask changes by a byte.  The second sheet then shows that each of
 these places is looked at."""
 import os

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A10 in a real browser, with the clock advanced: one reader never answers, another opens the text and stalls.  Each place goes to
+"""In a real browser, with the clock advanced: one reader never answers, another opens the text and stalls.  Each place goes to
 somebody else under a new code; in the old tab the next act leads where an act on nothing leads; the draft stays with nobody."""
 import datetime
 

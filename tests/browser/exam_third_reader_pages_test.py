@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A2 and A16 in a real browser: what a third reader, and later the two of an appeal, see from the mail to the locked sheet is in DOM,
+"""In a real browser: what a third reader, and later the two of an appeal, see from the mail to the locked sheet is in DOM,
 bytes and accessible names what the first reader saw.  Nobody can tell why they were asked."""
 import datetime
 import re

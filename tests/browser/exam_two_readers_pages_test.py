@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A1 in a real browser: two papers, two readers each, from the link in a mail to the locked sheet; the portal, the public pages and the
+"""In a real browser: two papers, two readers each, from the link in a mail to the locked sheet; the portal, the public pages and the
 writer hear "in review" and nothing else until both are released."""
 import urllib.request
 

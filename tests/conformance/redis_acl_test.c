@@ -366,7 +366,7 @@ START_TEST(each_owner_can_do_its_whole_work)
 }
 END_TEST
 
-/* A13: nor through the store's own function, whose keys Redis checks against the caller. */
+/* Nor through the store's own function, whose keys Redis checks against the caller. */
 static void assert_blind(const char *program, enum wf_service owner)
 {
     struct wf_store *store = open_as(program, owner);
@@ -448,7 +448,7 @@ START_TEST(readers_read_and_cannot_write)
 }
 END_TEST
 
-/* ---- A13: the copier of the journals ---- */
+/* ---- The copier of the journals ---- */
 
 START_TEST(the_audit_reads_every_journal_and_no_other_key)
 {

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A13, the audit: the copier's own user can empty no journal; whoever can is told of within one cycle, by status, /ops and
+"""The audit: the copier's own user can empty no journal; whoever can is told of within one cycle, by status, /ops and
 /metrics; the copy stays whole, keeps what was lost, and goes on.  Without any of this: no alarm."""
 import os
 import subprocess
@@ -259,7 +259,7 @@ def main():
         check_killed(system, deposited)
         check_stopped(system)
         check_altered(system, deposited)
-    print("ok: A13, the audit copy")
+    print("ok: the audit copy")
 
 
 if __name__ == "__main__":

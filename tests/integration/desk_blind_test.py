@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A7 at the desk: nobody can tell one sheet of two from none; "not yours" and "not there" are the same bytes after
+"""At the desk, nobody can tell one sheet of two from none; "not yours" and "not there" are the same bytes after
 the same Redis commands.  Each comparison has a positive control, so that it cannot pass by looking at nothing."""
 import hashlib
 import re

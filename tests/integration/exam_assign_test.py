@@ -89,7 +89,7 @@ class Assign(unittest.TestCase):
             barred = mask(name)
             self.check(problem(barred, [each] * len(barred[0]), [most] * len(barred)))
 
-    def test_a12_impossible_comes_with_its_certificate(self):
+    def test_impossible_comes_with_its_certificate(self):
         barred = mask("preflib2")
         code, answer = solve(problem(barred, [3] * 52, [6] * 24))
         self.assertEqual((code, answer["feasible"]), (1, False))

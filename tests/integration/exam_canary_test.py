@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A8: an applicant whose every identity field is a random word goes through all programs as they run; nothing that a reader can
+"""An applicant whose every identity field is a random word goes through all programs as they run; nothing that a reader can
 see, no log, metric, heartbeat or name of a key, and nothing that exam and desk keep, holds one of them in any form.  Controls: with
 intake's redactor off the same scanner finds them, and it finds what is planted in each channel."""
 import base64

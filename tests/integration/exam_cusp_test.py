@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A3: two sheets within the tolerance, one of which passes and the other not.  With the cusp rule a third reads, without it the mean
+"""Two sheets within the tolerance, one of which passes and the other not.  With the cusp rule a third reads, without it the mean
 decides; and another rule does not reach what is sealed already."""
 import os
 import shutil

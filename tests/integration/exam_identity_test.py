@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """An essay from the portal to two blind readers: what exam, desk, mails and files may know of its writer (intake SPEC 10 to
-14; A5, A9, A14 and the first half of A8), with the programs as they run."""
+14), with the programs as they run."""
 import base64
 import datetime
 import json
@@ -147,7 +147,7 @@ def add_operators(system):
 
 
 def check_redaction(system):
-    """A9: the misspelt name waits for a redactor, who is neither coordinator nor anybody without that role."""
+    """The misspelt name waits for a redactor, who is neither coordinator nor anybody without that role."""
     doors = system.doors
     waiting = wait_until("a paper for the redactor", lambda: doors.ctl("exam", "redact", "list"))
     handle = waiting[0]["handle"]
@@ -168,7 +168,7 @@ def check_redaction(system):
 
 
 def check_unblinding(system, case, handle):
-    """A14: two operators of different roles, this paper, an hour; one alone, and after that: refused."""
+    """Two operators of different roles, this paper, an hour; one alone, and after that: refused."""
     doors = system.doors
 
     def run(*words):

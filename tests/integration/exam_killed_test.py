@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A17 with all programs as they run: each is killed (kill -9) before every step of a paper's way, at the moment too when its reader has
+"""With all programs as they run: each is killed (kill -9) before every step of a paper's way, at the moment too when its reader has
 the text open, and the portal publishes everything twice; two sheets, two codes, one result."""
 import urllib.error
 

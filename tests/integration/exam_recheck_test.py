@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A17, its last part: a result that the second implementation does not get is held back until both agree; and who is killed in
+"""A result that the second implementation does not get is held back until both agree; and who is killed in
 between loses nothing.  The wrong one is a test's own program (tests/kit/canary)."""
 import os
 

@@ -1,4 +1,4 @@
-"""A15: agreement and adjudication reproduce the published figures on real double readings."""
+"""Agreement and adjudication reproduce the published figures on real double readings."""
 import json
 import os
 import pathlib
@@ -28,7 +28,7 @@ def ask(*words):
     return json.loads(done.stdout)
 
 
-class A15(unittest.TestCase):
+class PublishedFigures(unittest.TestCase):
     def test_agreement(self):
         lines = {line["set"]: line for line in ask("stats", "--scores", SCORES)["agreement"]
                  if line["score"] == "domain1"}

@@ -13,8 +13,8 @@ def pair(house, known):
     return first, second
 
 
-def check_a1(house):
-    """A1: both sheets within tolerance and on one side: the mean; two readers, two codes; "review" until then."""
+def check_two_readers(house):
+    """Both sheets within tolerance and on one side: the mean; two readers, two codes; "review" until then."""
     for number in range(8):
         house.reader([(EMPLOYER, f"agency-{number}")])
     handles = []
@@ -41,8 +41,8 @@ def check_a1(house):
     assert not any(code in str(e) for e in house.intake.taken for code in codes), "intake was told a code"
 
 
-def check_a2(house):
-    """A2: too far apart on one criterion: a third reader, not one of the two, with the same bytes; the median."""
+def check_third_reader(house):
+    """Too far apart on one criterion: a third reader, not one of the two, with the same bytes; the median."""
     known = set(house.offers())
     handle = house.seal()
     first, second = pair(house, known)
@@ -80,8 +80,8 @@ def check_bad_sheets(house):
     assert house.wait_result(handle).score_hundredths == 1600
 
 
-def check_a4(house):
-    """A4: three sheets further apart than twice the tolerance: a committee of operators whom nothing excludes."""
+def check_committee(house):
+    """Three sheets further apart than twice the tolerance: a committee of operators whom nothing excludes."""
     known = set(house.offers())
     handle = house.seal()
     first, second = pair(house, known)
@@ -111,8 +111,8 @@ def check_a4(house):
     assert house.ctl("exam", "show", handle)["result"]["score_hundredths"] == 1600
 
 
-def check_a6(house):
-    """A6: a conflict becomes known after locking: that sheet is set aside, a new code; the other reader hears nothing."""
+def check_late_conflict(house):
+    """A conflict becomes known after locking: that sheet is set aside, a new code; the other reader hears nothing."""
     facts = [(EMPLOYER, "late agency")]
     known = set(house.offers())
     handle = house.seal(facts)
@@ -166,8 +166,8 @@ def check_text(house):
     assert house.wait_result(handle).score_hundredths == 1600
 
 
-def check_a12(house):
-    """A12: three papers, two eligible readers with two places each: a certificate, and other categories go on."""
+def check_too_few_readers(house):
+    """Three papers, two eligible readers with two places each: a certificate, and other categories go on."""
     for _ in range(2):
         house.reader(category=8, capacity=2)
     known = set(house.offers())
@@ -189,8 +189,8 @@ def check_a12(house):
     wait_until("mended", lambda: house.words(lacking[0])[-1] == "review")
 
 
-def check_a16(house):
-    """A16: clerical: the same sheets again; rescore: two fresh readers; never lower; both resolutions are kept."""
+def check_appeals(house):
+    """Clerical: the same sheets again; rescore: two fresh readers; never lower; both resolutions are kept."""
     known = set(house.offers())
     handle = house.seal()
     first, second = pair(house, known)
@@ -213,7 +213,7 @@ def check_a16(house):
 
 
 def check_reasons(house):
-    """A12: the certificate says what really bars a reader: who gave the paper back is not away."""
+    """The certificate says what really bars a reader: who gave the paper back is not away."""
     for _ in range(2):
         house.reader(category=6, capacity=4)
     known = set(house.offers())
@@ -229,8 +229,8 @@ def check_reasons(house):
     assert "Assigned to this writer before: 2. Away: 0." in shown and "capacity for 2 more" in shown, shown
 
 
-def check_a10(house):
-    """A10: no response: given to another; opened and stalled: reminders, at most three, then taken over with a new code."""
+def check_silent_readers(house):
+    """No response: given to another; opened and stalled: reminders, at most three, then taken over with a new code."""
     known = set(house.offers())
     handle = house.seal()
     silent, stalled = pair(house, known)
@@ -281,8 +281,8 @@ def check_kept(house):
     assert house.wait_result(handle, 2).score_hundredths == 1600, "sums and conversions need no text"
 
 
-def check_a17(house):
-    """A17: killed between any two steps, every message twice: nothing lost, nothing doubled, codes unchanged."""
+def check_killed(house):
+    """Killed between any two steps, every message twice: nothing lost, nothing doubled, codes unchanged."""
     known = set(house.offers())
     handle = house.seal()
     first, second = pair(house, known)
@@ -300,7 +300,7 @@ def check_a17(house):
 
 
 def check_pin(house):
-    """A5: who has a conflict is never chosen, unless two operators of different roles say that it is none."""
+    """Who has a conflict is never chosen, unless two operators of different roles say that it is none."""
     facts = [(EMPLOYER, "a small town")]
     free, colleague = house.reader(category=5), house.reader(facts, category=5)
     known = set(house.offers())
@@ -344,7 +344,7 @@ def check_correction(house):
 
 
 def check_silence(house):
-    """A7 here: nothing that operations can ask tells none of two from one of two."""
+    """Nothing that operations can ask tells none of two from one of two."""
     known = set(house.offers())
     handles = [house.seal(), house.seal()]
     house.wait_seats(4, known)
@@ -376,22 +376,22 @@ def check_seed(house):
 
 
 with ExamHouse() as house:
-    check_a1(house)
+    check_two_readers(house)
     for _ in range(6):
         house.reader(capacity=40)
     check_silence(house)
-    check_a2(house)
+    check_third_reader(house)
     check_bad_sheets(house)
-    check_a4(house)
+    check_committee(house)
     check_pin(house)
     check_correction(house)
-    check_a6(house)
+    check_late_conflict(house)
     check_knows(house)
     check_text(house)
-    check_a16(house)
-    check_a12(house)
+    check_appeals(house)
+    check_too_few_readers(house)
     check_reasons(house)
-    check_a17(house)
+    check_killed(house)
     check_seed(house)
     house.plans_repeat()
     stats = house.ctl("exam", "stats")
@@ -406,7 +406,7 @@ with ExamHouse() as house:
 with ExamHouse() as house:
     for _ in range(6):
         house.reader()
-    check_a10(house)
+    check_silent_readers(house)
     check_kept(house)
     check_seed(house)
     house.plans_repeat()

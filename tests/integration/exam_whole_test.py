@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A Mentor's exam through all programs as they run: from the portal's essay over the redactor, three readers at the desk and the
-gate to what the portal is told.  The first two differ, so a third reads; nobody outside can tell (A1, A2, A7)."""
+gate to what the portal is told.  The first two differ, so a third reads; nobody outside can tell."""
 import types
 
 import exam_identity_test as identity

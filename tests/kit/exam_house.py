@@ -241,7 +241,7 @@ class ExamHouse(House):
                               capture_output=True, text=True, check=False, timeout=60)
 
     def plans_repeat(self):
-        """A11: whatever happened here, an auditor makes every plan again from the copied journal and the announced seeds."""
+        """Whatever happened here, an auditor makes every plan again from the copied journal and the announced seeds."""
         self.audit()
         said = self.replay("--announced", self.announced())
         assert said.returncode == 0 and " repeat, with " in said.stdout, said.stdout + said.stderr

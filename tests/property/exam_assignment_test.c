@@ -153,7 +153,7 @@ START_TEST(spec_4_any_plan_is_valid_and_optimal)
 }
 END_TEST
 
-/* A12: three Policy exams, two eligible readers with two places each; another category goes on. */
+/* Three Policy exams, two eligible readers with two places each; another category goes on. */
 START_TEST(three_policy_exams_two_readers)
 {
     static const uint8_t seed[ASSIGNMENT_SEED] = {12};

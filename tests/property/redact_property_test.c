@@ -1,6 +1,6 @@
 /* links: wf_intake wf_intake_core wf_people wf_runtime wf_base wf_port */
 /* Random essays with planted identities through the whole redactor: nothing certain is left, what was not
- * planted stays, and without the dictionary everything is still there (intake SPEC 10; A5, A9). */
+ * planted stays, and without the dictionary everything is still there (intake SPEC 10). */
 #include "conflict_tokens.h"
 #include "paper_redact.h"
 #include "redact_fold.h"

@@ -6,7 +6,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-/* A15: the 6 x 4 table of Shrout and Fleiss. */
+/* The 6 x 4 table of Shrout and Fleiss. */
 START_TEST(shrout_and_fleiss)
 {
     static const double table[] = {9, 2, 5, 8, 6,  1, 3, 2, 8, 4, 6, 8,

@@ -122,7 +122,7 @@ START_TEST(conditions_are_shown_and_counted)
 }
 END_TEST
 
-/* exam and desk: a count of deadlines would tell one locked sheet from none (A7). */
+/* exam and desk: a count of deadlines would tell one locked sheet from none. */
 START_TEST(a_discreet_program_tells_no_deadlines)
 {
     struct wf_buffer text = {0};

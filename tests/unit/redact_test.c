@@ -1,5 +1,5 @@
 /* links: wf_intake wf_intake_core wf_base wf_port */
-/* The redactor: what is found, what is sure, what is left alone.  intake SPEC 10; A9. */
+/* The redactor: what is found, what is sure, what is left alone.  intake SPEC 10. */
 #include "redact_fold.h"
 
 #include <check.h>

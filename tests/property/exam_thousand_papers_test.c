@@ -1,5 +1,5 @@
 /* links: wf_exam */
-/* A11: a thousand exams, a hundred readers, one reading in ten declined: everything is placed, near
+/* A thousand exams, a hundred readers, one reading in ten declined: everything is placed, near
  * the optimum at once and at it after the repair; what was opened stays; a seed says it all. */
 #include "assignment.h"
 
@@ -161,7 +161,7 @@ END_TEST
 
 int main(void)
 {
-    Suite *suite = suite_create("A11");
+    Suite *suite = suite_create("a thousand papers");
     TCase *tests = tcase_create("a thousand exams");
     tcase_add_loop_test(tests, all_placed_near_the_optimum_and_at_it, 0, SEEDS);
     tcase_add_loop_test(tests, what_is_opened_stays, 0, SEEDS);
