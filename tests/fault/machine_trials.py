@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Makes one of three pretended machines fail under traffic, and prints the table of deploy/README.md.
+"""Makes one of three pretended machines fail under traffic, and prints the table of tests/bench/README.md.
 
 Each trial sets up a new installation, does its harm, brings the machines back, puts the chain in order, and compares
 what was confirmed with what is there.  It takes about two minutes and needs root, for network namespaces.
