@@ -73,7 +73,8 @@ def add_redactor(doors: Doors, applications: list[cast.Application]) -> None:
 
 def exam_events(application):
     exam = f"{application.id}-exam-1"
-    answers = [text.format(name=application.name) for text in ANSWERS[application.story]]
+    name = application.name.removesuffix(f" {application.number}")  # the number would be left beside [NAME]
+    answers = [text.format(name=name) for text in ANSWERS[application.story]]
     return [application.event("exam.scheduled", {"examId": exam, "sittingOn": cast.day(0)}),
             application.event("exam.part.resulted", {"examId": exam, "part": 1, "correct": 53, "items": 60}),
             application.event("exam.essay.submitted", {"examId": exam, "form": FORM, "language": "en", "answers": answers})]

@@ -74,6 +74,7 @@ def check_scripts(installed):
         assert re.fullmatch(r"Endorse [\d.]+\n", installed.run(f"'{installed.share / script}' --version")), script
     for path in ("endorse/machines/resume", "endorse/machines/haproxy.cfg", "endorse/machines/redis-unit.conf", "doc/endorse/keys/README.md"):
         assert (installed.prefix / "share" / path).is_file(), path
+    assert not (installed.share / "pictures").exists()
 
 
 def check_folder_settings(installed):
