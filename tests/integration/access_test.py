@@ -98,8 +98,8 @@ def routes():
     for method, path in re.findall(r'(\w+)\W*?"(/.*?)"', tables):
         assert method.startswith("STAFF_") or method == "FORM", f"the route {path} has a new shape"
         found |= {f"staff {each} {path}" for each in {"FORM": ["GET", "POST"], "STAFF_GET": ["GET"]}.get(method, ["POST"])}
-    forms = re.findall(r'^FORM\("(?!paper)(.*?)"', source("staff/files/*.def"), re.MULTILINE)
-    acts = re.findall(r'\b(?:ACT|UNDO)\("(.*?)"', source("staff/people/person_acts.c"))
+    forms = re.findall(r'^FORM\("(?!paper)(.*?)"', source("staff/files/files_forms.def"), re.MULTILINE)
+    acts = re.findall(r'^(?:FORM|UNDO)\("(.*?)"', source("staff/people/people_forms.def"), re.MULTILINE)
     for route, names in ("staff POST /A/applications/{}/do/{}", forms), ("staff POST /A/people/{}/{}", acts):
         assert names, f"the forms of {route} have moved"
         found = found - {route} | {route.removesuffix("{}") + name for name in names}

@@ -133,6 +133,7 @@ def members_read():
     own = code(r"services/staff/files/.*|.*/(ratings_answers|read_files?)\.c")
     made |= set(re.findall(r'\bwf_put\w*\([^;"]*?"(\w+)"', own))
     made |= {name for call in re.finditer(r"\bjson_pack\(", own) for name in re.findall(r'"(\w+)"', arguments(own, call.end()))}
+    made |= {f"is_{name}" for name in re.findall(r'\bFORM\("(\w+)"', own)}  # staff_form_open
     for path in sorted(pathlib.Path("services/staff/files").rglob("*.[ch]*")):
         who = "TO_REVIEWER" if re.fullmatch(r"files_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
         declared = {name for _, name, audiences in members("application") if re.search(who, " ".join(audiences))}
@@ -166,6 +167,8 @@ def traffic(program):
     tables = r"struct wf_(?:handler|question) \w+\[\] ="
     decoding = r"(?:case |[=!]= |\[)WF_MESSAGE_\w+"
     sent = re.sub(rf"{tables}.*?^}}|{decoding}", "", text, flags=re.M | re.S)
+    if program == "STAFF":  # the rows of staff_form.h
+        sent += code(r"services/staff/.*_forms\.def").replace("ACT(", " WF_MESSAGE_")
     handled = blocks(text, tables) + code(".*/wf_questions.c")
     if program == "INTAKE":  # it makes its handler rows from messages.def
         handled += code(r"services/intake/.*(_codec|_events|_seal|_machines|links_plan|/erasure|/staff_log)\.c")

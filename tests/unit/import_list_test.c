@@ -1,7 +1,7 @@
 /* links: wf_import */
 /* Lists of endorsed people as associations keep them: what is plain is read, what is not becomes a question, and its
  * option settles it. */
-#include "import_list.h"
+#include "import_acts.h"
 
 #include <check.h>
 #include <dirent.h>
@@ -325,6 +325,37 @@ START_TEST(amounts_and_kinds_of_hours_are_read_or_asked_about)
 }
 END_TEST
 
+START_TEST(a_form_for_hours_names_each_fault)
+{
+    static const struct {
+        const char *topic, *amount, *from, *until;
+        int fault; /* -1: none */
+    } forms[] = {{"Training", "1.5", "2026-01-01", "", -1},
+                 {"Reflective supervision", "2", "2026-01-01", "2026-06-30", -1},
+                 {"", "2", "2026-03-01", "", IMPORT_NO_KIND},
+                 {"Training", "0", "2026-03-01", "", IMPORT_NO_AMOUNT},
+                 {"Training", "2", "2026-02-30", "", IMPORT_NO_FROM},
+                 {"Training", "2", "2025-12-31", "", IMPORT_FROM_EARLY},
+                 {"Training", "2", "2026-07-01", "", IMPORT_FROM_FUTURE},
+                 {"Training", "2", "2026-03-01", "soon", IMPORT_NO_UNTIL},
+                 {"Training", "2", "2026-03-01", "2026-02-28", IMPORT_UNTIL_EARLY},
+                 {"Training", "2", "2026-03-01", "2026-07-01", IMPORT_UNTIL_FUTURE}};
+    for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
+        struct import_hours typed = {forms[i].topic, forms[i].amount, forms[i].from, forms[i].until,
+                                     .supervisor = "Rowan Placeholder"};
+        struct import_row row;
+        ck_assert(wf_date_parse("2026-01-01", &typed.earliest) &&
+                  wf_date_parse("2026-06-30", &typed.today));
+        import_hours_read(&typed, &row);
+        for (int fault = 0; fault < IMPORT_HOURS_FAULTS; fault++)
+            ck_assert_msg(typed.faults[fault] == (fault == forms[i].fault), "form %zu, fault %d", i,
+                          fault);
+        ck_assert((row.provider != NULL) == (row.topic == IMPORT_SUPERVISION));
+        ck_assert(forms[i].until[0] || row.until == row.on);
+    }
+}
+END_TEST
+
 int main(void)
 {
     TCase *lists = tcase_create("lists");
@@ -332,6 +363,7 @@ int main(void)
     tcase_add_test(lists, every_way_of_saving_gives_the_same_people);
     tcase_add_test(lists, endorsements_are_known_by_many_names);
     Suite *suite = suite_create("import_list");
+    tcase_add_test(lists, a_form_for_hours_names_each_fault);
     tcase_add_test(lists, amounts_and_kinds_of_hours_are_read_or_asked_about);
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);

@@ -113,6 +113,30 @@ void import_say_left_behind(struct import_list *list, struct import_row *row, co
     row->why = g_string_chunk_insert(list->texts, why);
 }
 
+/* `faults` are a day's three: none, too early, and in the future. */
+static wf_date read_day(const char *text, wf_date earliest, wf_date today, bool faults[static 3])
+{
+    wf_date day = 0;
+    faults[0] = !wf_date_parse(text, &day);
+    faults[1] = !faults[0] && day < earliest;
+    faults[2] = !faults[0] && !faults[1] && day > today;
+    return day;
+}
+
+void import_hours_read(struct import_hours *typed, struct import_row *row)
+{
+    *row = (struct import_row){.topic = import_topic_read(typed->topic),
+                               .hundredths = import_hundredths(typed->amount)};
+    typed->faults[IMPORT_NO_KIND] = row->topic == IMPORT_NO_TOPIC;
+    typed->faults[IMPORT_NO_AMOUNT] = row->hundredths == 0;
+    row->on = row->until =
+        read_day(typed->from, typed->earliest, typed->today, typed->faults + IMPORT_NO_FROM);
+    if (typed->until[0])
+        row->until = read_day(typed->until, row->on, typed->today, typed->faults + IMPORT_NO_UNTIL);
+    if (row->topic >= IMPORT_SUPERVISION && typed->supervisor[0])
+        row->provider = typed->supervisor;
+}
+
 bool import_has_part(const struct import_row *row, enum import_part part)
 {
     if (row->questions || row->is_left_out)

@@ -36,6 +36,26 @@ void import_judge_overlaps(struct import_list *list);
 /* Adds to the reason of a refused row that its new person stays on record, and `way_back`. */
 void import_say_left_behind(struct import_list *list, struct import_row *row, const char *way_back);
 
+/* The faults of a form for hours, in the order of its fields. */
+enum import_hours_fault {
+    IMPORT_NO_KIND,
+    IMPORT_NO_AMOUNT,
+    IMPORT_NO_FROM,
+    IMPORT_FROM_EARLY,
+    IMPORT_FROM_FUTURE,
+    IMPORT_NO_UNTIL,
+    IMPORT_UNTIL_EARLY,
+    IMPORT_UNTIL_FUTURE,
+    IMPORT_HOURS_FAULTS
+};
+struct import_hours {
+    const char *topic, *amount, *from, *until, *supervisor; /* as they were typed */
+    wf_date earliest, today;
+    bool faults[IMPORT_HOURS_FAULTS]; /* each page has its own words for them */
+};
+/* Makes a row of the form, and notes its faults.  The row has a `provider` if the caller must look one up. */
+void import_hours_read(struct import_hours *typed, struct import_row *row);
+
 enum import_part { IMPORT_PART_NAME, IMPORT_PART_ADDRESS, IMPORT_PART_FACT, IMPORT_PARTS };
 /* False for every part of a row that is left out or in question. */
 bool import_has_part(const struct import_row *row, enum import_part part);

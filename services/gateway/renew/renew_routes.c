@@ -216,40 +216,35 @@ static void find_supervisor(struct renewal *renewal, const char *name, struct im
                      count == 0 ? TEXT_RENEW_NO_SUPERVISOR : TEXT_RENEW_MANY_SUPERVISORS);
 }
 
-static wf_date read_day(struct renewal *renewal, const char *field, int64_t earliest,
-                        const char *if_earlier)
-{
-    wf_date day = 0;
-    if (!wf_date_parse(page_field(renewal->page, field), &day))
-        page_problem(renewal->page, field, TEXT_RENEW_ENTER_DATE);
-    else if (day < earliest)
-        page_problem(renewal->page, field, if_earlier);
-    else if (day > renewal->today)
-        page_problem(renewal->page, field, TEXT_RENEW_FUTURE);
-    return day;
-}
-
 static void add_hours(struct renewal *renewal)
 {
+    static const struct wf_value problems[IMPORT_HOURS_FAULTS] = {
+        [IMPORT_NO_KIND] = {"topic", TEXT_RENEW_CHOOSE_TOPIC},
+        [IMPORT_NO_AMOUNT] = {"amount", TEXT_RENEW_ENTER_HOURS},
+        [IMPORT_NO_FROM] = {"from", TEXT_RENEW_ENTER_DATE},
+        [IMPORT_FROM_EARLY] = {"from", TEXT_RENEW_TOO_EARLY},
+        [IMPORT_FROM_FUTURE] = {"from", TEXT_RENEW_FUTURE},
+        [IMPORT_NO_UNTIL] = {"until", TEXT_RENEW_ENTER_DATE},
+        [IMPORT_UNTIL_EARLY] = {"until", TEXT_RENEW_REVERSED},
+        [IMPORT_UNTIL_FUTURE] = {"until", TEXT_RENEW_FUTURE}};
     struct page *page = renewal->page;
-    struct import_row hours = {.topic = import_topic_read(page_field(page, "topic")),
-                               .hundredths = import_hundredths(page_field(page, "amount"))};
-    int64_t counts_from = wf_number_in(renewal->standing, "hoursFrom");
-    const char *supervisor = page_field(page, "supervisor");
-    if (counts_from == 0)
+    struct import_hours typed = {
+        page_field(page, "topic"),      page_field(page, "amount"),
+        page_field(page, "from"),       page_field(page, "until"),
+        page_field(page, "supervisor"), (wf_date)wf_number_in(renewal->standing, "hoursFrom"),
+        .today = renewal->today};
+    struct import_row hours;
+    import_hours_read(&typed, &hours);
+    if (typed.earliest == 0)
         page_problem(page, "send", TEXT_RENEW_REFUSED);
-    if (hours.topic == IMPORT_NO_TOPIC)
-        page_problem(page, "topic", TEXT_RENEW_CHOOSE_TOPIC);
-    if (hours.hundredths == 0)
-        page_problem(page, "amount", TEXT_RENEW_ENTER_HOURS);
-    hours.on = read_day(renewal, "from", counts_from, TEXT_RENEW_TOO_EARLY);
-    hours.until = page_field(page, "until")[0]
-                      ? read_day(renewal, "until", hours.on, TEXT_RENEW_REVERSED)
-                      : hours.on;
-    if (strlen(supervisor) > WF_EMAIL_MAX)
+    for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
+        if (typed.faults[i])
+            page_problem(page, problems[i].name, problems[i].value);
+    }
+    if (strlen(typed.supervisor) > WF_EMAIL_MAX)
         page_problem(page, "supervisor", TEXT_RENEW_NO_SUPERVISOR);
-    if (!page_has_problems(page) && hours.topic >= IMPORT_SUPERVISION && supervisor[0])
-        find_supervisor(renewal, supervisor, &hours);
+    if (!page_has_problems(page) && hours.provider)
+        find_supervisor(renewal, hours.provider, &hours);
     if (!page_has_problems(page))
         save_hours(renewal, &hours);
 }

@@ -1,7 +1,7 @@
 /* Assigning reviewers and sending reminders, for one file or many: choose, check, do, count. */
 #include "files.h"
 
-#include <glib.h>
+#include "staff_form.h"
 
 #include "files_texts.def"
 
@@ -110,33 +110,25 @@ void files_assign(struct page *page)
 
 /* ---- many files ---- */
 
-static const struct bulk {
-    const char *act, *title;
-    enum wf_message message;
-    struct staff_record_entry logged;
-} bulks[] = {
-    {"assign", TEXT_ASSIGN, WF_MESSAGE_REVIEWER_ASSIGNED, {.what = TEXT_DID_ASSIGN}},
-    {"unassign",
-     TEXT_UNDO,
-     WF_MESSAGE_REVIEWER_WITHDRAWN,
-     {.what = TEXT_DID_UNASSIGN, .undoes = TEXT_DID_ASSIGN}},
-    {"remind", TEXT_REMIND, WF_MESSAGE_FILE_ACT, {.what = TEXT_DID_REMIND}},
-    {"unremind",
-     TEXT_UNDO,
-     WF_MESSAGE_FILE_ACT,
-     {.what = TEXT_DID_UNREMIND, .undoes = TEXT_DID_REMIND}},
-};
+static const struct staff_row forms[] = {
+#include "files_bulk_forms.def"
+    {0}};
 
-static const struct bulk *bulk_named(const char *act)
+static const struct page_answer *send_act(struct staff_form *form, struct page_call call)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(bulks); i++) {
-        if (strcmp(bulks[i].act, act) == 0)
-            return &bulks[i];
-    }
-    return NULL;
+    call.to = files_address(form->page, form->id);
+    return page_act(form->page, &call);
 }
 
-static json_t *row_of(struct page *page, const json_t *file, const json_t *reviewer)
+static const char *why_not(struct page *page, const json_t *file, const json_t *reviewer)
+{
+    if (reviewer && is_involved(page, file, reviewer))
+        return TEXT_INVOLVED;
+    const char *namesake = reviewer ? namesake_of(page, file, reviewer) : "";
+    return namesake[0] ? page_say(page, TEXT_NAMESAKE_ALONE, {"name", namesake}) : "";
+}
+
+static json_t *row_of(struct page *page, const json_t *file)
 {
     const json_t *people = json_object_get(file, "reminded");
     wf_date last = (wf_date)wf_number_in(file, "last_on");
@@ -149,125 +141,94 @@ static json_t *row_of(struct page *page, const json_t *file, const json_t *revie
     json_t *row = json_pack("{s:s s:s s:o}", "id", wf_text_in(file, "id"), "applicant_id",
                             wf_text_in(file, "applicant_id"), "reminded", reminded);
     wf_put_flag(row, "at_once", last && staff_date_of(page, page->web.now + FILES_HOLD) > last);
-    if (reviewer && is_involved(page, file, reviewer))
-        wf_put_text(row, "refusal", TEXT_INVOLVED);
-    else if (reviewer && namesake_of(page, file, reviewer)[0])
-        wf_put_text(
-            row, "refusal",
-            page_say(page, TEXT_NAMESAKE_ALONE, {"name", namesake_of(page, file, reviewer)}));
     files_dress(page, row);
-    return row;
+    return page_keep(page, row);
 }
 
-static json_t *chosen_rows(struct page *page, const json_t *reviewer)
+static void choose(struct staff_bulk *bulk, const char *id, const json_t *reviewer)
 {
-    const json_t *ids = page_fields(page, "file");
-    json_t *rows = json_array();
-    for (size_t i = 0; i < json_array_size(ids); i++) {
-        const char *id = json_string_value(json_array_get(ids, i));
-        if (!wf_id_is_valid(id) || files_find(rows, "id", json_array_get(ids, i)))
-            continue;
-        struct page_call call = {
-            .message = WF_MESSAGE_FILE_ASKED, .to = files_address(page, id), .is_optional = true};
-        const struct page_answer *answer = page_query(page, &call);
-        if (staff_is_own_case(answer)) {
-            files_append(rows, json_pack("{s:s s:s s:s}", "id", id, "refusal", answer->text,
-                                         "applicant_name",
-                                         page_say(page, TEXT_FILE_NUMBER, {"number", id})));
-            continue;
-        }
-        const json_t *file = page_ask(page, call.message, call.to, NULL);
-        if (file)
-            files_append(rows, row_of(page, file, reviewer));
-    }
-    return rows;
-}
-
-/* The row gets a refusal if it did not go through, or would not. */
-static void act_on(struct page *page, const struct bulk *bulk, json_t *row, bool is_dry)
-{
-    if (json_object_get(row, "refusal"))
+    struct page *page = bulk->form.page;
+    if (!wf_id_is_valid(id))
         return;
-    json_t *data =
-        bulk->message == WF_MESSAGE_FILE_ACT
-            ? json_pack("{s:s s:b}", "kind", "FILE_REMIND", "undone", bulk->logged.undoes != NULL)
-            : json_pack("{s:s}", "reviewerId", page_field(page, "reviewer"));
-    const struct page_answer *answer =
-        page_act(page, &(struct page_call){.message = bulk->message,
-                                           .to = files_address(page, wf_text_in(row, "id")),
-                                           .data = data,
-                                           .is_dry = is_dry,
-                                           .is_optional = true});
-    if (!answer->is_ok)
-        wf_put_text(row, "refusal", answer->text[0] ? answer->text : TEXT_NO_ANSWER);
+    struct page_call call = {
+        .message = WF_MESSAGE_FILE_ASKED, .to = files_address(page, id), .is_optional = true};
+    const struct page_answer *answer = page_query(page, &call);
+    if (staff_is_own_case(answer)) {
+        json_auto_t *row = json_pack("{s:s s:s}", "id", id, "applicant_name",
+                                     page_say(page, TEXT_FILE_NUMBER, {"number", id}));
+        staff_bulk_add(bulk, row, answer->text);
+        return;
+    }
+    const json_t *file = page_ask(page, call.message, call.to, NULL);
+    if (file)
+        staff_bulk_add(bulk, row_of(page, file), why_not(page, file, reviewer));
 }
 
 /* A form that is sent again after its Undo is answered as the first time, and does nothing. */
-static void check_effect(struct page *page, const struct bulk *bulk, json_t *row)
+static bool has_effect(const struct staff_form *form, const json_t *row)
 {
-    if (bulk->logged.undoes || json_object_get(row, "refusal") || wf_flag_in(row, "at_once"))
-        return;
-    const json_t *file =
-        page_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, wf_text_in(row, "id")),
-                 json_pack("{s:s}", "part", "after"));
-    const json_t *reviewer = json_array_get(page_fields(page, "reviewer"), 0);
-    const json_t *effect =
-        bulk->message == WF_MESSAGE_FILE_ACT
-            ? json_object_get(file, "nudge_at")
-            : files_find(json_object_get(file, "reviews"), "reviewer_id", reviewer);
-    if (!effect)
-        wf_put_text(row, "refusal", TEXT_FORM_USED);
+    if (form->row->undoes || wf_flag_in(row, "at_once"))
+        return true;
+    const json_t *file = page_ask(form->page, WF_MESSAGE_FILE_ASKED,
+                                  files_address(form->page, wf_text_in(row, "id")),
+                                  json_pack("{s:s}", "part", "after"));
+    return form->act->message == WF_MESSAGE_FILE_ACT
+               ? json_object_get(file, "nudge_at")
+               : files_find(json_object_get(file, "reviews"), "reviewer_id",
+                            json_object_get(form->facts, "reviewer"));
 }
 
-static void act_on_all(struct page *page, const struct bulk *bulk, json_t *model)
+static void act_on_all(struct staff_bulk *bulk)
 {
-    json_t *rows = json_object_get(model, "rows");
+    struct page *page = bulk->form.page;
+    json_t *model = bulk->form.facts;
     bool is_dry = !page_field(page, "confirmed")[0];
-    int64_t count = 0;
-    if (!is_dry)
-        staff_record(page, &bulk->logged);
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        act_on(page, bulk, json_array_get(rows, i), is_dry);
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (!is_dry)
-            check_effect(page, bulk, json_array_get(rows, i));
-        bool is_in = !json_object_get(json_array_get(rows, i), "refusal");
-        count += is_in;
-        if (is_in && wf_flag_in(json_array_get(rows, i), "at_once"))
+    (void)staff_bulk_send(bulk, is_dry);
+    for (size_t i = 0; i < json_array_size(bulk->in); i++) {
+        json_t *row = json_array_get(bulk->in, i);
+        if (!wf_flag_in(row, "is_done") && !json_object_get(row, "refusal"))
+            wf_put_text(row, "refusal", TEXT_NO_ANSWER);
+        else if (wf_flag_in(row, "is_done") && !is_dry && !has_effect(&bulk->form, row))
+            wf_put_text(row, "refusal", TEXT_FORM_USED);
+        else if (wf_flag_in(row, "is_done") && wf_flag_in(row, "at_once"))
             wf_put_flag(model, "any_at_once", true);
     }
+    size_t count = staff_bulk_count(bulk);
     wf_put_flag(model, is_dry ? "is_check" : "is_result", true);
     wf_put_flag(model, "has_any", count > 0);
-    wf_put_number(model, "count", count);
-    wf_put_number(model, "total", (int64_t)json_array_size(rows));
+    wf_put_number(model, "count", (int64_t)count);
+    wf_put_number(model, "total", (int64_t)json_object_size(bulk->chosen));
     wf_put_text(model, "clock", staff_clock(page, page->web.now + FILES_HOLD));
 }
 
 void files_chosen(struct page *page)
 {
-    const struct bulk *bulk = bulk_named(page_field(page, "act"));
-    size_t count = json_array_size(page_fields(page, "file"));
-    if (!bulk || count == 0 || count > CHOSEN_MOST) {
+    const json_t *ids = page_fields(page, "file");
+    json_t *model = page_keep(page, json_object());
+    struct staff_bulk bulk = {.form = {page, model, .send = send_act}};
+    wf_put_text(model, "reviewer", page_field(page, "reviewer"));
+    if (!staff_form_open(&bulk.form, forms, page_field(page, "act")) || json_array_size(ids) == 0 ||
+        json_array_size(ids) > CHOSEN_MOST) {
         page_problem(page, NULL,
                      page_say(page, TEXT_CHOOSE_FILES, {"most", wf_number(CHOSEN_MOST)}));
         files_list(page);
         return;
     }
-    bool assigns = bulk->message == WF_MESSAGE_REVIEWER_ASSIGNED;
+    bool assigns = wf_flag_in(model, "is_assign");
     const json_t *reviewer = colleague_named(page, page_field(page, "reviewer"));
-    json_t *model = page_keep(
-        page, json_pack("{s:o s:b s:b s:s}", "rows", chosen_rows(page, assigns ? reviewer : NULL),
-                        bulk->act, true, "narrow", true, "heading", bulk->title));
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        choose(&bulk, json_string_value(json_array_get(ids, i)), assigns ? reviewer : NULL);
     if (page_is_waiting(page))
         return;
     if (assigns && !reviewer) {
         if (page_field(page, "asked")[0])
             page_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
         wf_put(model, "candidates", json_incref(staff_colleagues(page, STAFF_REVIEWER)));
-        files_show(page, "files_choose.html", bulk->title, model);
+        (void)staff_bulk_count(&bulk);
+        staff_form_show(&bulk.form, "files_choose.html");
         return;
     }
     wf_put_text(model, "reviewer_name", wf_text_in(reviewer, "name"));
-    act_on_all(page, bulk, model);
-    files_show(page, "files_bulk.html", bulk->title, model);
+    act_on_all(&bulk);
+    staff_form_show(&bulk.form, "files_bulk.html");
 }

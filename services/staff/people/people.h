@@ -70,14 +70,13 @@ void people_download(struct page *page, const char *name, struct wf_sheet **shee
 void people_sheet_row(struct wf_sheet *sheet, const char *cells);
 
 /* ---- the pages ---- */
-page_f renewals_page, renewals_remind, renewals_unremind, renewals_extend, renewals_bring_back,
-    renewals_waive;
+page_f renewals_page, people_bulk_page;
 page_f people_page, person_page, person_act_page, person_join_page, people_today;
 page_f inactive_page;
 void inactive_today(struct page *page, const json_t *summary);
 page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
     person_erasures_today;
 page_f lists_page, lists_download, figures_page;
-page_f import_page, import_sample, import_release, import_undo;
+page_f import_page, import_sample;
 
 #endif

@@ -14,11 +14,11 @@ enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR };
 
 static const struct staff_route routes[] = {
     {STAFF_GET, "/A/renewals", READERS, renewals_page},
-    FORM("/A/renewals/remind", renewals_remind),
-    FORM("/A/renewals/extend", renewals_extend),
-    FORM("/A/renewals/bring-back", renewals_bring_back),
-    FORM("/A/renewals/waive", renewals_waive),
-    {STAFF_POST, "/A/renewals/unremind", STAFF_COORDINATOR, renewals_unremind},
+    FORM("/A/renewals/remind", people_bulk_page),
+    FORM("/A/renewals/extend", people_bulk_page),
+    FORM("/A/renewals/bring-back", people_bulk_page),
+    FORM("/A/renewals/waive", people_bulk_page),
+    {STAFF_POST, "/A/renewals/unremind", STAFF_COORDINATOR, people_bulk_page},
     {STAFF_GET, "/A/people", READERS, people_page},
     {STAFF_SEARCH, "/A/people", READERS, people_page},
     {STAFF_GET, "/A/people/{}", READERS, person_page},
@@ -36,8 +36,8 @@ static const struct staff_route routes[] = {
     {STAFF_GET, "/A/import", READERS, import_page},
     {STAFF_UPLOAD, "/A/import", STAFF_COORDINATOR, import_page},
     {STAFF_GET, "/A/import/sample", READERS, import_sample},
-    FORM("/A/import/{}/release", import_release),
-    FORM("/A/import/{}/undo", import_undo),
+    FORM("/A/import/{}/release", people_bulk_page),
+    FORM("/A/import/{}/undo", people_bulk_page),
     {0},
 };
 

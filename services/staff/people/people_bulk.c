@@ -1,6 +1,7 @@
-/* Acts for one person or many: choose, check who is in, do, and count each result. */
+/* The forms of people_bulk_forms.def: who is in, and what their check pages show. */
 #include "people.h"
 
+#include "people_form.h"
 #include "wf_json.h"
 
 #include "endorse/v1/face.pb-c.h"
@@ -9,40 +10,29 @@
 
 enum { USUAL_EXTENSION_DAYS = 30, LETTER_ARENA = 64 * 1024, NAMES_IN_VIEW = 5 };
 
-struct bulk {
-    const char *section; /* of the template */
-    const char *title, *logged, *undoes;
-    const char *done;                             /* with {{people}} */
-    const char *(*why_not)(const json_t *person); /* "" if they are in; NULL: all are */
-    enum wf_message message;
-    const char *reason;
-    json_t *data;     /* of each act, or NULL */
-    const char *url;  /* to go back to */
-    json_t *in, *out; /* the rows of those who are in; the models of those who are not */
-};
-
 /* ---- who is in ---- */
 
-static GPtrArray *chosen_ids(struct page *page)
+static const char *why_no_reminder(const json_t *person)
 {
-    const json_t *ticked = page_fields(page, "person");
-    if (!page->web.is_post && people_list_title(page, page_field(page, "list")))
-        return people_list(page, page_field(page, "list"));
-    GPtrArray *ids = g_ptr_array_new();
-    for (size_t i = 0; i < json_array_size(ticked); i++)
-        people_split(page, json_string_value(json_array_get(ticked, i)), ids);
-    if (ids->len > PEOPLE_BULK_MAX) {
-        page_problem(page, NULL, TEXT_TOO_MANY);
-        g_ptr_array_set_size(ids, PEOPLE_BULK_MAX);
-    }
-    return ids;
+    const char *why =
+        json_object_get(person, "stage") ? wf_text_in(person, "whyNoReminder") : TEXT_NOT_ENDORSED;
+    return why[0] ? why : people_unreachable(person);
 }
 
-static void leave_out(struct page *page, struct bulk *bulk, const json_t *person, const char *why)
+static const char *why_no_renewal(const json_t *person)
 {
-    (void)json_array_append_new(bulk->out,
-                                json_pack("{s:s s:s s:s}", "id", wf_text_in(person, "id"), "name",
-                                          people_name(page, person), "why", why));
+    return people_int(person, "due") != 0 || wf_text_in(person, "missing")[0] ? ""
+                                                                              : TEXT_NO_RENEWAL;
+}
+
+static const char *why_not_back(const json_t *person)
+{
+    const json_t *endorsements = json_object_get(person, "endorsements");
+    for (size_t i = 0; i < json_array_size(endorsements); i++) {
+        if (wf_flag_in(json_array_get(endorsements, i), "isOverdue"))
+            return "";
+    }
+    return TEXT_NOT_OVERDUE;
 }
 
 /* The check page says beforehand whom intake would refuse. */
@@ -59,120 +49,62 @@ static const char *why_not_theirs(struct page *page, const json_t *person)
     return "";
 }
 
-/* Takes the IDs.  A sent form means those whom its check page showed; from then on, renewal judges them. */
-static bool choose(struct page *page, struct bulk *bulk, GPtrArray *chosen)
+static const struct staff_row forms[] = {
+#include "people_bulk_forms.def"
+    {0}};
+
+static GPtrArray *chosen_ids(struct page *page, const json_t *facts)
 {
-    g_autoptr(GPtrArray) ids = chosen;
-    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
-    const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
-    bulk->in = page_keep(page, json_array());
-    bulk->out = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_t *person = json_array_get(rows, i);
-        const char *why = bulk->why_not && !page->web.is_post ? bulk->why_not(person) : "";
-        if (!page->web.is_post && why_not_theirs(page, person)[0])
-            why = why_not_theirs(page, person);
-        if (!g_hash_table_add(seen, (char *)wf_text_in(person, "id")))
-            continue;
-        if (why[0] || json_array_size(bulk->in) == PEOPLE_BULK_MAX)
-            leave_out(page, bulk, person, why[0] ? why : TEXT_TOO_MANY);
-        else
-            (void)json_array_append(bulk->in, person);
+    const json_t *ticked = page_fields(page, "person");
+    if (page->id[0])
+        return people_ids(page, WF_MESSAGE_RENEWALS_READ,
+                          json_pack("{s:s s:b}", "import", page->id, "onlyUnreleased",
+                                    wf_flag_in(facts, "is_release")));
+    if (wf_flag_in(facts, "is_unremind") && !page_field(page, "person")[0])
+        return people_list(page, "held");
+    if (!page->web.is_post && people_list_title(page, page_field(page, "list")))
+        return people_list(page, page_field(page, "list"));
+    GPtrArray *ids = g_ptr_array_new();
+    for (size_t i = 0; i < json_array_size(ticked); i++)
+        people_split(page, json_string_value(json_array_get(ticked, i)), ids);
+    if (ids->len > PEOPLE_BULK_MAX) {
+        page_problem(page, NULL, TEXT_TOO_MANY);
+        g_ptr_array_set_size(ids, PEOPLE_BULK_MAX);
     }
-    if (!bulk->url)
-        bulk->url = json_array_size(rows) == 1
-                        ? staff_url(page, "/people/%s", wf_text_in(json_array_get(rows, 0), "id"))
-                        : staff_url(page, "/renewals");
+    return ids;
+}
+
+/* A sent form means those whom its check page showed; from then on, renewal judges them.  False: not yet. */
+static bool choose(struct page *page, struct staff_bulk *bulk)
+{
+    const struct staff_row *form = bulk->form.row;
+    g_autoptr(GPtrArray) ids = chosen_ids(page, bulk->form.facts);
+    const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_auto_t *person = json_copy(json_array_get(rows, i));
+        const char *why = page->web.is_post ? "" : why_not_theirs(page, person);
+        if (!why[0] && form->why_not && !page->web.is_post)
+            why = form->why_not(person);
+        if (!why[0] && json_array_size(bulk->in) == PEOPLE_BULK_MAX)
+            why = TEXT_TOO_MANY;
+        wf_put_text(person, "name", people_name(page, person));
+        staff_bulk_add(bulk, person, why);
+    }
+    wf_put_text(bulk->form.facts, "back",
+                form->source[0] ? staff_url(page, "%s", form->source)
+                : json_array_size(rows) == 1
+                    ? staff_url(page, "/people/%s", wf_text_in(json_array_get(rows, 0), "id"))
+                    : staff_url(page, "/renewals"));
     return rows != NULL;
 }
+
+/* ---- the check page ---- */
 
 static const char *whom(struct page *page, const json_t *people)
 {
     size_t count = json_array_size(people);
     return count == 1 ? people_name(page, json_array_get(people, 0))
                       : people_counted(page, (int64_t)count);
-}
-
-static void show(struct page *page, const struct bulk *bulk, json_t *model)
-{
-    size_t in = json_array_size(bulk->in), out = json_array_size(bulk->out);
-    json_t *names = json_array();
-    for (size_t i = 0; i < in; i++) {
-        const json_t *person = json_array_get(bulk->in, i);
-        (void)json_array_append_new(names, json_pack("{s:s s:s}", "id", wf_text_in(person, "id"),
-                                                     "name", people_name(page, person)));
-    }
-    (void)json_object_update_new(model, json_pack("{s:o s:O s:s s:s s:b s:b}", "in", names, "out",
-                                                  bulk->out, "heading", bulk->title, "back",
-                                                  bulk->url, "narrow", true, bulk->section, true));
-    wf_put_text(model, "whom", in > 0 ? whom(page, bulk->in) : "");
-    wf_put_text(model, "left_out", out > 0 ? people_counted(page, (int64_t)out) : "");
-    wf_put_flag(model, "are_many", in > 1);
-    wf_put_flag(model, "few_out", out <= NAMES_IN_VIEW);
-    page_show(page, "people_bulk.html", bulk->title, model);
-}
-
-/* ---- doing it ---- */
-
-/* Returns those for whom it went through.  With only one person, a refusal is a problem of the form. */
-static json_t *act_on_all(struct page *page, struct bulk *bulk)
-{
-    bool is_single = json_array_size(bulk->in) == 1;
-    json_t *done = page_keep(page, json_array());
-    const char *about =
-        page_format(page, "person/%s", wf_text_in(json_array_get(bulk->in, 0), "id"));
-    staff_record(page, &(struct staff_record_entry){.what = bulk->logged,
-                                                    .about = is_single ? about : NULL,
-                                                    .people = is_single ? NULL : bulk->in,
-                                                    .reason = bulk->reason,
-                                                    .undoes = bulk->undoes});
-    for (size_t i = 0; i < json_array_size(bulk->in); i++) {
-        json_t *person = json_array_get(bulk->in, i);
-        const struct page_answer *answer =
-            people_act(page, wf_text_in(person, "id"),
-                       (struct page_call){.message = bulk->message,
-                                          .data = json_copy(bulk->data),
-                                          .is_optional = !is_single});
-        if (answer->is_ok)
-            (void)json_array_append(done, person);
-        else if (answer->has_come && !is_single)
-            leave_out(page, bulk, person, answer->text);
-    }
-    return done;
-}
-
-/* False: nothing went through, so the form is to be shown. */
-static bool carry_out(struct page *page, struct bulk *bulk)
-{
-    if (!page->web.is_post || json_array_size(bulk->in) == 0)
-        return false;
-    const json_t *done = act_on_all(page, bulk);
-    if (page_is_waiting(page))
-        return true;
-    if (json_array_size(done) == 0) {
-        if (!page_has_problems(page))
-            page_problem(page, NULL, TEXT_NONE_WENT);
-        return false;
-    }
-    const char *result = page_say(page, bulk->done, {"people", whom(page, done)});
-    if (json_array_size(bulk->out) == 0)
-        page_done(page, bulk->url,
-                  bulk->message == WF_MESSAGE_RENEWAL_REMINDED &&
-                          !wf_flag_in(json_array_get(done, 0), "isUrgent")
-                      ? NULL
-                      : result);
-    else
-        show(page, bulk, json_pack("{s:s}", "result", result));
-    return true;
-}
-
-/* ---- reminders ---- */
-
-static const char *why_no_reminder(const json_t *person)
-{
-    const char *why =
-        json_object_get(person, "stage") ? wf_text_in(person, "whyNoReminder") : TEXT_NOT_ENDORSED;
-    return why[0] ? why : people_unreachable(person);
 }
 
 /* The reminder can be sent while the courier is away, so the page does without the letter then. */
@@ -206,136 +138,74 @@ static json_t *letter_model(struct page *page, const json_t *person)
                  : NULL;
 }
 
-void renewals_remind(struct page *page)
+static void add_reminders(struct page *page, json_t *facts, const json_t *in)
 {
-    struct bulk bulk = {"remind",
-                        TEXT_REMIND_TITLE,
-                        TEXT_RECORD_REMIND,
-                        .done = TEXT_REMINDED,
-                        .why_not = why_no_reminder,
-                        .message = WF_MESSAGE_RENEWAL_REMINDED};
-    bool is_urgent = false;
-    if (!choose(page, &bulk, chosen_ids(page)) || carry_out(page, &bulk))
-        return;
-    size_t count = json_array_size(bulk.in);
+    size_t count = json_array_size(in);
     const json_t *first =
-        count > 0 ? people_one(page, wf_text_in(json_array_get(bulk.in, 0), "id")) : NULL;
-    for (size_t i = 0; i < count; i++)
-        is_urgent |= wf_flag_in(json_array_get(bulk.in, i), "isUrgent");
-    show(page, &bulk,
-         json_pack("{s:o* s:b s:s}", "letter", letter_model(page, first), "is_urgent", is_urgent,
-                   "reminders", wf_counted(count, TEXT_ONE_REMINDER, TEXT_REMINDERS)));
-}
-
-void renewals_unremind(struct page *page)
-{
-    struct bulk bulk = {"unremind",           TEXT_UNREMIND_TITLE,
-                        TEXT_RECORD_UNREMIND, TEXT_RECORD_REMIND,
-                        TEXT_UNREMINDED,      .message = WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN};
-    GPtrArray *ids = page_field(page, "person")[0] ? chosen_ids(page) : people_list(page, "held");
-    if (choose(page, &bulk, ids) && !carry_out(page, &bulk))
-        show(page, &bulk, json_object());
-}
-
-/* ---- more time and waivers ---- */
-
-static const char *why_no_renewal(const json_t *person)
-{
-    return people_int(person, "due") != 0 || wf_text_in(person, "missing")[0] ? ""
-                                                                              : TEXT_NO_RENEWAL;
-}
-
-static const char *why_not_back(const json_t *person)
-{
-    const json_t *endorsements = json_object_get(person, "endorsements");
-    for (size_t i = 0; i < json_array_size(endorsements); i++) {
-        if (wf_flag_in(json_array_get(endorsements, i), "isOverdue"))
-            return "";
+        count > 0 ? people_one(page, wf_text_in(json_array_get(in, 0), "id")) : NULL;
+    for (size_t i = 0; i < count; i++) {
+        if (wf_flag_in(json_array_get(in, i), "isUrgent"))
+            wf_put_flag(facts, "is_urgent", true);
     }
-    return TEXT_NOT_OVERDUE;
+    wf_put(facts, "letter", letter_model(page, first));
+    wf_put_text(facts, "reminders", wf_counted(count, TEXT_ONE_REMINDER, TEXT_REMINDERS));
 }
 
-static void give_time(struct page *page, struct bulk *bulk)
+static void add_check(struct page *page, const struct staff_bulk *bulk)
 {
+    json_t *facts = bulk->form.facts;
     wf_date ends = page->today;
-    bulk->message = WF_MESSAGE_STANDING_EXTENDED;
-    if (page->web.is_post) {
-        const char *until = people_iso(page, page_date_field(page, "until"));
-        bulk->reason = staff_reason(page);
-        bulk->data = page_keep(page, json_pack("{s:s s:s s:s}", "untilOn", until, "reason",
-                                               TEXT_SEE_RECORD, "decidedBy", page->account));
-    }
-    if (!choose(page, bulk, chosen_ids(page)) || carry_out(page, bulk))
-        return;
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
         const json_t *person = json_array_get(bulk->in, i);
         wf_date own =
             people_int(person, people_int(person, "due") < page->today ? "lastDay" : "due");
         ends = MAX(ends, own);
     }
-    show(page, bulk,
-         json_pack("{s:b s:s}", "needs_date", true, "typed_until",
-                   people_iso(page, ends + USUAL_EXTENSION_DAYS)));
+    wf_put_text(facts, "usual_end", people_iso(page, ends + USUAL_EXTENSION_DAYS));
+    wf_put_text(facts, "lead", bulk->form.row->hint);
+    wf_put_flag(facts, "is_undone_singly", !page->id[0] && bulk->form.row->button[0]);
+    if (wf_flag_in(facts, "is_waive"))
+        wf_put_text(facts, "need", people_need(wf_text_in(facts, "requirement")));
+    if (wf_flag_in(facts, "is_remind"))
+        add_reminders(page, facts, bulk->in);
 }
 
-void renewals_extend(struct page *page)
+void people_bulk_page(struct page *page)
 {
-    give_time(page, &(struct bulk){"extend", TEXT_EXTEND_TITLE, TEXT_RECORD_EXTEND,
-                                   .done = TEXT_EXTENDED, .why_not = why_no_renewal});
-}
-
-void renewals_bring_back(struct page *page)
-{
-    give_time(page, &(struct bulk){"bring_back", TEXT_BRING_BACK_TITLE, TEXT_RECORD_BRING_BACK,
-                                   .done = TEXT_BROUGHT_BACK, .why_not = why_not_back});
-}
-
-void renewals_waive(struct page *page)
-{
-    const char *requirement =
-        page_field(page, "requirement")[0] ? page_field(page, "requirement") : "renewal-fee";
-    struct bulk bulk = {"waive",
-                        TEXT_WAIVE_TITLE,
-                        TEXT_RECORD_WAIVE,
-                        .done = TEXT_WAIVED,
-                        .why_not = why_no_renewal,
-                        .message = WF_MESSAGE_STANDING_EXCEPTION_GRANTED};
-    if (page->web.is_post) {
-        bulk.reason = staff_reason(page);
-        bulk.data = page_keep(page, json_pack("{s:s s:s s:s s:s}", "exceptionId", page->web.form_id,
-                                              "requirement", requirement, "reason", bulk.reason,
-                                              "decidedBy", page->account));
+    const char *requirement = page_field(page, "requirement");
+    json_t *facts = page_keep(page, json_pack("{s:s}", "import", page->id));
+    struct staff_bulk bulk = {{page, facts, "person", .send = people_send},
+                              .is_alone_a_form = true};
+    wf_put_text(facts, "requirement", requirement[0] ? requirement : "renewal-fee");
+    if (!staff_form_open(&bulk.form, forms, strrchr(page->web.path, '/') + 1)) {
+        page_not_found(page);
+        return;
     }
-    if (choose(page, &bulk, chosen_ids(page)) && !carry_out(page, &bulk))
-        show(page, &bulk,
-             json_pack("{s:s s:s}", "requirement", requirement, "need", people_need(requirement)));
-}
-
-/* ---- the people of an import ---- */
-
-static void act_on_import(struct page *page, struct bulk *bulk)
-{
-    json_t *asked = json_pack("{s:s s:b}", "import", page->id, "onlyUnreleased",
-                              bulk->message == WF_MESSAGE_IMPORT_RELEASED);
-    bulk->url = staff_url(page, "/import");
-    bulk->data = page_keep(page, json_pack("{s:s s:s*}", "importId", page->id, "reason",
-                                           bulk->reason ? TEXT_SEE_RECORD : NULL));
-    if (choose(page, bulk, people_ids(page, WF_MESSAGE_RENEWALS_READ, asked)) &&
-        !carry_out(page, bulk))
-        show(page, bulk, json_object());
-}
-
-void import_release(struct page *page)
-{
-    act_on_import(page,
-                  &(struct bulk){"release", TEXT_RELEASE_TITLE, TEXT_RECORD_RELEASE,
-                                 .done = TEXT_RELEASED, .message = WF_MESSAGE_IMPORT_RELEASED});
-}
-
-void import_undo(struct page *page)
-{
-    act_on_import(page, &(struct bulk){"unimport", TEXT_UNIMPORT_TITLE, TEXT_RECORD_UNIMPORT,
-                                       TEXT_RECORD_IMPORT, TEXT_UNIMPORTED,
-                                       .message = WF_MESSAGE_IMPORT_WITHDRAWN,
-                                       .reason = page->web.is_post ? staff_reason(page) : NULL});
+    if (!choose(page, &bulk))
+        return;
+    size_t in = json_array_size(bulk.in);
+    const json_t *done = in > 0 ? staff_bulk_send(&bulk, false) : NULL;
+    if (page->web.is_post && page_is_waiting(page))
+        return;
+    size_t out = json_object_size(bulk.chosen) - staff_bulk_count(&bulk);
+    if (json_array_size(done) == 0) {
+        if (page->web.is_post && in > 0 && !page_has_problems(page))
+            page_problem(page, NULL, TEXT_NONE_WENT);
+        add_check(page, &bulk);
+    } else {
+        const char *result = page_say(page, bulk.form.done, {"people", whom(page, done)});
+        /* Renewals shows held reminders by itself, with their Undo. */
+        bool is_held =
+            wf_flag_in(facts, "is_remind") && !wf_flag_in(json_array_get(done, 0), "isUrgent");
+        if (out == 0) {
+            page_done(page, wf_text_in(facts, "back"), is_held ? NULL : result);
+            return;
+        }
+        wf_put_text(facts, "result", result);
+    }
+    wf_put_text(facts, "whom", in > 0 ? whom(page, bulk.in) : "");
+    wf_put_text(facts, "left_out", out > 0 ? people_counted(page, (int64_t)out) : "");
+    wf_put_flag(facts, "are_many", in > 1);
+    wf_put_flag(facts, "few_out", out <= NAMES_IN_VIEW);
+    staff_form_show(&bulk.form, "people_bulk.html");
 }

@@ -1,0 +1,14 @@
+/* people_form.h - what the forms for one person and for many share. */
+#ifndef PEOPLE_FORM_H
+#define PEOPLE_FORM_H
+
+#include "staff_form.h"
+
+#include "page_kit_texts.def"
+
+#define DAY(member, its_field, source, label, hint)                                                \
+    ASK(date, member, source, label, hint, .field = its_field, .if_empty = TEXT_NO_DATE)
+
+const struct page_answer *people_send(struct staff_form *form, struct page_call call);
+
+#endif

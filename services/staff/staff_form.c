@@ -1,0 +1,238 @@
+#include "staff_form.h"
+
+#include "staff_texts.def"
+
+enum { DATE_MOST = 64, NEW_ID_DIGITS = 12 };
+
+static bool is_inside(const struct staff_row *row)
+{
+    return row->kind == STAFF_ACT || row->kind == STAFF_FIELD;
+}
+
+static const char *field_of(const struct staff_row *row)
+{
+    return row->field ? row->field : row->name;
+}
+
+static void put_date(json_t *object, const char *name, wf_date date)
+{
+    char text[WF_DATE_TEXT];
+    wf_date_format(date, text);
+    wf_put_text(object, name, text);
+}
+
+/* ---- fields ---- */
+
+const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t most)
+{
+    struct page *page = form->page;
+    if (row->is_optional && !page_field(page, field_of(row))[0])
+        return "";
+    return page_required(page, field_of(row), most,
+                         row->if_empty ? row->if_empty
+                                       : page_say(page, TEXT_FILL_IN, {"field", row->label}));
+}
+
+static void read_fixed(struct staff_form *form, const struct staff_row *row)
+{
+    wf_put(form->data, row->name,
+           strcmp(row->source, "true") == 0 ? json_true() : json_string(row->source));
+}
+
+static void read_fact(struct staff_form *form, const struct staff_row *row)
+{
+    wf_put(form->data, row->name, json_incref(json_object_get(form->facts, row->source)));
+}
+
+static void read_reason(struct staff_form *form, const struct staff_row *row)
+{
+    form->reason = staff_reason(form->page);
+    if (row->name[0])
+        wf_put_text(form->data, row->name, form->reason);
+}
+
+static void read_flag(struct staff_form *form, const struct staff_row *row)
+{
+    wf_put_flag(form->data, row->name, page_field(form->page, field_of(row))[0]);
+}
+
+static void read_date(struct staff_form *form, const struct staff_row *row)
+{
+    if (staff_typed(form, row, DATE_MOST)[0])
+        put_date(form->data, row->name, page_date_field(form->page, field_of(row)));
+}
+
+const struct staff_field fixed_field = {.read = read_fixed};
+const struct staff_field fact_field = {.read = read_fact};
+const struct staff_field reason_field = {read_reason, .section = "is_reason"};
+const struct staff_field flag_field = {read_flag, .section = "is_flag"};
+const struct staff_field date_field = {read_date, "date", .is_short = true};
+
+/* ---- a form ---- */
+
+bool staff_form_open(struct staff_form *form, const struct staff_row *rows, const char *name)
+{
+    struct page *page = form->page;
+    const char *form_id = page->web.is_post ? page->web.form_id : "";
+    while (rows->kind != STAFF_END && (rows->kind != STAFF_FORM || strcmp(rows->name, name) != 0))
+        rows++;
+    if (rows->kind == STAFF_END)
+        return false;
+    form->row = rows;
+    form->done = rows->done;
+    (void)json_object_update_new(
+        form->facts,
+        json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b}", "code", page->association, "account",
+                  page->account, "form_id", form_id, "new_id",
+                  page_format(page, "%.*s", NEW_ID_DIGITS, form_id), "heading", rows->label,
+                  "button", rows->button, "narrow", true,
+                  g_strdelimit((char *)page_format(page, "is_%s", name), "-", '_'), true));
+    put_date(form->facts, "today", page->today);
+    for (const struct staff_row *row = rows + 1; is_inside(row); row++) {
+        if ((row->type == &fact_field || (row->kind == STAFF_ACT && row->source)) &&
+            !json_object_get(form->facts, row->source))
+            return false;
+    }
+    return true;
+}
+
+bool staff_form_read(struct staff_form *form)
+{
+    struct page *page = form->page;
+    form->acts = page_keep(page, json_array());
+    for (const struct staff_row *row = form->row + 1; page->web.is_post && is_inside(row); row++) {
+        if (row->kind == STAFF_ACT)
+            (void)json_array_append_new(form->acts, form->data = json_object());
+        else if (!row->is_only_drawn)
+            row->type->read(form, row);
+    }
+    form->act = form->row + 1;
+    return page->web.is_post && !page_has_problems(page) && !page_is_waiting(page);
+}
+
+static void record(const struct staff_form *form, const json_t *people)
+{
+    const char *about = people ? NULL : page_format(form->page, "%s/%s", form->kind, form->id);
+    staff_record(form->page, &(struct staff_record_entry){.what = form->row->did,
+                                                          .about = about,
+                                                          .people = people,
+                                                          .reason = form->reason,
+                                                          .undoes = form->row->undoes});
+}
+
+void staff_form_record(const struct staff_form *form)
+{
+    record(form, NULL);
+}
+
+const struct page_answer *staff_form_act(struct staff_form *form, struct page_call call)
+{
+    const struct page_answer *answer = form->send(form, call);
+    form->has_changed |= !answer->is_unchanged;
+    return answer;
+}
+
+bool staff_form_send(struct staff_form *form)
+{
+    size_t count = 0;
+    for (const struct staff_row *row = form->row + 1; is_inside(row); row++) {
+        json_t *data = row->kind == STAFF_ACT ? json_array_get(form->acts, count++) : NULL;
+        if (!data || (row->when && !page_field(form->page, row->when)[0]))
+            continue;
+        struct page_call call = {.message = row->message, .data = json_copy(data)};
+        form->act = row;
+        if (!(row->send ? row->send(form, call) : staff_form_act(form, call)->is_ok))
+            return false;
+    }
+    return true;
+}
+
+static json_t *field_model(const struct staff_form *form, const struct staff_row *row)
+{
+    struct page *page = form->page;
+    const struct staff_field *type = row->type;
+    const char *key = field_of(row);
+    json_t *field =
+        json_pack("{s:s s:s s:s s:s s:b s:b s:b}", "key", key, "label", row->label, "hint",
+                  row->hint, "input", type->input ? type->input : "", "is_optional",
+                  row->is_optional, "is_short", type->is_short, "is_decimal", type->is_decimal);
+    wf_put_text(field, "entered",
+                page->web.is_post ? page_field(page, key) : wf_text_in(form->facts, row->source));
+    wf_put_text(field, "problem", page_error_of(page, key));
+    wf_put_text(field, "marks", page_invalid_of(page, key));
+    wf_put_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);
+    wf_put_flag(field, type->section ? type->section : "is_select", type->section || type->choices);
+    wf_put(field, "choices", type->choices ? type->choices(form, row) : NULL);
+    return field;
+}
+
+void staff_form_show(const struct staff_form *form, const char *template_name)
+{
+    json_t *fields = json_array();
+    for (const struct staff_row *row = form->row + 1; is_inside(row); row++) {
+        if (row->kind == STAFF_FIELD && (row->label[0] || row->type == &reason_field))
+            (void)json_array_append_new(fields, field_model(form, row));
+    }
+    wf_put(form->facts, "fields", fields);
+    page_show(form->page, template_name, form->row->label, json_incref(form->facts));
+}
+
+/* ---- a form for many ---- */
+
+void staff_bulk_add(struct staff_bulk *bulk, json_t *row, const char *refusal)
+{
+    if (!bulk->chosen) {
+        bulk->chosen = page_keep(bulk->form.page, json_object());
+        bulk->in = page_keep(bulk->form.page, json_array());
+    }
+    if (json_object_get(bulk->chosen, wf_text_in(row, "id")))
+        return;
+    json_t *copy = json_copy(row);
+    wf_put_optional(copy, "refusal", refusal);
+    if (!refusal[0])
+        (void)json_array_append(bulk->in, copy);
+    wf_put(bulk->chosen, wf_text_in(row, "id"), copy);
+}
+
+json_t *staff_bulk_send(struct staff_bulk *bulk, bool is_dry)
+{
+    struct staff_form *form = &bulk->form;
+    bool is_alone = bulk->is_alone_a_form && json_array_size(bulk->in) == 1;
+    json_t *done = page_keep(form->page, json_array());
+    if (!bulk->in || !staff_form_read(form))
+        return done;
+    form->id = wf_text_in(json_array_get(bulk->in, 0), "id");
+    if (!is_dry)
+        record(form, is_alone ? NULL : bulk->in);
+    for (size_t i = 0; i < json_array_size(bulk->in); i++) {
+        json_t *row = json_array_get(bulk->in, i);
+        form->id = wf_text_in(row, "id");
+        const struct page_answer *answer =
+            form->send(form, (struct page_call){.message = form->act->message,
+                                                .data = json_copy(form->data),
+                                                .is_dry = is_dry,
+                                                .is_optional = !is_alone});
+        wf_put_flag(row, "is_done", answer->is_ok);
+        if (answer->is_ok)
+            (void)json_array_append(done, row);
+        else if (answer->has_come && !is_alone)
+            wf_put_text(row, "refusal", answer->text[0] ? answer->text : TEXT_TRY_LATER);
+    }
+    return done;
+}
+
+size_t staff_bulk_count(struct staff_bulk *bulk)
+{
+    json_t *rows = json_array(), *out = json_array(), *row;
+    const char *id;
+    json_object_foreach(bulk->chosen, id, row)
+    {
+        (void)json_array_append(rows, row);
+        if (json_object_get(row, "refusal"))
+            (void)json_array_append(out, row);
+    }
+    wf_put(bulk->form.facts, "rows", rows);
+    wf_put(bulk->form.facts, "out", out);
+    wf_put(bulk->form.facts, "in", json_incref(bulk->in));
+    return json_array_size(rows) - json_array_size(out);
+}

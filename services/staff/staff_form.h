@@ -1,0 +1,120 @@
+/* staff_form.h - forms that come from an area's table, for one record or for many.  SPEC 2.
+ *
+ *   FORM(name, page it leads back to, title, lead, button, entry in the Record, entry that it undoes), with its acts:
+ *   ACT(message), followed by its members:
+ *   ASK(type, member, source, label, hint)   a field that must be filled in; OFFER: one that may stay empty
+ *   GIVEN(fixed, member, value), GIVEN(fact, member, name of a fact), GIVEN(reason, member or "", "")
+ *   DRAW(type, field, label, hint)           a field that the act's own `send` reads
+ *
+ * Any row may end with more of struct staff_row, such as `.field = "on"`.  A type is a `struct staff_field <type>_field`,
+ * from here or from the area.  Unless the type says otherwise, a field's source is the fact that it starts with.  The
+ * area's template draws the fields with {{>fields.html}}. */
+#ifndef STAFF_FORM_H
+#define STAFF_FORM_H
+
+#include "staff_page.h"
+
+struct staff_form;
+struct staff_row;
+typedef void staff_read_f(struct staff_form *form, const struct staff_row *row);
+
+struct staff_field {
+    staff_read_f *read; /* into form->data */
+    const char *input;  /* the type of its <input> */
+    bool is_short, is_decimal;
+    json_t *(*choices)(const struct staff_form *form,
+                       const struct staff_row *row); /* of a <select> */
+    const char *section;                             /* of fields.html, if it has neither */
+};
+extern const struct staff_field fixed_field, fact_field, reason_field, flag_field, date_field;
+
+struct staff_row {
+    enum { STAFF_END, STAFF_FORM, STAFF_ACT, STAFF_FIELD } kind;
+    const char *name, *source, *label, *hint;
+    /* Of a form */
+    const char *button, *did, *undoes;
+    const char *done;                             /* what the next page says */
+    const char *(*why_not)(const json_t *record); /* of a form for many: "" if the record is in */
+    /* Of an act.  Its source is the fact that names the person it goes to, if that is not the form's record. */
+    enum wf_message message;
+    const char *when; /* it is sent only if this field is filled in */
+    bool (*send)(struct staff_form *form, struct page_call call); /* in place of the form's */
+    /* Of a field */
+    const struct staff_field *type;
+    const char *field;    /* its name on the page, if that is not the member's */
+    const char *if_empty; /* in place of "Please fill in" */
+    bool is_optional, is_only_drawn;
+};
+#define FORM(its_name, back, title, lead, its_button, its_did, ...)                                \
+    {.kind = STAFF_FORM,                                                                           \
+     .name = its_name,                                                                             \
+     .source = back,                                                                               \
+     .label = title,                                                                               \
+     .hint = lead,                                                                                 \
+     .button = its_button,                                                                         \
+     .did = its_did,                                                                               \
+     .undoes = __VA_ARGS__},
+#define ACT(...) {.kind = STAFF_ACT, .message = WF_MESSAGE_##__VA_ARGS__},
+#define ASK(its_type, member, its_source, its_label, ...)                                          \
+    {.kind = STAFF_FIELD,                                                                          \
+     .type = &its_type##_field,                                                                    \
+     .name = member,                                                                               \
+     .source = its_source,                                                                         \
+     .label = its_label,                                                                           \
+     .hint = __VA_ARGS__},
+#define OFFER(...) ASK(__VA_ARGS__, .is_optional = true)
+#define DRAW(type, field, label, hint) ASK(type, field, "", label, hint, .is_only_drawn = true)
+#define GIVEN(its_type, member, ...)                                                               \
+    {.kind = STAFF_FIELD,                                                                          \
+     .type = &its_type##_field,                                                                    \
+     .name = member,                                                                               \
+     .label = "",                                                                                  \
+     .hint = "",                                                                                   \
+     .source = __VA_ARGS__},
+
+struct staff_form {
+    /* The area sets these. */
+    struct page *page;
+    json_t *facts;         /* the page keeps it; it is the template's model too */
+    const char *kind, *id; /* of the record: "person", "N" */
+    /* Addresses an act, and sends it as page_act does. */
+    const struct page_answer *(*send)(struct staff_form *form, struct page_call call);
+
+    const struct staff_row *row, *act; /* the form; the act being sent */
+    json_t *acts, *data;               /* the data of each act; of the one being read */
+    const char *reason, *done;
+    bool has_changed; /* one of its acts was news to the record */
+};
+
+/* Adds the facts "code" (the association), "today", "account", "form_id", "new_id", "heading", "button", and
+ * "is_<name>".  False: the table has no such form, or the form needs a fact that is not there. */
+bool staff_form_open(struct staff_form *form, const struct staff_row *rows, const char *name);
+/* True if the form was sent and has no problem. */
+bool staff_form_read(struct staff_form *form);
+void staff_form_record(const struct staff_form *form);
+/* Sends the acts one after the other.  True: all went through. */
+bool staff_form_send(struct staff_form *form);
+/* The form's `send`, for an act's own. */
+const struct page_answer *staff_form_act(struct staff_form *form, struct page_call call);
+void staff_form_show(const struct staff_form *form, const char *template_name);
+/* For readers: the field's text, with a problem if it is too long, or empty and not optional. */
+const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t most);
+
+/* ---- the form's one act for many records: choose, check, do, count ---- */
+
+struct staff_bulk {
+    struct staff_form form;
+    bool
+        is_alone_a_form; /* for only one record, the Record names it, and a refusal is a problem of the form */
+    json_t *chosen; /* ID -> row, in their order */
+    json_t *in;     /* the rows that were not left out beforehand */
+};
+/* Adds a copy of a row with an "id", unless that is chosen already.  It is left out if there is a refusal. */
+void staff_bulk_add(struct staff_bulk *bulk, json_t *row, const char *refusal);
+/* Reads the form and sends its act for all who are in, or only tries it.  A row gets "is_done" or a "refusal", or
+ * neither if its act did not leave.  Returns those that are done. */
+json_t *staff_bulk_send(struct staff_bulk *bulk, bool is_dry);
+/* Sets the facts "rows", "in", and "out" (those with a refusal), and returns how many have none. */
+size_t staff_bulk_count(struct staff_bulk *bulk);
+
+#endif
