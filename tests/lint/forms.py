@@ -32,6 +32,8 @@ FORBIDDEN = [
     (r"services/staff/files/.*\.c", r'g_str_has_suffix\(\w+, "_', "application_members.def names the words beside a member"),
     (r"services/.*\.c", r'\bwf_store_beats\(|wf_number_in\(\w+, "in_flight"\)|<polyline|"%lld min"',
      "heartbeats, their sums, durations, and plots: wf_health.h"),
+    (r"services/staff/\w+/.*\.[ch]", r"\bstruct (act|acting|filling|bulk) \{", "a staff form or bulk act is a row of a *_forms.def: staff_form.h"),
+    (r"services/.*\.c", r"\bimport_topic_read\(", "hours from a form: import_hours_read"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),
