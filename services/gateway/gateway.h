@@ -175,8 +175,6 @@ bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_reque
 void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
                const struct http_params *params, page_f *serve);
 
-/* Sets `next`, which a client passes as `after`.  Without a cursor, this is the last page. */
-void gateway_page_next(json_t *page, const char *cursor);
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */
 struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 

@@ -173,7 +173,7 @@ bool page_read(struct page *page, const struct wf_http_request *request, bool tr
     web->uploads = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_upload);
     bool is_read = add_body(web, request, trims);
     (void)page_fields_read(web->fields, wf_bytes_of(request->query), trims);
-    if (web->is_post && json_object_get(web->fields, PAGE_TOKEN_FIELD))
+    if (web->is_post && web->owner && json_object_get(web->fields, PAGE_TOKEN_FIELD))
         name_form(page);
     return is_read;
 }

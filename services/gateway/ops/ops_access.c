@@ -64,16 +64,21 @@ bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_req
             session_holds(gateway, request));
 }
 
+static bool is_browser(const struct wf_http_request *request)
+{
+    const char *accept = wf_http_header(request, "Accept");
+    return accept && strstr(accept, "text/html");
+}
+
 /* A browser gets a page, which it shows if its password prompt is canceled.  A program gets a JSON
  * problem. */
 static int refusal(struct gateway *gateway, const struct wf_http_request *request,
                    struct wf_http_response *response, struct wf_buffer *body)
 {
-    const char *accept = wf_http_header(request, "Accept");
     struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_OPERATIONS, NULL);
     struct wf_error error = {0};
     char detail[400];
-    if (accept && strstr(accept, "text/html")) {
+    if (is_browser(request)) {
         *response = (struct wf_http_response){.status = 401, .type = "text/html; charset=utf-8"};
         int made = gateway_message_page(&frame, TEXT_OPS_ONLY, TEXT_OPS_FOR_PEOPLE,
                                         TEXT_OPS_FOR_PROGRAMS, body, &error);
@@ -93,7 +98,11 @@ bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_reque
     if (gateway_is_operator(gateway, request))
         return true;
     wf_log(WF_LOG_DENIED, "what=operations");
-    if (!*gateway->ops_token) {
+    if (!*gateway->ops_token && is_browser(request)) {
+        struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_OPERATIONS, NULL);
+        gateway_send_message(gateway, request->ticket, 403, &frame, TEXT_OPERATIONS,
+                             TEXT_OPS_LOCAL_ONLY, NULL);
+    } else if (!*gateway->ops_token) {
         gateway_send_problem(gateway, request->ticket, 403, TEXT_OPS_LOCAL_ONLY, NULL, NULL);
     } else if (refusal(gateway, request, &response, &body) == 0) {
         http_field(&response, "WWW-Authenticate", "Basic realm=\"operations\"");

@@ -70,6 +70,11 @@ bool api_busy(struct page *page, unsigned status, wf_time retry_after, const cha
     return api_refuse(page, status, detail ? detail : usual, NULL, "busy");
 }
 
+void api_put_next(json_t *page, const char *cursor)
+{
+    wf_put(page, "next", cursor && *cursor ? json_string(cursor) : json_null());
+}
+
 /* ---- checks ---- */
 
 const char *api_parameter(struct page *page, const char *name)

@@ -18,6 +18,8 @@ void api_send(struct page *page, unsigned status, json_t *object);
 bool api_refuse(struct page *page, unsigned status, const char *detail, const char *field,
                 const char *reason);
 bool api_busy(struct page *page, unsigned status, wf_time retry_after, const char *detail);
+/* Sets `next`, which a client passes as `after`.  Without a cursor, this is the last page. */
+void api_put_next(json_t *page, const char *cursor);
 /* The parameter's value, or NULL. */
 const char *api_parameter(struct page *page, const char *name);
 /* Calls are from the portal from here on. */

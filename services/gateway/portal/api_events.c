@@ -207,9 +207,9 @@ void serve_outcomes(struct page *page)
     } else {
         json_t *object = json_pack("{s:O s:O* s:I}", "outcomes", outcomes->found, "restored",
                                    outcomes->restored, "last", (json_int_t)outcomes->last);
-        gateway_page_next(object, outcomes->after < outcomes->last
-                                      ? page_format(page, "%lld", (long long)outcomes->after)
-                                      : NULL);
+        api_put_next(object, outcomes->after < outcomes->last
+                                 ? page_format(page, "%lld", (long long)outcomes->after)
+                                 : NULL);
         api_send(page, 200, object);
     }
 }

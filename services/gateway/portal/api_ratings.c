@@ -23,7 +23,7 @@ static void send_ratings(struct page *page, const char *ratings_json, uint32_t n
     json_t *object =
         json_pack("{s:s s:s s:o}", "application", page->web.params.values[0], "reviewer",
                   page_field(page, "reviewer"), "ratings", ratings ? ratings : json_array());
-    gateway_page_next(object, next ? page_format(page, "%u", next) : NULL);
+    api_put_next(object, next ? page_format(page, "%u", next) : NULL);
     api_send(page, 200, object);
 }
 

@@ -243,7 +243,7 @@ static void read_list(struct reading *reading, enum wf_message message, const ch
         return;
     json_t *body = page_keep(
         page, json_pack("{s:O}", name, revealed(page, "", json_object_get(progress, "rows"))));
-    gateway_page_next(body, next);
+    api_put_next(body, next);
     send_body(page, body);
 }
 
@@ -279,7 +279,7 @@ void serve_associations(struct page *page)
     }
     json_t *body = page_keep(page, json_pack("{s:o s:o}", "associations", rows, "idPrefix",
                                              portal_id_prefix(page->place)));
-    gateway_page_next(body, NULL);
+    api_put_next(body, NULL);
     send_body(page, body);
 }
 

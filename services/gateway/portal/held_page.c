@@ -1,6 +1,6 @@
 #include "held_page.h"
 
-#include "gateway.h"
+#include "api.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -152,7 +152,7 @@ json_t *held_page_json(const struct held_page *page, const char *source)
     wf_put_optional(object, "source", source);
     wf_put(object, "events", events);
     wf_put_text(object, "cursor", cursor);
-    gateway_page_next(object, cursor);
+    api_put_next(object, cursor);
     return object;
 }
 

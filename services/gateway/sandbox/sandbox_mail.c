@@ -70,7 +70,7 @@ static void show(struct page *page, struct search *search, struct mail *mail,
 static void send_mails(struct page *page, const struct search *search, const char *next)
 {
     json_t *list = json_pack("{s:O}", "mails", search->shown);
-    gateway_page_next(list, next);
+    api_put_next(list, next);
     api_send(page, 200, list);
 }
 
