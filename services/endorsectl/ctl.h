@@ -88,6 +88,10 @@ const void *ctl_query(struct ctl *ctl, enum wf_message message, const char *to, 
 /* The second half of ctl_query, for an answer that was requested in another way. */
 const void *ctl_unpack(struct ctl *ctl, const struct ctl_answer *answer,
                        const ProtobufCMessageDescriptor *type, struct wf_error *error);
+/* Asks a StaffQuestion for an association, as staff of `role` or, with 0, as an operator.  Takes the arguments.  The
+ * answer lives until the program ends.  NULL: no answer, or a refusal (WF_NOT_FOUND, WF_INVALID). */
+json_t *ctl_view(struct ctl *ctl, enum wf_message message, const char *to, const char *association,
+                 uint32_t role, json_t *arguments, struct wf_error *error);
 /* Asks each instance of a program in turn; `add` appends what one of them answered to `rows`. */
 typedef void ctl_add_rows_f(json_t *rows, const void *answer);
 int ctl_query_each(struct ctl *ctl, enum wf_message message, enum wf_service service,

@@ -7,6 +7,7 @@
 #include "zmq_bus.h"
 
 #include "endorse/v1/envelope.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include <glib.h>
 #include <sodium.h>
@@ -21,6 +22,7 @@ struct ctl_client {
     struct wf_arena arena;
     struct wf_buffer frame;
     uint64_t request;
+    json_t *views; /* the answers that ctl_view lent */
 };
 
 static int open_client(struct ctl *ctl, struct wf_error *error)
@@ -36,6 +38,7 @@ static int open_client(struct ctl *ctl, struct wf_error *error)
     struct ctl_client *client = calloc(1, sizeof *client);
     WF_ASSERT(client);
     wf_arena_init(&client->arena, ARENA_BYTES);
+    client->views = json_array();
     ctl->client = client;
     return zmq_bus_open_client(&client->bus, ctl_installation_text(ctl, "run_dir"), error);
 }
@@ -49,6 +52,7 @@ void ctl_client_close(struct ctl_client **result)
     wf_bus_destroy(&client->bus);
     wf_arena_fini(&client->arena);
     wf_buffer_fini(&client->frame);
+    json_decref(client->views);
     free(client);
 }
 
@@ -197,6 +201,24 @@ const void *ctl_query(struct ctl *ctl, enum wf_message message, const char *to, 
     if (ctl_ask(ctl, message, to, partition, NULL, question, &answer, error) < 0)
         return NULL;
     return ctl_unpack(ctl, &answer, type, error);
+}
+
+json_t *ctl_view(struct ctl *ctl, enum wf_message message, const char *to, const char *association,
+                 uint32_t role, json_t *arguments, struct wf_error *error)
+{
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    struct ctl_answer answer = {0};
+    g_autofree char *json = question.json = json_dumps(arguments, JSON_COMPACT);
+    json_decref(arguments);
+    question.association = (char *)association;
+    question.role = role;
+    if (ctl_ask(ctl, message, to, 0, NULL, &question.base, &answer, error))
+        return NULL;
+    json_t *view = json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
+    if (json_array_append_new(ctl->client->views, view) == 0 && answer.ok)
+        return view;
+    (void)wf_fail(error, answer.is_absent ? WF_NOT_FOUND : WF_INVALID, "%s", answer.text);
+    return NULL;
 }
 
 int ctl_query_each(struct ctl *ctl, enum wf_message message, enum wf_service service,

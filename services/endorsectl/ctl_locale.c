@@ -8,13 +8,17 @@
 
 #include "story_texts.def"
 
+int ctl_policies_open(struct ctl *ctl, struct wf_error *error)
+{
+    const char *folder = ctl_installation_text(ctl, "policy_dir");
+    return ctl->policies
+               ? 0
+               : wf_policy_open(*folder ? folder : ctl_policy_usual(ctl), &ctl->policies, error);
+}
+
 void ctl_locale_use(struct ctl *ctl, const char *association)
 {
-    struct wf_error ignored = {0};
-    const char *folder = ctl_installation_text(ctl, "policy_dir");
-    if (!*folder)
-        folder = ctl_policy_usual(ctl);
-    if (*association && (ctl->policies || wf_policy_open(folder, &ctl->policies, &ignored) == 0))
+    if (*association && ctl_policies_open(ctl, &(struct wf_error){0}) == 0)
         ctl->association = wf_policy_association(ctl->policies, association);
 }
 

@@ -4,6 +4,8 @@
 
 #include "ctl.h"
 
+/* Reads the installation's policy files into ctl->policies, once. */
+int ctl_policies_open(struct ctl *ctl, struct wf_error *error) WF_MUST_CHECK;
 /* Chooses the association for what follows, from the installation's policy files.  Without one, or if the
  * files cannot be read, dates are American, times are UTC, and fees have no currency. */
 void ctl_locale_use(struct ctl *ctl, const char *association);

@@ -15,7 +15,6 @@
 #include "paper_view.h"
 #include "person_directory.h"
 #include "person_doubts.h"
-#include "person_find.h"
 #include "person_numbers.h"
 #include "person_views.h"
 #include "portal_admit.h"
@@ -278,7 +277,6 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_WEBHOOK_WANTED, &portal_machine, NULL, portal_webhook_answer},
     {WF_MESSAGE_APPLICATION_OWNER_ASKED, &application_machine, NULL, portal_owns_application},
     {WF_MESSAGE_PERSON_OWNER_ASKED, &person_machine, NULL, portal_owns_standing},
-    {WF_MESSAGE_PEOPLE_ASKED, NULL, NULL, person_find_answer},
     {WF_MESSAGE_NUMBERS_ASKED, NULL, NULL, person_numbers_answer},
     {WF_MESSAGE_DOUBTS_ASKED, NULL, NULL, person_doubts_answer},
     {WF_MESSAGE_PEOPLE_READ, NULL, NULL, person_views_answer},

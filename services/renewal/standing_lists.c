@@ -1,4 +1,4 @@
-/* What the staff workspace and the renewal page ask of renewal.  SPEC 4.3. */
+/* What the staff workspace, the terminal, and the renewal page ask of renewal.  SPEC 4.3. */
 #include "standing_roster.h"
 
 #include "wf_views.h"
@@ -74,6 +74,7 @@ struct tally {
     wf_date in_time_until, listed_until, last_day; /* the earliest among those who owe */
     wf_time held_until;
     json_t *imports;
+    bool has_settled; /* also those that can be neither released nor undone */
 };
 
 static int64_t earliest(int64_t one, int64_t other)
@@ -89,7 +90,8 @@ static void count_up(json_t *object, const char *name)
 static void tally_import(struct tally *tally, const struct roster_import *import)
 {
     wf_date undo_until = import->on + STANDING_UNDO_DAYS;
-    if (!import->is_unreleased && tally->roster->at.today > undo_until)
+    bool is_undoable = tally->roster->at.today <= undo_until;
+    if (!import->is_unreleased && !is_undoable && !tally->has_settled)
         return;
     json_t *row = json_object_get(tally->imports, import->id);
     if (row == NULL) {
@@ -99,6 +101,8 @@ static void tally_import(struct tally *tally, const struct roster_import *import
     count_up(row, "endorsements");
     if (import->is_unreleased)
         count_up(row, "unreleased");
+    if (is_undoable)
+        count_up(row, "undoable");
 }
 
 static void tally_entry(void *person, void *item, void *context)
@@ -162,6 +166,31 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
                      "toDecideSince", tally.doubted_since, "heldUntil",
                      (json_int_t)tally.held_until, "dates",
                      tally.due != 0 ? dates_json(&tally) : NULL);
+}
+
+/* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for
+ * whom it was undone. */
+static json_t *view_imports(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    json_auto_t *imports = json_object();
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    const char *wanted = wf_text_in(asked, "import"), *id = NULL;
+    const json_t *value = NULL;
+    if (roster_past_imports(roster, imports, error))
+        return NULL;
+    g_hash_table_foreach(
+        roster->entries, tally_entry,
+        &(struct tally){.roster = roster, .imports = imports, .has_settled = true});
+    json_t *import = json_object_get(imports, wanted);
+    json_t *listed = wanted[0] ? json_object_get(import, "people") : imports;
+    json_object_foreach(listed, id, value) g_ptr_array_add(ids, (char *)id);
+    json_t *answer = wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);
+    (void)json_object_del(import, "people");
+    (void)json_object_update(answer, import);
+    if (import && !wf_number_in(import, "at")) /* an earlier release kept only the day */
+        wf_put_number(answer, "at", wf_number_in(import, "on") * WF_DAY);
+    return answer;
 }
 
 /* ---- "ids" {list}, {import, onlyUnreleased}, or {year, isLapse, category, ageLine} ---- */
@@ -295,9 +324,13 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"summary", view_summary}, {"ids", view_ids},
-                                           {"rows", view_rows},       {"fees", view_fees},
-                                           {"figures", view_figures}, {0}};
+    static const struct wf_view views[] = {{"summary", view_summary},
+                                           {"ids", view_ids},
+                                           {"rows", view_rows},
+                                           {"fees", view_fees},
+                                           {"figures", view_figures},
+                                           {"imports", view_imports},
+                                           {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;
     (void)id, (void)state;

@@ -271,7 +271,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
             wf_plan_send(plan, WF_MESSAGE_MAIL_WITHDRAWN, done->recall[i], &withdrawn.base);
     }
     registry_change(before, standing, plan);
-    roster_plan(plan, before, standing);
+    roster_plan(plan, event, before, standing);
     if (done->edition[0] != '\0')
         wf_plan_edition(plan, done->edition);
     return 0;

@@ -1,5 +1,6 @@
 #include "standing_roster.h"
 
+#include "wf_member.h"
 #include "wf_mirror.h"
 
 #include <string.h>
@@ -141,7 +142,9 @@ void roster_forget(struct standing_service *service)
     service->rosters = NULL;
 }
 
-/* ---- milestones that the state no longer shows: an index for each association and year ---- */
+/* ---- what the state no longer shows: indexes of milestones and of imports ---- */
+
+#define IMPORTS_INDEX "imports:"
 
 enum { PERSON, IS_LAPSE, CATEGORY, AGE_LINE, DATE, WORDS }; /* of a member */
 
@@ -156,19 +159,44 @@ static char *member_of(const char *person, const struct standing_milestone *one)
                            (int)one->age_line, (int)one->on);
 }
 
-void roster_plan(struct wf_plan *plan, const struct standing *before, const struct standing *after)
+/* The count tells a reader which partitions to look in. */
+static void put_member(struct wf_plan *plan, const char *name, const char *member, int64_t number)
+{
+    g_autofree char *value = g_strdup_printf("%lld", (long long)number);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                           .name = wf_bytes_of(name),
+                                           .member = wf_bytes_of(member),
+                                           .value = wf_bytes_of(value)});
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of(name)});
+}
+
+/* "<import>" has the time when it came, and "<import> <person> <place>" the day of an endorsement that was undone. */
+static void plan_import(struct wf_plan *plan, const struct standing_event *event,
+                        const struct standing *before, const struct standing *after)
+{
+    g_autofree char *name = g_strconcat(IMPORTS_INDEX, after->association, NULL);
+    if (event->kind == STANDING_ON_IMPORTED)
+        put_member(plan, name, event->reference, wf_plan_now(plan));
+    for (int32_t i = 0;
+         event->kind == STANDING_ON_IMPORT_WITHDRAWN && i < before->designation_count; i++) {
+        g_autofree char *member =
+            g_strdup_printf("%s %s %d", event->reference, after->person, (int)i);
+        if (before->designations[i].imported_on != after->designations[i].imported_on)
+            put_member(plan, name, member, before->designations[i].imported_on);
+    }
+}
+
+void roster_plan(struct wf_plan *plan, const struct standing_event *event,
+                 const struct standing *before, const struct standing *after)
 {
     struct standing_milestone passed[STANDING_MILESTONES_MAX];
     g_autofree char *id = g_strdup_printf("%s~%s", after->association, after->person);
     wf_mirror_touch(plan, &source, id);
+    plan_import(plan, event, before, after);
     for (size_t i = standing_milestones_passed(before, after, passed); i-- > 0;) {
         g_autofree char *name = year_index(after->association, wf_date_to_civil(passed[i].on).year);
         g_autofree char *member = member_of(after->person, &passed[i]);
-        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                               .name = wf_bytes_of(name),
-                                               .member = wf_bytes_of(member),
-                                               .value = wf_bytes_of("1")});
-        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of(name)});
+        put_member(plan, name, member, 1);
     }
 }
 
@@ -178,17 +206,41 @@ static void take_member(void *members, struct wf_bytes member, struct wf_bytes v
     (void)g_hash_table_add(members, g_strndup((const char *)member.data, member.length));
 }
 
-static int read_year(const struct roster *roster, int32_t year, GHashTable *members,
-                     struct wf_error *error)
+static int read_index(const struct roster *roster, const char *name,
+                      void (*take)(void *, struct wf_bytes, struct wf_bytes), void *context,
+                      struct wf_error *error)
 {
-    g_autofree char *name = year_index(roster->at.association->id, year);
     uint64_t counts[WF_PARTITIONS];
     int result = wf_store_counts(roster->store, name, counts, error);
     for (unsigned partition = 0; result == 0 && partition < WF_PARTITIONS; partition++) {
         if (counts[partition] > 0)
-            result = wf_store_hash(roster->store, partition, name, take_member, members, error);
+            result = wf_store_hash(roster->store, partition, name, take, context, error);
     }
     return result;
+}
+
+static void take_import(void *imports, struct wf_bytes member, struct wf_bytes value)
+{
+    g_autofree char *text = g_strndup((const char *)member.data, member.length);
+    g_autofree char *digits = g_strndup((const char *)value.data, value.length);
+    g_auto(GStrv) words = g_strsplit(text, " ", 0);
+    int64_t number = g_ascii_strtoll(digits, NULL, 10);
+    if (!json_object_get(imports, words[0]))
+        wf_put(imports, words[0], json_pack("{s:{}}", "people"));
+    json_t *import = json_object_get(imports, words[0]);
+    if (words[1]) {
+        wf_put_number(import, "on", number);
+        wf_put_number(import, "undone", wf_number_in(import, "undone") + 1);
+        wf_put_flag(json_object_get(import, "people"), words[1], true);
+    } else if (!wf_number_in(import, "at") || number < wf_number_in(import, "at")) {
+        wf_put_number(import, "at", number);
+    }
+}
+
+int roster_past_imports(const struct roster *roster, json_t *imports, struct wf_error *error)
+{
+    g_autofree char *name = g_strconcat(IMPORTS_INDEX, roster->at.association->id, NULL);
+    return read_index(roster, name, take_import, imports, error);
 }
 
 static void report_member(const char *member, roster_milestone_f *each, void *context)
@@ -209,9 +261,10 @@ int roster_milestones(const struct roster *roster, int32_t year, roster_mileston
                       void *context, struct wf_error *error)
 {
     g_autoptr(GHashTable) members = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autofree char *name = year_index(roster->at.association->id, year);
     GHashTableIter all;
     void *item = NULL;
-    if (read_year(roster, year, members, error))
+    if (read_index(roster, name, take_member, members, error))
         return -1;
     for (g_hash_table_iter_init(&all, roster->entries);
          g_hash_table_iter_next(&all, NULL, &item);) {

@@ -41,7 +41,12 @@ typedef void roster_milestone_f(void *context, const char *person,
 int roster_milestones(const struct roster *roster, int32_t year, roster_milestone_f *each,
                       void *context, struct wf_error *error) WF_MUST_CHECK;
 
-void roster_plan(struct wf_plan *plan, const struct standing *before, const struct standing *after);
+/* Adds to `imports`, by ID, what no standing shows: {at}, and of what was undone {on, undone, people: {ID: true}}. */
+int roster_past_imports(const struct roster *roster, json_t *imports,
+                        struct wf_error *error) WF_MUST_CHECK;
+
+void roster_plan(struct wf_plan *plan, const struct standing_event *event,
+                 const struct standing *before, const struct standing *after);
 /* Frees all of it; the next question reads it anew. */
 void roster_forget(struct standing_service *service);
 

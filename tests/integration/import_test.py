@@ -1,12 +1,15 @@
 #!/usr/bin/python3
 """An association brings its list of who is endorsed: asked about what is unclear, on the registry at once, no letter
-before the release, undone as if it had not been.  5,000 rows take less than a minute."""
+before the release, undone as if it had not been.  The terminal and the workspace have one list of imports.
+5,000 rows take less than a minute."""
+import itertools
 import json
 import os
 import subprocess
 import time
 
 from system import System, dump, wait_until
+from workspace import Workspace
 
 import mailbox_reader
 
@@ -89,6 +92,57 @@ def check_undo(system, words, number):
     wait_until("the registry", lambda: len(entries(system)) == 3)
 
 
+def check_one_list(system):
+    """Wherever an import is made, released, or undone, both places say the same of it, and find the same people."""
+    cora, start = Workspace(system).add("coordinator", "MassAIMH"), "/staff/MassAIMH/import"
+
+    def listed():
+        system.wait_quiet()
+        return {row["import"]: row for row in run(system, "list")[1] if row["association"] == "MassAIMH"}
+
+    def bring(place, text):
+        if place == "terminal":
+            code, told = run(system, "endorsed", write(system, "one.csv", text), "--association", "MassAIMH")
+            assert code == 0, told
+        else:
+            cora.get(start).submit("Start the trial run", kind="endorsed", file=("one.csv", text.encode())).submit("Import")
+
+    def act(place, number, word, button, **reason):
+        if place == "terminal":
+            code, told = run(system, word, number, *(f"--reason={text}" for text in reason.values()))
+            assert code == 0, told
+        else:
+            cora.get(f"{start}/{number}/{word}").submit(button, **reason)
+
+    def agree(number, state, *offered):
+        row = listed()[number]
+        assert (row["state"], row["count"], row["endorsements"]) == (state, 1, 2), row
+        page = cora.get(start).html
+        assert tuple(word for word in ("release", "undo") if f"{number}/{word}" in page) == offered, (state, page)
+        return row["people"]
+
+    def new_import(place, text):
+        before = listed()
+        bring(place, text)
+        *_, (number, row) = listed().items()
+        assert number not in before, (place, row)
+        return number
+
+    for n, (maker, actor) in enumerate(itertools.product(("terminal", "workspace"), repeat=2)):
+        text = "Name,Email,Endorsement,Endorsed on,Renewed until\n" + "".join(
+            f"Una {maker}{actor},una{n}@one.example,{kind},2015-02-03,2027-12-31\n" for kind in ("IFA", "IFS"))
+        first = new_import(maker, text)
+        people = agree(first, "waits for its release", "release", "undo")
+        number = new_import(actor, text.replace("2015", "2016"))
+        assert agree(number, "waits for its release", "release", "undo") == people, "a corrected list finds its people"
+        assert listed()[first]["state"] == "nothing left" and run(system, "release", first)[0] == 1
+        act(maker, number, "release", "Release the import")
+        agree(number, "released", "undo")
+        act(maker, number, "undo", "Undo the import", reason="the wrong list")
+        assert agree(number, "undone") == people
+    assert not os.path.exists(os.path.join(system.state, "imports"))
+
+
 def check_many(system):
     rows = [f"Person {n} Example,p{n}@many.example,IFA,2015-02-03,2027-12-31" for n in range(5000)]
     path = write(system, "many.csv", "Name,Email,Endorsement,Endorsed on,Renewed until\n" + "\n".join(rows), "utf-8")
@@ -106,6 +160,7 @@ def main():
         check_again(system, words, number, people)
         check_silence_and_release(system, number)
         check_undo(system, words, number)
+        check_one_list(system)
         check_many(system)
 
 

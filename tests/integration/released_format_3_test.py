@@ -47,7 +47,12 @@ def differences(was, now, path=()):
 
 
 def check_facts(system):
-    wrong = list(differences(EXPECTED["facts"], facts(pathlib.Path(system.state), system.port)))
+    found = facts(pathlib.Path(system.state), system.port)
+    # That release listed only the terminal's imports, and not those of a portal or the workspace.
+    listed = {row["import"] for row in EXPECTED["facts"]["import list"]}
+    assert [row["association"] for row in found["import list"] if row["import"] not in listed] == ["MassAIMH", "Spring"], found["import list"]
+    found["import list"] = [row for row in found["import list"] if row["import"] in listed]
+    wrong = list(differences(EXPECTED["facts"], found))
     assert not wrong, f"{len(wrong)} differ:\n" + "\n".join(wrong[:20])
 
 
@@ -189,6 +194,15 @@ def check_mixed_record(system):
     wait_until("the end of the condition", lambda: "people-mixed" not in system.conditions())
 
 
+def check_imports(system):
+    """That release's terminal kept its imports in files of its own."""
+    settled, waiting = EXPECTED["facts"]["import list"]
+    assert system.doors.ctl("import", "undo", settled["import"], "--reason", "Too late", may_fail=True) is None
+    for words, state in (("release",), "released"), (("undo", "--reason", "The wrong list"), "undone"):
+        system.doors.ctl("import", *words, waiting["import"])
+        assert waiting | {"state": state} in system.doors.ctl("import", "list")
+
+
 def check_backup(system, folder):
     """It holds the same installation, so a restore into an empty folder brings back its applications."""
     state = folder / "restored"
@@ -209,6 +223,7 @@ def main():
         for check in (check_facts, check_typed, check_explanations, check_tokens, check_sanction, check_links, check_credential, check_exam, check_erasures):
             check(system)
         check_mixed_record(system)
+        check_imports(system)
     check_backup(system, folder)
     shutil.rmtree(folder, ignore_errors=True)
 

@@ -34,6 +34,8 @@ FORBIDDEN = [
      "heartbeats, their sums, durations, and plots: wf_health.h"),
     (r"services/staff/\w+/.*\.[ch]", r"\bstruct (act|acting|filling|bulk) \{", "a staff form or bulk act is a row of a *_forms.def: staff_form.h"),
     (r"services/.*\.c", r"\bimport_topic_read\(", "hours from a form: import_hours_read"),
+    (r"services/(endorsectl|staff)/.*\.c", r'"match"|"isReplaceable"', "what the owners say about an import's rows: import_ask.h"),
+    (r"services/endorsectl/import/.*\.c", r"\b(json_dump_file|g_file_set_contents|fopen)\(", "renewal keeps the one list of imports"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),

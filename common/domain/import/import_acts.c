@@ -1,6 +1,7 @@
 #include "import_acts.h"
 
-#include "wf_member.h"
+#include "wf_people.h"
+#include "wf_validate.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -27,6 +28,8 @@ void import_person_decide(struct import_list *list, struct import_row *row,
 {
     const char *answer = import_person_answer(answers, row);
     bool is_new = answer && strcmp(answer, "new") == 0;
+    if (!wf_text_is_clean(row->name, strlen(row->name), WF_NAME_MAX))
+        import_leave_out(row, TEXT_OUT_BAD_NAME);
     if (answer && !is_new) {
         (void)g_strlcpy(row->id, answer, sizeof row->id);
         row->is_known = row->is_there = match->is_answer_there;
@@ -58,33 +61,6 @@ const char *import_row_note(struct import_list *list, const struct import_row *r
     if (!*row->given_id || strcmp(row->given_id, row->id) == 0)
         return "";
     return import_say(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id});
-}
-
-static wf_date day_in(const json_t *object, const char *name)
-{
-    return (wf_date)wf_number_in(object, name);
-}
-
-bool import_judge_endorsement(struct import_row *row, const json_t *held,
-                              const struct wf_association *policy, wf_date today)
-{
-    for (size_t i = 0; i < json_array_size(held); i++) {
-        const json_t *one = json_array_get(held, i);
-        if (wf_number_in(one, "category") != row->category ||
-            wf_number_in(one, "ageLine") != row->age_line)
-            continue;
-        bool is_fixed = !wf_flag_in(one, "isReplaceable");
-        wf_date until = day_in(one, "heldUntil");
-        bool is_same = day_in(one, "endorsedOn") == row->endorsed;
-        if (is_same && until == row->until)
-            return true;
-        if (is_fixed)
-            import_leave_out(row, is_same && until > row->until ? TEXT_OUT_HERE : TEXT_OUT_KNOWN);
-    }
-    if (policy && row->until < today &&
-        wf_policy_grace_end(wf_policy_edition(policy, row->until), row->until) < today)
-        import_leave_out(row, TEXT_OUT_OVER);
-    return false;
 }
 
 void import_judge_overlaps(struct import_list *list)

@@ -27,10 +27,6 @@ void import_person_decide(struct import_list *list, struct import_row *row,
                           const struct import_answers *answers, const struct import_match *match);
 /* The row's note, or that its person does not have the number on the list as their ID; "" if there is nothing to say. */
 const char *import_row_note(struct import_list *list, const struct import_row *row);
-/* Leaves out an endorsement that renewal would refuse.  `held` are the person's, as renewal lists them, and `policy` may
- * be NULL.  True if the endorsement is on record as the row has it. */
-bool import_judge_endorsement(struct import_row *row, const json_t *held,
-                              const struct wf_association *policy, wf_date today);
 /* Leaves out supervision whose days overlap those of an earlier row, which the person's record would refuse. */
 void import_judge_overlaps(struct import_list *list);
 /* Adds to the reason of a refused row that its new person stays on record, and `way_back`. */

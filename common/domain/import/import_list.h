@@ -86,6 +86,8 @@ struct import_row { /* texts live as long as the list and its table */
     unsigned ordinal; /* among the person's rows with the same facts */
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
+    bool is_endorsed; /* the person holds some endorsement here */
+    bool is_held;     /* this endorsement is on record as the row has it */
     bool is_left_out; /* with the reason in `why` */
     const char *why;
     const char *note; /* about a row that comes in, or NULL */
@@ -106,6 +108,11 @@ struct import_list {
     GArray *questions;                    /* struct import_question */
     GStringChunk *texts;
 };
+
+static inline struct import_row *import_row_at(const struct import_list *list, size_t index)
+{
+    return &g_array_index(list->rows, struct import_row, index);
+}
 
 /* WF_INVALID: a needed column is missing, and the text says which.  The list then has only its best guess of
  * header and columns. */

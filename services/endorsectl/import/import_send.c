@@ -1,7 +1,6 @@
-#include "import_send.h"
+#include "import.h"
 
 #include "ctl_rows.h"
-
 #include "wf_arena.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -9,267 +8,175 @@
 
 #include <poll.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "import_row_texts.def"
 #include "import_texts.def"
 
 enum { QUIET_POLL_MS = 50, QUIET_MS_MAX = 60000 };
 
+json_t *import_ask(void *context, enum wf_message owner, const char *view, json_t *arguments)
+{
+    struct import_run *run = context;
+    json_auto_t *asked = arguments;
+    wf_put_text(asked, "view", view);
+    if (run->is_unanswered)
+        return NULL;
+    json_t *answer = ctl_view(run->ctl, owner, wf_service_name(wf_message_row(owner)->to),
+                              run->association, 0, json_incref(asked), &run->error);
+    run->is_unanswered = !answer;
+    return answer;
+}
+
 struct sending {
-    struct ctl *ctl;
-    const char *association, *import_id;
-    const char *run; /* part of each key, so that a later run can send the same facts again */
+    struct import_run *run;
+    const char *key; /* part of each act's key, so that a later run can send the same facts again */
+    size_t count, done;
+    /* of import_send */
+    struct import_list *list;
     struct {
         struct import_row *row;
         enum import_part part;
     } * acts;
-    size_t count, done;
-    struct import_list *list; /* once the records are claimed */
+    bool is_claimed;
     /* of import_tell */
     const json_t *people;
-    const char *undone_because;
-    char *said;
-    int refused;
+    bool is_undo;
+    const char *refusal;
 };
 
-static void say_progress(const struct sending *sending, size_t all)
+static int send_all(struct sending *sending, ctl_act_make_f *make, ctl_act_done_f *done)
 {
-    if (!sending->ctl->json && isatty(STDERR_FILENO) && sending->done % 50 == 0)
-        (void)fprintf(stderr, "%zu of %zu\033[K\r", sending->done, all);
+    sending->key = ctl_random_key();
+    sending->done = 0;
+    return ctl_act_all(sending->run->ctl, sending->count, make, done, sending,
+                       &sending->run->error);
 }
 
-static void address(struct ctl_act *act, const char *person, const char *run, size_t index)
+static void address(const struct sending *sending, size_t index, const char *person,
+                    struct ctl_act *act)
 {
     struct wf_address to = wf_address_make(WF_INTAKE, "person", person);
     wf_address_format(&to, act->to);
-    (void)snprintf(act->key, sizeof act->key, "import-%s-%zu", run, index);
+    (void)snprintf(act->key, sizeof act->key, "import-%s-%zu", sending->key, index);
 }
 
-/* ---- rows ---- */
-
-int import_foresee(struct ctl *ctl, const char *association, const struct wf_association *policy,
-                   wf_date today, struct import_list *list, struct wf_error *error)
-{
-    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
-    question.association = (char *)(uintptr_t)association;
-    question.json = (char *)(uintptr_t) "{}";
-    for (guint i = 0; i < list->rows->len; i++) {
-        struct import_row *row = &g_array_index(list->rows, struct import_row, i);
-        struct ctl_answer answer = {0};
-        g_autofree char *standing = g_strdup_printf("%s~%s", association, row->id);
-        g_autofree char *to = g_strconcat("renewal/standing/", standing, NULL);
-        if (!import_has_part(row, IMPORT_PART_FACT))
-            continue;
-        if (row->is_there && wf_id_is_valid(standing) &&
-            ctl_ask(ctl, WF_MESSAGE_RENEWAL_READ, to, wf_partition(standing), NULL, &question.base,
-                    &answer, error))
-            return -1;
-        json_auto_t *held =
-            json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
-        (void)import_judge_endorsement(row, json_object_get(held, "endorsements"), policy, today);
-    }
-    return 0;
-}
-
-static void make_row(void *context, size_t index, struct ctl_act *act)
-{
-    struct sending *sending = context;
-    const struct import_row *row = sending->acts[index].row;
-    static const enum wf_message orders[IMPORT_PARTS] = {
-        WF_MESSAGE_PERSON_NAMED, WF_MESSAGE_PERSON_ADDRESSED, WF_MESSAGE_IMPORT_ORDERED};
-    struct import_terms terms = {.association = sending->association,
-                                 .import_id = sending->import_id};
-    struct import_act event;
-    address(act, row->id, sending->run, index);
-    import_act_fill(&event, row, sending->acts[index].part, &terms);
-    act->message = orders[sending->acts[index].part];
-    wf_pack(&event.payload.base, &act->payload);
-}
-
-/* If a portal is already the person's keeper, only it may change their name and address. */
 static void take_answer(void *context, size_t index, const struct ctl_answer *answer)
 {
     struct sending *sending = context;
-    struct import_row *row = sending->acts[index].row;
-    bool is_kept = sending->acts[index].part != IMPORT_PART_FACT &&
-                   strcmp(answer->reason, "other-portal") == 0;
-    sending->done++;
-    say_progress(sending, sending->count);
-    if (answer->ok || is_kept || row->is_left_out)
-        return;
-    row->is_left_out = true;
-    row->why = answer->text[0] ? g_intern_string(answer->text) : g_intern_string(answer->reason);
-    if (sending->list && !row->is_there)
-        import_say_left_behind(sending->list, row, TEXT_ERASE_BY_COMMAND);
+    (void)index;
+    if (++sending->done % 50 == 0 && !sending->run->ctl->json && isatty(STDERR_FILENO))
+        (void)fprintf(stderr, "%zu of %zu\033[K\r", sending->done, sending->count);
+    if (!answer->ok)
+        sending->refusal = g_intern_string(answer->text[0] ? answer->text : answer->reason);
 }
+
+/* ---- rows ---- */
 
 static void make_claim(void *context, size_t index, struct ctl_act *act)
 {
     struct sending *sending = context;
     Endorse__V1__ImportClaimed claim = ENDORSE__V1__IMPORT_CLAIMED__INIT;
-    address(act, sending->acts[index].row->id, sending->run, index);
-    claim.association = (char *)(uintptr_t)sending->association;
+    address(sending, index, sending->acts[index].row->id, act);
+    claim.association = (char *)sending->run->association;
     act->message = WF_MESSAGE_IMPORT_CLAIMED;
     wf_pack(&claim.base, &act->payload);
 }
 
-/* A record is the association's before it has a name, and a row whose record is another's sends nothing more. */
-static int claim_records(struct sending sending, struct import_list *list, struct wf_error *error)
+static void make_part(void *context, size_t index, struct ctl_act *act)
 {
-    for (guint i = 0; i < list->rows->len; i++) {
-        struct import_row *row = &g_array_index(list->rows, struct import_row, i);
-        if (!import_has_part(row, IMPORT_PART_NAME))
-            continue;
-        sending.acts[sending.count].row = row;
-        sending.acts[sending.count++].part = IMPORT_PART_FACT;
-    }
-    return ctl_act_all(sending.ctl, sending.count, make_claim, take_answer, &sending, error);
+    static const enum wf_message orders[IMPORT_PARTS] = {
+        WF_MESSAGE_PERSON_NAMED, WF_MESSAGE_PERSON_ADDRESSED, WF_MESSAGE_IMPORT_ORDERED};
+    struct sending *sending = context;
+    struct import_terms terms = {.association = sending->run->association,
+                                 .import_id = sending->run->id};
+    struct import_act event;
+    address(sending, index, sending->acts[index].row->id, act);
+    import_act_fill(&event, sending->acts[index].row, sending->acts[index].part, &terms);
+    act->message = orders[sending->acts[index].part];
+    wf_pack(&event.payload.base, &act->payload);
 }
 
-int import_send(struct ctl *ctl, const char *association, const char *import_id,
-                struct import_list *list, struct wf_error *error)
+/* If a portal is already the person's keeper, only it may change their name and address. */
+static void take_row_answer(void *context, size_t index, const struct ctl_answer *answer)
 {
-    struct sending sending = {.ctl = ctl, .association = association, .import_id = import_id};
-    sending.acts = calloc((size_t)list->rows->len * IMPORT_PARTS + 1, sizeof *sending.acts);
-    WF_ASSERT(sending.acts);
-    sending.run = ctl_random_key();
-    if (claim_records(sending, list, error)) {
-        free(sending.acts);
-        return -1;
-    }
-    sending.run = ctl_random_key();
-    sending.list = list;
-    for (guint i = 0; i < list->rows->len; i++) {
-        struct import_row *row = &g_array_index(list->rows, struct import_row, i);
-        for (int part = 0; part < IMPORT_PARTS; part++) {
-            if (!import_has_part(row, (enum import_part)part))
+    struct sending *sending = context;
+    struct import_row *row = sending->acts[index].row;
+    bool is_kept = sending->is_claimed && sending->acts[index].part != IMPORT_PART_FACT &&
+                   strcmp(answer->reason, "other-portal") == 0;
+    take_answer(sending, index, answer);
+    if (answer->ok || is_kept || row->is_left_out)
+        return;
+    import_leave_out(row, sending->refusal);
+    if (sending->is_claimed && !row->is_there)
+        import_say_left_behind(sending->list, row, TEXT_ERASE_BY_COMMAND);
+}
+
+static int send_parts(struct sending *sending, enum import_part last, ctl_act_make_f *make)
+{
+    sending->count = 0;
+    for (guint i = 0; i < sending->list->rows->len; i++) {
+        for (enum import_part part = 0; part <= last; part++) {
+            if (!import_has_part(import_row_at(sending->list, i), part))
                 continue;
-            sending.acts[sending.count].row = row;
-            sending.acts[sending.count++].part = (enum import_part)part;
+            sending->acts[sending->count].row = import_row_at(sending->list, i);
+            sending->acts[sending->count++].part = part;
         }
     }
-    int result = ctl_act_all(ctl, sending.count, make_row, take_answer, &sending, error);
-    free(sending.acts);
-    return result;
+    return send_all(sending, make, take_row_answer);
 }
 
-/* ---- what became of it ---- */
+/* A record is the association's before it has a name, and a row whose record is another's sends nothing more. */
+int import_send(struct import_run *run, struct import_list *list)
+{
+    struct sending sending = {.run = run, .list = list};
+    g_autofree void *room = sending.acts =
+        g_malloc_n((size_t)list->rows->len * IMPORT_PARTS, sizeof *sending.acts);
+    if (send_parts(&sending, IMPORT_PART_NAME, make_claim))
+        return -1;
+    sending.is_claimed = true;
+    return send_parts(&sending, IMPORT_PART_FACT, make_part);
+}
 
-static bool is_quiet(struct ctl *ctl)
+bool import_is_under_way(struct ctl *ctl, int *waited)
 {
     struct wf_error error;
-    json_t *rows = json_array();
-    size_t index = 0;
-    const json_t *row = NULL;
-    bool quiet = ctl_rows_collect(ctl, rows, &error) == 0;
-    json_array_foreach(rows, index, row)
-    {
-        const char *program = json_string_value(json_object_get(row, "program"));
-        bool is_ours = strcmp(program, "intake") == 0 || strcmp(program, "renewal") == 0;
-        quiet = quiet && (!is_ours || wf_flag_in(row, "quiet"));
+    json_auto_t *rows = json_array();
+    bool is_quiet = ctl_rows_collect(ctl, rows, &error) == 0;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const char *program = wf_text_in(json_array_get(rows, i), "program");
+        if (strcmp(program, "intake") == 0 || strcmp(program, "renewal") == 0)
+            is_quiet &= wf_flag_in(json_array_get(rows, i), "quiet");
     }
-    json_decref(rows);
-    return quiet;
-}
-
-/* Looks for an import refused after `since` in the standing's last lines; "" if there is none. */
-static int find_refusal(struct ctl *ctl, const char *standing, wf_time since,
-                        char refused[static 64], struct wf_error *error)
-{
-    Endorse__V1__Show question = ENDORSE__V1__SHOW__INIT;
-    struct ctl_answer answer;
-    char id[2 * WF_ID_MAX + 16];
-    (void)snprintf(id, sizeof id, "standing/%s", standing);
-    question.id = id;
-    question.limit = 4;
-    refused[0] = '\0';
-    if (ctl_ask(ctl, WF_MESSAGE_SHOW, "renewal", wf_partition(standing), NULL, &question.base,
-                &answer, error))
-        return -1;
-    const Endorse__V1__Story *story =
-        ctl_unpack(ctl, &answer, &endorse__v1__story__descriptor, NULL);
-    for (size_t i = 0; story && i < story->n_lines; i++)
-        if (story->lines[i]->time_ms >= since &&
-            strncmp(story->lines[i]->result, "refused: import", 15) == 0)
-            (void)snprintf(refused, 64, "%s", story->lines[i]->result + 9);
-    return 0;
-}
-
-int import_check(struct ctl *ctl, const char *association, wf_time since, wf_date today,
-                 struct import_list *list, struct wf_error *error)
-{
-    for (int waited = 0; waited < QUIET_MS_MAX && !is_quiet(ctl); waited += QUIET_POLL_MS)
-        (void)poll(NULL, 0, QUIET_POLL_MS);
-    for (guint i = 0; i < list->rows->len; i++) {
-        struct import_row *row = &g_array_index(list->rows, struct import_row, i);
-        char standing[2 * WF_ID_MAX + 2], refused[64];
-        if (row->questions || row->is_left_out || (!row->is_there && row->until >= today))
-            continue;
-        (void)snprintf(standing, sizeof standing, "%s~%s", association, row->id);
-        if (find_refusal(ctl, standing, since, refused, error))
-            return -1;
-        row->is_left_out = refused[0] != '\0';
-        if (strcmp(refused, "import-over") == 0)
-            row->why = TEXT_OUT_OVER;
-        else if (strcmp(refused, "import-known") == 0)
-            row->why = TEXT_OUT_KNOWN;
-        else if (refused[0])
-            row->why = g_intern_string(refused);
-        if (refused[0] && !row->is_there)
-            import_say_left_behind(list, row, TEXT_ERASE_BY_COMMAND);
-    }
-    return 0;
+    if (is_quiet || *waited >= QUIET_MS_MAX)
+        return false;
+    (void)poll(NULL, 0, QUIET_POLL_MS);
+    *waited += QUIET_POLL_MS;
+    return true;
 }
 
 /* ---- release and undoing ---- */
 
+/* The operator's reason goes to the Record, where it is erased with its people. */
 static void make_word(void *context, size_t index, struct ctl_act *act)
 {
     struct sending *sending = context;
-    const char *because = sending->undone_because;
-    address(act, json_string_value(json_array_get(sending->people, index)), sending->run, index);
-    if (because) {
-        Endorse__V1__ImportWithdrawn message = ENDORSE__V1__IMPORT_WITHDRAWN__INIT;
-        message.association = (char *)(uintptr_t)sending->association;
-        message.import_id = (char *)(uintptr_t)sending->import_id;
-        message.reason = (char *)(uintptr_t)because;
-        act->message = WF_MESSAGE_IMPORT_WITHDRAWAL_ORDERED;
-        wf_pack(&message.base, &act->payload);
-    } else {
-        Endorse__V1__ImportReleased message = ENDORSE__V1__IMPORT_RELEASED__INIT;
-        message.association = (char *)(uintptr_t)sending->association;
-        message.import_id = (char *)(uintptr_t)sending->import_id;
-        act->message = WF_MESSAGE_IMPORT_RELEASE_ORDERED;
-        wf_pack(&message.base, &act->payload);
-    }
+    Endorse__V1__ImportWithdrawn undo = ENDORSE__V1__IMPORT_WITHDRAWN__INIT;
+    Endorse__V1__ImportReleased release = ENDORSE__V1__IMPORT_RELEASED__INIT;
+    address(sending, index, json_string_value(json_array_get(sending->people, index)), act);
+    undo.association = release.association = (char *)sending->run->association;
+    undo.import_id = release.import_id = sending->run->id;
+    undo.reason = (char *)TEXT_SEE_RECORD;
+    act->message =
+        sending->is_undo ? WF_MESSAGE_IMPORT_WITHDRAWAL_ORDERED : WF_MESSAGE_IMPORT_RELEASE_ORDERED;
+    wf_pack(sending->is_undo ? &undo.base : &release.base, &act->payload);
 }
 
-static void take_word(void *context, size_t index, const struct ctl_answer *answer)
+int import_tell(struct import_run *run, const json_t *people, bool is_undo, const char **refusal)
 {
-    struct sending *sending = context;
-    (void)index;
-    sending->done++;
-    say_progress(sending, json_array_size(sending->people));
-    if (answer->ok)
-        return;
-    sending->refused++;
-    (void)snprintf(sending->said, 256, "%s", answer->text[0] ? answer->text : answer->reason);
-}
-
-int import_tell(struct ctl *ctl, const json_t *record, const char *undone_because,
-                char said[static 256], struct wf_error *error)
-{
-    struct sending sending = {.ctl = ctl,
-                              .association = wf_text_in(record, "association"),
-                              .import_id = json_string_value(json_object_get(record, "import")),
-                              .people = json_object_get(record, "people"),
-                              .undone_because = undone_because,
-                              .said = said};
-    sending.run = ctl_random_key();
-    int result =
-        ctl_act_all(ctl, json_array_size(sending.people), make_word, take_word, &sending, error);
-    return result ? -1 : sending.refused;
+    struct sending sending = {
+        .run = run, .count = json_array_size(people), .people = people, .is_undo = is_undo};
+    int result = send_all(&sending, make_word, take_answer);
+    *refusal = sending.refusal;
+    return result;
 }

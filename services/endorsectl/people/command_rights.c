@@ -37,21 +37,11 @@ static json_t *keep(json_t *value)
 static json_t *ask(void *context, enum wf_message message, const char *to, json_t *arguments)
 {
     struct request *request = context;
-    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
-    struct ctl_answer answer = {0};
-    g_autofree char *json = json_dumps(arguments, JSON_COMPACT);
-    json_decref(arguments);
-    question.association = (char *)request->association;
-    question.role = STAFF_COORDINATOR;
-    question.json = json;
-    if (ctl_ask(request->ctl, message, to, 0, NULL, &question.base, &answer, &request->error))
-        return NULL;
-    if (!answer.ok) {
-        (void)wf_fail(&request->error, WF_INVALID, "%s",
-                      answer.is_absent ? TEXT_NO_PERSON : answer.text);
-        return NULL;
-    }
-    return keep(json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL));
+    json_t *answer = ctl_view(request->ctl, message, to, request->association, STAFF_COORDINATOR,
+                              arguments, &request->error);
+    if (!answer && request->error.code == WF_NOT_FOUND)
+        (void)wf_fail(&request->error, WF_INVALID, "%s", TEXT_NO_PERSON);
+    return answer;
 }
 
 static json_t *view(struct request *request, json_t *arguments)

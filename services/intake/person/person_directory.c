@@ -486,11 +486,9 @@ const struct person_entry *const *person_directory_sorted(const struct intake *i
 static void search_addresses(const struct intake *intake, const char *email, wf_names_found *found,
                              void *context)
 {
-    size_t count = 0;
-    const struct person_entry *const *all = person_directory_sorted(intake, &count);
-    for (size_t i = 0; i < count; i++) {
-        if (g_ascii_strcasecmp(all[i]->email, email) == 0)
-            found(context, (void *)all[i], WF_NAME_MATCHES);
+    for (const GSList *at = person_directory_ever_at(intake, email); at; at = at->next) {
+        if (g_ascii_strcasecmp(((const struct person_entry *)at->data)->email, email) == 0)
+            found(context, at->data, WF_NAME_MATCHES);
     }
 }
 

@@ -3,7 +3,6 @@
 #include "person_belonging_core.h"
 #include "person_check.h"
 #include "person_codec.h"
-#include "person_directory.h"
 #include "portal_admit.h"
 #include "portal_prefix.h"
 #include "wf_people.h"
@@ -29,6 +28,12 @@ static bool has_address(const struct listed *row, const char *id)
 {
     const char *email = person_directory_get(row->intake, id)->email;
     return email[0] && g_ascii_strcasecmp(email, row->email) == 0;
+}
+
+bool person_has_name(const struct person_entry *entry, const char *name)
+{
+    return name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
+           wf_name_compare(entry->name, name) != WF_NAME_OTHER;
 }
 
 static bool may_be(const struct listed *row, const char *id)
@@ -140,8 +145,8 @@ static json_t *whose_json(const struct intake *intake, const char *association, 
                           const struct person_state *state)
 {
     const struct person_entry *entry = person_directory_get(intake, id);
-    bool is_joined = entry->joined[0];
-    entry = is_joined ? person_directory_get(intake, entry->joined) : entry;
+    bool is_there = entry->name[0] || entry->email[0];
+    entry = entry->joined[0] ? person_directory_get(intake, entry->joined) : entry;
     struct person_associations theirs;
     g_autoptr(GString) names = g_string_new(NULL);
     bool is_erased = state->state == PERSON_ERASED || person_is_erased_at(state, association);
@@ -153,26 +158,56 @@ static json_t *whose_json(const struct intake *intake, const char *association, 
             g_string_append_printf(names, "%s%s", names->len ? ", " : "", theirs.ids[i]);
     }
     return json_pack("{s:b s:b s:b s:b s:s}", "isListed", person_entry_is_at(entry, association),
-                     "isOwn", person_entry_is_known_at(entry, association), "isJoined", is_joined,
+                     "isOwn", person_entry_is_known_at(entry, association), "isThere", is_there,
                      "isErased", is_erased, "others", names->str);
 }
 
-static json_t *whose_are(struct intake *intake, const char *association, const json_t *ids,
-                         struct wf_error *error)
+struct namesake {
+    struct listed row;
+    const struct person_entry *best;
+};
+
+/* One with the row's address goes first.  A stranger's address alone is no reason to ask. */
+static void take_namesake(void *context, void *found, enum wf_name_match match)
 {
-    struct person_state *state = g_new(struct person_state, 1);
-    json_auto_t *whose = json_object();
-    int result = person_check_refresh(intake, error);
-    for (size_t i = 0; i < json_array_size(ids) && result == 0; i++) {
-        const char *id = json_string_value(json_array_get(ids, i));
-        if (!id || !wf_id_is_valid(id))
-            continue;
-        result = person_check_read(intake, id, state, error);
-        if (result == 0)
-            wf_put(whose, id, whose_json(intake, association, id, state));
-    }
-    g_free(state);
-    return result ? NULL : json_incref(whose);
+    struct namesake *search = context;
+    const struct person_entry *entry = found;
+    if (match == WF_NAME_MATCHES && !entry->joined[0] && !is_own(&search->row, entry->id) &&
+        !person_entry_is_erased_at(entry, search->row.association) &&
+        (!search->best || has_address(&search->row, entry->id)) &&
+        person_has_name(entry, search->row.name))
+        search->best = entry;
+}
+
+static int put_whose(struct intake *intake, const char *association, json_t *answer,
+                     const char *name, const char *id, struct wf_error *error)
+{
+    if (!wf_id_is_valid(id))
+        return 0;
+    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    if (person_check_read(intake, id, state, error))
+        return -1;
+    wf_put(answer, name, whose_json(intake, association, id, state));
+    return 0;
+}
+
+static int answer_row(struct intake *intake, const char *association, const json_t *row,
+                      json_t *answer, struct wf_error *error)
+{
+    struct namesake search = {
+        .row = {intake, NULL, association, wf_text_in(row, "name"), wf_text_in(row, "email")}};
+    if (wf_flag_in(row, "seeksNamesake") && search.row.name[0])
+        person_directory_search(intake, search.row.name, take_namesake, &search);
+    const char *id = search.best ? search.best->id : "";
+    if (put_whose(intake, association, answer, "id", wf_text_in(row, "id"), error) ||
+        put_whose(intake, association, answer, "answer", wf_text_in(row, "answer"), error) ||
+        put_whose(intake, association, answer, "namesake", id, error))
+        return -1;
+    if (search.best)
+        (void)json_object_update_new(
+            json_object_get(answer, "namesake"),
+            json_pack("{s:s s:b}", "id", id, "hasEmail", has_address(&search.row, id)));
+    return 0;
 }
 
 int person_numbers_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -180,20 +215,16 @@ int person_numbers_answer(void *service, struct wf_worker *worker, const Protobu
                           struct wf_error *error)
 {
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
-    json_auto_t *asked = json_loads(question->json, 0, NULL), *ids = json_array();
+    json_auto_t *asked = json_loads(question->json, 0, NULL), *answers = json_array();
     const json_t *rows = json_object_get(asked, "rows");
     (void)worker, (void)id, (void)state;
-    if (person_directory_refresh(service, error))
+    if (person_directory_refresh(service, error) || person_check_refresh(service, error))
         return -1;
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        struct person_number number;
-        if (person_number_of(service, question->association, json_array_get(rows, i), &number,
-                             error))
+        (void)json_array_append_new(answers, json_object());
+        if (answer_row(service, question->association, json_array_get(rows, i),
+                       json_array_get(answers, i), error))
             return -1;
-        (void)json_array_append_new(ids, json_string(number.is_of_number ? number.id : ""));
     }
-    json_t *whose =
-        whose_are(service, question->association, json_object_get(asked, "people"), error);
-    return whose ? wf_view_reply(json_pack("{s:O s:o}", "ids", ids, "whose", whose), reply, error)
-                 : -1;
+    return wf_view_reply(json_pack("{s:O}", "rows", answers), reply, error);
 }

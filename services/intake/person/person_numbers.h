@@ -4,6 +4,7 @@
 #define PERSON_NUMBERS_H
 
 #include "intake_service.h"
+#include "person_directory.h"
 
 #include <jansson.h>
 
@@ -16,8 +17,11 @@ struct person_number {
 /* `row` is {id, name, email}.  The directory must be fresh (person_directory.h). */
 int person_number_of(struct intake *intake, const char *association, const json_t *row,
                      struct person_number *number, struct wf_error *error) WF_MUST_CHECK;
-/* Answers endorsectl's {rows} with {ids}, in which "" stands for a row whose number gives no ID, and its
- * {people} with {whose: {ID: {isListed, isOwn, isJoined, isErased, others}}}. */
+/* Whether a row's name is this person's, and not just a part of it. */
+bool person_has_name(const struct person_entry *entry, const char *name);
+/* What only an operator may know.  Answers {rows: [{id, answer, name, email, seeksNamesake}]} with {rows: [{id, answer,
+ * namesake}]}, each of them {isThere, isListed, isOwn, isErased, others}.  A namesake is a stranger to the association, and
+ * also has {id, hasEmail}. */
 int person_numbers_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error);

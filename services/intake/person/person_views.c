@@ -280,8 +280,7 @@ static void add_matches(const struct viewing *viewing, json_t *matches, const GP
     const char *name = wf_text_in(row, "name"), *email = wf_text_in(row, "email");
     for (guint i = 0; i < entries->len && json_object_size(matches) < MATCHES_MAX; i++) {
         const struct person_entry *entry = entries->pdata[i];
-        bool has_name = name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
-                        wf_name_compare(entry->name, name) != WF_NAME_OTHER;
+        bool has_name = person_has_name(entry, name);
         bool has_email = email[0] && g_ascii_strcasecmp(email_of(viewing, entry), email) == 0;
         if ((has_name || has_email) && person_entry_is_at(entry, viewing->association) == is_listed)
             wf_put(matches, entry->id,
@@ -307,7 +306,8 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row,
         add_matches(viewing, matches, addressed, row, round == 0);
         add_matches(viewing, matches, named, row, round == 0);
     }
-    return json_pack("{s:s s:b s:b s:o}", "id", id, "isThere", there || is_portals, "isIncomplete",
+    return json_pack("{s:s s:b s:b s:b s:o}", "id", id, "isOfNumber", number->is_of_number,
+                     "isThere", there || is_portals, "isIncomplete",
                      there && (!there->name[0] || !there->email[0]), "matches", matches);
 }
 

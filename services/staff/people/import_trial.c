@@ -1,15 +1,13 @@
 #include "import_trial.h"
 
-#include "wf_validate.h"
-
 #include "import_page_texts.def"
 #include "import_row_texts.def"
 
-enum { MATCHED_AT_ONCE = 40 };
+enum { ASKERS_AT_ONCE = 40 };
 
 struct import_row *trial_row(const struct trial *trial, size_t index)
 {
-    return &g_array_index(trial->list.rows, struct import_row, index);
+    return import_row_at(&trial->list, index);
 }
 
 const char *trial_field(struct page *page, const char *about)
@@ -155,60 +153,12 @@ struct trial *trial_read(struct page *page, enum import_kind kind)
 
 /* ---- whose row it is ---- */
 
-static const char *if_clean(const char *text, size_t most)
+static json_t *ask(void *page, enum wf_message owner, const char *view, json_t *arguments)
 {
-    return wf_text_is_clean(text, strlen(text), most) ? text : "";
+    return people_view(page, owner, view, arguments);
 }
 
-/* One answer for each row, once all have come. */
-static json_t *ask_matches(struct page *page, const struct trial *trial)
-{
-    json_t *all = page_keep(page, json_array());
-    for (size_t from = 0; from < trial->list.rows->len; from += MATCHED_AT_ONCE) {
-        json_t *rows = json_array();
-        for (size_t i = from; i < from + MATCHED_AT_ONCE && i < trial->list.rows->len; i++) {
-            const struct import_row *row = trial_row(trial, i);
-            const char *problem = NULL;
-            (void)json_array_append_new(
-                rows, json_pack("{s:s s:s s:s}", "id", if_clean(row->given_id, WF_ID_MAX), "name",
-                                if_clean(row->name, PEOPLE_NAME_MAX), "email",
-                                if_clean(row->email, PEOPLE_TYPED_MAX)));
-            if (row->provider[0])
-                (void)people_supervisor(page, row->provider, &problem);
-        }
-        const json_t *found =
-            people_view(page, WF_MESSAGE_PEOPLE_READ, "match", json_pack("{s:o}", "rows", rows));
-        (void)json_array_extend(all, json_object_get(found, "rows"));
-    }
-    return page_is_waiting(page) || json_array_size(all) != trial->list.rows->len ? NULL : all;
-}
-
-/* A payment or an entry of hours is for someone on record, so a name that only one person has is enough. */
-static struct import_match match_of(const struct trial *trial, const struct import_row *row,
-                                    const json_t *found)
-{
-    json_t *matches = json_object_get(found, "matches");
-    const char *answer = import_person_answer(&trial->answers, row), *id = NULL;
-    bool name_is_enough = trial->answers.kind != IMPORT_ENDORSEMENTS && !row->email[0];
-    const json_t *person = NULL;
-    struct import_match match = {.id = wf_text_in(found, "id"),
-                                 .is_there = wf_flag_in(found, "isThere"),
-                                 .is_answer_there = answer && json_object_get(matches, answer)};
-    if (name_is_enough && json_object_size(matches) > 1 && strcmp(match.id, row->given_id) != 0)
-        match.is_there = false;
-    json_object_foreach(matches, id, person)
-    {
-        match.similar = id;
-        match.has_name = wf_flag_in(person, "hasName");
-        match.has_email = wf_flag_in(person, "hasEmail");
-        if (!match.is_there && match.has_name &&
-            (match.has_email || (name_is_enough && json_object_size(matches) == 1))) {
-            match.id = id;
-            match.is_there = true;
-        }
-    }
-    return match;
-}
+#define SOURCE(page) (&(struct import_source){ask, page, (page)->policy})
 
 static void find_supervisor(struct page *page, struct trial *trial, struct import_row *row)
 {
@@ -224,7 +174,7 @@ static void find_supervisor(struct page *page, struct trial *trial, struct impor
 static void find_person(struct page *page, struct trial *trial, struct import_row *row,
                         const json_t *found)
 {
-    struct import_match match = match_of(trial, row, found);
+    struct import_match match = import_match_of(&trial->answers, row, found);
     unsigned questions = row->questions;
     bool is_no_one = g_strcmp0(import_person_answer(&trial->answers, row), "new") == 0;
     (void)json_object_set(trial->matches, page_format(page, "%u", row->number),
@@ -233,8 +183,6 @@ static void find_person(struct page *page, struct trial *trial, struct import_ro
     /* What is on record stays.  A missing address is added, also after an import that was cut short. */
     row->is_known |= row->is_there && (trial->answers.kind != IMPORT_ENDORSEMENTS ||
                                        !wf_flag_in(found, "isIncomplete"));
-    if (!if_clean(row->name, PEOPLE_NAME_MAX)[0])
-        import_leave_out(row, TEXT_OUT_BAD_NAME);
     if (trial->answers.kind != IMPORT_ENDORSEMENTS &&
         (is_no_one || (!row->is_there && row->questions == questions)))
         import_leave_out(row, TEXT_OUT_STRANGER);
@@ -244,7 +192,14 @@ static void find_person(struct page *page, struct trial *trial, struct import_ro
 
 static bool find_people(struct page *page, struct trial *trial)
 {
-    const json_t *found = ask_matches(page, trial);
+    json_auto_t *found = import_ask_matches(SOURCE(page), &trial->list);
+    const char *problem = NULL;
+    for (size_t i = 0; i < trial->list.rows->len; i++) {
+        if (trial_row(trial, i)->provider[0])
+            (void)people_supervisor(page, trial_row(trial, i)->provider, &problem);
+    }
+    if (page_is_waiting(page))
+        return false;
     for (size_t i = 0; i < json_array_size(found); i++) {
         if (!trial_row(trial, i)->is_left_out)
             find_person(page, trial, trial_row(trial, i), json_array_get(found, i));
@@ -275,13 +230,14 @@ static bool judge_askers(struct page *page, struct trial *trial)
     g_autoptr(GPtrArray) ready = ready_rows(trial);
     json_t *all = page_keep(page, json_object());
     bool have_come = true;
-    for (guint from = 0; from < ready->len; from += MATCHED_AT_ONCE) {
+    for (guint from = 0; from < ready->len; from += ASKERS_AT_ONCE) {
         json_t *rows = json_array();
-        for (guint i = from; i < from + MATCHED_AT_ONCE && i < ready->len; i++) {
+        for (guint i = from; i < from + ASKERS_AT_ONCE && i < ready->len; i++) {
             const struct import_row *row = ready->pdata[i];
-            (void)json_array_append_new(
-                rows, json_pack("{s:s s:s s:s}", "id", row->id, "name", row->name, "email",
-                                row->is_known ? "" : if_clean(row->email, PEOPLE_TYPED_MAX)));
+            json_t *asked = import_row_json(row, row->id);
+            if (row->is_known)
+                wf_put_text(asked, "email", "");
+            (void)json_array_append_new(rows, asked);
         }
         have_come &= json_object_update(all, people_askers(page, rows)) == 0;
     }
@@ -341,25 +297,21 @@ static bool judge_fees(struct page *page, struct trial *trial)
     if (trial->answers.kind != IMPORT_PAYMENTS)
         return true;
     g_autoptr(GPtrArray) ready = ready_rows(trial);
-    json_t *all = page_keep(page, json_array());
+    json_t *rows = json_array();
     g_ptr_array_sort(ready, by_person);
-    for (guint from = 0; from < ready->len; from += MATCHED_AT_ONCE) {
-        json_t *rows = json_array();
-        for (guint i = from; i < from + MATCHED_AT_ONCE && i < ready->len; i++) {
-            const struct import_row *row = ready->pdata[i];
-            struct import_act act;
-            fill_act(page, trial, row, IMPORT_PART_FACT, &act);
-            (void)json_array_append_new(rows, json_pack("{s:s s:s s:i s:i}", "person", row->id,
-                                                        "id", act.id, "amount", row->hundredths,
-                                                        "on", row->on));
-        }
-        const json_t *found =
-            people_view(page, WF_MESSAGE_RENEWALS_READ, "fees",
+    for (guint i = 0; i < ready->len; i++) {
+        const struct import_row *row = ready->pdata[i];
+        struct import_act act;
+        fill_act(page, trial, row, IMPORT_PART_FACT, &act);
+        (void)json_array_append_new(rows,
+                                    json_pack("{s:s s:s s:i s:i}", "person", row->id, "id", act.id,
+                                              "amount", row->hundredths, "on", row->on));
+    }
+    json_auto_t *all =
+        import_ask_rows(SOURCE(page), WF_MESSAGE_RENEWALS_READ, "fees",
                         json_pack("{s:o s:s}", "rows", rows, "currency",
                                   wf_policy_edition(page->policy, page->today)->currency));
-        (void)json_array_extend(all, json_object_get(found, "rows"));
-    }
-    if (json_array_size(all) != ready->len)
+    if (!all)
         return false;
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
@@ -374,31 +326,16 @@ static bool judge_fees(struct page *page, struct trial *trial)
 
 static bool judge_standings(struct page *page, struct trial *trial)
 {
-    g_autoptr(GPtrArray) ids = g_ptr_array_new();
-    json_t *held = page_keep(page, json_object());
+    if (!import_judge_standings(SOURCE(page), &trial->answers, &trial->list))
+        return false;
     for (size_t i = 0; i < trial->list.rows->len; i++) {
-        if (trial_row(trial, i)->is_there)
-            g_ptr_array_add(ids, trial_row(trial, i)->id);
-    }
-    const json_t *people = people_rows(page, ids, 0, ids->len);
-    for (size_t i = 0; i < json_array_size(people); i++) {
-        const json_t *person = json_array_get(people, i);
-        (void)json_object_set(held, wf_text_in(person, "id"),
-                              json_object_get(person, "endorsements"));
-    }
-    for (size_t i = 0; people && i < trial->list.rows->len; i++) {
         struct import_row *row = trial_row(trial, i);
-        if (!import_has_part(row, IMPORT_PART_FACT))
-            continue;
-        if (trial->answers.kind == IMPORT_ENDORSEMENTS &&
-            import_judge_endorsement(row, json_object_get(held, row->id), page->policy,
-                                     page->today))
+        if (row->is_held)
             import_leave_out(row, TEXT_OUT_HERE);
-        else if (trial->answers.kind == IMPORT_PAYMENTS &&
-                 json_array_size(json_object_get(held, row->id)) == 0)
+        if (trial->answers.kind == IMPORT_PAYMENTS && !row->questions && !row->is_endorsed)
             import_leave_out(row, TEXT_OUT_NOT_ENDORSED);
     }
-    return people != NULL;
+    return true;
 }
 
 bool trial_judge(struct page *page, struct trial *trial)

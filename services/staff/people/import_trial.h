@@ -3,7 +3,7 @@
 #ifndef IMPORT_TRIAL_H
 #define IMPORT_TRIAL_H
 
-#include "import_acts.h"
+#include "import_ask.h"
 #include "people.h"
 
 struct trial {
