@@ -2,6 +2,7 @@
 
 #include "ctl_locale.h"
 #include "wf_category_names.h"
+#include "wf_labels.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -12,27 +13,28 @@
 #include "requirements_texts.def"
 #include "story_texts.def"
 
-/* The journal has only the code for why an entry does not count; the sentences are those of the program that judged. */
-static const struct {
-    const char *group, *code, *name;
-} names[] = {
-#define CTL_NAME(group, code, name) {group, code, name},
-#include "ctl_names.def"
-#define REQUIREMENT_DOUBT(symbol, code, ...) {"application doubt", code, TEXT_DOUBT_##symbol},
-#include "requirement_doubts.def"
-#define STANDING_DOUBT(symbol, code, key, sentence) {"standing doubt", code, sentence},
-#include "standing_doubts.def"
-};
-
 const char *ctl_name(const char *group, const char *code)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
-        if (strcmp(names[i].group, group) == 0 && strcmp(names[i].code, code) == 0)
-            return names[i].name;
-    char *spaced = g_strdelimit(g_strdup(code), "-", ' ');
-    const char *name = g_intern_string(spaced);
-    g_free(spaced);
-    return name;
+    g_autofree char *spaced = g_strdelimit(g_strdup(code), "-", ' ');
+    return wf_label(group, code, g_intern_string(spaced));
+}
+
+/* The journal has only the code for why an entry does not count; the sentences are those of the program that judged. */
+static const char *doubt_sentence(bool of_standing, const char *why)
+{
+    static const struct {
+        bool of_standing;
+        const char *code, *sentence;
+    } doubts[] = {
+#define REQUIREMENT_DOUBT(symbol, code, ...) {false, code, TEXT_DOUBT_##symbol},
+#include "requirement_doubts.def"
+#define STANDING_DOUBT(symbol, code, key, sentence) {true, code, sentence},
+#include "standing_doubts.def"
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(doubts); i++)
+        if (doubts[i].of_standing == of_standing && strcmp(doubts[i].code, why) == 0)
+            return doubts[i].sentence;
+    return ctl_name("", why);
 }
 
 const char *ctl_category_name(const char *category, const char *age_line)
@@ -163,8 +165,7 @@ void ctl_print_doubts(const struct ctl *ctl, const json_t *doubts, bool of_stand
         (void)printf("\n%s\n", TEXT_SOME_NOT_COUNTED);
     for (size_t i = 0; i < json_array_size(doubts); i++) {
         const json_t *doubt = json_array_get(doubts, i);
-        const char *why = ctl_name(of_standing ? "standing doubt" : "application doubt",
-                                   wf_text_in(doubt, "why"));
+        const char *why = doubt_sentence(of_standing, wf_text_in(doubt, "why"));
         (void)printf("  %s: %s\n", entry_name(wf_text_in(doubt, "id")), why);
         if (with_rules)
             ctl_line(4, ctl_fill(TEXT_BY_RULE, {"rule", wf_text_in(doubt, "rule")},

@@ -5,7 +5,7 @@
 
 #include "ctl.h"
 
-/* The name of a code in ctl_names.def; for any other code, the code with spaces for hyphens. */
+/* The name of a code in labels.def; for any other code, the code with spaces for hyphens. */
 const char *ctl_name(const char *group, const char *code);
 /* "Infant Family Specialist" for "FS" and "IMH"; "" if there is no such category. */
 const char *ctl_category_name(const char *category, const char *age_line);

@@ -101,12 +101,12 @@ class Words(unittest.TestCase):
         self.assertEqual(self.ctl("stats").returncode, 78)
 
     def test_every_requirement_has_a_name(self):
-        names = (ROOT / "services/endorsectl/ctl_names.def").read_text()
+        names = (ROOT / "common/domain/policy/labels.def").read_text()
         for table in ("intake/application/requirements/requirements.def", "renewal/standing_needs.def"):
             codes = re.findall(r'^\w+\(\w+, ("[^"]+")', (ROOT / "services" / table).read_text(), re.M)
             self.assertTrue(codes)
             self.assertEqual([code for code in codes if f'"requirement", {code}' not in names], [],
-                             "add these to services/endorsectl/ctl_names.def")
+                             "add these to common/domain/policy/labels.def")
 
 
 if __name__ == "__main__":

@@ -14,6 +14,8 @@ FORBIDDEN = [
     (r".*_cells\.def", r",\s*[A-Z_]{2,}\s*[,)]", "cells name functions: wf_grid.h"),
     (PRODUCT, r"\bcells\[\w*STATE\w*\]|\benum \w*action\b", "a grid has a row of functions for each event: wf_grid.h"),
     (r"services/(?!endorsectl/).*\.c", r"\bwf_policy_(open|read)\(|struct wf_rules \w", "the worker holds the book: wf_policy_rules"),
+    (r"services/.*\.(c|h|def)", r'\*group, \*code\b|^\w+_(NAME|LABEL)\("[\w -]+", "|"(\w+/)*labels\.def"|\bSTATUS_UNDER_REVIEW\b',
+     "the words for a code: a row in labels.def, and wf_label"),
     (PRODUCT, r"#define \w+_REASONS\(", "refusals stand in <machine>_reasons.def"),
     (r"(common|services)/.*\.c", r"\(const uint8_t \*\)([\w.>-]+),\s*(\.length = )?strlen\(\1\)\}", "text as bytes: wf_bytes_of"),
     (r"(common|services)/(?!base/wf_member|exam/recheck).*\.c",

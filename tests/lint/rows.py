@@ -62,7 +62,7 @@ def policy_keys():
 
 def requirements():
     keys = {row[0] for row in rows(".*/policy_keys.def", r"WF_\w+_KEY")}
-    names = {row[1] for row in rows(".*/ctl_names.def", "CTL_NAME") if row[0] == "requirement"}
+    names = {row[1] for row in rows(".*/labels.def", "WF_LABEL") if row[0] == "requirement"}
     tests = code(r"tests/(unit|table)/application_.*\.c")
     lacked = " ".join(re.findall(r'\blacks\("(.*?)"', tests)).split()
     for symbol, name, *_, key in rows(".*/requirements.def", "REQUIREMENT"):
@@ -71,7 +71,7 @@ def requirements():
         if f"REQUIREMENT_{symbol}" not in words(code(r".*/requirements\w*_core\.c")):
             yield f"requirements.def: nothing judges {symbol}"
         if name not in names:
-            yield f"ctl_names.def lacks the requirement {name}"
+            yield f"labels.def lacks the requirement {name}"
         if f"REQUIREMENT_{symbol}" not in words(tests) and name not in lacked:
             yield f"requirements.def: nothing tests {symbol}; add it to application_requirements_test.c"
 

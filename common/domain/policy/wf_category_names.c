@@ -3,12 +3,14 @@
 #include "wf_policy.h"
 
 #include <glib.h>
+#include <string.h>
+#include <strings.h>
 
-enum { CATEGORIES = 9, LINES = 3 }; /* 0 is none */
+static const char *const lines[WF_AGE_LINES] = {"", "IMH", "ECMH"};
 
 static const struct {
-    const char *code, *name[LINES], *brief[LINES];
-} categories[CATEGORIES] = {
+    const char *code, *name[WF_AGE_LINES], *brief[WF_AGE_LINES];
+} categories[WF_CATEGORIES] = {
     {"", {"", "", ""}, {"", "", ""}},
     {"FA",
      {"", "Infant Family Associate", "Early Childhood Family Associate"},
@@ -45,24 +47,56 @@ static int in_range(int number, int count)
 
 const char *wf_category_code(int category)
 {
-    return categories[in_range(category, CATEGORIES)].code;
+    return categories[in_range(category, WF_CATEGORIES)].code;
 }
 
 const char *wf_category_name(int category, int age_line)
 {
-    return categories[in_range(category, CATEGORIES)].name[in_range(age_line, LINES)];
+    return categories[in_range(category, WF_CATEGORIES)].name[in_range(age_line, WF_AGE_LINES)];
 }
 
 const char *wf_category_short(int category, int age_line)
 {
-    return categories[in_range(category, CATEGORIES)].brief[in_range(age_line, LINES)];
+    return categories[in_range(category, WF_CATEGORIES)].brief[in_range(age_line, WF_AGE_LINES)];
 }
 
 const char *wf_category_title(const struct wf_edition *edition, int category, int age_line)
 {
     const char *name = wf_category_name(category, age_line);
-    const char *label = edition ? edition->categories[in_range(category, CATEGORIES)].label : "";
+    const char *label = edition ? edition->categories[in_range(category, WF_CATEGORIES)].label : "";
     g_autoptr(GString) spelled = g_string_new(label);
     (void)g_string_replace(spelled, " - ", ", ", 0); /* both are in use for the mentors */
     return g_str_has_suffix(name, spelled->str) ? name : label;
+}
+
+const char *wf_category_abbreviation(const struct wf_edition *edition, int category, int age_line)
+{
+    bool is_own = strcmp(wf_category_title(edition, category, age_line),
+                         wf_category_name(category, age_line)) != 0;
+    return is_own ? "" : wf_category_short(category, age_line);
+}
+
+int wf_category_find(const char *text)
+{
+    for (int i = 1; i < WF_CATEGORIES; i++) {
+        if (strcasecmp(text, wf_category_code(i)) == 0 ||
+            strcasecmp(text, wf_category_short(i, 1)) == 0 ||
+            strcasecmp(text, wf_category_short(i, 2)) == 0)
+            return i;
+    }
+    return 0;
+}
+
+const char *wf_age_line_code(int age_line)
+{
+    return lines[in_range(age_line, WF_AGE_LINES)];
+}
+
+int wf_age_line_find(const char *text)
+{
+    for (int i = 1; i < WF_AGE_LINES; i++) {
+        if (strcasecmp(text, lines[i]) == 0)
+            return i;
+    }
+    return 0;
 }

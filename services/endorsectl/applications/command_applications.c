@@ -2,6 +2,7 @@
 #include "ctl.h"
 
 #include "wf_category_names.h"
+#include "wf_labels.h"
 #include "wf_sector.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -11,30 +12,13 @@
 
 #include "applications_texts.def"
 
-static const struct status {
-    const char *code, *name;
-    const char *figure; /* under which it is counted, besides the total */
-} statuses[] = {
-    {"registered", TEXT_STATUS_REGISTERED, "open"},
-    {"submitted", TEXT_STATUS_SUBMITTED, "open"},
-    {"under-review", TEXT_STATUS_UNDER_REVIEW, "open"},
-    {"more-information", TEXT_STATUS_MORE_INFORMATION, "open"},
-    {"deferred", TEXT_STATUS_DEFERRED, "open"},
-    {"exam-eligible", TEXT_STATUS_EXAM_ELIGIBLE, "open"},
-    {"emerging", TEXT_STATUS_EMERGING, "emerging"},
-    {"endorsed", TEXT_STATUS_ENDORSED, "endorsed"},
-    {"withdrawn", TEXT_STATUS_WITHDRAWN, "withdrawn"},
-    {"expired", TEXT_STATUS_EXPIRED, "expired"},
-    {"damaged", TEXT_STATUS_DAMAGED, NULL},
-};
-
-static struct status status_of(const char *code)
+/* Under which figure a state is counted, besides the total.  NULL for a damaged record or an unknown state. */
+static const char *figure_of(const char *state)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(statuses); i++) {
-        if (strcmp(statuses[i].code, code) == 0)
-            return statuses[i];
-    }
-    return (struct status){code, code, NULL};
+    static const char *const own[] = {"emerging", "endorsed", "withdrawn", "expired", NULL};
+    if (!wf_label("state", state, NULL) || strcmp(state, "damaged") == 0)
+        return NULL;
+    return g_strv_contains(own, state) ? state : "open";
 }
 
 /* ---- asking ---- */
@@ -65,8 +49,8 @@ static int read_filter(const struct ctl *ctl, struct filter *filter)
     json_t *sectors = json_array(), *codes = json_array();
     for (int i = 1; i <= WF_SECTORS; i++)
         (void)json_array_append_new(sectors, json_string(wf_sector(i % WF_SECTORS)->option));
-    for (size_t i = 0; i < G_N_ELEMENTS(statuses); i++)
-        (void)json_array_append_new(codes, json_string(statuses[i].code));
+    for (const struct wf_label *state = NULL; (state = wf_label_next("state", state));)
+        (void)json_array_append_new(codes, json_string(state->code));
     bool has_sector = is_choice("--sector", filter->sector, sectors);
     return is_choice("--status", filter->status, codes) && has_sector ? CTL_OK : CTL_USAGE;
 }
@@ -89,7 +73,7 @@ static json_t *row_json(const Endorse__V1__ApplicationRow *row)
     wf_put_text(object, "ageLine", line ? line->name : "");
     wf_put_text(object, "categoryName", wf_category_name((int)row->category, (int)row->age_line));
     wf_put_text(object, "state", row->state);
-    wf_put_text(object, "stateName", status_of(row->state).name);
+    wf_put_text(object, "stateName", wf_label("state", row->state, row->state));
     wf_put_text(object, "registeredOn", row->registered_on);
     wf_put_text(object, "sector", sector->code);
     wf_put_text(object, "sectorName", sector->name);
@@ -169,7 +153,7 @@ static void add_figures(json_t *table, const json_t *rows, const char *code, con
                   0, "open", 0, "emerging", 0, "endorsed", 0, "withdrawn", 0, "expired", 0);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        const char *counted[] = {"total", status_of(wf_text_in(row, "state")).figure, NULL};
+        const char *counted[] = {"total", figure_of(wf_text_in(row, "state")), NULL};
         if (!matches(code, wf_text_in(row, "sector")))
             continue;
         for (const char **figure = counted; *figure; figure++)

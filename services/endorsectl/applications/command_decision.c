@@ -88,7 +88,7 @@ static void print_line(const struct ctl *ctl, const json_t *row, const char *rul
                           {"time", ctl_locale_moment(ctl, wf_number_in(row, "time_ms"))},
                           {"release", wf_text_in(row, "release")}));
     ctl_say(TEXT_DECIDED,
-            {"decision", *decision ? ctl_name("decision", decision)
+            {"decision", *decision ? ctl_name("judgement", decision)
                                    : ctl_fill(TEXT_EVENT, {"type", wf_text_in(row, "type")})},
             {"result", ctl_name("result", wf_text_in(row, "was"))},
             {"association", wf_text_in(judgement, "association")},

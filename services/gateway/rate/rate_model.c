@@ -1,7 +1,7 @@
 #include "rate_model.h"
 
-#include "gateway_labels.h"
 #include "gateway_page.h"
+#include "wf_category_names.h"
 #include "wf_locale.h"
 #include "wf_policy.h"
 #include "wf_say.h"
@@ -33,6 +33,20 @@ static json_t *link_model(const struct rate_view *view)
     return model;
 }
 
+/* By the number of the proto enum RaterRole.  These words speak to the rater and are translated, unlike labels.def. */
+static const char *role_of(int role)
+{
+    static const char *const roles[] = {"",
+                                        TEXT_ROLE_SUPERVISOR,
+                                        TEXT_ROLE_PROVIDER,
+                                        TEXT_ROLE_TEACHER,
+                                        TEXT_ROLE_COLLEAGUE,
+                                        TEXT_ROLE_SUPERVISEE,
+                                        TEXT_ROLE_PARENT,
+                                        TEXT_ROLE_OTHER};
+    return role > 0 && role < (int)(sizeof roles / sizeof roles[0]) ? roles[role] : "";
+}
+
 static json_t *head(const struct rate_view *view)
 {
     json_t *model = link_model(view);
@@ -40,8 +54,8 @@ static json_t *head(const struct rate_view *view)
     wf_put_text(model, "category",
                 wf_category_title(view->edition, view->category, view->age_line));
     wf_put_text(model, "short",
-                gateway_abbreviation(view->edition, view->category, view->age_line));
-    put_said(model, "role", view, gateway_role_label(view->role));
+                wf_category_abbreviation(view->edition, view->category, view->age_line));
+    put_said(model, "role", view, role_of(view->role));
     wf_put_text(model, "form_title", view->form->title);
     wf_put_text(model, "introduction", view->form->introduction);
     wf_put_text(model, "decline_question", view->form->decline_question);

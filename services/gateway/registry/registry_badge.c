@@ -1,8 +1,8 @@
 /* Serves the credentials of registry entries, which intake signs.  GATEWAY 4.4. */
 
 #include "api.h"
-#include "gateway_labels.h"
 #include "registry_pages.h"
+#include "wf_category_names.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

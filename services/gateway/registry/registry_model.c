@@ -1,8 +1,9 @@
 #include "registry_model.h"
 
-#include "gateway_labels.h"
 #include "gateway_page.h"
 #include "http_text.h"
+#include "wf_category_names.h"
+#include "wf_locale.h"
 #include "wf_say.h"
 
 #include <glib.h>
@@ -13,7 +14,7 @@
 
 static const struct {
     const char *id, *title, *subtitle;
-} lists[GATEWAY_LINE_COUNT] = {
+} lists[WF_AGE_LINES] = {
     {"", "", ""}, {"imh", TEXT_IMH, TEXT_IMH_AGES}, {"ecmh", TEXT_ECMH, TEXT_ECMH_AGES}};
 
 static bool is_active(const struct registry_entry *entry)
@@ -37,7 +38,7 @@ static void add_category(json_t *model, const struct registry_page *page,
     wf_put_text(model, "label",
                 wf_category_title(page->edition, entry->row.category, entry->row.line));
     wf_put_text(model, "short",
-                gateway_abbreviation(page->edition, entry->row.category, entry->row.line));
+                wf_category_abbreviation(page->edition, entry->row.category, entry->row.line));
 }
 
 static const char *locale_of(const struct registry_page *page)
@@ -91,7 +92,7 @@ static void add_lists(json_t *model, const struct registry_page *page)
 {
     const struct registry_result *result = page->result;
     json_t *array = json_array();
-    for (int line = 1; line < GATEWAY_LINE_COUNT; line++) {
+    for (int line = 1; line < WF_AGE_LINES; line++) {
         json_t *entries = json_array();
         for (size_t i = 0; i < result->count; i++) {
             if (result->rows[i]->row.line == line)
@@ -123,7 +124,7 @@ static void add_near(json_t *model, const struct registry_page *page)
 static void add_categories(json_t *model, const struct registry_page *page)
 {
     json_t *array = json_array();
-    for (int i = 1; i < GATEWAY_CATEGORY_COUNT; i++) {
+    for (int i = 1; i < WF_CATEGORIES; i++) {
         char label[160];
         json_t *row = json_object();
         const char *infant = wf_category_short(i, 1), *early = wf_category_short(i, 2);
@@ -135,7 +136,7 @@ static void add_categories(json_t *model, const struct registry_page *page)
                            : wf_category_name(i, 1));
         wf_put_text(row, "code", wf_category_code(i));
         wf_put_text(row, "label",
-                    *gateway_abbreviation(page->edition, i, 1)
+                    *wf_category_abbreviation(page->edition, i, 1)
                         ? label
                         : wf_category_title(page->edition, i, 1));
         wf_put_flag(row, "chosen", i == page->query->category);
@@ -167,7 +168,7 @@ static void add_page_link(json_t *model, const char *name, const char *base,
     if (query->category)
         wf_buffer_format(&url, "&category=%s", wf_category_code(query->category));
     if (line)
-        wf_buffer_format(&url, "&line=%s", gateway_line_code(line));
+        wf_buffer_format(&url, "&line=%s", wf_age_line_code(line));
     if (page->status && *page->status)
         wf_buffer_format(&url, "&status=%s", page->status);
     if (query->limit != REGISTRY_PAGE_ROWS)
@@ -180,10 +181,10 @@ static void add_page_link(json_t *model, const char *name, const char *base,
 /* Tabs choose one of the two lists, or both. */
 static void add_tabs(json_t *model, const struct registry_page *page)
 {
-    static const char *const texts[GATEWAY_LINE_COUNT] = {TEXT_BOTH_LISTS, "IMH-E", "ECMH-E"};
+    static const char *const texts[WF_AGE_LINES] = {TEXT_BOTH_LISTS, "IMH-E", "ECMH-E"};
     const size_t *by_line = page->result->by_line;
     json_t *tabs = json_array();
-    for (int line = 0; line < GATEWAY_LINE_COUNT; line++) {
+    for (int line = 0; line < WF_AGE_LINES; line++) {
         char count[24];
         json_t *tab = json_object();
         (void)snprintf(count, sizeof count, "%zu", line ? by_line[line] : by_line[1] + by_line[2]);
@@ -267,7 +268,7 @@ static void add_search(json_t *model, const struct registry_page *page)
     wf_put_text(model, "anchor",
                 page->is_embedded ? "" : "#results"); /* it would scroll the outer site */
     wf_put_text(model, "query_name", query->name);
-    wf_put_text(model, "query_line", gateway_line_code(query->line));
+    wf_put_text(model, "query_line", wf_age_line_code(query->line));
     wf_put_flag(model, "is_embedded", page->is_embedded);
     wf_put_flag(model, "answers_first", page->is_embedded || *query->name);
     wf_put_flag(model, "has_filter", query->category || g_strcmp0(page->status, "all") == 0);
@@ -314,7 +315,7 @@ static json_t *entry_json(const struct registry_page *page, const struct registr
     wf_put_text(row, "category", wf_category_code(entry->row.category));
     wf_put_text(row, "abbreviation", wf_category_short(entry->row.category, entry->row.line));
     wf_put_text(row, "label", wf_category_name(entry->row.category, entry->row.line));
-    wf_put_text(row, "ageLine", gateway_line_code(entry->row.line));
+    wf_put_text(row, "ageLine", wf_age_line_code(entry->row.line));
     wf_put_text(row, "status", is_active(entry) ? "active" : "inactive");
     wf_put_optional(row, "since", since);
     wf_put_optional(row, "renewalDue", page->hides_due ? "" : due);

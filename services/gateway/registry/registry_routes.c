@@ -1,8 +1,8 @@
 /* /registry/<association>, /v1/registry/<association>.  GATEWAY 4. */
 
 #include "gateway.h"
-#include "gateway_labels.h"
 #include "registry_pages.h"
+#include "wf_category_names.h"
 #include "wf_say.h"
 
 #include <stdlib.h>
@@ -61,12 +61,12 @@ static bool look_begin(struct gateway *gateway, const json_t *fields, const char
     look->list = registry_feed_list(&gateway->registry, gateway->policies, id);
     const char *category = text_of(look, "category");
     look->query.name = text_of(look, "name");
-    look->query.category = gateway_category_find(category);
+    look->query.category = wf_category_find(category);
     *field = "category";
     if (*category && !look->query.category)
         return false;
     const char *line = text_of(look, "line");
-    look->query.line = gateway_line_find(line);
+    look->query.line = wf_age_line_find(line);
     *field = "line";
     if (*line && !look->query.line)
         return false;

@@ -1,7 +1,7 @@
 /* Rows of renewal's index.  GATEWAY 4.1. */
 #include "registry_view.h"
 
-#include "gateway_labels.h"
+#include "wf_category_names.h"
 
 #include <glib.h>
 #include <string.h>
@@ -41,8 +41,8 @@ static bool read_member(const char *member, struct registry_row *row)
         return false;
     memcpy(row->person, member, (size_t)(before - member));
     memcpy(category, before + 1, (size_t)(line - before - 1));
-    row->category = gateway_category_find(category);
-    row->line = gateway_line_find(line + 1);
+    row->category = wf_category_find(category);
+    row->line = wf_age_line_find(line + 1);
     return row->category && row->line && wf_id_is_valid(row->person);
 }
 

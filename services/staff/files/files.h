@@ -47,7 +47,7 @@ json_t *files_find(const json_t *array, const char *name, const json_t *value);
 void files_append(json_t *array, json_t *value); /* likewise */
 const char *files_iso(struct page *page, wf_date date);
 
-/* From files_names.def; "" for an unknown code. */
+/* From labels.def; "" for an unknown code. */
 const char *files_name(const char *group, const char *code);
 /* [{value, label, chosen}] */
 json_t *files_choices(const char *group, const char *chosen);

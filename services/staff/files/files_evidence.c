@@ -1,26 +1,16 @@
 /* A file's requirements, each with what is asked for and what is there. */
 #include "files.h"
 
+#include "wf_labels.h"
+
 #include <glib.h>
 
 #include "files_texts.def"
 
-/* The workspace and the terminal call a requirement by the same name. */
 static const char *label_of(const json_t *requirement)
 {
-    static const struct {
-        const char *group, *code, *name;
-    } names[] = {
-#define CTL_NAME(group, code, name) {group, code, name},
-#include "../../endorsectl/ctl_names.def"
-#undef CTL_NAME
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        if (strcmp(names[i].group, "requirement") == 0 &&
-            files_is(requirement, "code", names[i].code))
-            return names[i].name;
-    }
-    return wf_text_in(requirement, "code");
+    const char *code = wf_text_in(requirement, "code");
+    return wf_label("requirement", code, code);
 }
 
 static const char *amount(struct page *page, const json_t *file, const char *unit, int64_t number)

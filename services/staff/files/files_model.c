@@ -2,6 +2,7 @@
 #include "files.h"
 
 #include "wf_category_names.h"
+#include "wf_labels.h"
 
 #include <glib.h>
 
@@ -30,21 +31,9 @@ void files_append(json_t *array, json_t *value)
 
 /* ---- words ---- */
 
-static const struct name {
-    const char *group, *code, *name;
-} names[] = {
-#define FILES_NAME(group, code, name) {group, code, name},
-#include "files_names.def"
-#undef FILES_NAME
-};
-
 const char *files_name(const char *group, const char *code)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        if (strcmp(names[i].group, group) == 0 && strcmp(names[i].code, code) == 0)
-            return names[i].name;
-    }
-    return "";
+    return wf_label(group, code, "");
 }
 
 static json_t *choice(const char *value, const char *label, const char *chosen)
@@ -56,25 +45,24 @@ static json_t *choice(const char *value, const char *label, const char *chosen)
 json_t *files_choices(const char *group, const char *chosen)
 {
     json_t *list = json_array();
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        if (strcmp(names[i].group, group) == 0)
-            files_append(list, choice(names[i].code, names[i].name, chosen));
-    }
+    for (const struct wf_label *row = NULL; (row = wf_label_next(group, row));)
+        files_append(list, choice(row->code, row->words, chosen));
     return list;
 }
 
 json_t *files_endorsements(struct page *page, const char *chosen)
 {
-    static const char *const lines[] = {"", "IMH", "ECMH"};
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
     json_t *list = json_array();
-    for (int line = 1; line < (int)G_N_ELEMENTS(lines); line++) {
+    for (int line = 1; line < WF_AGE_LINES; line++) {
         for (int category = 1; category < WF_CATEGORIES; category++) {
-            const char *code = page_format(page, "%s-%s", wf_category_code(category), lines[line]);
+            const char *code =
+                page_format(page, "%s-%s", wf_category_code(category), wf_age_line_code(line));
             const char *title = wf_category_title(edition, category, line);
             if (strcmp(wf_category_title(edition, category, 1),
                        wf_category_title(edition, category, 2)) == 0)
-                title = page_format(page, "%s, %s", title, files_name("ages", lines[line]));
+                title =
+                    page_format(page, "%s, %s", title, files_name("ages", wf_age_line_code(line)));
             if (edition->categories[category].offered && (edition->age_lines >> line & 1))
                 files_append(list, choice(code, title, chosen));
         }
@@ -91,7 +79,10 @@ const char *files_iso(struct page *page, wf_date date)
 
 const char *files_stage_name(const json_t *row)
 {
-    bool by_state = files_is(row, "stage", "closed") || files_is(row, "stage", "information");
+    /* Downloads hold these words, so a request for more information keeps the name of its stage. */
+    bool by_state =
+        files_is(row, "stage", "closed") ||
+        (files_is(row, "stage", "information") && !files_is(row, "state", "more-information"));
     return by_state ? files_name("state", wf_text_in(row, "state"))
                     : files_name("stage", wf_text_in(row, "stage"));
 }

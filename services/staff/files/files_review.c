@@ -14,7 +14,10 @@ void files_reviews(struct page *page)
         return;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        wf_put_text(row, "result", files_name("state", wf_text_in(row, "state")));
+        bool is_undecided =
+            files_is(row, "state", "submitted") || files_is(row, "state", "under-review");
+        wf_put_text(row, "result",
+                    is_undecided ? TEXT_UNDECIDED : files_name("state", wf_text_in(row, "state")));
     }
     json_t *model =
         json_pack("{s:O s:O}", "waiting", json_object_get(open, "rows"), "reviewed", rows);
