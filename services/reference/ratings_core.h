@@ -77,7 +77,7 @@ struct ratings_request {
         means[WF_FORM_DOMAIN_COUNT]; /* of the scores, in hundredths; 0: none given, or not known */
     bool marked;                     /* for the reviewers, SPEC 2.7 */
     wf_time read_at;                 /* when the last reader was recorded; 0: never */
-    char reader[WF_ID_MAX + 1];      /* that reviewer; empty: an operator */
+    char reader[WF_ID_MAX + 1];      /* that reviewer; empty: staff or an operator */
     bool may_change;                 /* until the application is submitted, SPEC 2.8 */
     struct ratings_paper change;     /* a draft that was saved after the answer */
     char language[3];                /* of the rater's last page; "": not known */
@@ -111,7 +111,7 @@ struct ratings_event {
     wf_time not_before;                  /* of the first letter */
     bool waived;                         /* and waiver */
     char reason[WF_SEALED_MAX(200) + 1]; /* copied */
-    char reader[WF_ID_MAX + 1];          /* read: the reviewer; empty: an operator */
+    char reader[WF_ID_MAX + 1];          /* read: the reviewer; empty: staff or an operator */
     /* draft, submitted: the unsealed answers, or the problem that made them unreadable */
     struct wf_form_answers answers;
     enum wf_form_problem problem;

@@ -3,6 +3,7 @@
 
 #include "wf_locale.h"
 #include "wf_say.h"
+#include "wf_staff.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -61,7 +62,8 @@ void ratings_say_event(const void *event, const char *locale, struct wf_buffer *
     bool reads_all = what->kind == RATINGS_EVENT_READ && !what->request;
     struct wf_buffer reader = {0};
     (void)locale;
-    wf_say(&reader, what->reader[0] ? TEXT_REVIEWER : TEXT_OPERATOR, {"id", what->reader});
+    const char *unnamed = wf_is_staff(what->meta.actor) ? TEXT_STAFF : TEXT_OPERATOR;
+    wf_say(&reader, what->reader[0] ? TEXT_REVIEWER : unnamed, {"id", what->reader});
     wf_say(out, reads_all ? TEXT_READ_ALL : texts[what->kind], {"number", wf_number(what->request)},
            {"reason", what->reason}, {"reader", wf_buffer_string(&reader)});
     wf_buffer_fini(&reader);

@@ -275,6 +275,9 @@ START_TEST(answers_are_told_to_whom_the_story_names_and_to_nobody_else)
     json = told("", ratings_day(3));
     ck_assert_ptr_nonnull(strstr(json, "quarrel"));
     free(json);
+    ck_assert(holds(&world->visible, "All answers were opened by an operator."));
+    ck_assert_int_eq(read_as("staff/MA/sam", "", ratings_day(4)).step, WF_APPLIED);
+    ck_assert(holds(&world->visible, "All answers were opened by a member of the staff."));
     ck_assert(!holds(&world->visible, "serious worries"));
 }
 END_TEST
