@@ -9,14 +9,11 @@ bool staff_is_own_case(const struct page_answer *answer)
 
 json_t *staff_team(struct page *page, unsigned roles, bool everywhere)
 {
-    json_t *team = page_keep(page, json_array()), *rows;
-    do {
-        rows = page_ask(page, WF_MESSAGE_TEAM_ASKED, "intake",
-                        json_pack("{s:i, s:b, s:i}", "roles", (int)roles, "everywhere", everywhere,
-                                  "from", (int)json_array_size(team)));
-        json_array_extend(team, rows);
-    } while (json_array_size(rows) == STAFF_NAMES_MOST);
-    return rows ? staff_sorted(page, team, "name") : NULL;
+    const json_t *rows = json_object_get(
+        staff_ask_list(page, WF_MESSAGE_TEAM_ASKED, "intake",
+                       json_pack("{s:i, s:b}", "roles", (int)roles, "everywhere", everywhere)),
+        "rows");
+    return rows ? staff_sorted(page, rows, "name") : NULL;
 }
 
 json_t *staff_colleagues(struct page *page, unsigned roles)

@@ -112,6 +112,11 @@ const char *staff_reason(struct page *page); /* the field that {{&reason_field}}
 void staff_download(struct page *page, const char *file_name, const char *type,
                     struct wf_bytes bytes);
 
+/* Like page_ask(), with the `rows` of all slices (wf_slice.h). */
+json_t *staff_ask_list(struct page *page, enum wf_message message, const char *to,
+                       json_t *arguments);
+/* New arguments that ask such a list only for the rows of ?page=. */
+json_t *staff_this_page(struct page *page);
 /* Paging by ?page=: how many rows come before this page, and the links for {{&pages}}, which keep the filter. */
 enum { STAFF_PAGE_ROWS = 50 };
 size_t staff_offset(struct page *page);

@@ -1,5 +1,24 @@
-/* Paging by ?page=. */
+/* Lists: asking for their slices, and paging by ?page=. */
 #include "staff_page.h"
+
+#include "wf_slice.h"
+
+static json_t *ask(void *page, enum wf_message message, const char *to, json_t *arguments)
+{
+    return page_ask(page, message, to, arguments);
+}
+
+json_t *staff_ask_list(struct page *page, enum wf_message message, const char *to,
+                       json_t *arguments)
+{
+    return page_keep(page, wf_slices_ask(ask, page, message, to, arguments));
+}
+
+json_t *staff_this_page(struct page *page)
+{
+    return json_pack("{s:i s:i}", "page", (int)(staff_offset(page) / STAFF_PAGE_ROWS + 1), "limit",
+                     STAFF_PAGE_ROWS);
+}
 
 size_t staff_offset(struct page *page)
 {

@@ -15,7 +15,7 @@ const char *staff_actor_name(struct page *page, const char *actor)
 static void tell_changes(struct page *page, const char *about)
 {
     json_t *arguments = json_pack("{s:s, s:I, s:i}", "about", about, "afterWall",
-                                  (json_int_t)visit_of(page)->drawn + 1, "most", CHANGES_SHOWN);
+                                  (json_int_t)visit_of(page)->drawn + 1, "limit", CHANGES_SHOWN);
     const json_t *rows = json_object_get(
         page_ask(page, WF_MESSAGE_DEEDS_ASKED,
                  page_format(page, "intake/deeds/%s", page->association), arguments),

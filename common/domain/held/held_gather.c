@@ -3,6 +3,7 @@
 
 #include "wf_member.h"
 #include "wf_say.h"
+#include "wf_slice.h"
 
 #include "endorse/v1/staff.pb-c.h"
 
@@ -26,6 +27,16 @@ static json_t *ask(struct gathering *gathering, enum wf_message message, char *t
     return answer;
 }
 
+/* Takes the arguments.  A new reference to the rows of all slices. */
+static json_t *ask_rows(struct gathering *gathering, enum wf_message message, const char *to,
+                        json_t *arguments)
+{
+    const struct wf_held_source *source = gathering->source;
+    json_auto_t *list = wf_slices_ask(source->ask, source->context, message, to, arguments);
+    gathering->is_whole &= list != NULL;
+    return json_incref(json_object_get(list, "rows"));
+}
+
 static void add_renewal(struct gathering *gathering, const char *person)
 {
     g_autofree char *id = g_strdup_printf("%s~%s", gathering->source->association->id, person);
@@ -42,20 +53,15 @@ static void add_renewal(struct gathering *gathering, const char *person)
 
 static void add_applications(struct gathering *gathering, const char *person)
 {
-    json_int_t offset = 0;
-    const json_t *list = NULL, *rows = NULL;
-    do {
-        list = ask(gathering, WF_MESSAGE_FILES_ASKED, g_strdup("intake"),
-                   json_pack("{s:s s:s s:I}", "person", person, "stage", "any", "offset", offset));
-        rows = json_object_get(list, "rows");
-        for (size_t i = 0; i < json_array_size(rows); i++, offset++) {
-            const char *id = json_string_value(json_object_get(json_array_get(rows, i), "id"));
-            (void)json_array_append(gathering->applications,
-                                    ask(gathering, WF_MESSAGE_FILE_ASKED,
-                                        g_strconcat("intake/application/", id, NULL),
-                                        json_pack("{s:s}", "part", "held")));
-        }
-    } while (json_array_size(rows) > 0 && offset < wf_number_in(list, "total"));
+    json_auto_t *rows = ask_rows(gathering, WF_MESSAGE_FILES_ASKED, "intake",
+                                 json_pack("{s:s s:s}", "person", person, "stage", "any"));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const char *id = wf_text_in(json_array_get(rows, i), "id");
+        (void)json_array_append(gathering->applications,
+                                ask(gathering, WF_MESSAGE_FILE_ASKED,
+                                    g_strconcat("intake/application/", id, NULL),
+                                    json_pack("{s:s}", "part", "held")));
+    }
 }
 
 static json_t *act_json(const struct wf_held_source *source, const json_t *entry)
@@ -70,20 +76,14 @@ static json_t *act_json(const struct wf_held_source *source, const json_t *entry
 
 static void add_acts(struct gathering *gathering, const char *person)
 {
-    json_t *next = NULL;
-    do {
-        const json_t *slice =
-            ask(gathering, WF_MESSAGE_DEEDS_ASKED,
-                g_strconcat("intake/deeds/", gathering->source->association->id, NULL),
-                json_pack("{s:s+ s:O*}", "about", "person/", person, "next", next));
-        const json_t *rows = json_object_get(slice, "rows");
-        for (size_t i = 0; i < json_array_size(rows); i++) {
-            const json_t *entry = json_array_get(rows, i);
-            if (wf_number_in(entry, "state") == ENDORSE__V1__DEED_STATE__DEED_DONE)
-                (void)json_array_append_new(gathering->acts, act_json(gathering->source, entry));
-        }
-        next = json_object_get(slice, "next");
-    } while (next);
+    g_autofree char *to = g_strconcat("intake/deeds/", gathering->source->association->id, NULL);
+    json_auto_t *rows = ask_rows(gathering, WF_MESSAGE_DEEDS_ASKED, to,
+                                 json_pack("{s:s+}", "about", "person/", person));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *entry = json_array_get(rows, i);
+        if (wf_number_in(entry, "state") == ENDORSE__V1__DEED_STATE__DEED_DONE)
+            (void)json_array_append_new(gathering->acts, act_json(gathering->source, entry));
+    }
 }
 
 /* The application is someone else's, so only the rater's own words are told. */

@@ -2,6 +2,7 @@
 
 #include "wf_json.h"
 #include "wf_prelude.h"
+#include "wf_slice.h"
 
 #include <glib.h>
 #include <string.h>
@@ -34,18 +35,14 @@ int wf_view_answer(const struct wf_view *views, void *context,
 
 json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count)
 {
-    struct wf_buffer text = {0};
-    size_t next = (size_t)wf_number_in(asked, "offset");
+    size_t longest = 0;
     uint32_t mark = 0;
-    for (size_t i = 0; i < count; i++)
-        mark = mark * 31 + g_str_hash(ids[i]);
-    for (; next < count && text.length < IDS_MAX; next++) {
-        wf_buffer_text(&text, ids[next]);
-        wf_buffer_text(&text, " ");
+    for (size_t i = 0; i < count; i++) {
+        mark = wf_slice_mark(mark, ids[i]);
+        longest = MAX(longest, strlen(ids[i]));
     }
-    json_t *slice =
-        json_pack("{s:s s:I s:o*}", "ids", wf_buffer_string(&text), "mark", (json_int_t)mark,
-                  "next", next < count ? json_integer((json_int_t)next) : NULL);
-    wf_buffer_fini(&text);
-    return slice;
+    struct wf_slice slice = wf_slice_of(asked, count, IDS_MAX / (longest + strlen("\"\",")), mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append_new(slice.rows, json_string(ids[i]));
+    return slice.answer;
 }

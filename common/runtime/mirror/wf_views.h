@@ -21,8 +21,7 @@ int wf_view_answer(const struct wf_view *views, void *context,
 /* Takes the JSON.  WF_BROKEN: it does not fit a frame. */
 int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error) WF_MUST_CHECK;
 
-/* As many IDs as fit a frame, from the argument "offset" on: {"ids": "a b ", "next": 2, "mark": 7}.  The last
- * slice has no "next".  Slices with different marks are of a list that changed in between. */
+/* A slice (wf_slice.h) whose rows are as many of the IDs as fit a frame. */
 json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count);
 
 #endif

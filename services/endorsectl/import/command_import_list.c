@@ -5,23 +5,17 @@
 #include "ctl_locale.h"
 #include "ctl_record.h"
 
+#include "wf_slice.h"
+
 #include <string.h>
 
 #include "import_texts.def"
 
-/* Takes the arguments.  A new array of the IDs in all slices of a view (wf_views.h). */
+/* Takes the arguments.  A new array of the IDs in all slices of a view, which import_ask() takes for an address. */
 static json_t *ask_ids(struct import_run *run, const char *view, json_t *arguments)
 {
-    json_auto_t *asked = arguments;
-    json_t *ids = json_array();
-    do {
-        const json_t *slice = import_ask(run, WF_MESSAGE_RENEWALS_READ, view, json_copy(asked));
-        g_auto(GStrv) words = g_strsplit(wf_text_in(slice, "ids"), " ", 0);
-        for (char **word = words; *word && **word; word++)
-            (void)json_array_append_new(ids, json_string(*word));
-        wf_put_number(asked, "offset", wf_number_in(slice, "next"));
-    } while (wf_number_in(asked, "offset") > 0);
-    return ids;
+    json_auto_t *list = wf_slices_ask(import_ask, run, WF_MESSAGE_RENEWALS_READ, view, arguments);
+    return list ? json_incref(json_object_get(list, "rows")) : json_array();
 }
 
 /* Earlier releases kept a file for each import of the terminal.  Only it has the time, and what was undone then. */

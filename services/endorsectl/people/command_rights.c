@@ -81,17 +81,20 @@ int ctl_people_find(struct ctl *ctl)
         return ctl_usage(ctl);
     const json_t *found =
         view(&request, json_pack("{s:s s:s}", "view", "ids", "find", request.person));
-    g_auto(GStrv) ids = g_strsplit(wf_text_in(found, "ids"), " ", 0);
-    if (g_strv_length(ids) > FOUND_MOST + 1)
+    const json_t *ids = json_object_get(found, "rows");
+    g_autoptr(GString) text = g_string_new(NULL);
+    if (json_array_size(ids) > FOUND_MOST)
         return ctl_refuse(CTL_NO, TEXT_TOO_MANY);
-    json_t *people = found ? view(&request, json_pack("{s:s s:s}", "view", "rows", "ids",
-                                                      wf_text_in(found, "ids")))
-                           : NULL;
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        g_string_append_printf(text, "%s ", json_string_value(json_array_get(ids, i)));
+    json_t *people =
+        found ? view(&request, json_pack("{s:s s:s}", "view", "rows", "ids", text->str)) : NULL;
     if (!people)
         return ctl_complain(&request.error);
     json_auto_t *rows = json_array();
-    for (char **id = ids; *id; id++)
-        (void)json_array_append(rows, json_object_get(people, *id));
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        (void)json_array_append(rows,
+                                json_object_get(people, json_string_value(json_array_get(ids, i))));
     ctl_table(ctl, rows, TEXT_NO_MATCHES, columns);
     return CTL_OK;
 }

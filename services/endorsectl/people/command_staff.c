@@ -6,6 +6,7 @@
 
 #include "wf_account.h"
 #include "wf_link.h"
+#include "wf_slice.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/staff.pb-c.h"
@@ -36,31 +37,34 @@ static int find_member(struct ctl *ctl, const char *email, struct member *member
     return wf_email_is_valid(email) ? 0 : wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_BAD_EMAIL);
 }
 
+struct asking {
+    struct ctl *ctl;
+    const char *association;
+    struct wf_error *error;
+};
+
+static json_t *ask(void *context, enum wf_message message, const char *to, json_t *arguments)
+{
+    const struct asking *asking = context;
+    return ctl_view(asking->ctl, message, to, asking->association, 0, arguments, asking->error);
+}
+
 /* Appends the roles of these kinds: all, or those of one account or association; each filter may be NULL. */
 static int read_team(struct ctl *ctl, const char *account, const char *association, uint32_t roles,
                      json_t *team, struct wf_error *error)
 {
-    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
-    question.association = (char *)(association ? association : STAFF_OPS);
-    for (int from = 0;; from += STAFF_NAMES_MOST) {
-        struct ctl_answer answer = {0};
-        question.json = (char *)ctl_format("{\"roles\":%u,\"everywhere\":%s,\"from\":%d}", roles,
-                                           association ? "false" : "true", from);
-        if (ctl_ask(ctl, WF_MESSAGE_TEAM_ASKED, "intake", 0, NULL, &question.base, &answer, error))
-            return -1;
-        if (!answer.ok)
-            return wf_fail(error, WF_INVALID, "%s", answer.text);
-        json_auto_t *rows =
-            json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
-        for (size_t i = 0; i < json_array_size(rows); i++) {
-            json_t *row = json_array_get(rows, i);
-            wf_put_text(row, "role", wf_role_code((uint32_t)wf_number_in(row, "role")));
-            if (!account || strcmp(account, wf_text_in(row, "account")) == 0)
-                json_array_append(team, row);
-        }
-        if (json_array_size(rows) < STAFF_NAMES_MOST)
-            return 0;
+    struct asking asking = {ctl, association ? association : STAFF_OPS, error};
+    json_auto_t *list =
+        wf_slices_ask(ask, &asking, WF_MESSAGE_TEAM_ASKED, "intake",
+                      json_pack("{s:i s:b}", "roles", (int)roles, "everywhere", !association));
+    const json_t *rows = json_object_get(list, "rows");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        wf_put_text(row, "role", wf_role_code((uint32_t)wf_number_in(row, "role")));
+        if (!account || strcmp(account, wf_text_in(row, "account")) == 0)
+            json_array_append(team, row);
     }
+    return list ? 0 : -1;
 }
 
 static int print_link(const struct ctl *ctl, const struct member *member)

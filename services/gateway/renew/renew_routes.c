@@ -91,10 +91,10 @@ static void lead_to_sent(struct renewal *renewal)
 static void mail_links(struct renewal *renewal, const char *email)
 {
     const struct page_answer *found = ask_people(renewal, "ids", "find", email);
-    g_auto(GStrv) ids = g_strsplit(found ? wf_text_in(found->json, "ids") : "", " ", 0);
-    for (size_t i = 0; i < SHARERS_MAX && ids[i] && ids[i][0]; i++) {
-        const char *standing =
-            page_format(renewal->page, "%s~%s", renewal->association->id, ids[i]);
+    const json_t *ids = found ? json_object_get(found->json, "rows") : NULL;
+    for (size_t i = 0; i < MIN(json_array_size(ids), SHARERS_MAX); i++) {
+        const char *standing = page_format(renewal->page, "%s~%s", renewal->association->id,
+                                           json_string_value(json_array_get(ids, i)));
         if (wf_id_is_valid(standing))
             mail_link(renewal, standing);
     }

@@ -7,6 +7,7 @@
 #include "person_directory.h"
 #include "wf_category_names.h"
 #include "wf_mirror.h"
+#include "wf_slice.h"
 #include "wf_staff.h"
 
 #include <glib.h>
@@ -361,22 +362,24 @@ static GArray *pick_rows(struct listing *listing)
 static json_t *page_json(const struct listing *listing, const GArray *rows)
 {
     const struct read_asked *asked = listing->asked;
-    size_t offset = (size_t)wf_number_in(asked->arguments, "offset");
-    size_t limit = (size_t)wf_number_in(asked->arguments, "limit");
-    json_t *list = json_array(), *figures;
+    json_t *figures;
     const char *code;
-    if (limit == 0 || limit > ROWS_MOST)
-        limit = ROWS_MOST;
-    for (size_t i = offset; i < rows->len && i - offset < limit; i++)
-        (void)json_array_append_new(list, row_json(asked, &g_array_index(rows, struct row, i)));
+    uint32_t mark = 0;
+    for (size_t i = 0; i < rows->len; i++)
+        mark = wf_slice_mark(mark, g_array_index(rows, struct row, i).id);
+    struct wf_slice slice = wf_slice_of(asked->arguments, rows->len, ROWS_MOST, mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append_new(slice.rows,
+                                    row_json(asked, &g_array_index(rows, struct row, i)));
     if (view_of(asked) == view_figures) {
         json_object_foreach(listing->counts, code, figures)
         {
-            (void)json_array_append(list, figures);
+            (void)json_array_append(slice.rows, figures);
         }
     }
-    return json_pack("{s:o s:i s:O}", "rows", list, "total", (int)rows->len, "counts",
-                     listing->counts);
+    wf_put_number(slice.answer, "total", rows->len);
+    wf_put(slice.answer, "counts", json_incref(listing->counts));
+    return slice.answer;
 }
 
 /* A match would confirm a guess, so only what the association may see can match. */

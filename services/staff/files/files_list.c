@@ -7,7 +7,7 @@
 
 #include "files_texts.def"
 
-enum { FILTER_MOST = 254, LONG_WAIT_DAYS = 28 };
+enum { FILTER_MOST = 254, FOUND_MOST = 150, LONG_WAIT_DAYS = 28 };
 static const char *const filters[] = {"endorsement", "waits", "year", "event", "person"};
 
 /* The list's address with its filters, and without the name that was searched for. */
@@ -34,10 +34,9 @@ static const char *stage_wanted(struct page *page)
     return filter(page, "name")[0] || (!stage[0] && filter(page, "event")[0]) ? "any" : stage;
 }
 
-/* A limit of 0 is as many as one answer holds. */
-static json_t *ask_rows(struct page *page, size_t offset, int limit)
+/* Takes the arguments, and adds the filters. */
+static json_t *ask_rows(struct page *page, json_t *arguments)
 {
-    json_t *arguments = json_pack("{s:I s:i}", "offset", (json_int_t)offset, "limit", limit);
     wf_put_text(arguments, "find", filter(page, "name"));
     wf_put_text(arguments, "stage", stage_wanted(page));
     for (size_t i = 0; i < G_N_ELEMENTS(filters); i++)
@@ -64,19 +63,10 @@ static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *r
     wf_sheet_end_row(sheet);
 }
 
-static json_t *ask_all_rows(struct page *page)
-{
-    json_t *first = ask_rows(page, 0, 0), *rows = json_object_get(first, "rows");
-    size_t step = json_array_size(rows), total = (size_t)wf_number_in(first, "total");
-    for (size_t offset = step; step > 0 && offset < total; offset += step)
-        (void)json_array_extend(rows, json_object_get(ask_rows(page, offset, 0), "rows"));
-    return rows;
-}
-
 static void download(struct page *page, bool is_csv)
 {
     enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
-    const json_t *rows = ask_all_rows(page),
+    const json_t *rows = json_object_get(ask_rows(page, json_object()), "rows"),
                  *headings = page_keep(page, files_choices("column", ""));
     struct wf_buffer bytes = {0};
     struct wf_error error = {0};
@@ -135,7 +125,7 @@ void files_list(struct page *page)
         return;
     }
     json_t *list =
-        is_search ? ask_rows(page, 0, 0) : ask_rows(page, staff_offset(page), STAFF_PAGE_ROWS);
+        ask_rows(page, is_search ? json_pack("{s:i}", "limit", FOUND_MOST) : staff_this_page(page));
     json_t *rows = json_object_get(list, "rows");
     size_t total = (size_t)wf_number_in(list, "total");
     if (!list || page_is_waiting(page))

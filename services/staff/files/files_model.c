@@ -183,7 +183,8 @@ json_t *files_ask_list(struct page *page, json_t *arguments)
 {
     if (!add_reviewers(page, page_keep(page, arguments)))
         return NULL;
-    return dressed(page, page_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
+    return dressed(page,
+                   staff_ask_list(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
 }
 
 json_t *files_part(struct page *page, json_t *arguments)

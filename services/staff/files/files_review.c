@@ -6,9 +6,9 @@
 void files_reviews(struct page *page)
 {
     const json_t *open = files_ask_list(page, json_object());
-    const json_t *done =
-        files_ask_list(page, json_pack("{s:s s:I s:i}", "stage", "done", "offset",
-                                       (json_int_t)staff_offset(page), "limit", STAFF_PAGE_ROWS));
+    json_t *asked = staff_this_page(page);
+    wf_put_text(asked, "stage", "done");
+    const json_t *done = files_ask_list(page, asked);
     json_t *rows = json_object_get(done, "rows");
     if (!open || !done)
         return;

@@ -19,23 +19,12 @@ static json_t *filter_of(struct page *page)
 /* The newest entries that match, at most `most`.  NULL: not yet. */
 static json_t *read_entries(struct page *page, size_t most)
 {
-    json_t *entries = page_keep(page, json_array()), *next = NULL;
-    wf_time broken_at = 0;
-    do {
-        json_t *filter = filter_of(page);
-        wf_put_number(filter, "most", (int64_t)(most - json_array_size(entries)));
-        if (next)
-            json_object_set(filter, "next", next);
-        const json_t *slice =
-            page_ask(page, WF_MESSAGE_DEEDS_ASKED,
-                     page_format(page, "intake/deeds/%s", page->association), filter);
-        if (!slice)
-            return NULL;
-        json_array_extend(entries, json_object_get(slice, "rows"));
-        if (wf_number_in(slice, "brokenAt"))
-            broken_at = wf_number_in(slice, "brokenAt");
-        next = json_object_get(slice, "next");
-    } while (next && json_array_size(entries) < most);
+    json_t *filter = filter_of(page);
+    wf_put_number(filter, "limit", (int64_t)most);
+    const json_t *list =
+        staff_ask_list(page, WF_MESSAGE_DEEDS_ASKED,
+                       page_format(page, "intake/deeds/%s", page->association), filter);
+    wf_time broken_at = wf_number_in(list, "brokenAt");
     if (broken_at)
         staff_alarm(
             page, TEXT_BROKEN,
@@ -43,7 +32,7 @@ static json_t *read_entries(struct page *page, size_t most)
                 page, TEXT_BROKEN_SINCE,
                 {"date", broken_at > 0 ? staff_day(page, staff_date_of(page, broken_at)) : ""}),
             NULL);
-    return entries;
+    return json_object_get(list, "rows");
 }
 
 static void add_subject(struct page *page, json_t *row, const json_t *entry)

@@ -6,11 +6,16 @@
 
 enum { ROWS_AT_ONCE = 50, TRIES = 5, CATCH_UP_MS = 40 };
 
+static const char *address_of(enum wf_message owner)
+{
+    return owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal";
+}
+
 json_t *people_view(struct page *page, enum wf_message owner, const char *view, json_t *arguments)
 {
     json_t *asked = arguments ? arguments : json_object();
     wf_put_text(asked, "view", view);
-    return page_ask(page, owner, owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal", asked);
+    return page_ask(page, owner, address_of(owner), asked);
 }
 
 void people_split(struct page *page, const char *text, GPtrArray *ids)
@@ -22,39 +27,15 @@ void people_split(struct page *page, const char *text, GPtrArray *ids)
     }
 }
 
-/* NULL until all have come.  *is_whole is false if the list changed between two of them. */
-static json_t *read_slices(struct page *page, enum wf_message owner, json_t *arguments,
-                           bool *is_whole)
-{
-    json_t *slices = page_keep(page, json_array());
-    int64_t offset = 0;
-    *is_whole = true;
-    do {
-        wf_put_number(arguments, "offset", offset);
-        json_t *slice = people_view(page, owner, "ids", json_copy(arguments));
-        if (!slice)
-            return NULL;
-        (void)json_array_append(slices, slice);
-        *is_whole &= wf_number_in(json_array_get(slices, 0), "mark") == wf_number_in(slice, "mark");
-        offset = wf_number_in(slice, "next");
-    } while (offset > 0);
-    return slices;
-}
-
 GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *arguments)
 {
-    json_t *asked = page_keep(page, arguments ? arguments : json_object());
-    const json_t *slices = NULL;
-    bool is_whole = false;
-    for (int try = 0; !is_whole && try < TRIES; try++) {
-        wf_put_number(asked, "try", try);
-        slices = read_slices(page, owner, asked, &is_whole);
-        if (!slices)
-            return NULL;
-    }
-    GPtrArray *ids = g_ptr_array_new();
-    for (size_t i = 0; i < json_array_size(slices); i++)
-        people_split(page, wf_text_in(json_array_get(slices, i), "ids"), ids);
+    json_t *asked = arguments ? arguments : json_object();
+    wf_put_text(asked, "view", "ids");
+    const json_t *rows =
+        json_object_get(staff_ask_list(page, owner, address_of(owner), asked), "rows");
+    GPtrArray *ids = rows ? g_ptr_array_new() : NULL;
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        g_ptr_array_add(ids, (char *)json_string_value(json_array_get(rows, i)));
     return ids;
 }
 

@@ -7,6 +7,7 @@
 #include "wf_json.h"
 #include "wf_people.h"
 #include "wf_results.h"
+#include "wf_slice.h"
 
 #include "endorse/v1/staff.pb-c.h"
 
@@ -87,8 +88,7 @@ int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     return 0;
 }
 
-/* {roles, everywhere?, from?}: at most STAFF_NAMES_MOST rows; after so many, ask for the next.  Of
- * everywhere, an association gets only the auditors of all. */
+/* {roles, everywhere?}, in slices.  Of everywhere, an association gets only the auditors of all. */
 int account_team_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
@@ -105,14 +105,17 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
             ? account_team(service, STAFF_OPS,
                            (uint32_t)wf_number_in(asked, "roles") & STAFF_AUDITOR, error)
             : json_array();
-    json_auto_t *rows = json_array();
+    uint32_t mark = 0;
     json_array_extend(team, auditors);
-    for (size_t i = (size_t)wf_number_in(asked, "from");
-         i < json_array_size(team) && json_array_size(rows) < STAFF_NAMES_MOST; i++)
-        json_array_append(rows, json_array_get(team, i));
-    if (!team || !auditors || add_names(service, rows, "account", error))
+    for (size_t i = 0; i < json_array_size(team); i++)
+        mark = wf_slice_mark(mark, wf_text_in(json_array_get(team, i), "account"));
+    struct wf_slice slice = wf_slice_of(asked, json_array_size(team), STAFF_NAMES_MOST, mark);
+    json_auto_t *answer = slice.answer;
+    for (size_t i = slice.from; i < slice.to; i++)
+        json_array_append(slice.rows, json_array_get(team, i));
+    if (!team || !auditors || add_names(service, slice.rows, "account", error))
         return -1;
-    wf_json_dump(rows, reply);
+    wf_json_dump(answer, reply);
     return 0;
 }
 

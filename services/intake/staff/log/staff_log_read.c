@@ -1,6 +1,6 @@
-/* Reading the Record, newest first and in slices.
+/* Reading the Record, newest first and in slices (wf_slice.h).
  *
- * Arguments: {word?, about?, roles?, since?, afterWall?, most?, next?}.  Answer: {rows, next?, brokenAt?}.
+ * Arguments: {word?, about?, roles?, since?, afterWall?, limit?, after?}.  Answer: {rows, next?, brokenAt?}.
  * `next` carries what newer entries said about older ones: which have ended, and which were undone. */
 #include "staff_log.h"
 
@@ -197,10 +197,12 @@ int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     (void)worker;
     if (strcmp(id, question->association) != 0 || question->role == STAFF_REVIEWER)
         return wf_fail(error, WF_DENIED, "this record is not yours");
-    if (json_unpack(asked, "{s?s, s?s, s?I, s?I, s?I, s?I, s?[I, o, o]}", "word", &reading.word,
-                    "about", &reading.about, "roles", &reading.roles, "since", &reading.since,
-                    "afterWall", &reading.after_wall, "most", &reading.most, "next",
-                    &reading.number, &reading.ended, &reading.undone))
+    json_t *after = json_object_get(asked, "after");
+    if (json_unpack(asked, "{s?s, s?s, s?I, s?I, s?I, s?I}", "word", &reading.word, "about",
+                    &reading.about, "roles", &reading.roles, "since", &reading.since, "afterWall",
+                    &reading.after_wall, "limit", &reading.most) ||
+        (json_is_array(after) &&
+         json_unpack(after, "[I, o, o]", &reading.number, &reading.ended, &reading.undone)))
         return wf_fail(error, WF_INVALID, "the arguments cannot be read");
     wf_arena_init(&reading.arena, CHUNK * 5 * WF_KIB);
     for (int i = 0; !result && i < CHUNKS_MOST && reading.number >= oldest && has_room(&reading);
@@ -210,8 +212,9 @@ int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     if (result || staff_log_screen(service, question->account, id, reading.word[0] || reading.roles,
                                    rows, error))
         return -1;
-    json_auto_t *answer =
-        json_pack("{s:O, s:I}", "rows", rows, "brokenAt", (json_int_t)reading.broken_at);
+    json_auto_t *answer = json_pack("{s:O}", "rows", rows);
+    if (reading.broken_at)
+        wf_put_number(answer, "brokenAt", reading.broken_at);
     if (reading.number >= oldest)
         wf_put(answer, "next",
                json_pack("[I, O, O]", reading.number, reading.ended, reading.undone));

@@ -1,0 +1,59 @@
+/* Both sides of a list in slices.  The cursor is [the next row, the list's mark, how often it began anew]. */
+#include "wf_slice.h"
+
+#include <glib.h>
+
+enum { ANEW_MOST = 4 /* then a list that never rests is read on as it is */ };
+
+uint32_t wf_slice_mark(uint32_t mark, const char *id)
+{
+    return mark * 31 + g_str_hash(id);
+}
+
+struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t most, uint32_t mark)
+{
+    int64_t limit = wf_number_in(asked, "limit"), page = wf_number_in(asked, "page");
+    size_t size = limit > 0 ? MIN((size_t)limit, most) : most;
+    json_int_t from = 0, known = mark, anew = 0;
+    struct wf_slice slice = {.answer = json_object(), .rows = json_array()};
+    if (json_unpack(json_object_get(asked, "after"), "[III]", &from, &known, &anew) && page > 1)
+        from = (json_int_t)(MIN((size_t)page - 1, count) * size);
+    /* The count also makes each question a new one, which a page needs, since it keeps its answers. */
+    if (known != mark && anew < ANEW_MOST) {
+        from = 0;
+        anew++;
+        wf_put_flag(slice.answer, "isAnew", true);
+    }
+    slice.from = MIN((size_t)from, count);
+    slice.to = MIN(slice.from + size, count);
+    wf_put(slice.answer, "rows", slice.rows);
+    if (slice.to < count)
+        wf_put(slice.answer, "next",
+               json_pack("[III]", (json_int_t)slice.to, (json_int_t)mark, anew));
+    return slice;
+}
+
+json_t *wf_slices_ask(wf_ask_f *ask, void *context, enum wf_message message, const char *to,
+                      json_t *arguments)
+{
+    json_auto_t *first = arguments, *whole = json_object(), *rows = json_array();
+    size_t limit = (size_t)wf_number_in(first, "limit");
+    json_t *next = NULL;
+    do {
+        json_t *asked = json_copy(first);
+        wf_put(asked, "after", json_incref(next));
+        if (limit)
+            wf_put_number(asked, "limit", (int64_t)(limit - json_array_size(rows)));
+        json_t *slice = ask(context, message, to, asked);
+        if (!slice)
+            return NULL;
+        if (wf_flag_in(slice, "isAnew"))
+            (void)json_array_clear(rows);
+        (void)json_array_extend(rows, json_object_get(slice, "rows"));
+        (void)json_object_update(whole, slice);
+        next = json_object_get(slice, "next");
+    } while (next && (!limit || json_array_size(rows) < limit));
+    (void)json_object_del(whole, "next");
+    (void)json_object_set(whole, "rows", rows);
+    return json_incref(whole);
+}

@@ -1,0 +1,29 @@
+/* wf_slice.h - the one way to ask for a list that may not fit one answer.
+ *
+ * An answer is {rows, next?}.  The asker sends `next` back unread as the argument `after`, until there is none.
+ * Two more arguments are optional: `limit`, the most rows wanted, and with it `page`, which begins at that page of
+ * so many rows, counted from 1.  An answer with `isAnew` begins the list again, because it has changed. */
+#ifndef WF_SLICE_H
+#define WF_SLICE_H
+
+#include "wf_member.h"
+#include "wf_messages.h"
+
+/* The owner appends to `rows` those from `from` up to `to`, and releases `answer`, which holds them. */
+struct wf_slice {
+    size_t from, to;
+    json_t *answer, *rows;
+};
+/* Of a list of `count` rows, of which `most` fit one answer.  `mark` tells whether it is still the same list: begin
+ * with 0, and add each row's ID with wf_slice_mark(). */
+struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t most, uint32_t mark);
+uint32_t wf_slice_mark(uint32_t mark, const char *id);
+
+/* Asks a StaffQuestion, takes the arguments, and lends the answer.  NULL: it has not come. */
+typedef json_t *wf_ask_f(void *context, enum wf_message message, const char *to, json_t *arguments);
+/* Follows `next`, and takes the arguments.  A new object with the `rows` of all slices, and with each other member as
+ * the last slice that had it.  NULL if an answer is missing. */
+json_t *wf_slices_ask(wf_ask_f *ask, void *context, enum wf_message message, const char *to,
+                      json_t *arguments);
+
+#endif
