@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A coordinator gives the association its face and rewords an email, and raters get both.  Then, by plain HTTP,
+"""A coordinator gives the association its branding and rewords an email, and raters get both.  Then, by plain HTTP,
 what bad input, old tabs, and other roles get."""
 import itertools
 import struct
@@ -15,7 +15,7 @@ from workspace import Workspace
 import mailbox_reader
 
 PORTAL, MORE = "faces", "/staff/MassAIMH/more"
-FACE, REQUEST = f"{MORE}/association", f"{MORE}/emails/rating-request/en"
+BRANDING, REQUEST = f"{MORE}/association", f"{MORE}/emails/rating-request/en"
 NUMBERS = itertools.count(7500, 10)
 NEEDED = "\n{{link}}\n\n{{privacy}}"
 
@@ -34,7 +34,7 @@ def next_request(system, relay):
     return wait_until("a rater's email", lambda: [mail for mail in relay.messages() if case.raters[0].email in mail["To"]])[0]
 
 
-def set_the_face(visitor, name):
+def set_the_branding(visitor, name):
     visitor.press("More")
     visitor.press("Name, logo, and contact")
     visitor.fill("Name of the association", name)
@@ -52,7 +52,7 @@ def set_the_face(visitor, name):
     visitor.fill("Replies go to", "office@first-years.example")
     visitor.press("Save")
     visitor.sees("We made your color darker", name)
-    assert visitor.driver.execute_script("return document.querySelector('.face img').naturalWidth") == 64
+    assert visitor.driver.execute_script("return document.querySelector('.branding img').naturalWidth") == 64
     visitor.picture("association")
 
 
@@ -80,7 +80,7 @@ def journey(visitor, robin, system, relay):
     name = f"First Years & Families <{visitor.variant.name}>"
     visitor.open(robin.link())
     visitor.press("Sign in")
-    set_the_face(visitor, name)
+    set_the_branding(visitor, name)
     reword(visitor)
     mail = next_request(system, relay)
     assert mail["From"].addresses[0].display_name == name and mail["Reply-To"] == "office@first-years.example", mail
@@ -90,14 +90,14 @@ def journey(visitor, robin, system, relay):
     visitor.sees("The standard text is in use", "Robin Example went back to the standard text")
     visitor.open(mailbox_reader.Letter(mail).link)  # where axe-core checks the color's contrast
     visitor.sees(name)
-    visitor.picture("rater-with-face")
+    visitor.picture("rater-with-branding")
 
 
 def bad_input_is_explained(robin):
     for fields, said in (({"logo": ("a.png", b"<svg/>")}, "Please choose a PNG"), ({"logo": ("a.png", png(100_000))}, "has 101 kB"),
                          ({"color": "red"}, "Please choose a color"), ({"website": "javascript:x"}, "a web address"),
                          ({"name": "a\nb"}, "one line"), ({"language": "fr"}, "choose a language")):
-        page = robin.get(FACE).submit("Save", **fields)
+        page = robin.get(BRANDING).submit("Save", **fields)
         assert page.status == 422 and said in page.text, page
     for fields, said in (({"body": "Hello. {{privacy}}"}, "needs {{link}}"), ({"subject": "For {{name}}"}, "cannot be in the subject"),
                          ({"body": "Dear {name}" + NEEDED}, "two braces"), ({"body": "Dear {{name}" + NEEDED}, "two braces"),
@@ -107,7 +107,7 @@ def bad_input_is_explained(robin):
 
 
 def old_tabs_overwrite_nothing(robin):
-    for path, button, field in ((FACE, "Save", "phone"), (REQUEST, "Use this text", "subject")):
+    for path, button, field in ((BRANDING, "Save", "phone"), (REQUEST, "Use this text", "subject")):
         old = robin.get(path)
         robin.get(path).submit(button, **{field: "555-0111"})
         page = old.submit(button, **{field: "555-0122"})
@@ -132,15 +132,15 @@ def every_text_has_a_preview(robin):
 def others_change_nothing(workspace):
     auditor = workspace.add("auditor", "MassAIMH")
     strangers = [workspace.add("coordinator", "MI-AIMH"), workspace.add("reviewer", "MassAIMH")]
-    for path in (FACE, REQUEST):
+    for path in (BRANDING, REQUEST):
         assert auditor.get(path).status == 200 and "Save" not in auditor.get(path).text
         assert {member.get(path).status for member in strangers} == {404}
         assert {member.post(path, name="Mine").status for member in (auditor, *strangers)} == {404}
 
 
 def the_association_may_speak_spanish(robin, system, relay):
-    robin.get(FACE).submit("Save", language="es", drops_logo="yes")
-    assert robin.get(FACE + "/logo").status == 404
+    robin.get(BRANDING).submit("Save", language="es", drops_logo="yes")
+    assert robin.get(BRANDING + "/logo").status == 404
     mail = wait_until("Spanish", lambda: [mail for mail in [next_request(system, relay)] if "Solicitud" in mail["Subject"]])[0]
     text = mailbox_reader.Letter(mail).text
     assert "supervisa su trabajo" in text and "solicitante" in text and " de 20" in text and "applicant" not in text, text
@@ -153,7 +153,7 @@ def main():
             system.add_portal(PORTAL, "MassAIMH")
             workspace = Workspace(system)
             robin = workspace.add("coordinator", "MassAIMH")
-            for visitor in visitors("an association's face"):
+            for visitor in visitors("an association's branding"):
                 journey(visitor, robin, system, relay)
             bad_input_is_explained(robin)
             old_tabs_overwrite_nothing(robin)
