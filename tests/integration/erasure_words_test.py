@@ -89,7 +89,8 @@ def link_to(system, address, kind):
 def every_event_with_a_reason(case, person):
     """Filled from its rows.  Most are refused, and a refused event is kept too."""
     samples = {"ID": "none", "CODE": case.association, "DATE": cast.day(0), "NUMBER": 1, "category": "MHS", "age_line": "IMH",
-               "change": "CHANGE_LEAVE", "topic": "TRAINING_IMH", "level": "EDUCATION_CDA", "SLUG": "none", "other_person_id": person}
+               "change": "CHANGE_LEAVE", "topic": "TRAINING_IMH", "level": "EDUCATION_CDA", "SLUG": "none", "other_person_id": person,
+               "CHOICE": 1, "CURRENCY": "USD"}
     for kind, message, subject in EVENTS:
         rows = [row for row in ROWS if row[0] == message]
         if any(row[-1] == "SEALED" for row in rows):

@@ -24,6 +24,8 @@ JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "era
 ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_revoke"}
 # Names that the pages of applications read of a form, not of a view.
 OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", "is_reason", "is_text", "is_words"}
+# The name in a call that reads a member.
+READING = r'\b(?:wf_\w+_in|json_object_get|files_is|files_find|people_int)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'
 # Views whose members become sentences before they are in a person's copy.
 PUT_INTO_WORDS = {"entry_view", "fee_view", "step_view"}
 
@@ -124,11 +126,33 @@ def views():
                 yield f"held_labels.def lacks {name}"
 
 
+def facts():
+    """Pages, and the sentences of a copy, list only what is in "facts"."""
+    for record in "application", "person":
+        table = code(rf".*/{record}_members\.def")
+        for place, (view, name, audiences) in enumerate(members(record)):
+            listed = set().union(*(earlier[2] for earlier in members(record)[:place] if earlier[:2] == (view, "facts")))
+            needed = audiences & {"TO_COORDINATOR", "TO_REVIEWER", *["TO_APPLICANT"] * (view in PUT_INTO_WORDS)}
+            if f'SHOW_FACT("{name}",' in table and needed - listed:
+                yield f'{record}_members.def: {name} reaches no page, since {view} has no row "facts" above it for its audiences'
+
+
+def people_read():
+    """The same as below for the pages of people, whose other members come from renewal and the shared domain code."""
+    makers = code(r"services/staff/(people/)?\w+\.(c|def)|common/(web/page|domain|wire)/.*\.(c|def)|services/renewal/standing_\w+\.(c|def)"
+                  r"|services/intake/(person/person_(views|numbers|cards)|read/read_(files|held_person)|staff/account/\w+)\.c")
+    known = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers)))
+    known |= {name for record in ("application", "person") for _, name, audiences in members(record) if "COORDINATOR" in " ".join(audiences)}
+    known |= {f"is_{name}" for name in re.findall(r'\bFORM\("(\w+)"', makers)}  # staff_form_open
+    for path in sorted(pathlib.Path("services/staff/people").glob("*.c")):
+        for name in sorted(set(re.findall(READING, path.read_text())) - known):
+            yield f"{path} reads {name}, which person_members.def does not declare for coordinators"
+
+
 def members_read():
     """An absent member reads as empty, so each name that the files' pages read must be declared, or made by the workspace."""
-    reading = r'\b(?:wf_\w+_in|json_object_get|files_is|files_find)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'
     makers = code(r"services/staff/(files/)?\w+\.(c|def)|common/web/page/.*|.*/(ratings_answers|read_files?|account/\w+)\.c")
-    made = set(re.findall(r'"(\w+)"', re.sub(reading, "", makers))) - {name for _, name, _ in members("application")}
+    made = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers))) - {name for _, name, _ in members("application")}
     # For one of the table's names, a mention is not enough.
     own = code(r"services/staff/files/.*|.*/(ratings_answers|read_files?)\.c")
     made |= set(re.findall(r'\bwf_put\w*\([^;"]*?"(\w+)"', own))
@@ -137,7 +161,7 @@ def members_read():
     for path in sorted(pathlib.Path("services/staff/files").rglob("*.[ch]*")):
         who = "TO_REVIEWER" if re.fullmatch(r"files_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
         declared = {name for _, name, audiences in members("application") if re.search(who, " ".join(audiences))}
-        read = re.findall(r"{{[#^&]?(?!typed_|error_|invalid_)(\w+)}}" if path.suffix == ".html" else reading, path.read_text())
+        read = re.findall(r"{{[#^&]?(?!typed_|error_|invalid_)(\w+)}}" if path.suffix == ".html" else READING, path.read_text())
         for name in sorted(set(read) - declared - made - OF_FORMS):
             yield f"{path} reads {name}, which application_members.def does not declare for its reader"
 
@@ -246,5 +270,6 @@ def commands():
 
 
 if __name__ == "__main__":
-    checks = (policy_keys, requirements, event_fields, stored_fields, views, members_read, values, metrics, messages, personal_texts, machines, commands)
+    checks = (policy_keys, requirements, event_fields, stored_fields, views, facts, members_read, people_read,
+              values, metrics, messages, personal_texts, machines, commands)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)
