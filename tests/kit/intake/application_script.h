@@ -2,7 +2,7 @@
  *
  *   "register FA; rater r1 supervisor; report 1 completed; @2026-05-01; submit"
  *
- * Verbs are in application_script.c; "in <state>" brings an application there by the shortest way.
+ * Verbs are in application_verbs.c; "in <state>" brings an application there by the shortest way.
  * The rules are those of application_policies.h. */
 #ifndef APPLICATION_SCRIPT_H
 #define APPLICATION_SCRIPT_H
