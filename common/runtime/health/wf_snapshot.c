@@ -19,6 +19,7 @@ void wf_snapshot_take(void *rows, const char *field, struct wf_bytes json)
         if (strcmp(wf_text_in(json_array_get(rows, i), "name"), name) == 0) {
             wf_put_text(beat, "name", name);
             (void)json_array_set(rows, i, beat);
+            return;
         }
     }
 }
