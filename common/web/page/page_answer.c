@@ -97,10 +97,13 @@ void page_show_status(struct page *page, unsigned status, const char *name, cons
     if (web->owner)
         add_done(page, frame);
     const char *content = page_render(page, name, model);
-    wf_put_text(frame, "content",
-                style->restores_choices ? page_restore_choices(page, content) : content);
-    (void)page_send(page, status, "text/html; charset=utf-8",
-                    wf_bytes_of(page_render(page, "layout.html", frame)));
+    /* The HTML is the page's own already, so it is neither checked nor copied again. */
+    wf_put(frame, "content",
+           json_string_nocheck(style->restores_choices ? page_restore_choices(page, content)
+                                                       : content));
+    const char *html = page_render(page, "layout.html", frame);
+    if (page_send(page, status, "text/html; charset=utf-8", (struct wf_bytes){0}))
+        web->run.response.body = wf_bytes_of(html);
 }
 
 void page_show(struct page *page, const char *name, const char *title, json_t *model)

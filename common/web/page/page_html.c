@@ -60,8 +60,13 @@ static void add_names(struct page *page, const char *template_text, json_t *mode
 {
     const struct page_base *web = page_base(page);
     for (const char *at = strstr(template_text, "{{"); at; at = strstr(at, "{{")) {
+        char name[WF_TEMPLATE_NAME_MAX + 1];
         at += strspn(at, "{&#^");
-        g_autofree char *name = g_strndup(at, strcspn(at, "}"));
+        size_t length = strcspn(at, "}");
+        if (*at == '/' || length >= sizeof name)
+            continue;
+        memcpy(name, at, length);
+        name[length] = '\0';
         bool was_sent = g_str_has_prefix(name, "typed_") &&
                         json_object_get(web->fields, name + strlen("typed_"));
         if (json_object_get(model, name) && !was_sent)
