@@ -97,6 +97,8 @@ static wf_time turn(struct wf_mailer *port, wf_time now)
 {
     struct maildir_mailer *mailer = (struct maildir_mailer *)port;
     size_t count = mailer->count;
+    if (!count)
+        return WF_NEVER;
     for (size_t i = 0; i < count; i++) {
         struct answer_row row = mailer->answers[i];
         row.done(row.context, row.id, row.attempt, &row.answer);
