@@ -51,6 +51,20 @@ static int fill(GTimeZone *zone, const char *name, struct wf_zone *table, struct
 
 int wf_policy_zone_read(const char *name, struct wf_zone *zone, struct wf_error *error)
 {
+    /* Associations share a few zones, and reading one takes longer than all else in a policy.  The
+     * GTimeZone stays too: GLib then hands it out again, where it would read the file anew. */
+    struct known {
+        GTimeZone *found;
+        struct wf_zone table;
+    };
+    static GHashTable *zones;
+    if (!zones)
+        zones = g_hash_table_new(g_str_hash, g_str_equal);
+    const struct known *known = g_hash_table_lookup(zones, name);
+    if (known) {
+        *zone = known->table;
+        return 0;
+    }
     memset(zone, 0, sizeof *zone);
     GTimeZone *found = g_time_zone_new_identifier(name);
     if (found == NULL)
@@ -58,7 +72,11 @@ int wf_policy_zone_read(const char *name, struct wf_zone *zone, struct wf_error 
                        "time_zone: the time zone database has no \"%s\"; use a name such as "
                        "America/Chicago (is tzdata installed?)",
                        name);
-    int result = fill(found, name, zone, error);
-    g_time_zone_unref(found);
-    return result;
+    if (fill(found, name, zone, error) < 0) {
+        g_time_zone_unref(found);
+        return -1;
+    }
+    g_hash_table_insert(zones, g_strdup(name),
+                        g_memdup2(&(struct known){found, *zone}, sizeof(struct known)));
+    return 0;
 }
