@@ -58,10 +58,34 @@ def wait_until(what, condition, seconds=60, pause=0.03):
     while not (value := condition()):
         if waited >= seconds:
             raise AssertionError(f"{what} did not happen within {seconds} s")
-        time.sleep(max(pause, min(waited / 10, 0.5)))
+        # A costly condition would take the processor from what it waits for.
+        time.sleep(max(pause, min(max(waited / 10, time.monotonic() - last), 0.5)))
         now = time.monotonic()
         waited, last = waited + (now - last) / slowdown(), now
     return value
+
+
+def ask_redis(path, user, password, words):
+    """What redis-cli would print.  Starting it costs fifty times as much, and tests ask thousands of times."""
+    def reply(stream):
+        line = stream.readline()
+        if not line:
+            raise ConnectionError("Redis closed the connection")
+        kind, text = line[:1], line[1:-2]
+        if kind == b"*":
+            return b"\n".join(reply(stream) for _ in range(int(text)))
+        if kind == b"$":
+            return stream.read(int(text) + 2)[:-2] if int(text) >= 0 else b""
+        return text
+
+    with socket.socket(socket.AF_UNIX) as connection, connection.makefile("rb") as stream:
+        connection.settimeout(PATIENCE)
+        connection.connect(path)
+        for command in (("AUTH", user, password), words):
+            parts = [os.fsencode(word) for word in command]
+            connection.sendall(b"*%d\r\n" % len(parts) + b"".join(b"$%d\r\n%s\r\n" % (len(part), part) for part in parts))
+            printed = reply(stream)
+        return printed + b"\n"
 
 
 class System:
@@ -185,6 +209,10 @@ class System:
         """One command as the administrator; with -x its last word is `stdin`."""
         with open(os.path.join(self.state, "secrets", "admin.secrets"), encoding="utf-8") as file:
             password = dict(line.split() for line in file)["redis-password"]
+        words = arguments[1:] if arguments[:1] == ("--raw",) else arguments
+        if words and not words[0].startswith("-"):
+            reply = ask_redis(os.path.join(self.state, "run", "redis.sock"), "admin", password, words)
+            return reply if raw else reply.decode().strip()
         done = subprocess.run(["redis-cli", "--no-auth-warning", "-s", os.path.join(self.state, "run", "redis.sock"),
                                "--user", "admin", *arguments], env=dict(os.environ, REDISCLI_AUTH=password),
                               input=stdin, capture_output=True, check=True, timeout=PATIENCE)
