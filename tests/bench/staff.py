@@ -48,14 +48,18 @@ def write_policies(folder, due):
 
 
 def add_people(system, count, due):
-    rows = collections.defaultdict(list)
+    """Returns the rows per second of the longest list."""
+    rows, seconds = collections.defaultdict(list), {}
     for number in range(count):
         rows[association_of(number)].append([name_of(number), f"person{number}@home.example", "IFS", "2020-05-14", due])
     for association, people in rows.items():
         path = pathlib.Path(system.state, "people.csv")
         office.write_list(path, people)
+        start = time.monotonic()
         imported = system.doors.ctl("import", "endorsed", str(path), "--association", association)
+        seconds[association] = time.monotonic() - start
         system.doors.ctl("import", "release", imported["import"])
+    return round(len(rows[ASSOCIATIONS[0]]) / seconds[ASSOCIATIONS[0]])
 
 
 def add_applications(system, count):
@@ -144,10 +148,12 @@ def main():
         write_policies(pathlib.Path(folder), due)
         with System(settings=f'sandbox = "yes"\npolicy_dir = "{folder}"\n') as system:
             rated = add_applications(system, applications)
-            add_people(system, options.people, due)
+            import_rate = add_people(system, options.people, due)
             system.wait_quiet(600)
             print(json.dumps({"bench": "staff", "people": options.people, "applications": applications,
-                              **measure_all(system, rated, options.seconds)}))
+                              "import_rows_per_s": import_rate, **measure_all(system, rated, options.seconds)}))
+    if import_rate < 5000 / 60:
+        sys.exit("The import is too slow: 5,000 rows must take less than a minute.")
 
 
 if __name__ == "__main__":
