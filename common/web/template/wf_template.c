@@ -24,18 +24,32 @@ struct tag {
 
 enum found { FOUND_NONE, FOUND_TAG, FOUND_BAD };
 
+/* A section is scanned again for each of its rows.  With strspn and memmem, which set up a table in each call, that
+ * took a sixth of a long list's time. */
 static bool name_is_valid(const char *name)
 {
-    return *name && name[strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-                                      "0123456789_.")] == '\0';
+    const char *at = name;
+    while ((*at >= 'a' && *at <= 'z') || (*at >= 'A' && *at <= 'Z') || (*at >= '0' && *at <= '9') ||
+           *at == '_' || *at == '.')
+        at++;
+    return *name && !*at;
+}
+
+static const char *find_pair(const char *from, const char *limit, char brace)
+{
+    for (; (from = memchr(from, brace, (size_t)(limit - from))); from++) {
+        if (from + 1 < limit && from[1] == brace)
+            break;
+    }
+    return from;
 }
 
 static enum found next_tag(const char *from, const char *limit, struct tag *tag)
 {
-    const char *open = memmem(from, (size_t)(limit - from), "{{", 2);
+    const char *open = find_pair(from, limit, '{');
     if (!open)
         return FOUND_NONE;
-    const char *close = memmem(open, (size_t)(limit - open), "}}", 2);
+    const char *close = find_pair(open, limit, '}');
     if (!close)
         return FOUND_BAD;
     const char *inner = open + 2;
