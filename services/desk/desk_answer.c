@@ -131,11 +131,13 @@ void desk_send_plain(struct page *page, unsigned status, const char *text)
 
 /* ---- the style ---- */
 
-/* The pages deal with the failures of their calls, so what is left is a fault of ours. */
+/* The pages deal with the failures of their calls, so what is left is a fault of ours, or that the desk stops. */
 static void show_failure(struct page *page, enum page_failure failure)
 {
-    (void)failure;
-    desk_send_plain(page, 500, TEXT_BROKEN);
+    if (failure == PAGE_UNAVAILABLE)
+        desk_show_again(page);
+    else
+        desk_send_plain(page, 500, TEXT_BROKEN);
 }
 
 static void add_frame(struct page *page, json_t *frame, const json_t *model)

@@ -5,6 +5,7 @@ import base64
 import http.client
 import os
 import re
+import signal
 
 from portals import fetch
 from system import System
@@ -31,6 +32,22 @@ def check_open(system):
     for path in PATHS:
         assert ask(system, path)[0] == 200, path
         assert ask(system, path, X_Forwarded_For="192.0.2.1")[0] == 401, path
+
+
+def check_stopping(system):
+    """A browser that waits while the gateway stops gets a page, and no JSON."""
+    intake = system.running_pid("intake.0")
+    os.kill(intake, signal.SIGSTOP)
+    try:
+        waiting = http.client.HTTPConnection("127.0.0.1", system.port, timeout=60)
+        waiting.request("GET", "/ops/dead/intake", headers={"Accept": "text/html"})
+        for _ in range(2):  # by the second answer, the gateway has read the waiting request
+            assert ask(system, "/livez")[0] == 200
+        os.kill(system.running_pid("gateway.0"), signal.SIGTERM)
+        answer = waiting.getresponse()
+        assert answer.status == 503 and "<h1>" in answer.read().decode(), (answer.status, answer.headers["Content-Type"])
+    finally:
+        os.kill(intake, signal.SIGCONT)
 
 
 def check_closed(system):
@@ -72,6 +89,7 @@ def check_link(system):
 def main():
     with System() as system:
         check_open(system)
+        check_stopping(system)
     with System(settings='sandbox = "yes"\npublic_url = "https://endorse.example"\n') as system:
         check_closed(system)
         check_link(system)

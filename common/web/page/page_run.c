@@ -86,15 +86,38 @@ static void answer(struct page *page)
         wf_http_answer(web->site->http, web->tickets[i], &web->run.response);
 }
 
+static void begin_run(struct page *page)
+{
+    struct page_base *web = page_base(page);
+    web->run =
+        (struct page_run){.texts = g_ptr_array_new_with_free_func(page_wipe), .kept = json_array()};
+    web->run.problems = page_keep(page, json_array());
+    if (web->site->style->begin_run)
+        web->site->style->begin_run(page);
+}
+
+static void release_run(struct page *page)
+{
+    g_ptr_array_unref(page_base(page)->run.texts);
+    json_decref(page_base(page)->run.kept);
+}
+
+void page_give_up(struct page *page)
+{
+    if (page_base(page)->ticket_count) {
+        begin_run(page);
+        page_base(page)->run.failure = PAGE_UNAVAILABLE;
+        answer(page);
+        release_run(page);
+    }
+    page_free(page);
+}
+
 void page_run(struct page *page)
 {
     struct page_base *web = page_base(page);
     const struct page_style *style = web->site->style;
-    web->run =
-        (struct page_run){.texts = g_ptr_array_new_with_free_func(page_wipe), .kept = json_array()};
-    web->run.problems = page_keep(page, json_array());
-    if (style->begin_run)
-        style->begin_run(page);
+    begin_run(page);
     if (web->runs++ < RUNS_MOST)
         web->serve(page);
     else
@@ -104,8 +127,7 @@ void page_run(struct page *page)
     bool is_over = !page_is_waiting(page);
     if (is_over && web->ticket_count)
         answer(page);
-    g_ptr_array_unref(web->run.texts);
-    json_decref(web->run.kept);
+    release_run(page);
     if (is_over)
         page_free(page);
     else

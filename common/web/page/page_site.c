@@ -74,7 +74,7 @@ wf_time page_site_turn(struct page_site *site, wf_time monotonic)
 void page_site_close(struct page_site *site)
 {
     while (site->pages.head)
-        page_free(site->pages.head->data);
+        page_give_up(site->pages.head->data);
     wf_http_close(&site->http);
     explicit_bzero(site->key, sizeof site->key);
 }

@@ -72,6 +72,8 @@ struct page *page_create(struct page_site *site, page_f *serve);
 bool page_read(struct page *page, const struct wf_http_request *request, bool trims);
 /* Runs the page.  Unless it then waits, this answers and frees it. */
 void page_run(struct page *page);
+/* Frees a page that still waits, and tells its visitor to try again. */
+void page_give_up(struct page *page);
 void page_free(struct page *page);
 /* A second click on a button waits for the answer to the first.  True: free this page. */
 bool page_joins_its_twin(struct page *page);
