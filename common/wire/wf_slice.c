@@ -33,6 +33,13 @@ struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t most, uint
     return slice;
 }
 
+size_t wf_slice_page(const char *parameter)
+{
+    guint64 number = *parameter ? 0 : 1;
+    (void)g_ascii_string_to_unsigned(parameter, 10, 1, 9999999, &number, NULL);
+    return number;
+}
+
 json_t *wf_slices_ask(wf_ask_f *ask, void *context, enum wf_message message, const char *to,
                       json_t *arguments)
 {

@@ -2,7 +2,10 @@
  *
  * An answer is {rows, next?}.  The asker sends `next` back unread as the argument `after`, until there is none.
  * Two more arguments are optional: `limit`, the most rows wanted, and with it `page`, which begins at that page of
- * so many rows, counted from 1.  An answer with `isAnew` begins the list again, because it has changed. */
+ * so many rows, counted from 1.  An answer with `isAnew` begins the list again, because it has changed.
+ *
+ * A list that stays in the store has an ID as its cursor: wf_store_after.h for its owner, and ctl_query_slices for
+ * the terminal. */
 #ifndef WF_SLICE_H
 #define WF_SLICE_H
 
@@ -18,6 +21,9 @@ struct wf_slice {
  * with 0, and add each row's ID with wf_slice_mark(). */
 struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t most, uint32_t mark);
 uint32_t wf_slice_mark(uint32_t mark, const char *id);
+
+/* The parameter `page` of an address: 1 if it is "", and 0 if it is no page's number. */
+size_t wf_slice_page(const char *parameter);
 
 /* Asks a StaffQuestion, takes the arguments, and lends the answer.  NULL: it has not come. */
 typedef json_t *wf_ask_f(void *context, enum wf_message message, const char *to, json_t *arguments);

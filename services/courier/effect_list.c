@@ -6,6 +6,7 @@
 #include "webhook_deliveries.h"
 #include "wf_arena.h"
 #include "wf_config.h"
+#include "wf_store_after.h"
 #include "wf_worker.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -17,29 +18,6 @@
 /* ---- what is listed ---- */
 
 enum { PAGE = 250, DESK_FEW = 3, DESK_WEEKS = 8 };
-
-struct page {
-    const char *after;
-    GPtrArray *rows; /* of MailRow */
-};
-
-static void take_row(void *context, struct wf_bytes member, struct wf_bytes value)
-{
-    struct page *page = context;
-    (void)member;
-    Endorse__V1__MailRow *row = endorse__v1__mail_row__unpack(NULL, value.length, value.data);
-    if (row && strcmp(row->id, page->after) > 0)
-        g_ptr_array_add(page->rows, row);
-    else if (row)
-        endorse__v1__mail_row__free_unpacked(row, NULL);
-}
-
-static gint compare(gconstpointer a, gconstpointer b)
-{
-    const Endorse__V1__MailRow *const *one = a;
-    const Endorse__V1__MailRow *const *other = b;
-    return strcmp((*one)->id, (*other)->id);
-}
 
 static void free_row(gpointer row)
 {
@@ -57,18 +35,23 @@ static int answer_list(void *service, struct wf_worker *worker, const ProtobufCM
     (void)state;
     if (asked->partition >= WF_PARTITIONS)
         return wf_fail(error, WF_INVALID, "partition: there is none of this number");
-    struct page page = {.after = asked->after, .rows = g_ptr_array_new_with_free_func(free_row)};
-    int result =
-        wf_store_hash(wf_worker_store(worker), asked->partition, "mails", take_row, &page, error);
-    if (!result) {
-        g_ptr_array_sort(page.rows, compare);
-        message.more = page.rows->len > PAGE;
-        message.n_mails = message.more ? PAGE : page.rows->len;
-        message.mails = (Endorse__V1__MailRow **)page.rows->pdata;
-        wf_pack(&message.base, reply);
+    g_autoptr(GTree) ids =
+        wf_store_after(wf_worker_store(worker), asked->partition, "mails", asked->after, error);
+    if (!ids)
+        return -1;
+    g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(free_row);
+    GTreeNode *node = g_tree_node_first(ids);
+    for (; node && rows->len < PAGE; node = g_tree_node_next(node)) {
+        struct wf_bytes value = wf_store_after_value(node);
+        Endorse__V1__MailRow *row = endorse__v1__mail_row__unpack(NULL, value.length, value.data);
+        if (row)
+            g_ptr_array_add(rows, row);
     }
-    g_ptr_array_free(page.rows, TRUE);
-    return result;
+    message.more = node != NULL;
+    message.n_mails = rows->len;
+    message.mails = (Endorse__V1__MailRow **)rows->pdata;
+    wf_pack(&message.base, reply);
+    return 0;
 }
 
 /* ---- the exam desk: by week, and all together ---- */

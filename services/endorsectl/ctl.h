@@ -85,6 +85,18 @@ int ctl_ask_instance(struct ctl *ctl, enum wf_message message, enum wf_service s
 const void *ctl_query(struct ctl *ctl, enum wf_message message, const char *to, unsigned partition,
                       const ProtobufCMessage *question, const ProtobufCMessageDescriptor *type,
                       struct wf_error *error);
+/* A list in slices (wf_slice.h) whose question has a field for the cursor. */
+struct ctl_slices {
+    enum wf_message message;
+    const ProtobufCMessage *question;
+    char **after;                           /* the question's field */
+    const ProtobufCMessageDescriptor *type; /* of the answers; NULL: they are JSON */
+    /* Takes an answer's rows, and returns its cursor, which is "" at the end. */
+    const char *(*take)(void *context, const void *answer);
+    void *context;
+};
+int ctl_query_slices(struct ctl *ctl, const struct ctl_slices *list, const char *to,
+                     unsigned partition, struct wf_error *error) WF_MUST_CHECK;
 /* The second half of ctl_query, for an answer that was requested in another way. */
 const void *ctl_unpack(struct ctl *ctl, const struct ctl_answer *answer,
                        const ProtobufCMessageDescriptor *type, struct wf_error *error);

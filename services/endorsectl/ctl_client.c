@@ -203,6 +203,24 @@ const void *ctl_query(struct ctl *ctl, enum wf_message message, const char *to, 
     return ctl_unpack(ctl, &answer, type, error);
 }
 
+int ctl_query_slices(struct ctl *ctl, const struct ctl_slices *list, const char *to,
+                     unsigned partition, struct wf_error *error)
+{
+    do {
+        struct ctl_answer answer = {0};
+        if (ctl_ask(ctl, list->message, to, partition, NULL, list->question, &answer, error) < 0)
+            return -1;
+        json_auto_t *json = list->type || !answer.ok ? NULL
+                                                     : json_loadb((const char *)answer.payload.data,
+                                                                  answer.payload.length, 0, NULL);
+        const void *slice = list->type ? ctl_unpack(ctl, &answer, list->type, error) : json;
+        if (!slice)
+            return list->type ? -1 : wf_fail(error, WF_INVALID, "%s", answer.text);
+        *list->after = (char *)ctl_format("%s", list->take(list->context, slice));
+    } while (**list->after);
+    return 0;
+}
+
 json_t *ctl_view(struct ctl *ctl, enum wf_message message, const char *to, const char *association,
                  uint32_t role, json_t *arguments, struct wf_error *error)
 {

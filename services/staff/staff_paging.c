@@ -22,9 +22,7 @@ json_t *staff_this_page(struct page *page)
 
 size_t staff_offset(struct page *page)
 {
-    guint64 number = 1;
-    (void)g_ascii_string_to_unsigned(page_field(page, "page"), 10, 1, G_MAXUINT16, &number, NULL);
-    return (number - 1) * STAFF_PAGE_ROWS;
+    return (MAX(wf_slice_page(page_field(page, "page")), 1) - 1) * STAFF_PAGE_ROWS;
 }
 
 const char *staff_page_url(struct page *page, size_t offset)

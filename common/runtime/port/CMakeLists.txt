@@ -1,1 +1,1 @@
-wf_library(wf_port DEPENDS wf_base)
+wf_library(wf_port DEPENDS wf_base PkgConfig::GLIB)

@@ -25,6 +25,7 @@ static const char *figure_of(const char *state)
 
 struct filter {
     const char *association, *sector, *discipline, *status; /* NULL: any */
+    GSList *found;
 };
 
 /* Prints the choices if `given` is none of them, and releases them. */
@@ -81,29 +82,18 @@ static json_t *row_json(const Endorse__V1__ApplicationRow *row)
     return object;
 }
 
-static int ask_partition(struct ctl *ctl, unsigned partition, const struct filter *filter,
-                         GSList **found, struct wf_error *error)
+static const char *take_slice(void *context, const void *answer)
 {
-    Endorse__V1__ApplicationList question = ENDORSE__V1__APPLICATION_LIST__INIT;
-    char after[WF_ID_MAX + 1] = "";
-    question.partition = partition;
-    question.after = after;
-    do {
-        const Endorse__V1__ApplicationPage *page =
-            ctl_query(ctl, WF_MESSAGE_APPLICATION_LIST, "intake", partition, &question.base,
-                      &endorse__v1__application_page__descriptor, error);
-        if (!page)
-            return -1;
-        for (size_t i = 0; i < page->n_rows; i++) {
-            const Endorse__V1__ApplicationRow *row = page->rows[i];
-            if (matches(filter->association, row->association) &&
-                matches(filter->sector, wf_sector((int)row->sector)->option) &&
-                matches(filter->discipline, row->discipline) && matches(filter->status, row->state))
-                *found = g_slist_prepend(*found, row_json(row));
-        }
-        (void)g_strlcpy(after, page->next, sizeof after);
-    } while (after[0]);
-    return 0;
+    struct filter *filter = context;
+    const Endorse__V1__ApplicationPage *page = answer;
+    for (size_t i = 0; i < page->n_rows; i++) {
+        const Endorse__V1__ApplicationRow *row = page->rows[i];
+        if (matches(filter->association, row->association) &&
+            matches(filter->sector, wf_sector((int)row->sector)->option) &&
+            matches(filter->discipline, row->discipline) && matches(filter->status, row->state))
+            filter->found = g_slist_prepend(filter->found, row_json(row));
+    }
+    return page->next;
 }
 
 static int by_association_and_id(const void *left, const void *right)
@@ -116,15 +106,21 @@ static int by_association_and_id(const void *left, const void *right)
 static int run(struct ctl *ctl, void (*print)(const struct ctl *ctl, const json_t *rows))
 {
     struct wf_error error = {0};
-    struct filter filter;
-    GSList *found = NULL;
+    struct filter filter = {0};
+    Endorse__V1__ApplicationList question = ENDORSE__V1__APPLICATION_LIST__INIT;
+    const struct ctl_slices list = {WF_MESSAGE_APPLICATION_LIST,
+                                    &question.base,
+                                    &question.after,
+                                    &endorse__v1__application_page__descriptor,
+                                    take_slice,
+                                    &filter};
     json_t *rows = json_array();
     int code = read_filter(ctl, &filter);
-    for (unsigned partition = 0; code == CTL_OK && partition < WF_PARTITIONS; partition++) {
-        if (ask_partition(ctl, partition, &filter, &found, &error) < 0)
+    for (; code == CTL_OK && question.partition < WF_PARTITIONS; question.partition++) {
+        if (ctl_query_slices(ctl, &list, "intake", question.partition, &error) < 0)
             code = ctl_complain(&error);
     }
-    found = g_slist_sort(found, by_association_and_id);
+    GSList *found = g_slist_sort(filter.found, by_association_and_id);
     for (const GSList *at = found; at; at = at->next)
         (void)json_array_append_new(rows, at->data);
     if (code == CTL_OK)

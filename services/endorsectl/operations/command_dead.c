@@ -26,6 +26,7 @@ struct listing {
     const char *record, *cause; /* texts that they must contain */
     bool is_discarded;
     json_t *rows;
+    struct ctl_place place; /* that is being asked */
 };
 
 static json_t *letter_json(struct ctl_place place, const Endorse__V1__DeadLetter *letter)
@@ -37,24 +38,27 @@ static json_t *letter_json(struct ctl_place place, const Endorse__V1__DeadLetter
                      "cause", letter->cause, "behind", (int)letter->behind);
 }
 
+static const char *take_slice(void *context, const void *answer)
+{
+    const struct listing *listing = context;
+    const Endorse__V1__DeadPage *page = answer;
+    for (size_t i = 0; i < page->n_letters; i++) {
+        const Endorse__V1__DeadLetter *letter = page->letters[i];
+        if (strstr(letter->aggregate, listing->record) && strstr(letter->cause, listing->cause))
+            (void)json_array_append_new(listing->rows, letter_json(listing->place, letter));
+    }
+    return page->cursor;
+}
+
 static int add_letters(struct ctl *ctl, struct ctl_place place, struct listing *listing,
                        struct wf_error *error)
 {
     Endorse__V1__DeadList question = ENDORSE__V1__DEAD_LIST__INIT;
-    do {
-        const Endorse__V1__DeadPage *page =
-            ctl_query(ctl, WF_MESSAGE_DEAD_LIST, wf_service_name(place.service), place.instance,
-                      &question.base, &endorse__v1__dead_page__descriptor, error);
-        if (!page)
-            return -1;
-        for (size_t i = 0; i < page->n_letters; i++) {
-            const Endorse__V1__DeadLetter *letter = page->letters[i];
-            if (strstr(letter->aggregate, listing->record) && strstr(letter->cause, listing->cause))
-                (void)json_array_append_new(listing->rows, letter_json(place, letter));
-        }
-        question.cursor = (char *)ctl_format("%s", page->cursor);
-    } while (question.cursor[0]);
-    return 0;
+    const struct ctl_slices list = {WF_MESSAGE_DEAD_LIST, &question.base,
+                                    &question.cursor,     &endorse__v1__dead_page__descriptor,
+                                    take_slice,           listing};
+    listing->place = place;
+    return ctl_query_slices(ctl, &list, wf_service_name(place.service), place.instance, error);
 }
 
 /* The answer's JSON, or NULL with an error. */

@@ -60,37 +60,32 @@ static json_t *row_json(const Endorse__V1__MailRow *row)
                      "attempt", (json_int_t)row->attempt);
 }
 
-/* Reads one page.  `after` becomes the ID to continue from, or "" at the end. */
-static int read_page(struct ctl *ctl, unsigned partition, char after[static WF_ID_MAX + 1],
-                     const struct mails_wanted *wanted, json_t *rows, struct wf_error *error)
+struct listing {
+    const struct mails_wanted *wanted;
+    json_t *rows;
+};
+
+static const char *take_slice(void *context, const void *answer)
 {
-    Endorse__V1__MailList question = ENDORSE__V1__MAIL_LIST__INIT;
-    question.partition = partition;
-    question.after = after;
-    const Endorse__V1__MailPage *page =
-        ctl_query(ctl, WF_MESSAGE_MAIL_LIST, "courier", partition, &question.base,
-                  &endorse__v1__mail_page__descriptor, error);
-    if (!page)
-        return -1;
-    after[0] = '\0';
+    const struct listing *listing = context;
+    const Endorse__V1__MailPage *page = answer;
     for (size_t i = 0; i < page->n_mails; i++) {
-        if (is_wanted(wanted, page->mails[i]))
-            (void)json_array_append_new(rows, row_json(page->mails[i]));
+        if (is_wanted(listing->wanted, page->mails[i]))
+            (void)json_array_append_new(listing->rows, row_json(page->mails[i]));
     }
-    if (page->more && page->n_mails)
-        (void)snprintf(after, WF_ID_MAX + 1, "%s", page->mails[page->n_mails - 1]->id);
-    return 0;
+    return page->more && page->n_mails ? page->mails[page->n_mails - 1]->id : "";
 }
 
 static int ctl_mails_read(struct ctl *ctl, const struct mails_wanted *wanted, json_t *rows,
                           struct wf_error *error)
 {
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        char after[WF_ID_MAX + 1] = "";
-        do {
-            if (read_page(ctl, partition, after, wanted, rows, error) < 0)
-                return -1;
-        } while (after[0]);
+    Endorse__V1__MailList question = ENDORSE__V1__MAIL_LIST__INIT;
+    const struct ctl_slices list = {WF_MESSAGE_MAIL_LIST, &question.base,
+                                    &question.after,      &endorse__v1__mail_page__descriptor,
+                                    take_slice,           &(struct listing){wanted, rows}};
+    for (; question.partition < WF_PARTITIONS; question.partition++) {
+        if (ctl_query_slices(ctl, &list, "courier", question.partition, error) < 0)
+            return -1;
     }
     return 0;
 }

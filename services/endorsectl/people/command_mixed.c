@@ -9,22 +9,10 @@
 
 #include "mixed_texts.def"
 
-static int ask_rows(struct ctl *ctl, json_t *rows, struct wf_error *error)
+static const char *take_slice(void *rows, const void *answer)
 {
-    Endorse__V1__DoubtsAsked question = ENDORSE__V1__DOUBTS_ASKED__INIT;
-    do {
-        struct ctl_answer answer;
-        if (ctl_ask(ctl, WF_MESSAGE_DOUBTS_ASKED, "intake", 0, NULL, &question.base, &answer,
-                    error))
-            return -1;
-        if (!answer.ok)
-            return wf_fail(error, WF_INVALID, "%s", answer.text);
-        json_auto_t *page =
-            json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
-        (void)json_array_extend(rows, json_object_get(page, "rows"));
-        question.after = (char *)ctl_format("%s", wf_text_in(page, "next"));
-    } while (question.after[0]);
-    return 0;
+    (void)json_array_extend(rows, json_object_get(answer, "rows"));
+    return wf_text_in(answer, "next");
 }
 
 static const char *finding_text(const json_t *row)
@@ -45,7 +33,10 @@ int ctl_people_mixed(struct ctl *ctl)
         NULL};
     struct wf_error error = {0};
     json_auto_t *rows = json_array();
-    if (ask_rows(ctl, rows, &error))
+    Endorse__V1__DoubtsAsked question = ENDORSE__V1__DOUBTS_ASKED__INIT;
+    const struct ctl_slices list = {
+        WF_MESSAGE_DOUBTS_ASKED, &question.base, &question.after, NULL, take_slice, rows};
+    if (ctl_query_slices(ctl, &list, "intake", 0, &error))
         return ctl_complain(&error);
     for (size_t i = 0; i < json_array_size(rows) && !ctl->json; i++) {
         json_t *row = json_array_get(rows, i);

@@ -4,6 +4,7 @@
 #include "registry_pages.h"
 #include "wf_category_names.h"
 #include "wf_say.h"
+#include "wf_slice.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -81,9 +82,7 @@ static void look_do(struct look *look)
 {
     look->result = calloc(1, sizeof *look->result);
     WF_ASSERT(look->result);
-    look->page = number_of(text_of(look, "page"), 100000);
-    if (!look->page)
-        look->page = 1;
+    look->page = CLAMP(wf_slice_page(text_of(look, "page")), 1, 100000);
     look->query.offset = (look->page - 1) * look->query.limit;
     registry_list_query(look->list, &look->query, look->result);
 }

@@ -1,6 +1,7 @@
 /* /registry: one search over all associations.  GATEWAY 4.2. */
 
 #include "registry_pages.h"
+#include "wf_slice.h"
 
 #include <glib.h>
 #include <string.h>
@@ -59,11 +60,10 @@ static void search(struct gateway *gateway, const char *locale, const char *name
 
 void serve_search(struct page *page)
 {
-    const char *name = registry_line(page, "name"), *wanted = page_field(page, "page");
-    guint64 number = 1;
-    if (strlen(name) > REGISTRY_SEARCH_MAX ||
-        (*wanted && !g_ascii_string_to_unsigned(
-                        wanted, 10, 1, REGISTRY_LIMIT_MAX / REGISTRY_SEARCH_ROWS, &number, NULL))) {
+    const char *name = registry_line(page, "name");
+    size_t number = wf_slice_page(page_field(page, "page"));
+    if (strlen(name) > REGISTRY_SEARCH_MAX || !number ||
+        number > REGISTRY_LIMIT_MAX / REGISTRY_SEARCH_ROWS) {
         gateway_show_message(page, 400, TEXT_BAD_SEARCH, TEXT_BAD_SEARCH_HELP, NULL);
     } else if (registry_is_ready(page)) {
         json_t *model = json_pack("{s:s}", "query_name", name);

@@ -3,6 +3,7 @@
 #include "sandbox_mailbox.h"
 
 #include "wf_say.h"
+#include "wf_slice.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -181,9 +182,7 @@ static json_t *list_model(struct page *page, char **keys)
 {
     size_t count = g_strv_length(keys), shown = 0;
     size_t pages = count ? (count + MAIL_PAGE_ROWS - 1) / MAIL_PAGE_ROWS : 1;
-    guint64 wanted = 1; /* also for a number that cannot be read */
-    (void)g_ascii_string_to_unsigned(page_field(page, "page"), 10, 1, G_MAXINT, &wanted, NULL);
-    size_t number = MIN(wanted, pages);
+    size_t number = CLAMP(wf_slice_page(page_field(page, "page")), 1, pages);
     struct mail *mails = g_malloc0_n(MAIL_PAGE_ROWS, sizeof *mails);
     for (size_t i = (number - 1) * MAIL_PAGE_ROWS; i < count && i < number * MAIL_PAGE_ROWS; i++)
         shown +=

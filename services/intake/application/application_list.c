@@ -4,6 +4,7 @@
 #include "read_view.h"
 #include "wf_json.h"
 #include "wf_prelude.h"
+#include "wf_store_after.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -30,18 +31,6 @@ void application_list_plan(struct wf_plan *plan, const char *id,
                            .value = wf_bytes_of(whose)};
     wf_plan_index(plan, &row);
     g_free(whose);
-}
-
-static int by_id(const void *left, const void *right, void *unused)
-{
-    (void)unused;
-    return strcmp(left, right);
-}
-
-static void take_id(void *ids, struct wf_bytes member, struct wf_bytes value)
-{
-    (void)value;
-    g_tree_insert(ids, g_strndup((const char *)member.data, member.length), NULL);
 }
 
 /* NULL if the application is not registered.  One that cannot be read is listed as damaged. */
@@ -80,22 +69,22 @@ int application_list_answer(void *service, struct wf_worker *worker,
 {
     const Endorse__V1__ApplicationList *asked = (const Endorse__V1__ApplicationList *)payload;
     struct wf_store *store = wf_worker_store(worker);
-    GTree *ids = g_tree_new_full(by_id, NULL, g_free, NULL);
+    g_autoptr(GTree) ids =
+        wf_store_after(store, asked->partition, APPLICATION_INDEX, asked->after, error);
     struct wf_load loads[PAGE];
     size_t count = 0;
     (void)service;
     (void)id;
     (void)state;
-    int result = wf_store_hash(store, asked->partition, APPLICATION_INDEX, take_id, ids, error);
-    GTreeNode *node = g_tree_upper_bound(ids, asked->after);
+    if (!ids)
+        return -1;
+    GTreeNode *node = g_tree_node_first(ids);
     for (; node && count < PAGE; node = g_tree_node_next(node))
         loads[count++] = (struct wf_load){.kind = "application", .id = g_tree_node_key(node)};
-    if (result == 0 && count > 0)
-        result = wf_store_load(store, loads, count, error);
+    int result = count > 0 ? wf_store_load(store, loads, count, error) : 0;
     if (result == 0 && count > 0)
         result = write_page(loads, count, node ? loads[count - 1].id : "", reply, error);
     for (size_t i = 0; i < count; i++)
         wf_fields_fini(&loads[i].fields);
-    g_tree_destroy(ids);
     return result;
 }

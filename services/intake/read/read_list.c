@@ -2,6 +2,7 @@
 #include "read.h"
 
 #include "intake_service.h"
+#include "wf_store_after.h"
 
 #include <glib.h>
 #include <string.h>
@@ -14,7 +15,6 @@ struct slice {
     const struct intake *intake;
     const Endorse__V1__PortalRead *asked;
     char *owner, *applicant; /* as the index names them; the applicant may be NULL */
-    GTree *ids;              /* candidates in the current partition */
     void *state;
     json_t *rows;
     size_t loaded, bytes;
@@ -22,23 +22,20 @@ struct slice {
     char after[WF_ID_MAX + 1], last_own[WF_ID_MAX + 1];
 };
 
-static int by_id(const void *left, const void *right, void *unused)
+/* The first candidate from this node on, or NULL. */
+static GTreeNode *candidate(const struct slice *slice, GTreeNode *node)
 {
-    (void)unused;
-    return strcmp(left, right);
-}
-
-static void take_candidate(void *context, struct wf_bytes member, struct wf_bytes value)
-{
-    struct slice *slice = context;
-    char *text = g_strndup((const char *)value.data, value.length);
-    char **split = g_strsplit(text, " ", 0);
-    const char *const *words = (const char *const *)split;
-    if (strcmp(text, "1") == 0 || (g_strv_contains(words, slice->owner) &&
-                                   (!slice->applicant || g_strv_contains(words, slice->applicant))))
-        g_tree_insert(slice->ids, g_strndup((const char *)member.data, member.length), NULL);
-    g_strfreev(split);
-    g_free(text);
+    for (; node; node = g_tree_node_next(node)) {
+        struct wf_bytes value = wf_store_after_value(node);
+        g_autofree char *text = g_strndup((const char *)value.data, value.length);
+        g_auto(GStrv) split = g_strsplit(text ? text : "", " ", 0);
+        const char *const *words = (const char *const *)split;
+        if (g_strcmp0(text, "1") == 0 ||
+            (g_strv_contains(words, slice->owner) &&
+             (!slice->applicant || g_strv_contains(words, slice->applicant))))
+            break;
+    }
+    return node;
 }
 
 static bool is_full(const struct slice *slice)
@@ -74,25 +71,28 @@ static int walk_partition(struct slice *slice, struct wf_error *error)
     struct wf_store *store = wf_worker_store(slice->intake->worker);
     struct wf_load loads[SLICE_LOADS];
     size_t count = 0;
-    slice->ids = g_tree_new_full(by_id, NULL, g_free, NULL);
-    int result =
-        wf_store_hash(store, slice->partition, slice->list->index, take_candidate, slice, error);
-    GTreeNode *node = g_tree_upper_bound(slice->ids, slice->after);
-    for (; node && slice->loaded + count < SLICE_LOADS; node = g_tree_node_next(node))
+    g_autoptr(GTree) ids =
+        wf_store_after(store, slice->partition, slice->list->index, slice->after, error);
+    if (!ids)
+        return -1;
+    GTreeNode *node = candidate(slice, g_tree_node_first(ids));
+    for (; node && slice->loaded + count < SLICE_LOADS;
+         node = candidate(slice, g_tree_node_next(node)))
         loads[count++] =
             (struct wf_load){.kind = slice->list->machine->kind, .id = g_tree_node_key(node)};
-    if (result == 0 && count > 0)
-        result = wf_store_load(store, loads, count, error);
+    int result = count > 0 ? wf_store_load(store, loads, count, error) : 0;
+    bool has_more = node != NULL;
     for (size_t i = 0; i < count; i++) {
         if (result == 0 && !is_full(slice))
             examine(slice, &loads[i]);
+        else
+            has_more = true;
         wf_fields_fini(&loads[i].fields);
     }
-    if (!g_tree_upper_bound(slice->ids, slice->after)) {
+    if (!has_more) {
         slice->partition++;
         slice->after[0] = '\0';
     }
-    g_tree_destroy(slice->ids);
     return result;
 }
 
