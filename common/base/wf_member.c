@@ -16,6 +16,15 @@ bool wf_flag_in(const json_t *object, const char *name)
     return json_is_true(json_object_get(object, name));
 }
 
+json_t *json_date(wf_date date)
+{
+    char text[WF_DATE_TEXT];
+    if (date == WF_NO_DATE)
+        return NULL;
+    wf_date_format(date, text);
+    return json_string(text);
+}
+
 void wf_put(json_t *object, const char *name, json_t *value)
 {
     if (value)

@@ -3,6 +3,7 @@
 #define WF_MEMBER_H
 
 #include "wf_say.h"
+#include "wf_time.h"
 
 #include <jansson.h>
 #include <stdbool.h>
@@ -13,6 +14,7 @@ const char *wf_text_in(const json_t *object, const char *name);
 int64_t wf_number_in(const json_t *object, const char *name);
 bool wf_flag_in(const json_t *object, const char *name);
 
+json_t *json_date(wf_date date); /* NULL for WF_NO_DATE */
 /* Takes the value.  NULL leaves the member out. */
 void wf_put(json_t *object, const char *name, json_t *value);
 void wf_put_text(json_t *object, const char *name, const char *text); /* NULL is "" */

@@ -57,7 +57,7 @@ static int read_standing(void *service, struct wf_worker *worker, const Protobuf
 {
     struct standing_case at = standing_case_at(policy(service), state, wf_worker_now(worker));
     (void)payload, (void)id;
-    return wf_read_reply(standing_portal_json(&at), NULL, reply, error);
+    return wf_read_reply(standing_shown(&at, TO_PORTAL, 0), NULL, reply, error);
 }
 
 static const struct wf_question questions[] = {

@@ -256,7 +256,7 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     (void)error;
     for (char **id = ids; *id; id++) {
         if (roster_open(roster, *id))
-            wf_put(rows, *id, standing_row_json(&roster->at, roster->now));
+            wf_put(rows, *id, standing_shown(&roster->at, roster->audience, roster->now));
     }
     return rows;
 }
@@ -337,10 +337,12 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
     if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker), question->association,
                     &roster, error))
         return -1;
+    roster.audience = question->account[0] ? TO_COORDINATOR_LIST : TO_OPERATOR_LIST;
     return wf_view_answer(views, &roster, question, reply, error);
 }
 
-/* Without a standing, the answer is an empty object.  The view "held" is for the person's copy. */
+/* Without a standing, the answer is an empty object.  The view "held" is for the person's copy.  Otherwise
+ * the workspace asks for an account, and the renewal page for none. */
 int standing_detail_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                            const char *id, const void *state, struct wf_buffer *reply,
                            struct wf_error *error)
@@ -348,11 +350,13 @@ int standing_detail_answer(void *service, struct wf_worker *worker, const Protob
     wf_time now = wf_worker_now(worker);
     struct standing_case at =
         standing_case_at(&((struct standing_service *)service)->policy, state, now);
-    json_auto_t *asked = json_loads(((const Endorse__V1__StaffQuestion *)payload)->json, 0, NULL);
+    const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
+    json_auto_t *asked = json_loads(question->json, 0, NULL);
     (void)id;
     if (at.association == NULL)
         return wf_view_reply(json_object(), reply, error);
-    bool is_copy = strcmp(wf_text_in(asked, "view"), "held") == 0;
-    return wf_view_reply(is_copy ? standing_held_json(&at) : standing_detail_json(&at, now), reply,
-                         error);
+    enum wf_audience audience = question->account[0] ? TO_COORDINATOR : TO_RENEWING;
+    if (strcmp(wf_text_in(asked, "view"), "held") == 0)
+        audience = TO_APPLICANT;
+    return wf_view_reply(standing_shown(&at, audience, now), reply, error);
 }

@@ -26,7 +26,8 @@ struct roster {
     struct standing_case at; /* of the standing that was opened last */
     struct wf_store *store;
     wf_time now;
-    GHashTable *entries; /* person -> struct roster_entry, each summarized as of today */
+    GHashTable *entries;       /* person -> struct roster_entry, each summarized as of today */
+    enum wf_audience audience; /* of its rows */
 };
 
 /* WF_NOT_FOUND: the association has no policy. */

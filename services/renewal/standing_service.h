@@ -6,6 +6,7 @@
 
 #include "wf_arena.h"
 #include "wf_domain.h"
+#include "wf_show.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -82,8 +83,11 @@ struct standing_wording {
 void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
                        struct wf_buffer *out);
 
-/* ---- standing_held.c: a new object, which is empty if nothing is held ---- */
-json_t *standing_held_json(const struct standing_case *at);
+/* ---- standing_shown.c: new objects, by standing_members.def ---- */
+/* Only operators and portals may ask without a policy.  A copy is empty if nothing is held. */
+json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now);
+/* A designation's next renewal, for portals. */
+json_t *standing_renewal_shown(const struct standing_case *of, int32_t place);
 
 /* ---- standing_json.c: the caller frees each returned text ---- */
 struct standing_refusal {
@@ -97,8 +101,13 @@ bool standing_refusal_note(const struct standing_case *at, const struct standing
 char *standing_judged_note(struct standing_case at, int32_t place, bool is_accepted);
 char *standing_opened_note(const struct standing_case *at, int32_t place);
 char *standing_audit_note(const struct standing *after, const struct standing_effects *effects);
-/* What a portal reads, as a new object. */
-json_t *standing_portal_json(const struct standing_case *at);
+json_t *standing_date_json(wf_date date); /* 0 is null */
+struct standing_lists {
+    json_t *requirements, *not_counted;
+};
+struct standing_lists standing_lists_with_form(const struct standing_case *at, int32_t place,
+                                               bool gives_rsc);
+json_t *standing_return_rules(const struct standing_case *at, const struct standing_return *needs);
 void standing_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 void standing_show(const void *state, struct wf_buffer *json);
 

@@ -1,7 +1,4 @@
-/* standing_summary.h - a standing as the staff workspace and the renewal page read it.  SPEC 4.3.
- *
- * The association must have a policy.  In the JSON, which the caller owns, a date is a number of days, and
- * what is 0 or false is left out. */
+/* standing_summary.h - what lists and figures know of a standing.  The association must have a policy.  SPEC 4.3. */
 #ifndef STANDING_SUMMARY_H
 #define STANDING_SUMMARY_H
 
@@ -36,10 +33,6 @@ struct standing_summary {
     wf_time reminds_at, bounced_at;
 };
 struct standing_summary standing_summarize(const struct standing_case *at);
-
-json_t *standing_row_json(const struct standing_case *at, wf_time now);
-/* The row with each requirement, payment, and exception. */
-json_t *standing_detail_json(const struct standing_case *at, wf_time now);
 
 /* A renewal, dated by its due date, or a lapse: what the figures of a year count. */
 struct standing_milestone {

@@ -184,7 +184,7 @@ START_TEST(spec_4_an_unmet_requirement_says_what_is_missing)
     script_play("at MI-AIMH; 2024-11-01 grant FS endorsed 2022-11-01; 2025-11-02 hours h1 training "
                 "1 imh 2025-02-01..2025-03-01");
     struct standing_case at = standing_case_at(&policy, &state, noon("2025-11-02"));
-    json_t *told = standing_portal_json(&at);
+    json_t *told = standing_shown(&at, TO_PORTAL, 0);
     assert_texts_agree(json_object_get(json_object_get(told, "reinstatement"), "requirements"));
     assert_texts_agree(
         json_object_get(json_array_get(json_object_get(told, "categories"), 0), "requirements"));

@@ -24,6 +24,8 @@ JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "era
 ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_revoke"}
 # Names that the pages of applications read of a form, not of a view.
 OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", "is_reason", "is_text", "is_words"}
+# Names that the pages of people read of a search, of a joined record's pointer, and of their own list of acts.
+NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "joinedTo", "data", "message"}
 # The name in a call that reads a member.
 READING = r'\b(?:wf_\w+_in|json_object_get|files_is|files_find|people_int)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'
 # Views whose members become sentences before they are in a person's copy.
@@ -103,7 +105,7 @@ def stored_fields():
 @functools.cache
 def members(record):
     """(view, name, audiences) for each member of a record's table, and for the words that the workspace adds."""
-    groups = {name: words(parts) for name, parts in re.findall(r"(TO_\w+) = (TO_[\w |]+)", code(".*/read_view.h"))}
+    groups = {name: words(parts) for name, parts in re.findall(r"(TO_\w+) = (TO_[\w |]+)", code(".*/wf_show.h"))}
     table, found = code(rf".*/{record}_members\.def"), []
     for row in re.finditer(r"^(VIEW|SHOW\w*)\(", table, re.M):
         cells = arguments(table, row.end())
@@ -116,9 +118,14 @@ def members(record):
     return found
 
 
+def shown_to(audience, *records):
+    """The names that an audience gets, in its lists too."""
+    return {name for record in records for _, name, audiences in members(record) if audience in " ".join(audiences)}
+
+
 def views():
     labels = {row[0] for row in rows(".*/held_labels.def", r"HELD_\w+")}
-    for record in "application", "person":
+    for record in "application", "person", "standing":
         for place, (view, name, audiences) in enumerate(members(record)):
             if any(earlier[:2] == (view, name) and earlier[2] & audiences for earlier in members(record)[:place]):
                 yield f"{record}_members.def: {view} has two rows {name} for one audience"
@@ -138,15 +145,23 @@ def facts():
 
 
 def people_read():
-    """The same as below for the pages of people, whose other members come from renewal and the shared domain code."""
-    makers = code(r"services/staff/(people/)?\w+\.(c|def)|common/(web/page|domain|wire)/.*\.(c|def)|services/renewal/standing_\w+\.(c|def)"
+    """The same as below for those who read people and standings.  Other members come from renewal's lists and the shared domain code."""
+    makers = code(r"services/staff/(people/)?\w+\.(c|def)|common/(web/page|domain|wire)/.*\.(c|def)|services/renewal/standing_(lists|roster)\.c"
                   r"|services/intake/(person/person_(views|numbers|cards)|read/read_(files|held_person)|staff/account/\w+)\.c")
     known = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers)))
-    known |= {name for record in ("application", "person") for _, name, audiences in members(record) if "COORDINATOR" in " ".join(audiences)}
+    known |= {name for record in ("application", "person", "standing") for _, name, audiences in members(record) if "COORDINATOR" in " ".join(audiences)}
     known |= {f"is_{name}" for name in re.findall(r'\bFORM\("(\w+)"', makers)}  # staff_form_open
     for path in sorted(pathlib.Path("services/staff/people").glob("*.c")):
         for name in sorted(set(re.findall(READING, path.read_text())) - known):
-            yield f"{path} reads {name}, which person_members.def does not declare for coordinators"
+            yield f"{path} reads {name}, which neither person_members.def nor standing_members.def declares for coordinators"
+        for name in sorted(set(re.findall(r'[( ]person, "(\w+)"\)', path.read_text())) - shown_to("TO_COORDINATOR", "person", "standing") - NOT_OF_RECORDS):
+            yield f"{path} reads {name} of a person, which no table declares for coordinators"
+    for path in sorted(pathlib.Path("services/gateway/renew").glob("*.c")):
+        read = set(re.findall(READING, path.read_text())) - shown_to("TO_COORDINATOR", "person") - NOT_OF_RECORDS
+        for name in sorted((read | set(re.findall(r'->standing, "(\w+)"', path.read_text()))) - shown_to("TO_RENEWING", "standing")):
+            yield f"{path} reads {name}, which standing_members.def does not declare for the renewal page"
+    for name in sorted(set(re.findall(READING, blocks(code(".*/import_ask.c"), "void judge_endorsement"))) - shown_to("TO_OPERATOR_LIST", "standing")):
+        yield f"import_ask.c reads {name}, which standing_members.def does not declare for the terminal's import"
 
 
 def members_read():

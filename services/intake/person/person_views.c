@@ -68,7 +68,7 @@ static const char *email_of(const struct viewing *viewing, const struct person_e
 
 /* TO_COORDINATOR needs the record in the viewing's state. */
 static json_t *shown(const struct viewing *viewing, const struct person_entry *entry,
-                     enum read_audience audience)
+                     enum wf_audience audience)
 {
     return person_view(
         (struct person_showing){.audience = audience,

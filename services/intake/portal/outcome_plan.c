@@ -185,15 +185,6 @@ json_t *outcome_plan_refusal(const char *event, const char *type, const char *re
     return data;
 }
 
-json_t *json_date(wf_date date)
-{
-    char text[WF_DATE_TEXT];
-    if (date == WF_NO_DATE)
-        return NULL;
-    wf_date_format(date, text);
-    return json_string(text);
-}
-
 json_t *json_time(wf_time time)
 {
     char text[WF_TIME_TEXT];

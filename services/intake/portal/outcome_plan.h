@@ -41,7 +41,6 @@ json_t *outcome_plan_refusal(const char *event, const char *type, const char *re
 void outcome_plan_effect_id(struct outcome_plan *outcomes, char id[static 33]);
 
 /* JSON values for outcomes.  Each returns a new reference, or NULL for a missing value. */
-json_t *json_date(wf_date date);
 json_t *json_time(wf_time time);
 json_t *json_category(int32_t category);
 json_t *json_age_line(int32_t age_line);

@@ -123,7 +123,7 @@ static const json_t *last_form(SHOWING *at)
     return wf_number_in(draft, "version") > wf_number_in(sent, "version") ? draft : sent;
 }
 
-static json_t *open_log(SHOWING *at, read_view_f *view)
+static json_t *open_log(SHOWING *at, wf_show_f *view)
 {
     json_t *steps = json_array();
     size_t bytes = 0, i = 0;
@@ -173,7 +173,7 @@ static const char *rater_for(const struct application_state *state,
     return NULL;
 }
 
-static json_t *entries_by_kind(SHOWING *at, read_view_f *view)
+static json_t *entries_by_kind(SHOWING *at, wf_show_f *view)
 {
     json_t *list = json_array();
     for (int kind = ENTRY_EDUCATION; kind <= ENTRY_RSC; kind++) {
@@ -264,7 +264,7 @@ static json_t *in_words(SHOWING *at, json_t *items)
     return items;
 }
 
-static json_t *entries_in_words(SHOWING *at, read_view_f *view, bool withdrawn)
+static json_t *entries_in_words(SHOWING *at, wf_show_f *view, bool withdrawn)
 {
     json_t *items = json_array();
     for (int32_t i = 0; i < at->state->entry_count; i++) {
@@ -369,7 +369,7 @@ static wf_date removal_on(SHOWING *at, bool of_ratings)
 
 json_t *application_view(struct application_showing at, enum read_part part)
 {
-    static read_view_f *const views[] = {
+    static wf_show_f *const views[] = {
         [READ_HEAD] = head_view, [READ_EVIDENCE] = evidence_view, [READ_LOG] = log_view};
     struct requirement_list list;
     if (part == READ_EVIDENCE)

@@ -36,7 +36,7 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
     return person_manages_hours(at->state, hours, at->association, &keeper_serves);
 }
 
-static json_t *newest_first(SHOWING *at, read_view_f *view)
+static json_t *newest_first(SHOWING *at, wf_show_f *view)
 {
     json_t *hours = json_array();
     for (int32_t i = at->state->activity_count; i-- > 0;)

@@ -31,29 +31,6 @@ int read_asked_reply(struct read_asked *asked, json_t *answer, struct wf_buffer 
     return 0;
 }
 
-void wf_put_when(json_t *object, const char *name, int64_t when)
-{
-    if (when != 0 && when != WF_NO_DATE)
-        wf_put_number(object, name, when);
-}
-
-void read_put_fact(json_t *object, const char *name, const char *label, const char *text)
-{
-    json_t *facts = json_object_get(object, "facts");
-    if (facts && text[0])
-        (void)json_array_append_new(facts, json_pack("{s:s s:s}", "label", label, "text", text));
-    else
-        wf_put_optional(object, name, text);
-}
-
-json_t *read_each(void *showing, read_view_f *view, int32_t count)
-{
-    json_t *list = json_array();
-    for (int32_t i = 0; i < count; i++)
-        (void)json_array_append_new(list, view(showing, i));
-    return list;
-}
-
 json_t *read_member(const json_t *object, const char *name)
 {
     return json_incref(json_object_get(object, name));

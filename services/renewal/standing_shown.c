@@ -1,0 +1,213 @@
+/* Shows a standing by standing_members.def, and makes the values that do not fit a row.  SPEC 4.3. */
+#include "standing_registry.h"
+#include "standing_rules.h"
+#include "standing_summary.h"
+
+#include "wf_category_names.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#define SHOWING struct showing
+#define wf_put_nonzero(object, name, number) wf_put(object, name, nonzero(number))
+#define wf_put_day(object, name, date) wf_put(object, name, (date) ? json_date(date) : NULL)
+#define wf_put_day_or_null(object, name, date) wf_put(object, name, standing_date_json(date))
+
+struct showing {
+    enum wf_audience audience;
+    const struct standing_case *of;
+    const struct standing *standing;
+    /* For the workspace and the renewal page. */
+    wf_time now;
+    struct standing_summary summary;
+    struct standing_work work;
+    struct standing_mail needs; /* of the renewal at summary.due */
+    /* Not in lists: that renewal and its first designation, or else the way back. */
+    Endorse__V1__Judgement *judgement;
+    int32_t first;
+    bool is_return;
+};
+
+static const struct {
+    const char *to_operator, *in_copy;
+} statuses[] = {[STANDING_IS_NOTHING] = {"none", ""},
+                [STANDING_IS_ACTIVE] = {"active", "active"},
+                [STANDING_IS_LAPSED] = {"lapsed", "lapsed"},
+                [STANDING_IS_ON_LEAVE] = {"on leave", "on-leave"},
+                [STANDING_IS_SANCTIONED] = {"sanctioned", "inactive-after-a-sanction"},
+                [STANDING_IS_ARCHIVED] = {"archived", "archived"},
+                [STANDING_IS_EMERITUS] = {"emeritus", "emeritus"},
+                [STANDING_IS_ERASED] = {"erased", "erased"}},
+  audits[] = {[STANDING_AUDIT_NONE] = {"none", ""},
+              [STANDING_AUDIT_NEXT] = {"next renewal", ""},
+              [STANDING_AUDIT_ASKED] = {"asked", "open"},
+              [STANDING_AUDIT_FAILED] = {"failed", "not-passed"}};
+static const char *const signatures[] = {[STANDING_DOUBTED_WAITS] = "waits",
+                                         [STANDING_DOUBTED_ACCEPTED] = "accepted",
+                                         [STANDING_DOUBTED_REFUSED] = "refused"};
+
+static json_t *nonzero(int64_t number)
+{
+    return number != 0 ? json_integer(number) : NULL;
+}
+
+static json_t *said(struct wf_buffer *words)
+{
+    json_t *text = json_string(wf_buffer_string(words));
+    wf_buffer_fini(words);
+    return text;
+}
+
+static json_t *waiting(const SHOWING *at)
+{
+    struct wf_buffer words = {0};
+    standing_say_waiting_on(at->of, &words);
+    return said(&words);
+}
+
+static json_t *missing_words(const SHOWING *at)
+{
+    struct standing_items items = {0};
+    struct wf_buffer words = {0};
+    if (at->summary.is_owing)
+        items = standing_renewal_items(at->of, &at->needs);
+    else if (at->standing->phase == STANDING_RETURNING)
+        items = standing_return_items(at->of);
+    standing_items_say(&items, &words, NULL);
+    return said(&words);
+}
+
+/* Hours that the form attests need no entries, so they are never missing. */
+static json_t *missing_codes(const json_t *requirements, bool is_attested)
+{
+    json_t *codes = json_array();
+    for (size_t i = 0; i < json_array_size(requirements); i++) {
+        const json_t *row = json_array_get(requirements, i);
+        const char *unit = json_string_value(json_object_get(row, "unit"));
+        bool is_hours = strcmp(unit, "hour-hundredths") == 0 || strcmp(unit, "months") == 0;
+        if (json_is_false(json_object_get(row, "met")) && !(is_hours && is_attested))
+            (void)json_array_append(codes, json_object_get(row, "requirement"));
+    }
+    return codes;
+}
+
+static json_t *renewals(SHOWING *at, wf_show_f *view)
+{
+    json_t *list = json_array();
+    for (int32_t i = 0; at->of->association && i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if (one->status == STANDING_IS_ACTIVE || one->overdue)
+            (void)json_array_append_new(list, view(at, i));
+    }
+    return list;
+}
+
+static json_t *newest_first(SHOWING *at, wf_show_f *view, int32_t count)
+{
+    json_t *list = json_array();
+    while (count-- > 0)
+        (void)json_array_append_new(list, view(at, count));
+    return list;
+}
+
+static json_t *with_old_sanction(SHOWING at, wf_show_f *view)
+{
+    struct standing listed = *at.standing;
+    standing_list_old_sanction(&listed);
+    at.standing = &listed;
+    return wf_each(&at, view, listed.sanction_count);
+}
+
+/* Hours and fees serve all designations at once, so the rule with the largest gap speaks for them. */
+static json_t *needs_by_code(SHOWING *at, wf_show_f *view)
+{
+    Endorse__V1__JudgedRule **rules = at->judgement->rules, **widest[STANDING_NEED_COUNT] = {NULL};
+    json_t *needs = json_object();
+    for (size_t i = 0; i < at->judgement->n_rules; i++) {
+        enum standing_need need = standing_need_of(rules[i]);
+        bool is_asked = rules[i]->needed > 0 || (need == STANDING_NEED_FEE && rules[i]->have > 0);
+        if (is_asked &&
+            (!widest[need] || wf_judged_short(rules[i]) > wf_judged_short(*widest[need])))
+            widest[need] = &rules[i];
+    }
+    if (!at->is_return && (at->needs.missing & WF_NEED_SUBMISSION) == 0 &&
+        at->standing->designations[at->first].term.renewal_on == 0)
+        widest[STANDING_NEED_FORM] = NULL; /* exempt or waived */
+    for (int need = 0; need < STANDING_NEED_COUNT; need++) {
+        if (widest[need])
+            wf_put(needs, (*widest[need])->requirement, view(at, (int32_t)(widest[need] - rules)));
+    }
+    return needs;
+}
+
+static json_t *doubts_by_entry(SHOWING *at, wf_show_f *view)
+{
+    json_t *doubts = json_object();
+    for (size_t i = 0; i < at->judgement->n_doubts; i++)
+        wf_put(doubts, at->judgement->doubts[i]->id, view(at, (int32_t)i));
+    return doubts;
+}
+
+static json_t *hours_known(const struct standing *standing)
+{
+    json_t *ids = json_object();
+    for (int32_t i = 0; i < standing->activity_count; i++)
+        wf_put_flag(ids, standing->activities[i].id, true);
+    return ids;
+}
+
+static bool is_urgent(struct standing_work work, wf_time now)
+{
+    work.now = now;
+    return standing_is_urgent(&work);
+}
+
+static json_t *reminder(const SHOWING *at)
+{
+    struct standing_mail mail = at->needs;
+    mail.template = STANDING_MAIL_REMINDER;
+    return standing_letter_json(at->of, &mail);
+}
+
+#include "standing_members.def"
+
+static void judge(SHOWING *at)
+{
+    if (at->summary.due != 0) {
+        at->first = __builtin_ctz(at->needs.designations);
+        at->judgement = standing_judge_cycle(at->of, &at->needs);
+    } else if (at->standing->phase != STANDING_SANCTIONED &&
+               standing_out_since(at->standing) != 0) {
+        struct standing_return needs =
+            standing_return_needs(at->of->policy, at->standing, at->of->today);
+        at->is_return = !needs.is_by_application;
+        at->judgement = at->is_return ? standing_judge_return(at->of, &needs) : NULL;
+    }
+}
+
+json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now)
+{
+    SHOWING at = {.audience = audience, .of = of, .standing = of->standing, .now = now};
+    if (audience & (TO_COORDINATORS | TO_RENEWING)) {
+        at.summary = standing_summarize(of);
+        at.work = standing_view(of->policy, of->standing, of->today);
+    }
+    if (at.summary.due != 0)
+        at.needs = standing_needs_by(of->policy, of->standing, at.summary.due, of->today);
+    if (audience & (TO_COORDINATOR | TO_RENEWING))
+        judge(&at);
+    json_t *shown = head_view(&at, 0);
+    if (at.judgement)
+        wf_judgement_free(at.judgement);
+    if (audience == TO_APPLICANT && json_array_size(json_object_get(shown, "endorsements")) == 0 &&
+        of->standing->payment_count == 0 && of->standing->sanction_count == 0)
+        (void)json_object_clear(shown);
+    return shown;
+}
+
+json_t *standing_renewal_shown(const struct standing_case *of, int32_t place)
+{
+    return renewal_view(&(SHOWING){.audience = TO_PORTAL, .of = of, .standing = of->standing},
+                        place);
+}
