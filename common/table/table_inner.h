@@ -4,15 +4,23 @@
 
 #include "wf_table.h"
 
+/* Counts bytes that are unpacked or kept.  Fails once they are out of proportion to the file. */
+int table_spend(struct wf_table *table, size_t bytes, struct wf_error *error) WF_MUST_CHECK;
+/* Adds a sheet without rows, and returns it for its flags.  It moves when the next is added. */
+struct wf_table_sheet *table_add_sheet(struct wf_table *table, const char *name);
+/* The rows that follow are this sheet's. */
+void table_begin(struct wf_table *table, size_t sheet);
 /* Starts a row; numbers must ascend.  A row that stays empty is dropped.  Fails if there are too many. */
 int table_row(struct wf_table *table, unsigned number, struct wf_error *error) WF_MUST_CHECK;
 /* Adds a trimmed cell; columns must ascend.  Fails if there are too many, or the text is too long. */
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text,
                struct wf_error *error) WF_MUST_CHECK;
-/* After the last cell of the last row. */
-void table_end(struct wf_table *table);
-/* As if nothing had been read. */
-void table_clear(struct wf_table *table);
+void table_mark(struct wf_table *table, enum wf_table_mark mark);
+/* After the sheet's last cell.  A sheet with a fault keeps no rows. */
+struct wf_table_sheet *table_end(struct wf_table *table, const char *fault);
+
+/* Fails, and says how to save a file of the format `name` ("a PDF") so that it can be read. */
+int table_other_format(const char *name, struct wf_error *error) WF_MUST_CHECK;
 
 /* table_text.c: converts the file to UTF-8 without a byte order mark. */
 int table_text(struct wf_bytes file, struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;

@@ -1,6 +1,8 @@
-/* Reads a spreadsheet: a zip archive (libzip) of XML (expat).  The file is untrusted, so part size and
- * element depth are limited, and a document type is refused. */
+/* Reads a spreadsheet: a zip archive (libzip) of XML (expat).  The file is untrusted, so what it unpacks to and
+ * its element depth are limited, and a document type is refused. */
 #include "table_inner.h"
+
+#include "wf_time.h"
 
 #include <expat.h>
 #include <glib.h>
@@ -11,50 +13,55 @@
 #include <zip.h>
 
 enum {
-    PART_MAX = 128 << 20, /* bytes of one part, unpacked */
     DEPTH_MAX = 32,
     PIECE = 64 * 1024,
-    TEXTS_MAX = 1000000,
+    SHEETS_MAX = 200,
     DAY_OF_1970 = 25569, /* as spreadsheets count, from the last day of 1899 */
-    DAYS_TO_1904 = 1462
+    DAYS_TO_1904 = 1462,
+    SHOWN_MAX = 40
 };
 
-struct sheet {
-    char relation[64];
-    bool is_hidden;
-};
+/* What a style shows of a number, and whether it crosses the text out. */
+enum { SHOWS_DAY = 1, SHOWS_TIME = 2, IS_STRUCK = 4 };
 
 struct book {
     struct wf_table *table;
     struct wf_error *error;
     zip_t *archive;
+    GHashTable *parts; /* by name in lower case, with forward slashes: index + 1 */
     XML_Parser parser;
     bool is_bad;
     unsigned depth;
     bool has_1904;
-    GArray *sheets;
-    const char *relation; /* the one that is looked for ... */
-    char path[256];       /* ... and its part */
-    GPtrArray *texts;     /* shared strings */
-    GArray *formats;      /* bool by cell style: is it a date? */
-    GHashTable *dates;    /* number formats of the file's own that are dates */
-    bool in_styles;
+    GPtrArray *sheets;   /* the ID of each one's relation */
+    char *folder;        /* that the relations start from */
+    GHashTable *targets; /* the parts of relations, by their ID and by "/type" */
+    GPtrArray *texts;    /* shared strings */
+    GByteArray *styles, *fonts;
+    GHashTable *formats; /* the file's own number formats */
+    bool in_styles, in_fonts, has_comments;
     /* The cell, or the shared string, that is being read. */
     GString *text;
-    bool takes_text, is_phonetic;
+    bool takes_text, is_phonetic, has_string;
     char type[12];
     unsigned long style;
     size_t column;
     unsigned row;
 };
 
+/* For a failure that has filled the error. */
+static void stop(struct book *book)
+{
+    book->is_bad = true;
+    (void)XML_StopParser(book->parser, XML_FALSE);
+}
+
 static void spoil(struct book *book, const char *why)
 {
     if (!book->is_bad)
         (void)wf_fail(book->error, WF_INVALID,
                       "the spreadsheet %s: open it, save it again as .xlsx, and retry", why);
-    book->is_bad = true;
-    (void)XML_StopParser(book->parser, XML_FALSE);
+    stop(book);
 }
 
 /* ---- parts ---- */
@@ -74,6 +81,24 @@ static const char *attribute(const char **attributes, const char *name)
     return "";
 }
 
+static bool is_set(const char **attributes, const char *name)
+{
+    const char *value = attribute(attributes, name);
+    return strcmp(value, "1") == 0 || strcmp(value, "true") == 0;
+}
+
+/* A new text.  Programs differ in capitals and slashes, and in how they spell the way to a part. */
+static char *part_name(const char *folder, const char *path)
+{
+    g_autofree char *lower = g_strdelimit(g_ascii_strdown(path, -1), "\\", '/');
+    return g_canonicalize_filename(lower, folder);
+}
+
+static bool has_part(const struct book *book, const char *name)
+{
+    return g_hash_table_contains(book->parts, name);
+}
+
 static void refuse_type(void *context, const char *name, const char *system_id,
                         const char *public_id, int has_subset)
 {
@@ -86,41 +111,40 @@ static void refuse_type(void *context, const char *name, const char *system_id,
 
 static bool deeper(struct book *book)
 {
-    if (++book->depth <= DEPTH_MAX)
-        return true;
-    spoil(book, "is nested too deeply");
-    return false;
+    if (++book->depth > DEPTH_MAX)
+        spoil(book, "is nested too deeply");
+    return !book->is_bad;
 }
 
 static int parse_part(struct book *book, zip_file_t *part)
 {
     zip_int64_t length = 0;
-    uint64_t total = 0;
     do {
         void *piece = XML_GetBuffer(book->parser, PIECE);
         WF_ASSERT(piece);
         length = zip_fread(part, piece, PIECE);
-        total += length > 0 ? (uint64_t)length : 0;
-        if (length < 0 || total > PART_MAX)
-            spoil(book, length < 0 ? "is damaged" : "is too large");
-        else if (XML_ParseBuffer(book->parser, (int)length, length == 0) != XML_STATUS_OK)
+        if (length > 0 && table_spend(book->table, (size_t)length, book->error))
+            stop(book);
+        else if (length < 0 ||
+                 XML_ParseBuffer(book->parser, (int)length, length == 0) != XML_STATUS_OK)
             spoil(book, "is damaged");
     } while (!book->is_bad && length > 0);
     return book->is_bad ? -1 : 0;
 }
 
-/* Also succeeds if an optional part is missing. */
-static int read_part(struct book *book, const char *name, bool may_miss,
-                     XML_StartElementHandler begin, XML_EndElementHandler end,
-                     XML_CharacterDataHandler text)
+/* Also succeeds if the part is missing. */
+static int read_part(struct book *book, const char *name, XML_StartElementHandler begin,
+                     XML_EndElementHandler end, XML_CharacterDataHandler text)
 {
-    zip_file_t *part = zip_fopen(book->archive, name, ZIP_FL_NOCASE);
+    size_t number = GPOINTER_TO_SIZE(g_hash_table_lookup(book->parts, name));
+    if (!number)
+        return 0;
+    zip_file_t *part = zip_fopen_index(book->archive, number - 1, 0);
     if (!part)
-        return may_miss ? 0
-                        : wf_fail(book->error, WF_INVALID,
-                                  "this is not a spreadsheet (xlsx), or it is damaged: save the "
-                                  "list as .xlsx or .csv and try again");
+        return wf_fail(book->error, WF_INVALID,
+                       "the spreadsheet is damaged or has a password: save it again as .xlsx");
     book->depth = 0;
+    book->is_bad = book->is_phonetic = book->takes_text = false;
     book->parser = XML_ParserCreate(NULL);
     WF_ASSERT(book->parser);
     XML_SetUserData(book->parser, book);
@@ -142,59 +166,96 @@ static void end_other(void *context, const char *name)
 
 /* ---- the workbook: which sheets there are, and where ---- */
 
+/* Excel's extensions, deeper down, have elements of the same names. */
 static void begin_workbook(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
+    const char *relation = "";
     if (!deeper(book))
         return;
-    if (is(name, "workbookPr")) {
-        const char *value = attribute(attributes, "date1904");
-        book->has_1904 = strcmp(value, "1") == 0 || strcmp(value, "true") == 0;
-    } else if (is(name, "sheet")) {
-        struct sheet sheet = {.is_hidden = strstr(attribute(attributes, "state"), "idden") != NULL};
-        for (size_t i = 0; attributes[i]; i += 2) /* "r:id", not "sheetId" */
-            if (strchr(attributes[i], ':') && is(attributes[i], "id"))
-                (void)snprintf(sheet.relation, sizeof sheet.relation, "%s", attributes[i + 1]);
-        g_array_append_val(book->sheets, sheet);
+    if (book->depth == 2 && is(name, "workbookPr"))
+        book->has_1904 = is_set(attributes, "date1904");
+    if (book->depth != 3 || !is(name, "sheet"))
+        return;
+    if (book->sheets->len == SHEETS_MAX) {
+        spoil(book, "has too many sheets");
+        return;
     }
+    for (size_t i = 0; attributes[i]; i += 2) /* "r:id", not "sheetId" */
+        if (strchr(attributes[i], ':') && is(attributes[i], "id"))
+            relation = attributes[i + 1];
+    g_ptr_array_add(book->sheets, g_strdup(relation));
+    g_autofree char *title = g_utf8_substring(attribute(attributes, "name"), 0,
+                                              g_utf8_strlen(attribute(attributes, "name"), 200));
+    table_add_sheet(book->table, title)->is_hidden =
+        strstr(attribute(attributes, "state"), "idden") != NULL;
 }
 
 static void begin_relations(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
-    if (!deeper(book) || !is(name, "Relationship") ||
-        strcmp(attribute(attributes, "Id"), book->relation) != 0)
+    if (!deeper(book) || !is(name, "Relationship") || strlen(attribute(attributes, "Target")) > 200)
         return;
-    const char *target = attribute(attributes, "Target");
-    (void)snprintf(book->path, sizeof book->path, "%s%s", *target == '/' ? "" : "xl/",
-                   target + (*target == '/'));
+    const char *type = strrchr(attribute(attributes, "Type"), '/');
+    char *target = part_name(book->folder, attribute(attributes, "Target"));
+    if (type)
+        (void)g_hash_table_insert(book->targets, g_strdup(type), g_strdup(target));
+    (void)g_hash_table_insert(book->targets, g_strdup(attribute(attributes, "Id")), target);
 }
 
-/* ---- styles: which cells are dates ---- */
-
-/* A format such as [$-409]m/d/yyyy;@ is a date if it has date letters outside quotes and brackets. */
-static bool is_date_format(const char *code)
+/* Reads what the part `of` refers to; "/" is the file as a whole. */
+static int read_relations(struct book *book, const char *of)
 {
+    g_autofree char *name = g_strdup_printf("_rels/%s.rels", strrchr(of, '/') + 1);
+    g_free(book->folder);
+    book->folder = g_path_get_dirname(of);
+    g_autofree char *path = part_name(book->folder, name);
+    return read_part(book, path, begin_relations, end_other, NULL);
+}
+
+static const char *target_of(const struct book *book, const char *relation, const char *usual)
+{
+    const char *target = g_hash_table_lookup(book->targets, relation);
+    return target ? target : usual;
+}
+
+/* ---- styles: which cells are dates, times, or crossed out ---- */
+
+/* A format such as [$-409]m/d/yyyy;@ shows what its letters outside quotes and brackets say.  [h] is a duration. */
+static unsigned code_shows(const char *code)
+{
+    unsigned shows = 0;
     for (; *code; code++) {
+        if (g_ascii_strncasecmp(code, "[h", 2) == 0)
+            shows |= SHOWS_TIME;
         if (*code == '"' || *code == '[') {
-            const char *end = strchr(code + 1, *code == '"' ? '"' : ']');
-            if (!end)
-                return false;
-            code = end;
+            code = strchr(code + 1, *code == '"' ? '"' : ']');
+            if (!code)
+                return 0;
         } else if (*code == '\\' && code[1]) {
             code++;
-        } else if (strchr("yYdD", *code)) {
-            return true;
+        } else if (strchr("yYdDhH", *code)) {
+            shows |= g_ascii_tolower(*code) == 'h' ? SHOWS_TIME : SHOWS_DAY;
         }
     }
-    return false;
+    return shows;
 }
 
-static bool is_date_number(const struct book *book, unsigned long format)
+static unsigned format_shows(const struct book *book, unsigned long format)
 {
-    return (format >= 14 && format <= 17) || format == 22 || (format >= 27 && format <= 31) ||
-           (format >= 34 && format <= 36) || (format >= 50 && format <= 58) ||
-           g_hash_table_contains(book->dates, GUINT_TO_POINTER(format));
+    void *own = NULL;
+    if (g_hash_table_lookup_extended(book->formats, GUINT_TO_POINTER(format), NULL, &own))
+        return GPOINTER_TO_UINT(own);
+    bool is_day = (format >= 14 && format <= 17) || format == 22 ||
+                  (format >= 27 && format <= 31) || (format >= 34 && format <= 36) ||
+                  (format >= 50 && format <= 58);
+    bool is_time = (format >= 18 && format <= 22) || format == 46;
+    return (is_day ? SHOWS_DAY : 0) | (is_time ? SHOWS_TIME : 0);
+}
+
+static unsigned flags_at(const GByteArray *flags, unsigned long place)
+{
+    return place < flags->len ? flags->data[place] : 0;
 }
 
 static void begin_styles(void *context, const char *name, const char **attributes)
@@ -203,22 +264,23 @@ static void begin_styles(void *context, const char *name, const char **attribute
     if (!deeper(book))
         return;
     unsigned long format = strtoul(attribute(attributes, "numFmtId"), NULL, 10);
-    if (is(name, "numFmt") && is_date_format(attribute(attributes, "formatCode")))
-        (void)g_hash_table_add(book->dates, GUINT_TO_POINTER(format));
-    if (is(name, "cellXfs"))
-        book->in_styles = true;
-    if (is(name, "xf") && book->in_styles) {
-        bool is_date = is_date_number(book, format);
-        g_array_append_val(book->formats, is_date);
+    if (book->depth == 2) {
+        book->in_styles = is(name, "cellXfs");
+        book->in_fonts = is(name, "fonts");
+    } else if (book->depth == 3 && is(name, "numFmt")) {
+        (void)g_hash_table_insert(
+            book->formats, GUINT_TO_POINTER(format),
+            GUINT_TO_POINTER(code_shows(attribute(attributes, "formatCode"))));
+    } else if (book->in_fonts && is(name, "font")) {
+        (void)g_byte_array_append(book->fonts, &(guint8){0}, 1);
+    } else if (book->in_fonts && book->fonts->len && is(name, "strike")) {
+        if (!*attribute(attributes, "val") || is_set(attributes, "val"))
+            book->fonts->data[book->fonts->len - 1] = IS_STRUCK;
+    } else if (book->in_styles && is(name, "xf")) {
+        unsigned font = flags_at(book->fonts, strtoul(attribute(attributes, "fontId"), NULL, 10));
+        (void)g_byte_array_append(book->styles,
+                                  &(guint8){(guint8)(format_shows(book, format) | font)}, 1);
     }
-}
-
-static void end_styles(void *context, const char *name)
-{
-    struct book *book = context;
-    book->depth--;
-    if (is(name, "cellXfs"))
-        book->in_styles = false;
 }
 
 /* ---- texts ---- */
@@ -253,12 +315,12 @@ static void end_shared(void *context, const char *name)
     book->takes_text = false;
     if (is(name, "rPh"))
         book->is_phonetic = false;
-    if (!is(name, "si"))
+    if (!is(name, "si") || book->is_bad)
         return;
-    if (book->texts->len == TEXTS_MAX)
-        spoil(book, "has too many texts");
-    else
-        g_ptr_array_add(book->texts, g_strdup(book->text->str));
+    (void)g_string_replace(book->text, "_x000D_", "", 0); /* Excel's carriage return */
+    g_ptr_array_add(book->texts, g_strdup(book->text->str));
+    if (table_spend(book->table, 32, book->error))
+        stop(book);
 }
 
 /* ---- cells ---- */
@@ -289,42 +351,57 @@ static void begin_sheet(void *context, const char *name, const char **attributes
         }
         book->row = number ? (unsigned)number : book->row + 1;
         book->column = (size_t)-1;
-        if (table_row(book->table, book->row, book->error)) {
-            book->is_bad = true;
-            (void)XML_StopParser(book->parser, XML_FALSE);
-        }
+        if (table_row(book->table, book->row, book->error))
+            stop(book);
+        else if (is_set(attributes, "hidden"))
+            table_mark(book->table, WF_TABLE_HIDDEN);
     } else if (is(name, "c")) {
         if (!read_place(attribute(attributes, "r"), &book->column))
             book->column++;
-        (void)snprintf(book->type, sizeof book->type, "%s", attribute(attributes, "t"));
+        (void)g_strlcpy(book->type, attribute(attributes, "t"), sizeof book->type);
         book->style = strtoul(attribute(attributes, "s"), NULL, 10);
+        book->has_string = false;
         (void)g_string_truncate(book->text, 0);
+    } else if (is(name, "is")) { /* some programs write the text as a value too */
+        book->has_string = true;
+        (void)g_string_truncate(book->text, 0);
+    } else if (book->depth == 2 && is(name, "legacyDrawing")) {
+        book->has_comments = true;
     }
     book->is_phonetic = book->is_phonetic || is(name, "rPh");
-    book->takes_text = is(name, "v") || is(name, "t");
+    book->takes_text = is(name, book->has_string ? "t" : "v");
 }
 
-static void write_date(double days, char text[static 40])
+/* Leaves the text as it is for a number that is no day up to the end of 9999. */
+static void write_moment(const struct book *book, double days, char text[static SHOWN_MAX])
 {
-    if (days < 1 || days >= 2958466) /* to the end of 9999 */
+    unsigned shows = flags_at(book->styles, book->style);
+    char day[WF_DATE_TEXT];
+    if (days < 0 || days >= 2958466 - DAYS_TO_1904)
         return;
-    GDateTime *day = g_date_time_new_from_unix_utc(((gint64)days - DAY_OF_1970) * 86400);
-    (void)snprintf(text, 40, "%04d-%02d-%02d", g_date_time_get_year(day),
-                   g_date_time_get_month(day), g_date_time_get_day_of_month(day));
-    g_date_time_unref(day);
+    long minutes = (long)(days * 86400 + 0.5) / 60;
+    if (!(shows & SHOWS_DAY)) {
+        (void)snprintf(text, SHOWN_MAX, "%ld:%02ld", minutes / 60, minutes % 60);
+    } else if (days >= 1) {
+        wf_date_format(
+            (wf_date)(minutes / 1440) - DAY_OF_1970 + (book->has_1904 ? DAYS_TO_1904 : 0), day);
+        (void)snprintf(text, SHOWN_MAX, "%s %ld:%02ld", day, minutes % 1440 / 60, minutes % 60);
+        if (!(shows & SHOWS_TIME) || minutes % 1440 == 0)
+            text[WF_DATE_TEXT - 1] = '\0';
+    }
 }
 
 /* The cell as displayed: its text, its date, or its number without floating-point noise. */
-static const char *shown(const struct book *book, char text[static 40])
+static const char *shown(const struct book *book, char text[static SHOWN_MAX])
 {
     const char *value = book->text->str;
     char *end = NULL;
+    if (book->has_string)
+        return value;
     if (strcmp(book->type, "s") == 0) {
         unsigned long place = strtoul(value, &end, 10);
         return end != value && place < book->texts->len ? book->texts->pdata[place] : "";
     }
-    if (strcmp(book->type, "e") == 0)
-        return "";
     if (strcmp(book->type, "b") == 0)
         return strcmp(value, "1") == 0 ? "yes" : "no";
     if (book->type[0] && strcmp(book->type, "n") != 0)
@@ -332,74 +409,85 @@ static const char *shown(const struct book *book, char text[static 40])
     double number = g_ascii_strtod(value, &end);
     if (end == value || *end || !isfinite(number))
         return value;
-    (void)snprintf(text, 40, "%.15g", number);
-    if (book->style < book->formats->len && g_array_index(book->formats, bool, book->style))
-        write_date(number + (book->has_1904 ? DAYS_TO_1904 : 0), text);
+    (void)snprintf(text, SHOWN_MAX, "%.15g", number);
+    if (flags_at(book->styles, book->style) & (SHOWS_DAY | SHOWS_TIME))
+        write_moment(book, number, text);
     return text;
 }
 
 static void end_sheet(void *context, const char *name)
 {
     struct book *book = context;
-    char number[40] = "";
+    char number[SHOWN_MAX] = "";
     book->depth--;
     book->takes_text = false;
     if (is(name, "rPh"))
         book->is_phonetic = false;
-    if (!is(name, "c") || !book->row)
+    if (!is(name, "c") || !book->row || book->is_bad)
         return;
     const char *text = shown(book, number);
-    if (table_cell(book->table, book->column, wf_bytes_of(text), book->error)) {
-        book->is_bad = true;
-        (void)XML_StopParser(book->parser, XML_FALSE);
-    }
+    if (table_cell(book->table, book->column, wf_bytes_of(text), book->error))
+        stop(book);
+    else if (*text && flags_at(book->styles, book->style) & IS_STRUCK)
+        table_mark(book->table, WF_TABLE_STRUCK);
 }
 
 /* ---- the whole ---- */
 
-static int read_sheet(struct book *book, const struct sheet *sheet)
+/* A fault in one sheet leaves the others usable. */
+static void read_sheets(struct book *book, bool are_hidden)
 {
-    book->relation = sheet->relation;
-    book->path[0] = '\0';
-    book->row = 0;
-    if (read_part(book, "xl/_rels/workbook.xml.rels", false, begin_relations, end_other, NULL))
-        return -1;
-    return read_part(book, book->path, true, begin_sheet, end_sheet, take_text);
-}
-
-/* A cover or a legend has a few lines, and no columns. */
-static bool is_table(struct wf_table *table)
-{
-    size_t wide = 0;
-    table_end(table);
-    for (size_t i = 0; i < wf_table_rows(table) && wide < 2; i++)
-        wide += wf_table_cells(table, i) > 1;
-    return wide == 2;
-}
-
-/* If no sheet has a table, the last one is kept, so that the user can recognize the file. */
-static int choose_sheet(struct book *book)
-{
+    struct wf_error *whole = book->error, fault = {0};
+    book->error = &fault;
     for (guint i = 0; i < book->sheets->len; i++) {
-        const struct sheet *sheet = &g_array_index(book->sheets, struct sheet, i);
-        if (sheet->is_hidden)
+        if (wf_table_sheet(book->table, i)->is_hidden != are_hidden)
             continue;
-        table_clear(book->table);
-        if (read_sheet(book, sheet))
-            return -1;
-        if (is_table(book->table))
-            break;
+        book->row = 0;
+        book->has_comments = false;
+        table_begin(book->table, i);
+        int result = read_part(book, target_of(book, book->sheets->pdata[i], ""), begin_sheet,
+                               end_sheet, take_text);
+        table_end(book->table, result ? fault.text : NULL)->has_comments = book->has_comments;
     }
-    return 0;
+    book->error = whole;
+}
+
+static const char *other_format(const struct book *book, const char *main_part)
+{
+    if (has_part(book, "/content.xml"))
+        return "an OpenDocument file (.ods)";
+    if (has_part(book, "/index/document.iwa") || has_part(book, "/index.zip"))
+        return "a Numbers file";
+    if (has_part(book, "/word/document.xml"))
+        return "a Word document";
+    if (g_str_has_suffix(main_part, ".bin"))
+        return "a binary Excel file (.xlsb)";
+    return has_part(book, main_part) ? NULL : "a zip archive with no workbook";
 }
 
 static int read_book(struct book *book)
 {
-    if (read_part(book, "xl/workbook.xml", false, begin_workbook, end_other, NULL) ||
-        read_part(book, "xl/styles.xml", true, begin_styles, end_styles, NULL) ||
-        read_part(book, "xl/sharedStrings.xml", true, begin_shared, end_shared, take_text))
+    for (zip_int64_t i = 0; i < zip_get_num_entries(book->archive, 0); i++) {
+        const char *name = zip_get_name(book->archive, (zip_uint64_t)i, 0);
+        if (name && strlen(name) <= 200)
+            (void)g_hash_table_insert(book->parts, part_name("/", name),
+                                      GSIZE_TO_POINTER((size_t)i + 1));
+    }
+    if (read_relations(book, "/"))
         return -1;
-    return choose_sheet(book);
+    g_autofree char *main_part = g_strdup(target_of(book, "/officeDocument", "/xl/workbook.xml"));
+    if (other_format(book, main_part))
+        return table_other_format(other_format(book, main_part), book->error);
+    if (read_part(book, main_part, begin_workbook, end_other, NULL) ||
+        read_relations(book, main_part) ||
+        read_part(book, target_of(book, "/styles", "/xl/styles.xml"), begin_styles, end_other,
+                  NULL) ||
+        read_part(book, target_of(book, "/sharedStrings", "/xl/sharedstrings.xml"), begin_shared,
+                  end_shared, take_text))
+        return -1;
+    read_sheets(book, false);
+    read_sheets(book, true);
+    return 0;
 }
 
 static zip_t *open_archive(struct wf_bytes file)
@@ -420,17 +508,24 @@ int table_xlsx(struct wf_bytes file, struct wf_table *table, struct wf_error *er
     if (!book.archive)
         return wf_fail(error, WF_INVALID,
                        "the spreadsheet is damaged or incomplete: save it again");
-    book.sheets = g_array_new(FALSE, FALSE, sizeof(struct sheet));
-    book.formats = g_array_new(FALSE, FALSE, sizeof(bool));
-    book.dates = g_hash_table_new(NULL, NULL);
+    book.parts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    book.targets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    book.formats = g_hash_table_new(NULL, NULL);
+    book.sheets = g_ptr_array_new_with_free_func(g_free);
     book.texts = g_ptr_array_new_with_free_func(g_free);
+    book.styles = g_byte_array_new();
+    book.fonts = g_byte_array_new();
     book.text = g_string_new(NULL);
     int result = read_book(&book);
     (void)g_string_free(book.text, TRUE);
-    (void)g_ptr_array_free(book.texts, TRUE);
-    g_hash_table_destroy(book.dates);
-    (void)g_array_free(book.formats, TRUE);
-    (void)g_array_free(book.sheets, TRUE);
+    g_byte_array_unref(book.fonts);
+    g_byte_array_unref(book.styles);
+    g_ptr_array_unref(book.texts);
+    g_ptr_array_unref(book.sheets);
+    g_hash_table_destroy(book.formats);
+    g_hash_table_destroy(book.targets);
+    g_hash_table_destroy(book.parts);
+    g_free(book.folder);
     zip_discard(book.archive);
     return result;
 }

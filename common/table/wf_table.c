@@ -6,18 +6,37 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum {
+    /* Lists as programs save them unpack to 10 to 20 times their size. */
+    WORK_FREE = 4 << 20,
+    WORK_PER_BYTE = 60,
+    UPLOAD_WORK_MAX = 16 << 20,
+    MARKS_MAX = 64 /* separate accents in a cell */
+};
+
 struct row {
-    unsigned number;
+    unsigned number, marks;
     size_t first, count; /* in `cells` */
     size_t written;      /* cells in the file, including empty ones at the end */
+};
+struct sheet {
+    struct wf_table_sheet shown;
+    size_t first; /* in `rows` */
 };
 struct wf_table {
     GStringChunk *texts;
     GPtrArray *cells;
-    GArray *rows;
+    GArray *rows, *sheets;
+    size_t chosen, work_left;
     unsigned rows_max;
     bool is_csv;
 };
+
+static struct sheet *sheet_at(const struct wf_table *table, size_t sheet)
+{
+    WF_ASSERT(sheet < table->sheets->len);
+    return &g_array_index(table->sheets, struct sheet, sheet);
+}
 
 /* ---- filling ---- */
 
@@ -40,109 +59,225 @@ static struct wf_bytes trim(struct wf_bytes text)
     return text;
 }
 
-/* Drops the last row's trailing empty cells, and the row itself if nothing is left. */
-void table_end(struct wf_table *table)
+int table_spend(struct wf_table *table, size_t bytes, struct wf_error *error)
 {
-    if (!table->rows->len)
-        return;
-    struct row *row = &g_array_index(table->rows, struct row, table->rows->len - 1);
-    row->count = table->cells->len - row->first;
-    while (row->count && !*(const char *)table->cells->pdata[row->first + row->count - 1])
-        row->count--;
-    g_ptr_array_set_size(table->cells, (gint)(row->first + row->count));
-    if (!row->count)
+    bool fits = bytes <= table->work_left;
+    table->work_left = fits ? table->work_left - bytes : 0;
+    return fits ? 0
+                : wf_fail(error, WF_INVALID,
+                          "the file holds too much: copy only the list to a new file");
+}
+
+struct wf_table_sheet *table_add_sheet(struct wf_table *table, const char *name)
+{
+    struct sheet sheet = {.shown.name = g_string_chunk_insert(table->texts, name)};
+    g_array_append_val(table->sheets, sheet);
+    return &sheet_at(table, table->sheets->len - 1)->shown;
+}
+
+void table_begin(struct wf_table *table, size_t sheet)
+{
+    table->chosen = sheet;
+    sheet_at(table, sheet)->first = table->rows->len;
+}
+
+static size_t rows_so_far(const struct wf_table *table)
+{
+    return table->rows->len - sheet_at(table, table->chosen)->first;
+}
+
+static struct row *last_row(const struct wf_table *table)
+{
+    return &g_array_index(table->rows, struct row, table->rows->len - 1);
+}
+
+/* Drops the last row if it is empty. */
+static void end_row(struct wf_table *table)
+{
+    if (rows_so_far(table) > 0 && last_row(table)->count == 0)
         g_array_set_size(table->rows, table->rows->len - 1);
 }
 
-void table_clear(struct wf_table *table)
+struct wf_table_sheet *table_end(struct wf_table *table, const char *fault)
 {
-    g_string_chunk_clear(table->texts);
-    g_ptr_array_set_size(table->cells, 0);
-    g_array_set_size(table->rows, 0);
+    struct sheet *sheet = sheet_at(table, table->chosen);
+    end_row(table);
+    sheet->shown.rows = fault ? 0 : rows_so_far(table);
+    sheet->shown.fault = fault ? g_string_chunk_insert(table->texts, fault) : NULL;
+    return &sheet->shown;
 }
 
 int table_row(struct wf_table *table, unsigned number, struct wf_error *error)
 {
-    table_end(table);
-    if (table->rows->len == table->rows_max)
-        return wf_fail(error, WF_INVALID, "the file has more than %u rows; please split it",
-                       table->rows_max);
+    end_row(table);
     struct row row = {.number = number, .first = table->cells->len};
     g_array_append_val(table->rows, row);
-    return 0;
+    return table_spend(table, sizeof row, error);
+}
+
+void table_mark(struct wf_table *table, enum wf_table_mark mark)
+{
+    last_row(table)->marks |= mark;
+}
+
+/* Accents that are stored apart from their letters, and the parts of Korean syllables. */
+static size_t count_marks(const char *text)
+{
+    size_t marks = 0;
+    for (const char *at = text; *at; at = g_utf8_next_char(at)) {
+        gunichar letter = (unsigned char)*at < 0xcc ? 0 : g_utf8_get_char(at);
+        marks += letter && (g_unichar_combining_class(letter) || letter >> 8 == 0x11);
+    }
+    return marks;
+}
+
+/* Replaces non-breaking spaces and composes accents.  Composing takes time by the square of their number, so it is
+ * charged, and a heap of them stays as it is. */
+static int keep_text(struct wf_table *table, struct wf_bytes bytes, struct wf_error *error)
+{
+    char *text = g_string_chunk_insert_len(table->texts, (const char *)bytes.data,
+                                           (gssize)bytes.length),
+         *to = text;
+    for (const char *at = text; *at; at++) {
+        bool is_blank = at[0] == '\xc2' && at[1] == '\xa0';
+        at += is_blank;
+        *to++ = is_blank ? ' ' : *at;
+    }
+    *to = '\0';
+    size_t marks = count_marks(text);
+    bool composes = marks > 0 && marks <= MARKS_MAX;
+    g_autofree char *whole = composes ? g_utf8_normalize(text, -1, G_NORMALIZE_NFC) : NULL;
+    g_ptr_array_add(table->cells, whole ? g_string_chunk_insert(table->texts, whole) : text);
+    return table_spend(table, bytes.length * (composes ? 16 : 1), error);
 }
 
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, struct wf_error *error)
 {
-    struct row *row = &g_array_index(table->rows, struct row, table->rows->len - 1);
+    struct row *row = last_row(table);
+    size_t whole = text.length;
     row->written = column + 1;
-    text = trim(text);
+    text = whole ? trim(text) : text;
+    if (table_spend(table, sizeof(char *) * (1 + whole - text.length), error))
+        return -1;
     if (!text.length)
         return 0;
+    if (rows_so_far(table) > table->rows_max)
+        return wf_fail(error, WF_INVALID, "the file has more than %u rows; please split it",
+                       table->rows_max);
     if (column >= WF_TABLE_COLUMNS_MAX)
         return wf_fail(error, WF_INVALID, "row %u has more than %d columns", row->number,
                        WF_TABLE_COLUMNS_MAX);
     if (text.length > WF_TABLE_CELL_MAX)
         return wf_fail(error, WF_INVALID, "row %u has a text of more than %d characters",
                        row->number, WF_TABLE_CELL_MAX);
+    if (column < row->count)
+        return wf_fail(error, WF_INVALID, "row %u of the file names a column twice", row->number);
+    if (table_spend(table, sizeof(char *) * (column - row->count), error))
+        return -1;
     while (table->cells->len < row->first + column)
         g_ptr_array_add(table->cells, (gpointer)(uintptr_t) "");
-    if (table->cells->len > row->first + column)
-        return wf_fail(error, WF_INVALID, "row %u of the file names a column twice", row->number);
-    /* Compose accents that are stored separately, and replace non-breaking spaces. */
-    char *whole = g_utf8_normalize((const char *)text.data, (gssize)text.length, G_NORMALIZE_NFC);
-    for (char *blank = whole; blank && (blank = strstr(blank, "\xc2\xa0"));) {
-        *blank++ = ' ';
-        memmove(blank, blank + 1, strlen(blank));
-    }
-    g_ptr_array_add(table->cells, g_string_chunk_insert(table->texts, whole ? whole : ""));
-    g_free(whole);
-    return 0;
+    row->count = column + 1;
+    return keep_text(table, text, error);
 }
 
 /* ---- reading ---- */
 
-static bool begins_with(struct wf_bytes file, const char *bytes, size_t length)
+static bool begins_with(struct wf_bytes file, const char *bytes)
 {
-    return file.length >= length && memcmp(file.data, bytes, length) == 0;
+    return file.length >= strlen(bytes) &&
+           g_ascii_strncasecmp((const char *)file.data, bytes, strlen(bytes)) == 0;
+}
+
+int table_other_format(const char *name, struct wf_error *error)
+{
+    return wf_fail(error, WF_INVALID,
+                   "this is %s: open the list in your spreadsheet program, choose Save As or "
+                   "Export, and pick Excel Workbook (.xlsx)",
+                   name);
+}
+
+/* Some programs name a web page or XML ".xls". */
+static int check_format(struct wf_bytes file, struct wf_error *error)
+{
+    static const struct {
+        const char *start, *name;
+    } formats[] = {{"\xd0\xcf\x11\xe0", "an older Excel file (.xls), or one with a password"},
+                   {"%PDF", "a PDF"},
+                   {"{\\rtf", "a text document (.rtf)"},
+                   {"\x89PNG", "a picture"},
+                   {"\xff\xd8\xff", "a picture"},
+                   {"<?xml", "an XML file"},
+                   {"<!doctype", "a web page"},
+                   {"<html", "a web page"},
+                   {"<table", "a web page"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
+        if (begins_with(file, formats[i].start))
+            return table_other_format(formats[i].name, error);
+    }
+    return 0;
 }
 
 static int read_any(struct wf_bytes file, struct wf_table *table, struct wf_error *error)
 {
     struct wf_buffer text = {0};
-    if (begins_with(file, "PK\x03\x04", 4))
+    if (begins_with(file, "PK\x03\x04"))
         return table_xlsx(file, table, error);
-    if (begins_with(file, "\xd0\xcf\x11\xe0", 4))
-        return wf_fail(error, WF_INVALID,
-                       "this spreadsheet has the old format (xls) or a password: save it as .xlsx "
-                       "without a password");
-    if (begins_with(file, "%PDF", 4))
-        return wf_fail(error, WF_INVALID, "this is a PDF: save the list as .xlsx or .csv");
     table->is_csv = true;
-    int result = table_text(file, &text, error);
-    if (!result)
-        result = table_csv(wf_buffer_bytes(&text), table, error);
+    (void)table_add_sheet(table, "");
+    bool fails = check_format(file, error) || table_text(file, &text, error) ||
+                 check_format(trim(wf_buffer_bytes(&text)), error) ||
+                 table_csv(wf_buffer_bytes(&text), table, error);
+    (void)table_end(table, NULL);
     wf_buffer_fini(&text);
-    return result;
+    return fails ? -1 : 0;
 }
 
-static int read_table(struct wf_bytes file, unsigned rows_max, struct wf_table **result,
-                      struct wf_error *error)
+/* A cover or a legend has a few lines, and no columns. */
+static bool is_table(const struct wf_table *table)
+{
+    size_t wide = 0;
+    for (size_t i = 0; i < wf_table_rows(table) && wide < 2; i++)
+        wide += wf_table_cells(table, i) > 1;
+    return wide == 2;
+}
+
+/* If no sheet has a table or a fault, one with any rows is chosen, so that the user can recognize the file. */
+static int choose_first(struct wf_table *table, struct wf_error *error)
+{
+    const char *fault = NULL;
+    size_t any = table->sheets->len;
+    for (size_t i = 0; i < wf_table_sheets(table); i++) {
+        const struct wf_table_sheet *sheet = wf_table_sheet(table, i);
+        wf_table_choose(table, i);
+        if (sheet->is_hidden)
+            continue;
+        if (is_table(table))
+            return 0;
+        fault = fault ? fault : sheet->fault;
+        any = sheet->rows ? i : any;
+    }
+    table->chosen = any;
+    return fault || any == table->sheets->len
+               ? wf_fail(error, WF_INVALID, "%s", fault ? fault : "the file has no rows")
+               : 0;
+}
+
+static int read_table(struct wf_bytes file, unsigned rows_max, size_t work_max,
+                      struct wf_table **result, struct wf_error *error)
 {
     struct wf_table *table = calloc(1, sizeof *table);
     WF_ASSERT(table);
     table->texts = g_string_chunk_new(64 * 1024);
     table->cells = g_ptr_array_new();
     table->rows = g_array_new(FALSE, FALSE, sizeof(struct row));
-    *result = table;
+    table->sheets = g_array_new(FALSE, FALSE, sizeof(struct sheet));
     table->rows_max = rows_max;
-    int status = read_any(file, table, error);
-    table_end(table);
-    if (!status && !table->rows->len)
-        status = wf_fail(error, WF_INVALID, "the file has no rows");
-    if (status)
-        wf_table_free(result);
-    return status;
+    table->work_left = MIN(work_max, WORK_FREE + WORK_PER_BYTE * file.length);
+    *result = table;
+    if (read_any(file, table, error) == 0 && choose_first(table, error) == 0)
+        return 0;
+    wf_table_free(result);
+    return -1;
 }
 
 static int check_size(size_t size, size_t most, struct wf_error *error)
@@ -157,7 +292,13 @@ int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error
     *table = NULL;
     return check_size(file.length, WF_TABLE_FILE_MAX, error)
                ? -1
-               : read_table(file, WF_TABLE_ROWS_MAX, table, error);
+               : read_table(file, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX, table, error);
+}
+
+int wf_table_read_upload(struct wf_bytes file, unsigned rows_max, struct wf_table **table,
+                         struct wf_error *error)
+{
+    return read_table(file, rows_max, UPLOAD_WORK_MAX, table, error);
 }
 
 static int load(const char *path, size_t most, struct wf_buffer *bytes, struct wf_error *error)
@@ -177,26 +318,29 @@ static int load(const char *path, size_t most, struct wf_buffer *bytes, struct w
     return result;
 }
 
-static int read_path(const char *path, size_t bytes_max, unsigned rows_max, struct wf_table **table,
+static int read_path(const char *path, bool is_large, struct wf_table **table,
                      struct wf_error *error)
 {
     struct wf_buffer bytes = {0};
     *table = NULL;
-    int result = load(path, bytes_max, &bytes, error);
-    if (!result)
-        result = read_table(wf_buffer_bytes(&bytes), rows_max, table, error);
+    int result = load(path, is_large ? WF_TABLE_LARGE_FILE_MAX : WF_TABLE_FILE_MAX, &bytes, error);
+    if (!result && is_large)
+        result = read_table(wf_buffer_bytes(&bytes), WF_TABLE_LARGE_ROWS_MAX,
+                            (size_t)16 * WF_TABLE_LARGE_FILE_MAX, table, error);
+    else if (!result)
+        result = wf_table_read(wf_buffer_bytes(&bytes), table, error);
     wf_buffer_fini(&bytes);
     return result;
 }
 
 int wf_table_read_file(const char *path, struct wf_table **table, struct wf_error *error)
 {
-    return read_path(path, WF_TABLE_FILE_MAX, WF_TABLE_ROWS_MAX, table, error);
+    return read_path(path, false, table, error);
 }
 
 int wf_table_read_large(const char *path, struct wf_table **table, struct wf_error *error)
 {
-    return read_path(path, WF_TABLE_LARGE_FILE_MAX, WF_TABLE_LARGE_ROWS_MAX, table, error);
+    return read_path(path, true, table, error);
 }
 
 int wf_table_read_text(const char *path, struct wf_buffer *text, struct wf_error *error)
@@ -220,20 +364,48 @@ void wf_table_free(struct wf_table **result)
     g_string_chunk_free(table->texts);
     (void)g_ptr_array_free(table->cells, TRUE);
     (void)g_array_free(table->rows, TRUE);
+    (void)g_array_free(table->sheets, TRUE);
     free(table);
 }
 
 /* ---- asking ---- */
 
+size_t wf_table_sheets(const struct wf_table *table)
+{
+    return table->sheets->len;
+}
+
+const struct wf_table_sheet *wf_table_sheet(const struct wf_table *table, size_t sheet)
+{
+    return &sheet_at(table, sheet)->shown;
+}
+
+size_t wf_table_chosen(const struct wf_table *table)
+{
+    return table->chosen;
+}
+
+void wf_table_choose(struct wf_table *table, size_t sheet)
+{
+    WF_ASSERT(sheet < table->sheets->len);
+    table->chosen = sheet;
+}
+
 static const struct row *row_at(const struct wf_table *table, size_t row)
 {
-    WF_ASSERT(row < table->rows->len);
-    return &g_array_index(table->rows, struct row, row);
+    const struct sheet *sheet = sheet_at(table, table->chosen);
+    WF_ASSERT(row < sheet->shown.rows);
+    return &g_array_index(table->rows, struct row, sheet->first + row);
 }
 
 size_t wf_table_rows(const struct wf_table *table)
 {
-    return table->rows->len;
+    return wf_table_sheet(table, wf_table_chosen(table))->rows;
+}
+
+bool wf_table_has_mark(const struct wf_table *table, size_t row, enum wf_table_mark mark)
+{
+    return (row_at(table, row)->marks & mark) != 0;
 }
 
 unsigned wf_table_row_number(const struct wf_table *table, size_t row)

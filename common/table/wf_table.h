@@ -2,8 +2,11 @@
  * Windows-1252, or a spreadsheet (xlsx).  The result is rows of trimmed UTF-8 text; the caller decides what
  * the columns mean.
  *
- * From a spreadsheet, it takes the first visible sheet with at least two rows of several cells.  A cell
- * formatted as a date becomes YYYY-MM-DD.  Empty rows are left out; the others keep their row numbers. */
+ * A table shows one sheet at a time, at first the first visible one with at least two rows of several cells.  A
+ * cell formatted as a date becomes YYYY-MM-DD, and a time or a duration H:MM.  Empty rows are left out; the others
+ * keep their row numbers.
+ *
+ * What a file unpacks to is limited by its own size, so a small file cannot take much time or memory. */
 #ifndef WF_TABLE_H
 #define WF_TABLE_H
 
@@ -24,7 +27,10 @@ struct wf_table; /* owned by the caller */
 /* WF_INVALID names the row, and what to do: no table, too large, damaged, protected, another format. */
 int wf_table_read(struct wf_bytes file, struct wf_table **table,
                   struct wf_error *error) WF_MUST_CHECK;
-/* The same from a path.  WF_CONFIG: it cannot be opened. */
+/* The same for a program that serves others meanwhile: it stops at `rows_max`, and unpacks less. */
+int wf_table_read_upload(struct wf_bytes file, unsigned rows_max, struct wf_table **table,
+                         struct wf_error *error) WF_MUST_CHECK;
+/* wf_table_read from a path.  WF_CONFIG: it cannot be opened. */
 int wf_table_read_file(const char *path, struct wf_table **table,
                        struct wf_error *error) WF_MUST_CHECK;
 /* The same with the LARGE limits, for data sets. */
@@ -36,9 +42,24 @@ void wf_table_free(struct wf_table **table);
 int wf_table_read_text(const char *path, struct wf_buffer *text,
                        struct wf_error *error) WF_MUST_CHECK;
 
+struct wf_table_sheet {
+    const char *name;  /* "" for a CSV file */
+    const char *fault; /* why it cannot be read, or NULL */
+    size_t rows;
+    bool is_hidden, has_comments;
+};
+size_t wf_table_sheets(const struct wf_table *table);
+const struct wf_table_sheet *wf_table_sheet(const struct wf_table *table, size_t sheet);
+size_t wf_table_chosen(const struct wf_table *table);
+void wf_table_choose(struct wf_table *table, size_t sheet);
+
+/* The rest is about the chosen sheet. */
 size_t wf_table_rows(const struct wf_table *table);
 /* The number that a spreadsheet shows, from 1. */
 unsigned wf_table_row_number(const struct wf_table *table, size_t row);
+/* How a spreadsheet sets a row apart.  STRUCK: the text of a cell is crossed out. */
+enum wf_table_mark { WF_TABLE_HIDDEN = 1, WF_TABLE_STRUCK = 2 };
+bool wf_table_has_mark(const struct wf_table *table, size_t row, enum wf_table_mark mark);
 /* How many cells the row has, up to the last that is not empty. */
 size_t wf_table_cells(const struct wf_table *table, size_t row);
 /* Whether a CSV row ends before `cells` cells, counting empty ones.  Spreadsheet rows are never short. */

@@ -260,6 +260,31 @@ START_TEST(endorsements_are_known_by_many_names)
 }
 END_TEST
 
+START_TEST(letters_after_a_name_are_no_part_of_it)
+{
+    static const char *const names[][2] = {{"Jane Dorrow, MSW, LICSW, IMH-E®", "Jane Dorrow"},
+                                           {"Kim Mockup, Ph.D.", "Kim Mockup"},
+                                           {"Kim Mockup MEd LPC-S", "Kim Mockup"},
+                                           {"Kim Mockup (LCSW)", "Kim Mockup"},
+                                           {"Kim Mockup, OTR/L, XYZQ", "Kim Mockup"},
+                                           {"Lee Sample, Jr., MD", "Lee Sample, Jr."},
+                                           {"Lee Sample III", "Lee Sample III"},
+                                           {"Sample, Blake, MA", "Sample, Blake"},
+                                           {"Sample, MJ", "Sample, MJ"},
+                                           {"DE LA PRUEBA, ANA", "DE LA PRUEBA, ANA"},
+                                           {"Van Sample, JoAnn", "Van Sample, JoAnn"},
+                                           {"Wei Li Ma", "Wei Li Ma"},
+                                           {"MSW", "MSW"},
+                                           {"", ""}};
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        import_name_bare(names[i][0], said, sizeof said);
+        ck_assert_str_eq(said, names[i][1]);
+    }
+    import_name_bare("Zoë", said, 4);
+    ck_assert_str_eq(said, "Zo");
+}
+END_TEST
+
 /* tests/unit/lists: one list of three people, as programs and people save it. */
 START_TEST(every_way_of_saving_gives_the_same_people)
 {
@@ -362,6 +387,7 @@ int main(void)
     tcase_add_loop_test(lists, a_list_is_read_or_asks, 0, (int)(sizeof cases / sizeof cases[0]));
     tcase_add_test(lists, every_way_of_saving_gives_the_same_people);
     tcase_add_test(lists, endorsements_are_known_by_many_names);
+    tcase_add_test(lists, letters_after_a_name_are_no_part_of_it);
     Suite *suite = suite_create("import_list");
     tcase_add_test(lists, a_form_for_hours_names_each_fault);
     tcase_add_test(lists, amounts_and_kinds_of_hours_are_read_or_asked_about);

@@ -17,7 +17,9 @@ static const char *rows_of(struct wf_table *table)
     size_t length = 0;
     said[0] = '\0';
     for (size_t i = 0; i < wf_table_rows(table); i++) {
-        length += (size_t)snprintf(said + length, sizeof said - length, "%s%u:", i ? "/" : "",
+        length += (size_t)snprintf(said + length, sizeof said - length, "%s%s%s%u:", i ? "/" : "",
+                                   wf_table_has_mark(table, i, WF_TABLE_HIDDEN) ? "hidden " : "",
+                                   wf_table_has_mark(table, i, WF_TABLE_STRUCK) ? "struck " : "",
                                    wf_table_row_number(table, i));
         for (size_t c = 0; c < wf_table_cells(table, i); c++)
             length += (size_t)snprintf(said + length, sizeof said - length, "%s%s", c ? "|" : "",
@@ -78,7 +80,8 @@ static const struct {
          "ELF\0\1\2\3\4\5\6\7\x80",
          "! this is not a table"),
     TEXT("%PDF-1.7", "! this is a PDF"),
-    TEXT("\xd0\xcf\x11\xe0\xa1\xb1", "! this spreadsheet has the old format"),
+    TEXT("\xd0\xcf\x11\xe0\xa1\xb1", "! this is an older Excel file (.xls)"),
+    TEXT("\xef\xbb\xbf <HTML><table>", "! this is a web page"),
     TEXT("PK\x03\x04 and no more", "! the spreadsheet is damaged"),
 #undef TEXT
 };
@@ -103,10 +106,12 @@ END_TEST
     "<Relationship Id='r2' Target='/xl/two.xml'/></Relationships>"
 #define STYLES                                                                                     \
     "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='[$-409]mmm\\ d;@'/>"                  \
-    "<numFmt numFmtId='165' formatCode='0.0\" days\"'/></numFmts><cellStyleXfs><xf "               \
+    "<numFmt numFmtId='165' formatCode='0.0\" "                                                    \
+    "days\"'/></numFmts><fonts><font/><font><strike/></font></fonts><cellStyleXfs><xf "            \
     "numFmtId='14'/>"                                                                              \
     "</cellStyleXfs><cellXfs><xf numFmtId='0'/><xf numFmtId='14'/><xf numFmtId='164'/>"            \
-    "<xf numFmtId='165'/></cellXfs></styleSheet>"
+    "<xf numFmtId='165'/><xf numFmtId='20'/><xf numFmtId='22'/><xf "                               \
+    "fontId='1'/></cellXfs></styleSheet>"
 #define SHARED                                                                                     \
     "<sst><si><t>a</t></si><si><r><t>No</t></r><r><t xml:space='preserve'>ël </t></r>"            \
     "<rPh><t>x</t></rPh></si></sst>"
@@ -118,22 +123,17 @@ static void add_part(zip_t *archive, const char *name, const char *text)
     ck_assert_int_ge(zip_file_add(archive, name, source, 0), 0);
 }
 
-/* With `one` as the first sheet, `two` as the second. */
-static const char *read_book(const char *settings, const char *one, const char *two)
+/* `parts`: names and texts by turns, then NULL. */
+static const char *read_parts(const char *const *parts)
 {
-    char path[] = "/tmp/endorse-table-XXXXXX", book[400];
+    char path[] = "/tmp/endorse-table-XXXXXX";
     struct wf_table *table = NULL;
     int fd = mkstemp(path);
     ck_assert_int_ge(fd, 0);
     zip_t *archive = zip_open(path, ZIP_TRUNCATE, NULL);
     ck_assert_ptr_nonnull(archive);
-    (void)snprintf(book, sizeof book, MAIN, settings);
-    add_part(archive, "xl/workbook.xml", book);
-    add_part(archive, "xl/_rels/workbook.xml.rels", RELATIONS);
-    add_part(archive, "xl/styles.xml", STYLES);
-    add_part(archive, "xl/sharedStrings.xml", SHARED);
-    add_part(archive, "xl/worksheets/one.xml", one);
-    add_part(archive, "xl/two.xml", two);
+    for (; *parts; parts += 2)
+        add_part(archive, parts[0], parts[1]);
     ck_assert_int_eq(zip_close(archive), 0);
     error = (struct wf_error){0};
     int result = wf_table_read_file(path, &table, &error);
@@ -142,6 +142,17 @@ static const char *read_book(const char *settings, const char *one, const char *
         return rows_of(table);
     (void)snprintf(said, sizeof said, "! %s", error.text);
     return said;
+}
+#define READ_PARTS(...) read_parts((const char *const[]){__VA_ARGS__, NULL})
+
+/* With `one` as the first sheet, `two` as the second. */
+static const char *read_book(const char *settings, const char *one, const char *two)
+{
+    char book[400];
+    (void)snprintf(book, sizeof book, MAIN, settings);
+    return READ_PARTS("xl/workbook.xml", book, "xl/_rels/workbook.xml.rels", RELATIONS,
+                      "xl/styles.xml", STYLES, "xl/sharedStrings.xml", SHARED,
+                      "xl/worksheets/one.xml", one, "xl/two.xml", two);
 }
 
 #define SHEET(rows) "<worksheet><sheetData>" rows "</sheetData></worksheet>"
@@ -164,7 +175,58 @@ START_TEST(cells_are_what_the_person_sees)
             "<x:c><x:v>0.30000000000000004</x:v></x:c></x:row><x:row><x:c><x:v>1E3</x:v></x:c>"
             "<x:c t='s'><x:v>7</x:v></x:c><x:c><x:v>2</x:v></x:c></x:row></x:worksheet>",
             ""),
-        "1:2024-03-04|45355|yes||0.3/2:1000||2");
+        "1:2024-03-04|45355|yes|#REF!|0.3/2:1000||2");
+    ck_assert_str_eq(
+        read_book("<workbookPr date1904='1'/><extLst><ext><x15:workbookPr/></ext></extLst>", TWO,
+                  ""),
+        "3:|a|Noël/5:|2028-03-05|in");
+    ck_assert_str_eq(
+        read_book("",
+                  SHEET("<row><c s='4'><v>0.0625</v></c><c s='5'><v>45355.75</v></c></row>"
+                        "<row hidden='1'><c t='inlineStr'><v>a</v><is><t>a</t></is></c>"
+                        "<c t='inlineStr'><is><t>b</t></is><v>b</v></c></row>"
+                        "<row><c s='6'><v>1</v></c></row>"),
+                  ""),
+        "1:1:30|2024-03-04 18:00/hidden 2:a|b/struck 3:1");
+}
+END_TEST
+
+START_TEST(parts_are_found_where_other_programs_put_them)
+{
+    ck_assert_str_eq(
+        READ_PARTS("_rels\\.rels",
+                   "<R><Relationship Id='r1' Type='a/officeDocument' Target='Book/Main.xml'/></R>",
+                   "book\\main.xml", MAIN, "book\\_rels\\main.xml.rels",
+                   "<R><Relationship Id='r2' Target='../one.xml'/><Relationship Id='r3' "
+                   "Type='a/sharedStrings' Target='./words.xml'/></R>",
+                   "book\\words.xml", SHARED, "one.xml", TWO),
+        "3:|a|Noël/5:|45355.75|in");
+    ck_assert_ptr_nonnull(strstr(READ_PARTS("content.xml", "<a/>"), "(.ods): open the list"));
+    ck_assert_ptr_nonnull(strstr(READ_PARTS("Index/Document.iwa", "a"), "a Numbers file"));
+    ck_assert_ptr_nonnull(strstr(READ_PARTS("list.csv", "a,b"), "a zip archive"));
+}
+END_TEST
+
+/* Each unpacks to thousands of times its size: by one long text, by far columns, or by nothing at all. */
+START_TEST(a_small_file_cannot_unpack_to_much)
+{
+    static const char *const rows[] = {"<row><c t='s'><v>0</v></c></row>",
+                                       "<row><c r='IV1'><v>0</v></c></row>", "<row/>"};
+    struct wf_buffer text = {0}, sheet = {0};
+    wf_buffer_text(&text, "<sst><si><t>");
+    for (int i = 0; i < 1500; i++)
+        wf_buffer_text(&text, "word ");
+    wf_buffer_text(&text, "</t></si></sst>");
+    wf_buffer_text(&sheet, "<worksheet>");
+    while (sheet.length < (_i < 2 ? 1 << 17 : 1 << 20))
+        wf_buffer_text(&sheet, rows[_i]);
+    wf_buffer_text(&sheet, "</worksheet>");
+    ck_assert_str_eq(READ_PARTS("xl/workbook.xml", MAIN, "xl/_rels/workbook.xml.rels", RELATIONS,
+                                "xl/sharedStrings.xml", wf_buffer_string(&text), "xl/two.xml",
+                                wf_buffer_string(&sheet)),
+                     "! the file holds too much: copy only the list to a new file");
+    wf_buffer_fini(&text);
+    wf_buffer_fini(&sheet);
 }
 END_TEST
 
@@ -210,6 +272,8 @@ int main(void)
                         (int)(sizeof texts / sizeof texts[0]));
     tcase_add_test(tables, cells_are_what_the_person_sees);
     tcase_add_test(tables, what_is_made_to_hurt_is_refused);
+    tcase_add_test(tables, parts_are_found_where_other_programs_put_them);
+    tcase_add_loop_test(tables, a_small_file_cannot_unpack_to_much, 0, 3);
     tcase_add_test(tables, limits_are_said);
     Suite *suite = suite_create("table_file");
     suite_add_tcase(suite, tables);

@@ -293,8 +293,9 @@ static void judge_days(const struct reading *reading, struct import_row *row)
 
 static const char *person_key(const struct reading *reading, const struct import_row *row)
 {
-    char name[200], email[260], key[500];
-    import_plain(row->name, name, sizeof name);
+    char bare[200], name[200], email[260], key[500];
+    import_name_bare(row->name, bare, sizeof bare);
+    import_plain(bare, name, sizeof name);
     (void)snprintf(email, sizeof email, "%.254s", row->email);
     for (char *at = email; *at; at++)
         *at = g_ascii_tolower(*at);
@@ -425,12 +426,17 @@ static void read_row(struct reading *reading, size_t at)
                              .email = cell(reading, at, IMPORT_EMAIL),
                              .given_id = cell(reading, at, IMPORT_ID),
                              .place = at,
+                             .phone = "",
+                             .postal = "",
+                             .title = "",
                              .provider = "",
                              .why = ""};
     if (is_no_person(reading, at, row.name))
         return;
     if (is_listed(reading->answers->left_out, row.number))
         import_leave_out(&row, TEXT_OUT_ASKED);
+    else if (wf_table_has_mark(reading->table, at, WF_TABLE_HIDDEN))
+        import_leave_out(&row, TEXT_OUT_HIDDEN);
     else if (!*row.name)
         import_leave_out(&row, TEXT_OUT_NAMELESS);
     if (!row.is_left_out && reading->answers->kind != IMPORT_ENDORSEMENTS) {

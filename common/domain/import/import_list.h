@@ -30,6 +30,18 @@ enum import_topic {
     IMPORT_TOPIC_COUNT
 };
 
+/* What the list says of an endorsement.  Rows of other standings are left out or asked about. */
+enum import_standing { IMPORT_ACTIVE = 0, IMPORT_LAPSED, IMPORT_INACTIVE, IMPORT_EMERITUS };
+
+/* What the list says that a payment is for.  Payments for other things are left out or asked about. */
+enum import_purpose {
+    IMPORT_FOR_UNSAID = 0,
+    IMPORT_FOR_RENEWAL,
+    IMPORT_FOR_LATE,
+    IMPORT_FOR_REINSTATEMENT,
+    IMPORT_FOR_APPLICATION
+};
+
 /* What a column holds.  meaning: as --column names it. */
 #define IMPORT_COLUMNS(X)                                                                          \
     X(NAME, "name")                                                                                \
@@ -78,6 +90,11 @@ struct import_row { /* texts live as long as the list and its table */
     char id[WF_ID_MAX + 1];              /* the person's ID, set by import_person_decide */
     int32_t category, age_line;
     wf_date endorsed, until;
+    enum import_standing standing;
+    wf_date member_until;       /* 0: none */
+    const char *phone, *postal; /* "" where there is none */
+    const char *title; /* of a training, or a payment's reference; "" where there is none */
+    enum import_purpose purpose;
     wf_date on;         /* of a payment, or the first day of hours */
     int32_t hundredths; /* of hours, or of the currency */
     enum import_topic topic;
@@ -142,6 +159,10 @@ const char *import_column_meaning(enum import_column column);
 bool import_column_is_of(enum import_column column, enum import_kind kind);
 /* The first needed column that the list lacks, or IMPORT_COLUMN_COUNT. */
 enum import_column import_column_missing(const struct import_list *list, enum import_kind kind);
+
+/* import_names.c: names as people write them. */
+/* The name without the letters after it: "Jane Dorrow, MSW, IMH-E" -> "Jane Dorrow". */
+void import_name_bare(const char *name, char *bare, size_t size);
 
 /* import_words.c: what people write in cells. */
 /* Lower-case letters and digits alone: "E-mail Address" -> "emailaddress". */

@@ -90,7 +90,7 @@ static int read_file(struct wf_bytes file, struct trial *trial)
 {
     if (file.length == 0)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_CHOOSE_FILE);
-    if (wf_table_read(file, &trial->table, &trial->error))
+    if (wf_table_read_upload(file, PEOPLE_BULK_MAX + 1, &trial->table, &trial->error))
         return -1;
     size_t rows = wf_table_rows(trial->table);
     if (rows > 1 && rows <= PEOPLE_BULK_MAX + 1)
