@@ -115,6 +115,9 @@ struct wf_rules {
     int (*open)(const struct wf_config *config, const char *folder, void **rules,
                 struct wf_error *error);
     const char *(*digest)(const void *rules);
+    /* Reads into the block what the store adds to the files.  Nothing is decided or answered before that, or
+     * more than a second after it.  NULL: the files are all. */
+    int (*amend)(struct wf_store *store, void *rules, struct wf_error *error);
 };
 
 /* ---- aggregates that wait for longer than they should ---- */

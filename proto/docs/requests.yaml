@@ -547,6 +547,8 @@ shapes:
     editions    string[]        All editions.
     timeZone    string          The time zone in which days begin and end.
     currency    string          The currency of all fees.
+    howToPay?   string          How to pay, in the association's own words. It is today's, whatever the day.
+    payUrl?     string          The page on which to pay.
     ageLines    AgeLine[]       The age ranges on offer.
     raterRoles  RaterRole[]     The roles that a rater can have.
     ethics?     CodeOfEthics    The code that applicants sign.

@@ -198,6 +198,23 @@ static void write_argument(const char *value, const char *locale, struct wf_buff
                          **line ? wf_in(locale, *line) : "");
 }
 
+/* It follows the list that asks for the fee, so that an association's own email texts have it too. */
+static void add_how_to_pay(const struct mail_look *look, const struct effect_mail *mail,
+                           const char *argument, struct wf_buffer *list)
+{
+    const struct wf_paying *paying = &look->branding.paying;
+    bool is_owed = false;
+    for (int32_t i = 0; i < mail->argument_count; i++)
+        is_owed |= strcmp(mail->arguments[i].name, "owes-fee") == 0;
+    if (!is_owed || !g_str_has_prefix(argument, "missing") || !(paying->text[0] || paying->link[0]))
+        return;
+    wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_HOW_TO_PAY));
+    if (paying->text[0])
+        wf_buffer_format(list, "\n%s", paying->text);
+    if (paying->link[0])
+        wf_buffer_format(list, "\n%s", paying->link);
+}
+
 static void add_arguments(const struct mail_letter *letter, struct mail_filled *filled)
 {
     const char *locale = letter->look->locale;
@@ -206,6 +223,7 @@ static void add_arguments(const struct mail_letter *letter, struct mail_filled *
         bool is_opened = letter->words && strcmp(argument->name, "sealed-words") == 0;
         write_argument(is_opened ? letter->words : value_in(locale, &filled->mail, argument),
                        locale, &filled->texts[filled->count]);
+        add_how_to_pay(letter->look, &filled->mail, argument->name, &filled->texts[filled->count]);
         filled->values[filled->count++].name = is_opened ? "words" : argument->name;
     }
 }
@@ -257,7 +275,7 @@ static void write_html(const struct mail_look *look, struct mail_filled *filled,
 {
     bool is_form = filled->mail.link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_PURPOSE_UNSPECIFIED;
     struct wf_buffer trusted = {0};
-    wf_buffer_text(&trusted, template_of(look)->body);
+    wf_buffer_format(&trusted, "%s %s", template_of(look)->body, look->branding.paying.link);
     for (size_t i = 0; i < filled->count; i++) {
         if (i == VALUE_WEBSITE || g_str_has_suffix(filled->values[i].name, "link"))
             wf_buffer_format(&trusted, " %s", filled->values[i].value);

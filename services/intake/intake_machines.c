@@ -18,6 +18,9 @@
 #include "reader_codec.h"
 #include "staff_log.h"
 #include "watcher_codec.h"
+#include "wf_arena.h"
+
+#include "endorse/v1/events.pb-c.h"
 
 #include <string.h>
 
@@ -34,7 +37,7 @@ static const struct {
     {&portal_machine, portal_decode, false},     {&watcher_machine, watcher_decode, false},
     {&listing_machine, listing_decode, false},   {&request_key_machine, request_key_decode, false},
     {&paper_machine, paper_decode, true},        {&reader_machine, reader_decode, true},
-    {&operator_machine, operator_decode, true},
+    {&operator_machine, operator_decode, true},  {&fees_machine, fees_decode, false},
 };
 
 /* These are addressed to an aggregate but change nothing; intake_service.c lists their answers. */
@@ -42,7 +45,7 @@ static bool is_question(enum wf_message message)
 {
     return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
            message == WF_MESSAGE_CHECK_VIEW || message == WF_MESSAGE_UNBLIND_VIEW ||
-           message == WF_MESSAGE_WORDING_ASKED;
+           message == WF_MESSAGE_WORDING_ASKED || message == WF_MESSAGE_FEES_ASKED;
 }
 
 /* The seal steps that seal_and_check() runs first. */
@@ -56,6 +59,21 @@ static int seal_and_check(void *service, const struct wf_event_meta *meta, struc
     else if (own_seals[meta->message](service, meta, payload, kept, error))
         return -1;
     return person_check(service, meta, payload, kept, error);
+}
+
+/* Earlier releases did not count a reinstatement fee toward the processing fee, and their journals lack the mark. */
+static int seal_fee(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                    struct wf_buffer *kept, struct wf_error *error)
+{
+    Endorse__V1__FeePaid *fee = endorse__v1__fee_paid__unpack(NULL, payload.length, payload.data);
+    (void)service;
+    (void)meta;
+    if (!fee)
+        return wf_fail(error, WF_INVALID, "payload is no FeePaid");
+    fee->covers_return = fee->kind == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT;
+    wf_pack(&fee->base, kept);
+    endorse__v1__fee_paid__free_unpacked(fee, NULL);
+    return 0;
 }
 
 static bool fill(struct wf_handler *handler, enum wf_message message)
@@ -82,6 +100,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->decode = application_decode_essay;
         handler->seal = application_seal_essay;
     }
+    if (message == WF_MESSAGE_FEE_PAID)
+        handler->seal = seal_fee;
     if (message == WF_MESSAGE_APPLICATION_ERASED)
         handler->seal = erasure_destroy_application;
     if (message == WF_MESSAGE_WATCH_ASKED)

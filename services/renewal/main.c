@@ -81,7 +81,7 @@ int main(int argc, char **argv)
         .open = open_renewal,
         .close = close_renewal,
         .policy = policy,
-        .rules = &wf_policy_rules,
+        .rules = &wf_policy_rules_with_fees,
         .use_rules = use_rules,
     };
     return wf_program_main(&domain, argc, argv);

@@ -2,13 +2,14 @@
  * Dates travel as YYYY-MM-DD, so that the courier can move a deadline when a letter is late.  SPEC 6. */
 #include "standing_service.h"
 
+#include "standing_rules.h"
 #include "wf_json.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 
 #include "standing_texts.def"
 
-enum { ARGUMENTS_MAX = 8 };
+enum { ARGUMENTS_MAX = 10 };
 
 struct letter {
     const struct standing_case *at;
@@ -57,15 +58,19 @@ static void put_items(struct letter *letter, struct standing_items items)
     standing_items_say(&items, needs, argument(letter, "missing-items"));
     if (needs->length == 0)
         wf_buffer_text(needs, TEXT_NOTHING);
+    if (items.has_fee)
+        put_text(letter, "owes-fee", "yes");
 }
 
 /* ---- renewals ---- */
 
 static void put_late_fee(struct letter *letter)
 {
-    const struct wf_edition *edition =
-        standing_edition(letter->at->association, letter->mail->cycle_due);
-    put_money(letter, "late-fee", edition, edition->renewal_late_fee_minor);
+    const struct standing_case *at = letter->at;
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date due = letter->mail->cycle_due;
+    put_money(letter, "late-fee", standing_edition(at->association, due),
+              standing_late_fee(&view, due));
 }
 
 /* Never asks for anything by a day that has passed: after the due date, the deadline is the last late day. */

@@ -1,6 +1,7 @@
 /* What the staff workspace, the terminal, and the renewal page ask of renewal.  SPEC 4.3. */
 #include "standing_roster.h"
 
+#include "wf_fees.h"
 #include "wf_views.h"
 #include "wf_worker.h"
 
@@ -134,6 +135,8 @@ static void tally_entry(void *person, void *item, void *context)
 static json_t *dates_json(const struct tally *tally)
 {
     const struct wf_edition *edition = standing_edition(tally->roster->at.association, tally->due);
+    struct wf_fee_case fees = {&tally->roster->at.association->fees, edition,
+                               wf_fee_cycle_begins(edition, tally->due), tally->roster->at.today};
     json_t *reminders = json_array();
     wf_date opens = wf_policy_window_opens(edition, tally->due);
     wf_date due = MAX(tally->due, tally->in_time_until);
@@ -146,7 +149,7 @@ static json_t *dates_json(const struct tally *tally)
                      opens == WF_NO_DATE ? 0 : opens, "reminders", reminders, "listedUntil",
                      MAX(wf_policy_listed_until(edition, tally->due), tally->listed_until),
                      "lastDay", MAX(wf_policy_grace_end(edition, tally->due), tally->last_day),
-                     "lateFee", (json_int_t)edition->renewal_late_fee_minor);
+                     "lateFee", (json_int_t)wf_fee_of(&fees, WF_FEE_LATE, 0).minor);
 }
 
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)

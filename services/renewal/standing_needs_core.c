@@ -2,6 +2,8 @@
  * arrived.  SPEC 2.7. */
 #include "standing_rules.h"
 
+#include "wf_fees.h"
+
 #include <string.h>
 
 bool standing_is_open(const struct standing_designation *one, wf_date due)
@@ -27,14 +29,35 @@ struct fee {
     wf_date in_time_until;
 };
 
-/* Designations that renew together pay one fee, the highest. */
-static int64_t fee_owed(const struct standing_work *work, const struct standing_designation *one,
-                        const struct wf_edition *edition)
+/* A renewal keeps the fees of the day it opened.  Where there is no window, a form can open it early. */
+static struct wf_fee_case fee_case(const struct standing_work *work, wf_date due)
 {
-    int64_t most = edition->categories[one->category].renewal_fee_minor;
+    const struct wf_edition *edition = standing_edition(work->association, due);
+    struct wf_fee_case at = {&work->association->fees, edition, wf_fee_cycle_begins(edition, due),
+                             work->today};
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        const struct standing_term *term = one->term.due == due ? &one->term : &one->last;
+        if (term->due == due && term->renewal_on != 0 && term->renewal_on < at.began)
+            at.began = term->renewal_on;
+    }
+    return at;
+}
+
+int64_t standing_late_fee(const struct standing_work *work, wf_date due)
+{
+    struct wf_fee_case at = fee_case(work, due);
+    return wf_fee_of(&at, WF_FEE_LATE, 0).minor;
+}
+
+/* Designations that renew together pay one fee, the highest. */
+static int64_t fee_owed(const struct standing_work *work, const struct standing_designation *one)
+{
+    struct wf_fee_case at = fee_case(work, one->term.due);
+    int64_t most = wf_fee_of(&at, WF_FEE_RENEWAL, one->category).minor;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *other = &work->after->designations[i];
-        int64_t owed = edition->categories[other->category].renewal_fee_minor;
+        int64_t owed = wf_fee_of(&at, WF_FEE_RENEWAL, other->category).minor;
         if (standing_is_open(other, one->term.due) && owed > most)
             most = owed;
     }
@@ -44,10 +67,9 @@ static int64_t fee_owed(const struct standing_work *work, const struct standing_
 static struct fee fee_of(const struct standing_work *work, const struct standing_designation *one)
 {
     wf_date due = one->term.due;
-    const struct wf_edition *edition = standing_edition(work->association, due);
     wf_date last_day = standing_last_day(work, due);
-    struct fee fee = {.owed = fee_owed(work, one, edition),
-                      .late = edition->renewal_late_fee_minor,
+    struct fee fee = {.owed = fee_owed(work, one),
+                      .late = standing_late_fee(work, due),
                       .in_time_until = standing_in_time_until(work, due)};
     for (int32_t i = 0; i < work->after->payment_count; i++) {
         const struct standing_payment *payment = &work->after->payments[i];

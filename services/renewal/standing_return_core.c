@@ -1,6 +1,8 @@
 /* Reinstatement after a lapse, a leave, or a lifted sanction.  SPEC 2.10. */
 #include "standing_rules.h"
 
+#include "wf_fees.h"
+
 #include <string.h>
 
 static bool can_return(const struct standing_designation *one)
@@ -48,22 +50,22 @@ static int32_t training_owed(const struct standing *standing, const struct wf_ed
 }
 
 /* The processing fee pays for handling a reinstatement, so a return from leave does not owe it. */
-static int64_t fee_owed(const struct standing *standing, const struct wf_edition *edition)
+static int64_t fee_owed(const struct standing *standing, const struct wf_fee_case *at)
 {
     int64_t processing = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
-        int64_t fee = edition->categories[one->category].processing_fee_minor;
+        int64_t fee = wf_fee_of(at, WF_FEE_PROCESSING, one->category).minor;
         if (can_return(one) && fee > processing)
             processing = fee;
     }
-    bool owes_processing = edition->reinstate_processing_fee && !is_from_leave(standing);
-    return edition->reinstate_fee_minor + (owes_processing ? processing : 0);
+    bool owes_processing = at->edition->reinstate_processing_fee && !is_from_leave(standing);
+    return wf_fee_of(at, WF_FEE_REINSTATEMENT, 0).minor + (owes_processing ? processing : 0);
 }
 
-static int64_t fee_missing(const struct standing *standing, const struct wf_edition *edition)
+static int64_t fee_missing(const struct standing *standing, const struct wf_fee_case *at)
 {
-    int64_t missing = fee_owed(standing, edition);
+    int64_t missing = fee_owed(standing, at);
     wf_date since = standing_out_since(standing);
     for (int32_t i = 0; i < standing->payment_count; i++) {
         const struct standing_payment *payment = &standing->payments[i];
@@ -128,13 +130,14 @@ struct standing_return standing_return_needs(const struct standing_policy *polic
     struct standing_work work = standing_view(policy, standing, today);
     wf_date asked_on = standing->return_on != 0 ? standing->return_on : today;
     const struct wf_edition *edition = wf_policy_edition(work.association, asked_on);
+    struct wf_fee_case fees = {&work.association->fees, edition, asked_on, today};
     struct standing_return needs = {.edition = edition,
                                     .is_by_application = standing->return_on == 0 &&
                                                          standing->phase != STANDING_LEAVE &&
                                                          is_by_application(edition),
                                     .training_needed = training_owed(standing, edition),
                                     .training = standing_training_of_a_year(&work),
-                                    .fee_missing_minor = fee_missing(standing, edition)};
+                                    .fee_missing_minor = fee_missing(standing, &fees)};
     unsigned missing = needs.fee_missing_minor > 0 ? WF_NEED_FEE : 0;
     if (edition->code_of_ethics && standing->cycle.ethics_on == 0)
         missing |= WF_NEED_ETHICS;

@@ -61,6 +61,8 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
 /* The renewal uses up the payments through this day; 0 if it was free. */
 wf_date standing_paid_until(const struct standing_work *work,
                             const struct standing_designation *one);
+/* What being late adds to the renewal that is due on a day. */
+int64_t standing_late_fee(const struct standing_work *work, wf_date due);
 /* A mail about the designations that owe something for the renewal due on a day; NULL: none does. */
 struct standing_mail *standing_cycle_mail(struct standing_work *work,
                                           enum standing_template template, wf_date due);

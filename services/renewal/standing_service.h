@@ -56,6 +56,7 @@ enum { STANDING_ITEMS_MAX = STANDING_DESIGNATIONS_MAX };
 struct standing_items {
     struct wf_buffer rows[STANDING_ITEMS_MAX];
     size_t count;
+    bool has_fee;
 };
 /* Appends the items as "a, b, and c" and as "- a" on a line each (unless `lines` is NULL), and frees them. */
 void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,

@@ -123,6 +123,7 @@ static void list_fee(struct standing_items *items, const struct standing_case *a
                      const struct wf_edition *edition, const Endorse__V1__JudgedRule *gap,
                      const char *text)
 {
+    items->has_fee |= gap != NULL;
     if (gap != NULL)
         wf_say(
             item(items), gap->have > 0 ? TEXT_FEE_REST : text,

@@ -201,7 +201,7 @@ START_TEST(spec_5_lapse_drops_the_entry_in_the_same_plan)
     const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "standing-lapsed");
     ck_assert_str_eq(mail->to_person_id, "p1");
-    ck_assert_uint_eq(mail->n_arguments, 5);
+    ck_assert_uint_eq(mail->n_arguments, 6);
     ck_assert_str_eq(mail->arguments[0]->value, "Infant Family Specialist (IFS)");
     ck_assert_str_eq(mail->arguments[1]->name, "lapsed_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2026-02-01");
@@ -234,7 +234,8 @@ START_TEST(spec_6_mails_say_what_is_missing)
     ck_assert_str_eq(note->about, "opened");
     const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "renewal-opened");
-    ck_assert_uint_eq(mail->n_arguments, 7);
+    ck_assert_uint_eq(mail->n_arguments, 8);
+    ck_assert_str_eq(mail->arguments[4]->name, "owes-fee");
     ck_assert_str_eq(mail->arguments[1]->name, "due_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2025-12-31");
     ck_assert_str_eq(mail->arguments[2]->name, "needs");

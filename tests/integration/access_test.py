@@ -100,7 +100,9 @@ def routes():
         found |= {f"staff {each} {path}" for each in {"FORM": ["GET", "POST"], "STAFF_GET": ["GET"]}.get(method, ["POST"])}
     forms = re.findall(r'^FORM\("(?!paper)(.*?)"', source("staff/files/files_forms.def"), re.MULTILINE)
     acts = re.findall(r'^(?:FORM|UNDO)\("(.*?)"', source("staff/people/people_forms.def"), re.MULTILINE)
-    for route, names in ("staff POST /A/applications/{}/do/{}", forms), ("staff POST /A/people/{}/{}", acts):
+    fees = re.findall(r'^FORM\("(.*?)"', source("staff/association/association_forms.def"), re.MULTILINE)
+    for route, names in (("staff POST /A/applications/{}/do/{}", forms), ("staff POST /A/people/{}/{}", acts),
+                         ("staff POST /A/more/fees/{}", fees)):
         assert names, f"the forms of {route} have moved"
         found = found - {route} | {route.removesuffix("{}") + name for name in names}
     return found

@@ -20,8 +20,8 @@ APPLICATION = "services/intake/application/application"
 JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "erasure_requested.requested_on",
                 "reviewer_withdrawn.reason", "appeal_requested.requested_on", "renewal_withdrawn.reason",
                 "standing_change_withdrawn.reason", "person_joined.reason", "import_withdrawn.reason"}
-# Operators' reasons for acts on the installation itself.
-ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_revoke"}
+# Reasons for acts on the installation itself, or on an association's fees.
+ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_revoke", "fees_set", "fees_withdrawn", "paying_set"}
 # Names that the pages of applications read of a form, not of a view.
 OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", "is_reason", "is_text", "is_words"}
 # Names that the pages of people read of a search, of a joined record's pointer, and of their own list of acts.

@@ -4,6 +4,7 @@
  * review, a category with an exam beside one without. */
 #include "application_judge.h"
 #include "application_script.h"
+#include "wf_fees.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -338,6 +339,37 @@ START_TEST(reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings)
 }
 END_TEST
 
+START_TEST(a_reinstatement_fee_pays_for_all_that_a_return_costs)
+{
+    struct wf_edition *edition = &script.book->associations[0].editions[0];
+    edition->reinstate_fee_minor = 2500;
+    edition->reinstate_processing_fee = true;
+    edition->categories[1].processing_fee_minor = 10000;
+    again("return FA One p1 2026-03-01; fee f1 reinstatement 2000; fee f2 reinstatement 10499");
+    assert_result(REQUIREMENT_PROCESSING_FEE, 10000, 9999, false);
+    again("return FA One p1 2026-03-01; fee f1 reinstatement 2500; fee f2 reinstatement 10000");
+    assert_result(REQUIREMENT_PROCESSING_FEE, 10000, 10000, true);
+    script.state.fees[0].covers_return = false; /* as an earlier release stored it */
+    assert_result(REQUIREMENT_PROCESSING_FEE, 10000, 10000, true);
+    script.state.fees[1].covers_return = false;
+    assert_result(REQUIREMENT_PROCESSING_FEE, 10000, 0, false);
+}
+END_TEST
+
+START_TEST(an_application_keeps_the_fees_of_its_registration)
+{
+    struct wf_association *association = &script.book->associations[0];
+    association->judged_by = WF_JUDGED_BY_SUBMISSION;
+    association->editions[0].categories[1].registration_fee_minor = 1500;
+    /* From February 3, 2026, and set a month before. */
+    ck_assert(wf_fees_take(&association->fees, "1 20487 20456 0 USD 1/0=9900"));
+    again("register FA One p1 2026-02-02");
+    assert_result(REQUIREMENT_REGISTRATION_FEE, 1500, 0, false);
+    again("register FA One p1 2026-02-03");
+    assert_result(REQUIREMENT_REGISTRATION_FEE, 9900, 0, false);
+}
+END_TEST
+
 START_TEST(registration_must_come_long_enough_before)
 {
     script.book->associations[0].editions[0].register_lead_days = 28;
@@ -525,6 +557,8 @@ int main(void)
     tcase_add_test(tests, a_vetted_rater_counts_like_an_endorsed_one_while_it_holds);
     tcase_add_test(tests, a_rating_is_valid_to_its_instant);
     tcase_add_test(tests, reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings);
+    tcase_add_test(tests, a_reinstatement_fee_pays_for_all_that_a_return_costs);
+    tcase_add_test(tests, an_application_keeps_the_fees_of_its_registration);
     tcase_add_test(tests, registration_must_come_long_enough_before);
     tcase_add_test(tests, a_sanction_comes_first_and_no_fee_is_asked);
     tcase_add_test(tests, only_a_return_needs_the_statement_on_sanctions);

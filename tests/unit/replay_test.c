@@ -95,7 +95,7 @@ static void show(const void *state, struct wf_buffer *json)
 static struct wf_machine machine;
 static struct wf_handler handlers[8];
 static struct wf_domain domain;
-static const struct wf_rules rules = {rules_open, rules_digest};
+static const struct wf_rules rules = {rules_open, rules_digest, NULL};
 
 static void make_domain(void)
 {

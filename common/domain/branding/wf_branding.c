@@ -50,6 +50,8 @@ static void take_detail(void *context, struct wf_bytes member, struct wf_bytes v
 #define BRANDING_FIELD(number, field, place) {#field, branding->place, sizeof branding->place},
 #include "wf_branding_fields.def"
 #undef BRANDING_FIELD
+        {"pay-text", branding->paying.text, sizeof branding->paying.text},
+        {"pay-link", branding->paying.link, sizeof branding->paying.link},
         {"logo", branding->logo, sizeof branding->logo}};
     for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
         if (is(member, places[i].name))

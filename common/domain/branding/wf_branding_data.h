@@ -14,11 +14,17 @@ enum wf_inactive_list {
     WF_INACTIVE_LIST_HIDDEN
 };
 
+/* How to pay, in the association's own words.  Both may be "". */
+struct wf_paying {
+    char text[501], link[301];
+};
+
 struct wf_branding {
     char name[96];
     struct wf_contact contact;
-    char reply_to[255]; /* the contact's email unless another is set; "" if there is neither */
-    char language[3];   /* "en" or "es", for people who chose none; "": their browser's */
+    struct wf_paying paying; /* kept by the machine of the fees */
+    char reply_to[255];      /* the contact's email unless another is set; "" if there is neither */
+    char language[3];        /* "en" or "es", for people who chose none; "": their browser's */
     /* "#17605a", or both "" for the product's own.  `color` is readable as text on a light page and under
      * white text; `dark_color` is its tint for a dark page, under dark text. */
     char color[WF_COLOR], dark_color[WF_COLOR];

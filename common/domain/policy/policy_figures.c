@@ -1,6 +1,8 @@
 /* The figures of the files, each with its origin.  A test checks that they match the book that decides. */
 #include "policy_layers.h"
 #include "policy_plain.h"
+#include "wf_fees.h"
+#include "wf_say.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,11 +10,40 @@
 struct walk {
     const struct wf_policy_files *files;
     const struct wf_policy_source *own;
+    const struct wf_association *association; /* NULL: only what the files say */
     const char *currency;
     wf_date on;
     wf_policy_figure_f *each;
     void *context;
 };
+
+void wf_policy_files_amend(struct wf_policy_files *files, const char *association,
+                           const struct wf_fees *fees)
+{
+    const struct wf_association *found = wf_policy_association(&files->book, association);
+    if (found != NULL)
+        files->book.associations[found - files->book.associations].fees = *fees;
+}
+
+static void amend(const struct walk *walk, struct wf_policy_figure *figure)
+{
+    enum wf_fee_kind kind = wf_fee_of_key(figure->key);
+    if (kind == 0 || walk->association == NULL)
+        return;
+    struct wf_fee_case at =
+        wf_fee_case_on(walk->association, &walk->association->fees, kind, walk->on);
+    struct wf_fee fee = wf_fee_of(&at, kind, figure->category);
+    if (fee.by == NULL)
+        return;
+    figure->is_of_workspace = true;
+    figure->file = "";
+    figure->line = 0;
+    wf_date_format(fee.by->from, figure->edition);
+    (void)g_snprintf(figure->value, sizeof figure->value, "%s %s", fee.by->currency,
+                     wf_hundredths(fee.minor, "", ""));
+    (void)g_snprintf(figure->source, sizeof figure->source, "set in the workspace; change %d",
+                     fee.by->number);
+}
 
 static void tell(const struct walk *walk, const struct wf_policy_source *source, cfg_t *section,
                  const char *edition, const struct wf_policy_key *key, int category)
@@ -34,6 +65,7 @@ static void tell(const struct walk *walk, const struct wf_policy_source *source,
         wf_policy_source_comment(source, figure.line, figure.source, sizeof figure.source);
     wf_policy_plain_value(key, cfg_getopt(section, key->name), walk->currency, figure.value,
                           sizeof figure.value);
+    amend(walk, &figure);
     walk->each(walk->context, &figure);
 }
 
@@ -64,6 +96,7 @@ int wf_policy_figures(const struct wf_policy_files *files, const char *associati
     const struct wf_edition *edition = wf_policy_edition(found, on);
     struct walk walk = {.files = files,
                         .own = &files->own[found - files->book.associations],
+                        .association = found,
                         .currency = edition->currency,
                         .on = edition->from > on ? edition->from : on,
                         .each = each,

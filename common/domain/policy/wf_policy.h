@@ -227,6 +227,29 @@ struct wf_contact {
     char application_url[301], new_application_url[301], renewal_url[301];
 };
 
+/* The numbers of the protocol's FeeKind. */
+enum wf_fee_kind {
+    WF_FEE_REGISTRATION = 1,
+    WF_FEE_PROCESSING,
+    WF_FEE_RENEWAL,
+    WF_FEE_LATE,
+    WF_FEE_REINSTATEMENT,
+    WF_FEE_KINDS
+};
+
+/* Fees that were set in the workspace.  They win over the files, and only wf_fees.h reads them. */
+enum { WF_FEE_CHANGES_MAX = 64, WF_FEE_KEPT = -1 };
+struct wf_fee_change {
+    int32_t number;                     /* from 1, in the order in which they were set */
+    wf_date from, set_on, withdrawn_on; /* 0: not withdrawn */
+    char currency[4];
+    int32_t minor[WF_FEE_KINDS][WF_CATEGORIES]; /* or WF_FEE_KEPT; category 0 stands for all */
+};
+struct wf_fees {
+    int32_t count;
+    struct wf_fee_change changes[WF_FEE_CHANGES_MAX]; /* by `from`, then by number */
+};
+
 enum wf_language { WF_LANGUAGE_OF_BROWSER, WF_LANGUAGE_ENGLISH, WF_LANGUAGE_SPANISH };
 enum wf_namesakes { WF_NAMESAKES_BY_DATE, WF_NAMESAKES_BY_PLACE, WF_NAMESAKES_BY_NUMBER };
 
@@ -251,9 +274,10 @@ struct wf_association {
     int32_t keep_ratings_months, keep_files_months; /* from an application's end; 0: no limit */
     int32_t edition_count;
     struct wf_edition editions[WF_EDITIONS_MAX]; /* by date, earliest first */
+    struct wf_fees fees; /* empty unless the book comes from wf_policy_rules_with_fees */
 };
 
-/* About 1.5 MB: allocate it with calloc; only the pages of associations that exist are touched. */
+/* About 2 MB: allocate it with calloc; only the pages of associations that exist are touched. */
 struct wf_policy_book {
     int32_t count;
     char digest[WF_POLICY_DIGEST + 1];                       /* of all files that were read */
@@ -348,5 +372,7 @@ int wf_policy_open(const char *folder, struct wf_policy_book **book,
 
 /* For wf_domain.rules: the policies in the setting policy_dir, as a struct wf_policy_book. */
 extern const struct wf_rules wf_policy_rules;
+/* The same for a program that judges fees.  Its Redis user must be able to read WF_FEES_INDEX. */
+extern const struct wf_rules wf_policy_rules_with_fees;
 
 #endif

@@ -13,6 +13,9 @@ int wf_policy_files_open(const char *folder, struct wf_policy_files **files,
                          struct wf_error *error) WF_MUST_CHECK;
 void wf_policy_files_close(struct wf_policy_files **files);
 const struct wf_policy_book *wf_policy_files_book(const struct wf_policy_files *files);
+/* The association's figures then show these fees where they win over the files. */
+void wf_policy_files_amend(struct wf_policy_files *files, const char *association,
+                           const struct wf_fees *fees);
 
 /* One value, and where it comes from. */
 struct wf_policy_figure {
@@ -26,7 +29,9 @@ struct wf_policy_figure {
     const char *file;    /* "MassAIMH.conf", or "network.conf" where it is inherited */
     char edition[16];    /* the one of that file which gives it; empty if is_association */
     int line;
-    char source[160]; /* the comment beside it: "[MI-POL2]", "assumed"; empty: it has none */
+    bool
+        is_of_workspace; /* a fee that was set there: no file, no line, and its first day as edition */
+    char source[160];    /* the comment beside it: "[MI-POL2]", "assumed"; empty: it has none */
 };
 /* Borrowed for the call. */
 typedef void wf_policy_figure_f(void *context, const struct wf_policy_figure *figure);

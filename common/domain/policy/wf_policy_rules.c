@@ -1,7 +1,9 @@
 /* The one place where a running program reads the associations' policies. */
 #include "wf_config.h"
 #include "wf_domain.h"
-#include "wf_policy.h"
+#include "wf_fees.h"
+
+#include <glib.h>
 
 static int open_book(const struct wf_config *config, const char *folder, void **rules,
                      struct wf_error *error)
@@ -18,4 +20,44 @@ static const char *digest(const void *rules)
     return ((const struct wf_policy_book *)rules)->digest;
 }
 
-const struct wf_rules wf_policy_rules = {open_book, digest};
+struct reading {
+    struct wf_fees *fees;
+    bool is_broken;
+};
+
+static void take_change(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    struct reading *reading = context;
+    g_autofree char *line = g_strndup((const char *)value.data, value.length);
+    (void)member;
+    reading->is_broken |= !line || !wf_fees_take(reading->fees, line);
+}
+
+static int read_fees(struct wf_store *store, struct wf_association *association,
+                     struct wf_error *error)
+{
+    g_autofree char *name = g_strconcat(WF_FEES_INDEX, association->id, NULL);
+    g_autofree struct wf_fees *fees = g_new0(struct wf_fees, 1);
+    struct reading reading = {.fees = fees};
+    if (wf_store_hash_of(store, WF_INTAKE, wf_partition(association->id), name, take_change,
+                         &reading, error))
+        return -1;
+    if (reading.is_broken)
+        return wf_fail(error, WF_BROKEN, "the index %s cannot be read", name);
+    if (fees->count > 0 || association->fees.count > 0) /* spares the pages of an empty list */
+        association->fees = *fees;
+    return 0;
+}
+
+static int add_fees(struct wf_store *store, void *rules, struct wf_error *error)
+{
+    struct wf_policy_book *book = rules;
+    int result = 0;
+    wf_store_begin_walk(store);
+    for (int32_t i = 0; !result && i < book->count; i++)
+        result = read_fees(store, &book->associations[i], error);
+    return wf_store_end_walk(store, result, error);
+}
+
+const struct wf_rules wf_policy_rules = {open_book, digest, NULL};
+const struct wf_rules wf_policy_rules_with_fees = {open_book, digest, add_fees};

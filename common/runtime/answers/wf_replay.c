@@ -194,6 +194,8 @@ static int begin(struct wf_worker *worker, const Endorse__V1__Replay *wanted,
         result = wf_fail(error, WF_INVALID, "%s", wf_pool_text(&worker->pool, error->text));
     else if (!wanted->folder[0] && !replay->one.kind[0])
         result = wf_fail(error, WF_INVALID, "folder: which other rules to compare with");
+    else
+        result = wf_rules_amend(worker, replay->rules, error);
     if (result)
         wf_replay_end(worker);
     else

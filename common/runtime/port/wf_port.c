@@ -235,6 +235,16 @@ int wf_store_hash(struct wf_store *store, unsigned partition, const char *name,
     return store->ops->hash(store, partition, name, each, context, error);
 }
 
+int wf_store_hash_of(struct wf_store *store, enum wf_service owner, unsigned partition,
+                     const char *name, wf_store_hash_f *each, void *context, struct wf_error *error)
+{
+    enum wf_service own = store->service;
+    store->service = owner; /* adapters make their keys from it */
+    int result = wf_store_hash(store, partition, name, each, context, error);
+    store->service = own;
+    return result;
+}
+
 int wf_store_zset(struct wf_store *store, unsigned partition, const char *name, int64_t from,
                   size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error)
 {

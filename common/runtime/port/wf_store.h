@@ -214,6 +214,10 @@ typedef void wf_store_hash_f(void *context, struct wf_bytes member, struct wf_by
 /* Members that change during the call may be given twice. */
 int wf_store_hash(struct wf_store *store, unsigned partition, const char *name,
                   wf_store_hash_f *each, void *context, struct wf_error *error) WF_MUST_CHECK;
+/* The same for a hash of another service, which this one's user must be allowed to read. */
+int wf_store_hash_of(struct wf_store *store, enum wf_service owner, unsigned partition,
+                     const char *name, wf_store_hash_f *each, void *context,
+                     struct wf_error *error) WF_MUST_CHECK;
 /* Members with score >= from, lowest first, at most limit. */
 typedef void wf_store_zset_f(void *context, struct wf_bytes member, int64_t score);
 int wf_store_zset(struct wf_store *store, unsigned partition, const char *name, int64_t from,

@@ -173,6 +173,7 @@ struct wf_worker {
     /* the rules in force: since when, and what is wrong with newer ones ("": nothing) */
     void *rules;
     wf_time rules_since;
+    wf_time amended_at; /* business time, so that a sandbox's jump makes it stale */
     char rules_error[200];
     struct wf_replay *replay;              /* the one under way, or NULL */
     const struct wf_ask_in *asking;        /* being answered; NULL once it waits for old lines */

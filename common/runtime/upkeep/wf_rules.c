@@ -12,12 +12,29 @@ void wf_rules_swap(struct wf_worker *worker, void **rules)
     *rules = old;
 }
 
+int wf_rules_amend(struct wf_worker *worker, void *rules, struct wf_error *error)
+{
+    const struct wf_rules *kind = worker->domain->rules;
+    return rules && kind->amend ? kind->amend(worker->store, rules, error) : 0;
+}
+
+int wf_rules_turn(struct wf_worker *worker, struct wf_error *error)
+{
+    bool has_work = worker->work_count || worker->ask_count;
+    if (!has_work || llabs(worker->business - worker->amended_at) < WF_SECOND)
+        return 0;
+    worker->amended_at = worker->business;
+    return wf_rules_amend(worker, worker->rules, error);
+}
+
 /* The rules change last, because that cannot fail: either all files take effect, or none. */
 static int read_files(struct wf_worker *worker, bool with_others, struct wf_error *error)
 {
     const struct wf_domain *domain = worker->domain;
     void *rules = NULL;
     int status = domain->rules ? domain->rules->open(worker->config, NULL, &rules, error) : 0;
+    if (!status && worker->store && !worker->is_store_lost) /* otherwise resuming does it */
+        status = wf_rules_amend(worker, rules, error);
     if (!status && with_others)
         status = domain->reload(worker->service, error);
     if (!status && rules)

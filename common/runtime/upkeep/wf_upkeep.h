@@ -16,6 +16,10 @@ int wf_hold_accept(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHE
 
 /* ---- wf_rules.c ---- */
 int wf_rules_open(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+/* Adds what the store has to a block of rules: those in force, new ones, or those of a replay. */
+int wf_rules_amend(struct wf_worker *worker, void *rules, struct wf_error *error) WF_MUST_CHECK;
+/* Before a turn's work: amends the rules in force again if that is due. */
+int wf_rules_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 /* Puts these in force, and gives those that were. */
 void wf_rules_swap(struct wf_worker *worker, void **rules);
 /* Reads anew what may change without a restart; -1: what was in force stays so. */

@@ -1,6 +1,9 @@
 /* endorsectl policy show: the rules of an association on a date, as a page. */
 #include "command_policy.h"
 
+#include "ctl_installation.h"
+#include "wf_fees.h"
+
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -16,6 +19,8 @@ static void print_row(const json_t *row)
     char place[64] = "not set";
     if (line)
         (void)snprintf(place, sizeof place, "%s:%lld", wf_text_in(row, "file"), line);
+    else if (!wf_text_in(row, "file")[0])
+        (void)snprintf(place, sizeof place, "workspace");
     bool is_long =
         strcmp(wf_text_in(row, "key"), "disclaimer") == 0 && strlen(value) > 2 * VALUE_WIDTH;
     (void)printf("  %-*s  %-*.*s%s  %-*s  %-10s  %s\n", WORDS_WIDTH, wf_text_in(row, "words"),
@@ -113,6 +118,25 @@ static bool is_category(const char *name)
     return false;
 }
 
+/* Without an installation the files are all there is.  One that does not answer may know other fees. */
+static void add_fees(struct ctl *ctl, struct wf_policy_files *files, const char *association)
+{
+    struct wf_error error = {0};
+    struct wf_fees fees = {0};
+    if (!wf_policy_association(wf_policy_files_book(files), association) ||
+        ctl_installation_read(ctl, &error) < 0)
+        return;
+    const json_t *kept =
+        ctl_view(ctl, WF_MESSAGE_FEES_ASKED, ctl_address(WF_INTAKE, "fees", association),
+                 association, 0, json_object(), &error);
+    const json_t *changes = json_object_get(kept, "changes");
+    if (!kept)
+        ctl_prose(stderr, 0, TEXT_POLICY_FEES_UNKNOWN);
+    for (size_t i = 0; i < json_array_size(changes); i++)
+        (void)wf_fees_take(&fees, wf_text_in(json_array_get(changes, i), "line"));
+    wf_policy_files_amend(files, association, &fees);
+}
+
 int ctl_policy_show(struct ctl *ctl)
 {
     struct wf_error error = {0};
@@ -128,6 +152,8 @@ int ctl_policy_show(struct ctl *ctl)
     json_t *rows = json_array();
     int result = wf_policy_files_open(folder, &files, &error);
     page.files = files;
+    if (!result)
+        add_fees(ctl, files, page.association);
     if (!result)
         result = ctl_policy_rows(files, page.association, page.on, rows, &error);
     if (!result && ctl->json)

@@ -65,6 +65,19 @@ static void put_need(const struct renewal *renewal, json_t *model, const char *n
                       missing > 0 ? wf_money(renewal->page->web.locale, currency, missing) : ""));
 }
 
+static void put_paying(const struct renewal *renewal, json_t *model)
+{
+    const struct wf_paying *paying =
+        &gateway_branding(renewal->page->gateway, renewal->association)->paying;
+    g_auto(GStrv) texts = g_strsplit(paying->text, "\n", 0);
+    if (!renew_lacks(renewal, "renewal-fee") || !(paying->text[0] || paying->link[0]))
+        return;
+    json_t *lines = json_array();
+    for (char **text = texts; *text; text++)
+        (void)json_array_append_new(lines, json_string(*text));
+    wf_put(model, "paying", json_pack("{s:o s:s}", "lines", lines, "pay_link", paying->link));
+}
+
 static void put_hours_needed(const struct renewal *renewal, json_t *model)
 {
     const struct wf_value rules[] = {{"training", TEXT_RENEW_ALL_TRAINING},
@@ -202,6 +215,7 @@ void renew_show_overview(struct renewal *renewal)
     put_entries(renewal, model);
     put_signing(renewal, model);
     put_need(renewal, model, "fee", "renewal-fee");
+    put_paying(renewal, model);
     put_need(renewal, model, "membership", "membership");
     put_need(renewal, model, "audit", "audit");
     wf_put_flag(model, "has_confirmations",

@@ -97,6 +97,7 @@ DECODING(fee, FeePaid)
     is->fee.amount_minor = from->amount_minor;
     PAYLOAD_DATE(reader, is->fee.paid_on, from, paid_on);
     is->fee.refunded_on = WF_NO_DATE;
+    is->fee.covers_return = from->covers_return;
 }
 DECODING(education, EducationAdded)
 {

@@ -91,6 +91,10 @@ static void put_missing(struct draft *draft)
     }
     requirements_say_missing(draft->state, &list, &draft->text);
     put_text(draft, "missing");
+    for (int32_t i = 0; i < list.count; i++) {
+        if (!list.results[i].met && requirement_row(list.results[i].id)->of == REQUIREMENT_OF_FEES)
+            put(draft, "owes-fee", "yes");
+    }
 }
 
 /* Only for associations that review on set dates. */

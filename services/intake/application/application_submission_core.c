@@ -29,6 +29,7 @@ static bool judge_by(const struct application_work *work, wf_date submitted, wf_
     struct requirement_case rules = {.book = work->policy->book,
                                      .ethics = work->policy->ethics,
                                      .on = on,
+                                     .today = application_today(work),
                                      .category = work->after->registration.category};
     memset(list, 0, sizeof *list);
     rules.association = application_association(work);

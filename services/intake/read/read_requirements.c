@@ -6,8 +6,10 @@
 #include "intake_service.h"
 #include "outcome_plan.h"
 #include "requirements_words.h"
+#include "wf_branding.h"
 #include "wf_category_names.h"
 #include "wf_ethics.h"
+#include "wf_fees.h"
 
 #include <glib.h>
 
@@ -16,6 +18,7 @@ struct rules {
     const struct wf_association *association;
     wf_date on, renewal_due;
     const struct wf_edition *edition, *renewing; /* in force on those two days */
+    struct wf_branding branding;
 };
 
 /* In a policy, 0 means no limit. */
@@ -45,8 +48,8 @@ static json_t *requirements_json(const struct rules *rules, int32_t category)
     struct requirement_list list;
     json_t *judged = json_object(), *rows = json_array();
     empty->registration = registration_for(rules, category);
-    if (application_judge_on(rules->policy, empty, rules->on, wf_time_from_utc_date(rules->on),
-                             &list))
+    wf_time midnight = wf_policy_midnight(rules->policy->book, rules->association, rules->on);
+    if (application_judge_on(rules->policy, empty, rules->on, midnight, &list))
         requirements_tell(judged, empty, &list, 0);
     const json_t *results = json_object_get(judged, "requirements");
     for (size_t i = 0; i < json_array_size(results); i++) {
@@ -81,22 +84,16 @@ static json_t *names_json(const struct rules *rules, int32_t category)
 
 static json_t *fees_json(const struct rules *rules, int32_t category)
 {
-    const struct wf_category_policy *own = &rules->edition->categories[category];
-    const int64_t amounts[] = {
-        [ENDORSE__V1__FEE_KIND__FEE_REGISTRATION] = own->registration_fee_minor,
-        [ENDORSE__V1__FEE_KIND__FEE_PROCESSING] = own->processing_fee_minor,
-        [ENDORSE__V1__FEE_KIND__FEE_RENEWAL] =
-            rules->renewing->categories[category].renewal_fee_minor,
-        [ENDORSE__V1__FEE_KIND__FEE_LATE] = rules->renewing->renewal_late_fee_minor,
-        [ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT] = rules->edition->reinstate_fee_minor,
-    };
     json_t *fees = json_array();
-    for (int32_t kind = 0; kind < (int32_t)G_N_ELEMENTS(amounts); kind++) {
-        if (amounts[kind] == 0)
+    for (enum wf_fee_kind kind = WF_FEE_REGISTRATION; kind < WF_FEE_KINDS; kind++) {
+        struct wf_fee_case at =
+            wf_fee_case_on(rules->association, &rules->association->fees, kind, rules->on);
+        int64_t minor = wf_fee_of(&at, kind, category).minor;
+        if (minor == 0)
             continue;
         json_t *fee = json_object();
-        wf_put(fee, "kind", read_name(&endorse__v1__fee_kind__descriptor, kind));
-        wf_put_number(fee, "amountMinor", amounts[kind]);
+        wf_put(fee, "kind", read_name(&endorse__v1__fee_kind__descriptor, (int32_t)kind));
+        wf_put_number(fee, "amountMinor", minor);
         (void)json_array_append_new(fees, fee);
     }
     return fees;
@@ -201,6 +198,8 @@ static json_t *rules_json(const struct rules *rules)
     wf_put(object, "editions", editions);
     wf_put(object, "timeZone", json_string(association->time_zone));
     wf_put(object, "currency", json_string(rules->edition->currency));
+    wf_put_optional(object, "howToPay", rules->branding.paying.text);
+    wf_put_optional(object, "payUrl", rules->branding.paying.link);
     wf_put(object, "ageLines",
            read_names(&endorse__v1__age_line__descriptor, rules->edition->age_lines));
     wf_put(object, "raterRoles", read_names(&endorse__v1__rater_role__descriptor, UINT32_MAX));
@@ -224,6 +223,8 @@ int read_requirements(void *service, struct wf_worker *worker, const ProtobufCMe
         return wf_read_reply(NULL, NULL, reply, error);
     if (read_refuses(asked, reply))
         return 0;
+    if (wf_branding_read(wf_worker_store(worker), rules.association, &rules.branding, error))
+        return -1;
     if (!on || !wf_date_parse(on, &rules.on))
         rules.on =
             wf_policy_local_date(rules.policy->book, rules.association, wf_worker_now(worker));

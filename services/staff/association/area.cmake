@@ -1,1 +1,1 @@
-list(APPEND staff_libraries wf_branding wf_language)
+list(APPEND staff_libraries wf_branding wf_import wf_language)

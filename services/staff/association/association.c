@@ -11,12 +11,16 @@ static const struct staff_route routes[] = {
     {STAFF_GET, "/A/more/emails", READERS, emails_list},
     {STAFF_GET, "/A/more/emails/{}/{}", READERS, emails_show},
     {STAFF_POST, "/A/more/emails/{}/{}", STAFF_COORDINATOR, emails_save},
+    {STAFF_GET, "/A/more/fees", READERS, fees_show},
+    {STAFF_GET, "/A/more/fees/{}", STAFF_COORDINATOR, fees_form},
+    {STAFF_POST, "/A/more/fees/{}", STAFF_COORDINATOR, fees_form},
     {0},
 };
 
 static const struct staff_link links[] = {
     {STAFF_MORE_ASSOCIATION, 10, "/A/more/association", TEXT_BRANDING, TEXT_BRANDING_HINT},
     {STAFF_MORE_ASSOCIATION, 20, "/A/more/emails", TEXT_EMAILS, TEXT_EMAILS_HINT},
+    {STAFF_MORE_ASSOCIATION, 25, "/A/more/fees", TEXT_FEES, TEXT_FEES_HINT},
     {0},
 };
 

@@ -1,4 +1,4 @@
-/* association_pages.h - the pages on which a coordinator sets the association's branding and email texts. */
+/* association_pages.h - the pages on which a coordinator sets the association's branding, email texts, and fees. */
 #ifndef ASSOCIATION_PAGES_H
 #define ASSOCIATION_PAGES_H
 
@@ -6,5 +6,9 @@
 
 page_f branding_show, branding_save, branding_send_logo, branding_name_place;
 page_f emails_list, emails_show, emails_save;
+page_f fees_show, fees_form;
+
+/* Intake's answer about the fees, whose changes are added to `fees`.  NULL: not yet. */
+json_t *fees_ask(struct page *page, struct wf_fees *fees);
 
 #endif

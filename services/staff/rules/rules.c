@@ -1,6 +1,7 @@
 /* Rules and dates: the main figures of the association's policy, and whose they are. */
 #include "staff_page.h"
 
+#include "association/association_pages.h"
 #include "wf_config.h"
 #include "wf_policy_figures.h"
 
@@ -59,14 +60,15 @@ static const struct rule {
 static void keep_figure(void *figures, const struct wf_policy_figure *figure)
 {
     g_autofree char *name = g_strdup_printf("%d/%s", figure->category, figure->key);
-    bool is_own = figure->line > 0 && strcmp(figure->file, "network.conf") != 0;
+    bool is_own =
+        figure->is_of_workspace || (figure->line > 0 && strcmp(figure->file, "network.conf") != 0);
     wf_put(figures, name,
            json_pack("{s:s s:s s:b s:b}", "rule", figure->whole, "value", figure->value, "is_own",
                      is_own, "is_assumed", strstr(figure->source, "assumed") != NULL));
 }
 
 /* Only the files know the sources.  NULL if they do not hold the rules in force, as before a reload. */
-static json_t *read_figures(struct page *page)
+static json_t *read_figures(struct page *page, const struct wf_fees *fees)
 {
     const char *folder = wf_config_text(wf_worker_config(page->web.worker), "policy_dir");
     struct wf_error error = {0};
@@ -76,6 +78,8 @@ static json_t *read_figures(struct page *page)
     json_t *figures = page_keep(page, json_object());
     const struct wf_association *written =
         wf_policy_association(wf_policy_files_book(files), page->association);
+    if (written)
+        wf_policy_files_amend(files, page->association, fees);
     bool is_read =
         written && strcmp(written->digest, page->policy->digest) == 0 &&
         !wf_policy_figures(files, page->association, page->today, keep_figure, figures, &error);
@@ -124,7 +128,10 @@ static json_t *parts_model(struct page *page, const json_t *figures)
 
 static void show_rules(struct page *page)
 {
-    const json_t *figures = read_figures(page);
+    g_autofree struct wf_fees *fees = g_new0(struct wf_fees, 1);
+    if (!fees_ask(page, fees))
+        return;
+    const json_t *figures = read_figures(page, fees);
     page_show(page, "rules.html", TEXT_TITLE,
               json_pack("{s:s s:o}", "day", staff_day(page, page->today), "parts",
                         figures ? parts_model(page, figures) : json_array()));

@@ -136,6 +136,7 @@ static void verb_fee(const struct words *words, struct application_event *event)
     event->kind = APPLICATION_EVENT_FEE;
     copy_word(event->is.fee.payment, words, 1, "pay1");
     event->is.fee.kind = NUMBER_OF(word_or(words, 2, "registration"), kinds);
+    event->is.fee.covers_return = event->is.fee.kind == FEE_KIND_REINSTATEMENT;
     event->is.fee.amount_minor = atoi(word_or(words, 3, "1500"));
     (void)snprintf(event->is.fee.currency, sizeof event->is.fee.currency, "%.3s",
                    word_or(words, 4, "USD"));

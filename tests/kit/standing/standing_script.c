@@ -18,8 +18,11 @@
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
  *   import CAT LINE ID endorsed DATE until DATE      release ID      no-import ID [spare]
  *   remind      no-remind      no-extend      link
- * "earlier" makes any of them a fact as an earlier release sent it. */
+ * "earlier" makes any of them a fact as an earlier release sent it.
+ * A step "fees FROM SET_ON WITHDRAWN_ON|- KIND/CATEGORY=MINOR ..." is a change of fees from the workspace. */
 #include "standing_script.h"
+
+#include "wf_fees.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -385,6 +388,17 @@ static void drop_membership(void)
         own->editions[i].membership_required = false;
 }
 
+static void change_fees(const char *text)
+{
+    char from[WF_DATE_TEXT], set_on[WF_DATE_TEXT], withdrawn_on[WF_DATE_TEXT], line[TEXT];
+    int used = 0;
+    struct wf_fees *fees = (struct wf_fees *)&wf_policy_association(policy.book, association)->fees;
+    ck_assert_int_eq(sscanf(text, "%10s %10s %10s%n", from, set_on, withdrawn_on, &used), 3);
+    (void)snprintf(line, sizeof line, "%d %d %d %d USD%s", fees->count + 1, day(from), day(set_on),
+                   withdrawn_on[0] == '-' ? 0 : day(withdrawn_on), text + used);
+    ck_assert(wf_fees_take(fees, line));
+}
+
 static void play_one(const char *text)
 {
     char today[WF_DATE_TEXT];
@@ -392,6 +406,10 @@ static void play_one(const char *text)
         static char name[sizeof state.association];
         strcpy(name, text + 3);
         association = name;
+        return;
+    }
+    if (strncmp(text, "fees ", 5) == 0) {
+        change_fees(text + 5);
         return;
     }
     if (strcmp(text, "membership is dropped") == 0) {

@@ -2,6 +2,7 @@
 #include "requirements_rules.h"
 
 #include "wf_ethics.h"
+#include "wf_fees.h"
 #include "wf_say.h"
 
 #include <string.h>
@@ -179,14 +180,28 @@ static void judge_signatures(struct judging *judging)
         judging_add(judging, REQUIREMENT_AGREEMENT, 1, agreement);
 }
 
-void judge_fee(struct judging *judging, enum requirement_id id, int32_t kind, int64_t needed)
+static int64_t fee_needed(const struct judging *judging, enum wf_fee_kind kind)
 {
+    const struct requirement_case *rules = judging->rules;
+    struct wf_fee_case at = {&rules->association->fees, rules->edition,
+                             judging->state->registration.on, rules->today};
+    return wf_fee_of(&at, kind, rules->category).minor;
+}
+
+/* People call all that a return costs its reinstatement fee, so what is paid beyond that fee goes to processing. */
+void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind kind)
+{
+    int64_t needed = fee_needed(judging, kind),
+            reserved = fee_needed(judging, WF_FEE_REINSTATEMENT);
     if (needed <= 0)
         return;
     struct requirement_result *result = judging_add(judging, id, needed, 0);
     for (int32_t i = 0; i < judging->state->fee_count; i++) {
         const struct application_fee *fee = &judging->state->fees[i];
-        if (fee->kind != kind)
+        bool is_shared = kind == WF_FEE_PROCESSING && fee->covers_return;
+        if (fee->kind == FEE_KIND_REINSTATEMENT && !fee->covers_return)
+            reserved -= reserved < fee->amount_minor ? reserved : fee->amount_minor;
+        if (fee->kind != (int32_t)kind && !is_shared)
             continue;
         if (strcmp(fee->currency, judging->rules->edition->currency) != 0) {
             judging_doubt(judging, REQUIREMENT_OF_FEES, i, REQUIREMENT_DOUBT_CURRENCY, NULL);
@@ -196,7 +211,12 @@ void judge_fee(struct judging *judging, enum requirement_id id, int32_t kind, in
             judging_doubt(judging, REQUIREMENT_OF_FEES, i, REQUIREMENT_DOUBT_AHEAD, NULL);
             continue;
         }
-        result->have += fee->amount_minor;
+        int64_t counts = fee->amount_minor - (is_shared ? reserved : 0);
+        if (is_shared)
+            reserved = counts < 0 ? -counts : 0;
+        if (is_shared && counts <= 0)
+            continue;
+        result->have += counts;
         judging_count(result, i);
     }
     result->met = result->have >= needed;
@@ -288,10 +308,8 @@ static void waive(struct judging *judging)
 static void judge_file(struct judging *judging)
 {
     const struct wf_category_policy *category = judging_category(judging);
-    judge_fee(judging, REQUIREMENT_REGISTRATION_FEE, FEE_KIND_REGISTRATION,
-              category->registration_fee_minor);
-    judge_fee(judging, REQUIREMENT_PROCESSING_FEE, FEE_KIND_PROCESSING,
-              category->processing_fee_minor);
+    judge_fee(judging, REQUIREMENT_REGISTRATION_FEE, WF_FEE_REGISTRATION);
+    judge_fee(judging, REQUIREMENT_PROCESSING_FEE, WF_FEE_PROCESSING);
     judge_background(judging);
     judge_transcripts(judging);
     judge_training(judging, REQUIREMENT_TRAINING, 0, category->training_hundredths);

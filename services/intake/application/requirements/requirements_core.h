@@ -92,6 +92,7 @@ struct requirement_case {
     int32_t category;
     wf_date on;
     wf_time at;
+    wf_date today; /* tells which changes of fees are known */
 };
 
 /* Lists every requirement of the edition for the category, met or not. */

@@ -97,10 +97,8 @@ void judge_return(struct judging *judging)
     const struct wf_edition *edition = judging->rules->edition;
     judging_add(judging, REQUIREMENT_LAPSED, 1, has_lapsed(judging));
     if (edition->reinstate_processing_fee)
-        judge_fee(judging, REQUIREMENT_PROCESSING_FEE, FEE_KIND_PROCESSING,
-                  judging_category(judging)->processing_fee_minor);
-    judge_fee(judging, REQUIREMENT_RETURN_FEE, FEE_KIND_REINSTATEMENT,
-              edition->reinstate_fee_minor);
+        judge_fee(judging, REQUIREMENT_PROCESSING_FEE, WF_FEE_PROCESSING);
+    judge_fee(judging, REQUIREMENT_RETURN_FEE, WF_FEE_REINSTATEMENT);
     judge_training_since(judging, edition->reinstate_training_hundredths);
     judge_provider(judging);
     judge_new_ratings(judging, edition->reinstate_ratings);

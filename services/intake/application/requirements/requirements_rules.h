@@ -39,8 +39,8 @@ bool judging_excepts(const struct judging *judging, const struct application_ent
 /* The day of the first degree that the category accepts; WF_NO_DATE: none is shown. */
 wf_date judging_degree(const struct judging *judging);
 
-/* Adds up the payments of one kind through the judged day.  Adds no result if `needed` is 0. */
-void judge_fee(struct judging *judging, enum requirement_id id, int32_t kind, int64_t needed);
+/* Adds up the payments of one kind through the judged day.  Adds no result if there is no such fee. */
+void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind kind);
 void judge_new_ratings(struct judging *judging, int32_t needed);
 void judge_return(struct judging *judging);
 void judge_sanction(struct judging *judging);

@@ -1,11 +1,12 @@
-/* branding_codec.h - the machines `branding` and `wording` as the runtime takes them. */
+/* branding_codec.h - the machines `branding`, `wording`, and `fees` as the runtime takes them. */
 #ifndef BRANDING_CODEC_H
 #define BRANDING_CODEC_H
 
+#include "fees_core.h"
 #include "wf_domain.h"
 #include "wording_core.h"
 
-extern const struct wf_machine branding_machine, wording_machine;
+extern const struct wf_machine branding_machine, wording_machine, fees_machine;
 
 int branding_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void branding_write(const void *state, struct wf_fields *fields);
@@ -21,5 +22,16 @@ int wording_decode(void *service, const ProtobufCMessage *payload, void *event,
 int wording_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                    const char *id, const void *state, struct wf_buffer *reply,
                    struct wf_error *error);
+
+int fees_read(const struct wf_fields *fields, void *state, struct wf_error *error);
+void fees_write(const void *state, struct wf_fields *fields);
+int fees_decode(void *service, const ProtobufCMessage *payload, void *event,
+                struct wf_error *error);
+/* A change as a line of WF_FEES_INDEX, from g_malloc. */
+char *fees_line(const struct fees_state *fees, int32_t place);
+/* Answers a StaffQuestion with {"version", "text", "link", "payingSet", "changes": [{"line", "set", "withdrawn"}]},
+ * the oldest first.  Each of the three acts is {"on", "account", "reason"}, or absent. */
+int fees_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error);
 
 #endif

@@ -1,7 +1,8 @@
-/* Branding and wordings go into the indexes that common/domain/branding reads. */
+/* Branding, wordings, and fees go into the indexes that other programs read. */
 #include "branding_codec.h"
 
 #include "wf_branding.h"
+#include "wf_fees.h"
 #include "wf_say.h"
 
 #include <glib.h>
@@ -66,6 +67,27 @@ static int wording_plan(void *service, const void *before, const void *event,
     return 0;
 }
 
+static int fees_plan(void *service, const void *before, const void *event,
+                     struct wf_verdict verdict, const void *after, const void *effects,
+                     struct wf_plan *plan, struct wf_error *error)
+{
+    const struct fees_state *fees = after;
+    const char *id = ((const struct fees_event *)event)->meta.self.id;
+    (void)service;
+    (void)before;
+    (void)effects;
+    (void)error;
+    if (verdict.step != WF_APPLIED)
+        return 0;
+    for (int32_t i = 0; i < fees->count; i++) {
+        g_autofree char *line = fees_line(fees, i);
+        put(plan, WF_FEES_INDEX, id, wf_number(i + 1), wf_bytes_of(line));
+    }
+    put(plan, WF_BRANDING_DETAILS, id, "pay-text", wf_bytes_of(fees->paying.text));
+    put(plan, WF_BRANDING_DETAILS, id, "pay-link", wf_bytes_of(fees->paying.link));
+    return 0;
+}
+
 static wf_time no_deadline(const void *policy, const void *state)
 {
     (void)policy;
@@ -91,6 +113,16 @@ static void say_wording(const void *event, const char *locale, struct wf_buffer 
     wf_buffer_text(out, set->kind == WORDING_EVENT_DRAFT ? TEXT_WORDING_DRAFT : TEXT_WORDING_USED);
 }
 
+static void say_fees(const void *event, const char *locale, struct wf_buffer *out)
+{
+    static const char *const texts[FEES_EVENT_COUNT] = {[FEES_EVENT_TICK] = "",
+                                                        [FEES_EVENT_SET] = TEXT_FEES_SET,
+                                                        [FEES_EVENT_WITHDRAW] = TEXT_FEES_WITHDRAWN,
+                                                        [FEES_EVENT_PAYING] = TEXT_PAYING_SET};
+    (void)locale;
+    wf_buffer_text(out, texts[((const struct fees_event *)event)->kind]);
+}
+
 static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     (void)policy;
@@ -106,6 +138,11 @@ static void show_branding(const void *state, struct wf_buffer *json)
 static void show_wording(const void *state, struct wf_buffer *json)
 {
     wf_buffer_format(json, "{\"version\":%u}", ((const struct wording_state *)state)->version);
+}
+
+static void show_fees(const void *state, struct wf_buffer *json)
+{
+    wf_buffer_format(json, "{\"version\":%u}", ((const struct fees_state *)state)->version);
 }
 
 static const struct wf_reason reasons[] = {
@@ -146,4 +183,21 @@ const struct wf_machine wording_machine = {
     .say_event = say_wording,
     .say_waiting = say_waiting,
     .show = show_wording,
+};
+
+const struct wf_machine fees_machine = {
+    .kind = "fees",
+    .state_size = sizeof(struct fees_state),
+    .event_size = sizeof(struct fees_event),
+    .step = fees_step,
+    .next_deadline = no_deadline,
+    .holds = fees_holds,
+    .reasons = reasons,
+    .reason_count = BRANDING_REASON_COUNT,
+    .read = fees_read,
+    .write = fees_write,
+    .plan = fees_plan,
+    .say_event = say_fees,
+    .say_waiting = say_waiting,
+    .show = show_fees,
 };

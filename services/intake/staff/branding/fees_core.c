@@ -1,0 +1,109 @@
+/* An association's fees, and how to pay. */
+#include "fees_core.h"
+
+#include "intake_policy.h"
+#include "wf_grid.h"
+#include "wf_staff.h"
+
+#include <string.h>
+
+/* An act in a day's last minute belongs to the next day, so that every program knows of it before it counts. */
+#define TIME_TO_SPREAD WF_MINUTE
+
+struct work {
+    const struct wf_association *association;
+    const struct fees_event *event;
+    struct fees_state *after;
+    struct fees_deed deed;
+};
+
+static struct wf_verdict rule_nothing(const struct work *work)
+{
+    (void)work;
+    return wf_ignored();
+}
+
+static struct wf_verdict rule_set(const struct work *work)
+{
+    const struct fees_event *event = work->event;
+    struct fees_state *after = work->after;
+    if (event->from <= work->deed.on)
+        return wf_refused(BRANDING_REASON_NOT_AHEAD);
+    if (event->version != after->version)
+        return wf_refused(BRANDING_REASON_CHANGED);
+    if (after->count == WF_FEE_CHANGES_MAX)
+        return wf_refused(BRANDING_REASON_FEES_FULL);
+    struct fees_change *change = &after->changes[after->count++];
+    change->from = event->from;
+    change->set = work->deed;
+    memcpy(change->currency, wf_policy_edition(work->association, event->from)->currency,
+           sizeof change->currency);
+    memcpy(change->amounts, event->amounts, sizeof change->amounts);
+    after->version++;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_withdraw(const struct work *work)
+{
+    uint32_t number = work->event->number;
+    if (number == 0 || number > (uint32_t)work->after->count)
+        return wf_refused(BRANDING_REASON_NO_CHANGE);
+    struct fees_change *change = &work->after->changes[number - 1];
+    if (change->withdrawn.on != 0)
+        return wf_ignored();
+    change->withdrawn = work->deed;
+    work->after->version++;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_paying(const struct work *work)
+{
+    const struct wf_paying *wanted = &work->event->paying;
+    struct fees_state *after = work->after;
+    if (strcmp(wanted->text, after->paying.text) == 0 &&
+        strcmp(wanted->link, after->paying.link) == 0)
+        return wf_ignored();
+    if (work->event->version != after->version)
+        return wf_refused(BRANDING_REASON_CHANGED);
+    after->paying = *wanted;
+    after->paying_set = work->deed;
+    after->version++;
+    return wf_applied();
+}
+
+typedef struct wf_verdict rule_f(const struct work *work);
+static rule_f *const cells[FEES_EVENT_COUNT][BRANDING_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
+#include "fees_cells.def"
+#undef WF_CELLS
+};
+
+struct wf_verdict fees_step(const void *policy, const void *before, const void *event, wf_time now,
+                            void *after, void *effects)
+{
+    const struct wf_policy_book *book = ((const struct intake_policy *)policy)->book;
+    struct work work = {.event = event, .after = after};
+    const struct wf_event_meta *meta = &work.event->meta;
+    (void)effects;
+    work.association = wf_policy_association(book, meta->self.id);
+    bool may_act = work.association && wf_is_staff_of(meta->actor, meta->self.id);
+    if (!may_act && work.event->kind != FEES_EVENT_TICK)
+        return wf_refused(BRANDING_REASON_NOT_YOURS);
+    if (may_act)
+        work.deed.on = wf_policy_local_date(book, work.association, now + TIME_TO_SPREAD);
+    memcpy(work.deed.actor, meta->actor, sizeof work.deed.actor);
+    memcpy(work.deed.reason, work.event->reason, sizeof work.deed.reason);
+    memcpy(after, before, sizeof *work.after);
+    return cells[work.event->kind][work.after->version ? BRANDING_OWN : BRANDING_STANDARD](&work);
+}
+
+bool fees_holds(const void *state, const char **broken)
+{
+    const struct fees_state *fees = state;
+    *broken = "a change of fees begins after the day on which it was set";
+    for (int32_t i = 0; i < fees->count; i++) {
+        if (fees->changes[i].from <= fees->changes[i].set.on)
+            return false;
+    }
+    return true;
+}
