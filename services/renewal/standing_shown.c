@@ -1,4 +1,5 @@
 /* Shows a standing by standing_members.def, and makes the values that do not fit a row.  SPEC 4.3. */
+#include "standing_payable.h"
 #include "standing_registry.h"
 #include "standing_rules.h"
 #include "standing_summary.h"

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """What a renewal brings to the coordinator, from the portal's event to the page and the letter: an unknown Code of
-Ethics, attested hours that fall short, divided hours, and a new installation's inactive registry."""
+Ethics, attested hours that fall short, divided hours, a new installation's inactive registry, changed fees, and a late
+check."""
 import types
 import uuid
 
@@ -10,7 +11,9 @@ from system import wait_until
 from workspace import Member
 
 AVERY, BLAKE, CASEY, DEVON = "Avery Instance", "Blake Specimen", "Casey Mockup", "Devon Fixture"
+FRANKIE = "Frankie Sample"
 WHY = "As agreed on the phone."
+HOW_TO_PAY = "Send a check to 1 Example Street."
 
 
 def tell(office, person, kind, /, **data):
@@ -121,15 +124,66 @@ def check_new_installation_lists_at_once(office, robin):
     assert "inactive registry" not in words_of(office, AVERY, "A change to your endorsement"), "SCIMHA has none"
 
 
+def change_fees(office):
+    """The renewal is open already.  The second change is a mistake."""
+    endorse(office, ASSOCIATION, FRANKIE, office.due)
+    form = office.get("/more").follow("Fees and how to pay").follow("Change fees")
+    sees(form.submit("Save", reason=WHY, **{"from": f"{office.year}-10-10", "fee-3-0": "45"}), "only from a future day", status=422)
+    sees(form.submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "lots"}), "Please enter an amount", status=422)
+    page = form.submit("Save", reason=WHY, **{"from": f"{office.year}-11-01", "fee-3-0": "45", "fee-4-0": "0", "fee-1-1": "33.50"})
+    sees(page, "Renewal fee: $45", f"the one due December 31, {office.year + 1}", "Set by Robin Example", WHY)
+    page = page.follow("Change fees").submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "450"})
+    page = sees(page.follow("Withdraw").submit("Withdraw", reason=WHY), "Withdrawn by Robin Example")
+    sees(page.follow("Say how to pay").submit("Save", text=HOW_TO_PAY, link="pay.example.org/fees", reason=WHY), HOW_TO_PAY)
+    office.person(FRANKIE).follow("Send a renewal link").submit("Send the link")
+    own = Member(types.SimpleNamespace(port=office.system.port))
+    sees(wait_until("how to pay", lambda: HOW_TO_PAY in (page := own.get(office.link(FRANKIE, "link"))).text and page), "$25 to pay")
+
+
+def check_everyone_names_the_same_fee(office):
+    system = office.system
+    late = words_of(office, FRANKIE, "is late")
+    assert "$50 fee" in late and f"How to pay: {HOW_TO_PAY} https://pay.example.org/fees" in late, late
+    assert "How to pay" not in words_of(office, BLAKE, "Renew your"), "they owe no fee"
+    rules = office.portal.get(f"/v1/associations/{ASSOCIATION}/requirements").json
+    own = rules["categories"][0]
+    fees = {fee["kind"]: fee["amountMinor"] for fee in own["fees"]}
+    assert (fees["FEE_REGISTRATION"], fees["FEE_RENEWAL"], rules["howToPay"]) == (3350, 4500, HOW_TO_PAY) and "FEE_LATE" not in fees, rules
+    assert [each["needed"] for each in own["requirements"] if each["requirement"] == "registration-fee"] == [3350], own
+    sees(office.get("/more/rules"), "Renewal fee $45 Your association", "Registration fee $33.50")
+    shown = system.doors.ctl("policy", "show", ASSOCIATION, "--category", "FA", "--on", str(system.doors.today()))["figures"]
+    assert [each["value"] for each in shown if each["key"] == "renewal_fee"] == ["USD 45"], shown
+    system.doors.ctl("policy", "reload")
+    sees(office.person(AVERY).follow("Enter a payment"), f"Renewal due December 31, {office.year + 1} They owe $45")
+    killed = system.pid("renewal.0")
+    assert system.kill("renewal.0")
+    wait_until("renewal", lambda: system.row("renewal.0")["pid"] != killed)
+    sees(office.person(AVERY).follow("Enter a payment"), "They owe $45")
+    system.doors.ctl("decision", "explain", f"{ASSOCIATION}~{office.person(AVERY).path.rpartition('/')[2]}")  # it fails if it differs
+
+
+def check_late_check(office):
+    form = sees(office.person(FRANKIE).follow("Enter a payment"), "Late fee for the renewal", "enter its fee on that application")
+    assert (form.fields("Save")["fee"], form.fields("Save")["amount"]) == ([f"renewal-{office.due}"], ["50"]), form
+    sees(form.submit("Save"), f"must be dated by January 31, {office.year + 1}", status=422)
+    sees(form.submit("Save", fee="reinstatement"), "cannot be paid here", status=422)
+    page = sees(form.submit("Save", amount="25", on=f"{office.year + 1}-01-20"), f"$25 Renewal due December 31, {office.year}")
+    page = page.follow("Enter a payment").submit("Save", on=f"{office.year + 1}-01-21")
+    sees(page, f"$25 Late fee for the renewal due December 31, {office.year}")
+
+
 def main():
     with open_office() as office:
         office.system.add_portal("office", ASSOCIATION, "RIAIMH")
         office.portal = HttpPortal(office.system, "office")
         _, robin = endorse(office, "MassAIMH", DEVON, office.due)
         check_divided_hours_and_unknown_code(office)
+        change_fees(office)
         check_short_hours_are_audited(office)
         office.advance("120d")
         check_decisions(office)
+        check_everyone_names_the_same_fee(office)
+        check_late_check(office)
         check_new_installation_lists_at_once(office, robin)
 
 

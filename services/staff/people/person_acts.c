@@ -3,6 +3,7 @@
 
 #include "import_acts.h"
 #include "people_form.h"
+#include "person_payment.h"
 #include "wf_json.h"
 
 #include "people_texts.def"
@@ -94,8 +95,6 @@ static bool send_membership(struct staff_form *form, struct page_call call)
 
 static bool send_payment(struct staff_form *form, struct page_call call)
 {
-    bool is_return = strcmp(page_field(form->page, "fee"), "reinstatement") == 0;
-    wf_put_text(call.data, "kind", is_return ? "FEE_REINSTATEMENT" : "FEE_RENEWAL");
     const struct page_answer *answer = staff_form_act(form, call);
     if (strcmp(answer->reason, "paid-already") == 0) {
         form->has_changed = true;
@@ -237,9 +236,7 @@ static json_t *forms_model(struct page *page, const json_t *person)
 
 static json_t *facts_of(struct page *page, json_t *person)
 {
-    const json_t *needs = json_object_get(person, "needs"),
-                 *fee = json_object_get(needs, "renewal-fee");
-    int64_t owed = wf_number_in(fee, "needed") - wf_number_in(fee, "have");
+    const json_t *needs = json_object_get(person, "needs");
     json_t *facts = page_keep(page, people_row_model(page, person)), *topics = json_array();
     for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++)
         (void)json_array_append_new(topics, json_string(import_topic_name(topic)));
@@ -247,12 +244,11 @@ static json_t *facts_of(struct page *page, json_t *person)
                                                   forms_model(page, person), "record", person));
     wf_put_flag(facts, "has_standing", holds_endorsement(person));
     wf_put_flag(facts, "has_portal", wf_flag_in(person, "hasPortal"));
-    wf_put_flag(facts, "is_inactive", people_int(person, "due") == 0);
     wf_put_flag(facts, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
     wf_put_text(facts, "entry", page_field(page, "entry"));
     wf_put_text(facts, "member_until", people_day(page, person, "memberUntil"));
     wf_put_text(facts, "own_name", wf_text_in(person, "name"));
-    wf_put_text(facts, "owed", owed > 0 ? wf_hundredths(owed, "", "") : "");
+    payment_add_facts(page, person, facts);
     wf_put_text(facts, "currency", wf_policy_edition(page->policy, page->today)->currency);
     return facts;
 }

@@ -1,5 +1,6 @@
 /* People: the search, one person, and two records of one person. */
 #include "people.h"
+#include "person_payment.h"
 
 #include "files/files.h"
 #include "import_list.h"
@@ -117,17 +118,6 @@ static json_t *hours_model(struct page *page, const json_t *person, const json_t
                          : "",
                      "supervisor", wf_text_in(entry, "provider"), "doubt",
                      wf_text_in(doubt, "text"), "is_others", wf_flag_in(entry, "isOthers"));
-}
-
-static json_t *payment_model(struct page *page, const json_t *person, const json_t *payment)
-{
-    int64_t refunded = wf_number_in(payment, "refunded");
-    (void)person;
-    return json_pack("{s:s s:s s:s s:s s:b}", "entry", wf_text_in(payment, "id"), "amount",
-                     people_money(page, wf_number_in(payment, "amount")), "refunded",
-                     refunded ? people_money(page, refunded) : "", "day",
-                     people_day(page, payment, "on"), "is_return",
-                     people_int(payment, "kind") == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT);
 }
 
 static json_t *waiver_model(struct page *page, const json_t *person, const json_t *waiver)

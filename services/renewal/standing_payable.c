@@ -1,0 +1,102 @@
+#include "standing_payable.h"
+
+#include "standing_rules.h"
+
+/* A check that arrives this long after a renewal's last day was probably still written for it. */
+enum { LATE_CHECK_DAYS = 60 };
+
+/* The previous renewal was missed, and facts that are dated in time can still complete it. */
+static bool is_missed(const struct standing_work *view)
+{
+    const struct standing *standing = view->after;
+    bool is = false;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        is |= one->overdue && one->term.due == standing->last.due;
+    }
+    return is && (standing->phase == STANDING_LAPSED || standing->cycle.due != 0) &&
+           view->today <= standing_next_due(view, standing->last.due);
+}
+
+wf_date standing_payment_due(const struct standing_case *at, const struct standing_payment *payment)
+{
+    const struct standing *standing = at->standing;
+    struct standing_work view = standing_view(at->policy, standing, at->today);
+    wf_date last = standing->last.due, on = payment->paid_on;
+    if (payment->kind == STANDING_FEE_REINSTATEMENT)
+        return 0;
+    bool fits_last =
+        last != 0 && on >= standing->last.paid_from && on <= standing_last_day(&view, last);
+    bool fits_next = standing->cycle.due != 0 && on >= standing->cycle.paid_from;
+    if (fits_last && (!fits_next || is_missed(&view)))
+        return last;
+    return fits_next ? standing->cycle.due : 0;
+}
+
+static int64_t owed_for(const struct standing_case *at, wf_date due)
+{
+    int64_t most = 0, owed = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        if (!standing_is_open(&at->standing->designations[i], due))
+            continue;
+        (void)standing_missing(at->policy, at->standing, i, at->today, &owed);
+        most = owed > most ? owed : most;
+    }
+    return most;
+}
+
+static struct standing_payable *add(struct standing_payables *rows, enum standing_fee kind,
+                                    wf_date due, int64_t owed, wf_date from, wf_date until)
+{
+    rows->rows[rows->count] = (struct standing_payable){kind, due, owed, from, until, false, false};
+    return &rows->rows[rows->count++];
+}
+
+static void add_renewal(struct standing_payables *rows, const struct standing_case *at,
+                        const struct standing_cycle *cycle)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date due = cycle->due, until = standing_last_day(&view, due);
+    int64_t owed = owed_for(at, due), late = standing_late_fee(&view, due);
+    bool is_late = late > 0 && owed > 0 && at->today > standing_in_time_until(&view, due);
+    if (!is_late || owed > late)
+        (void)add(rows, STANDING_FEE_RENEWAL, due, owed, cycle->paid_from, until);
+    if (is_late)
+        (void)add(rows, STANDING_FEE_LATE, due, owed < late ? owed : late, cycle->paid_from, until);
+    if (is_late && owed <= late)
+        (void)add(rows, STANDING_FEE_RENEWAL, due, 0, cycle->paid_from, until);
+}
+
+static void add_return(struct standing_payables *rows, const struct standing_case *at)
+{
+    const struct standing *standing = at->standing;
+    wf_date since = standing_out_since(standing);
+    if (since == 0 || standing->cycle.due != 0 || standing->phase == STANDING_SANCTIONED)
+        return;
+    struct standing_return needs = standing_return_needs(at->policy, standing, at->today);
+    int64_t owed = (needs.missing & WF_NEED_FEE) != 0 ? needs.fee_missing_minor : 0;
+    add(rows, STANDING_FEE_REINSTATEMENT, 0, owed, since, 0)->is_by_application =
+        needs.is_by_application;
+}
+
+struct standing_payables standing_payables(const struct standing_case *at)
+{
+    const struct standing *standing = at->standing;
+    const struct standing_cycle *cycle = &standing->cycle, *last = &standing->last;
+    struct standing_work view = standing_view(at->policy, standing, at->today);
+    struct standing_payables rows = {0};
+    bool is_offered = is_missed(&view);
+    bool is_likeliest = is_offered && owed_for(at, last->due) > 0 &&
+                        at->today <= standing_last_day(&view, last->due) + LATE_CHECK_DAYS;
+    if (is_likeliest)
+        add_renewal(&rows, at, last);
+    if (cycle->due != 0 && cycle->paid_from <= at->today)
+        add_renewal(&rows, at, cycle);
+    add_return(&rows, at);
+    if (is_offered && !is_likeliest)
+        add_renewal(&rows, at, last);
+    if (!is_offered && cycle->due != 0 && last->due != 0 && cycle->paid_from > last->paid_from)
+        add(&rows, STANDING_FEE_RENEWAL, last->due, 0, last->paid_from, cycle->paid_from - 1)
+            ->is_complete = true;
+    return rows;
+}

@@ -1,0 +1,25 @@
+/* standing_payable.h - what payments are for, as the workspace shows it.  SPEC 2.5. */
+#ifndef STANDING_PAYABLE_H
+#define STANDING_PAYABLE_H
+
+#include "standing_service.h"
+
+struct standing_payable {
+    enum standing_fee kind;
+    wf_date due;            /* of the renewal; 0: a return */
+    int64_t owed;           /* today */
+    wf_date from, until;    /* the dates between which a payment counts for it; 0: no limit */
+    bool is_complete;       /* a renewal that needs no more */
+    bool is_by_application; /* a return that is paid for on its application */
+};
+struct standing_payables {
+    int32_t count;
+    struct standing_payable rows[5]; /* two renewals with their late fees, and a return */
+};
+/* What a new payment can be for, the likeliest first. */
+struct standing_payables standing_payables(const struct standing_case *at);
+/* The due date of the renewal for which a payment counts; 0: a return, or a renewal that is no longer kept. */
+wf_date standing_payment_due(const struct standing_case *at,
+                             const struct standing_payment *payment);
+
+#endif

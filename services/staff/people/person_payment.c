@@ -1,0 +1,118 @@
+#include "person_payment.h"
+
+#include "people.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include "payment_texts.def"
+
+#define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
+
+static const char *purpose(struct page *page, const json_t *row)
+{
+    const char *due = people_day(page, row, "due");
+    if (people_int(row, "kind") == FEE(REINSTATEMENT))
+        return TEXT_FOR_RETURN;
+    if (people_int(row, "kind") == FEE(LATE))
+        return due[0] ? page_say(page, TEXT_FOR_LATE, {"due", due}) : TEXT_FOR_EARLIER_LATE;
+    return due[0] ? page_say(page, TEXT_FOR_RENEWAL, {"due", due}) : TEXT_FOR_EARLIER_RENEWAL;
+}
+
+static const json_t *return_of(const json_t *person)
+{
+    const json_t *rows = json_object_get(person, "payable");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (people_int(json_array_get(rows, i), "kind") == FEE(REINSTATEMENT))
+            return json_array_get(rows, i);
+    }
+    return NULL;
+}
+
+json_t *payment_model(struct page *page, const json_t *person, const json_t *payment)
+{
+    const json_t *way_back = return_of(person);
+    int64_t refunded = wf_number_in(payment, "refunded");
+    bool is_misplaced = people_int(payment, "kind") == FEE(REINSTATEMENT) &&
+                        wf_flag_in(way_back, "isByApplication") &&
+                        people_int(payment, "on") >= people_int(way_back, "from");
+    return json_pack("{s:s s:s s:s s:s s:s s:b}", "entry", wf_text_in(payment, "id"), "amount",
+                     people_money(page, wf_number_in(payment, "amount")), "refunded",
+                     refunded ? people_money(page, refunded) : "", "day",
+                     people_day(page, payment, "on"), "purpose", purpose(page, payment),
+                     "is_misplaced", is_misplaced);
+}
+
+/* ---- the form ---- */
+
+static const char *value_of(struct page *page, const json_t *row)
+{
+    if (people_int(row, "kind") == FEE(REINSTATEMENT))
+        return "reinstatement";
+    return page_format(page, "%s-%s", people_int(row, "kind") == FEE(LATE) ? "late" : "renewal",
+                       people_iso(page, people_int(row, "due")));
+}
+
+/* The row with that value, or for "" the likeliest. */
+static const json_t *find(struct page *page, const json_t *person, const char *value)
+{
+    const json_t *rows = json_object_get(person, "payable");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (!wf_flag_in(row, "isByApplication") && g_str_has_prefix(value_of(page, row), value))
+            return row;
+    }
+    return NULL;
+}
+
+static const char *state_of(struct page *page, const json_t *row)
+{
+    int64_t owed = wf_number_in(row, "owed");
+    bool is_over = people_int(row, "until") != 0 && people_int(row, "until") < page->today;
+    if (wf_flag_in(row, "isComplete"))
+        return TEXT_IS_COMPLETE;
+    return page_say(page, owed > 0 ? TEXT_IS_OWED : TEXT_IS_NOT_OWED,
+                    {"amount", people_money(page, owed)},
+                    {"until", is_over ? people_day(page, row, "until") : ""});
+}
+
+void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
+{
+    const json_t *rows = json_object_get(person, "payable"), *likeliest = find(page, person, "");
+    int64_t owed = wf_number_in(likeliest, "owed");
+    json_t *choices = json_array();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (!wf_flag_in(row, "isByApplication"))
+            (void)json_array_append_new(
+                choices, json_pack("{s:s s:s s:s s:b}", "value", value_of(page, row), "purpose",
+                                   purpose(page, row), "state", state_of(page, row), "is_likeliest",
+                                   row == likeliest));
+    }
+    wf_put_flag(facts, "has_purposes", json_array_size(choices) > 0);
+    wf_put(facts, "purposes", choices);
+    wf_put_flag(facts, "returns_by_application", wf_flag_in(return_of(person), "isByApplication"));
+    wf_put_text(facts, "owed", owed > 0 ? wf_hundredths(owed, "", "") : "");
+}
+
+/* A payment counts by its date, so one that would count for something else than was chosen is not sent.  Where
+ * nothing can be paid, the owner says why. */
+static void read_purpose(struct staff_form *form, const struct staff_row *field)
+{
+    struct page *page = form->page;
+    const json_t *person = json_object_get(form->facts, "record");
+    const json_t *row = find(page, person, page_field(page, field->field));
+    wf_date on = WF_NO_DATE;
+    wf_put_number(form->data, field->name, row ? people_int(row, "kind") : FEE(RENEWAL));
+    if (!row && (page_field(page, field->field)[0] || return_of(person)))
+        page_problem(page, field->field, TEXT_NO_PURPOSE);
+    if (!row || !wf_date_parse(wf_text_in(form->data, "paidOn"), &on))
+        return;
+    if (on < people_int(row, "from"))
+        page_problem(page, "on",
+                     page_say(page, TEXT_TOO_EARLY, {"from", people_day(page, row, "from")}));
+    else if (people_int(row, "until") != 0 && on > people_int(row, "until"))
+        page_problem(page, "on",
+                     page_say(page, TEXT_TOO_LATE, {"until", people_day(page, row, "until")}));
+}
+
+const struct staff_field purpose_field = {.read = read_purpose};

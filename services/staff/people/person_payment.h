@@ -1,0 +1,13 @@
+/* person_payment.h - what a payment is for: the choices of its form, and the words on the person's page. */
+#ifndef PERSON_PAYMENT_H
+#define PERSON_PAYMENT_H
+
+#include "staff_form.h"
+
+json_t *payment_model(struct page *page, const json_t *person, const json_t *payment);
+/* The choices, and what is "owed" for the likeliest. */
+void payment_add_facts(struct page *page, const json_t *person, json_t *facts);
+/* Its row must follow that of "paidOn". */
+extern const struct staff_field purpose_field;
+
+#endif
