@@ -384,6 +384,7 @@ fields:
   keptBy: The ID of the person or office that keeps the form.
   AppealRequested.kind: The kind of appeal.
   FeePaid.kind: Which fee was paid.
+  StandingImported.status: Leave it out for someone who is endorsed now. A lapsed endorsement can be reinstated by the usual rules.
   WorkAdded.kind: The kind of work. Leave it out for practice with families.
   language: The language of the answers, such as `en`.
   languages: The languages that the reader scores.

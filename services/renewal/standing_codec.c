@@ -270,6 +270,10 @@ READING(imported, StandingImported)
     PAYLOAD_FIELD(reader, event->reference, standing_imported, from, import_id);
     READ_DAY(reader, event->on, from, endorsed_on);
     READ_DAY(reader, event->until, from, renewed_until_on);
+    if (from->status == ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED)
+        event->imported_as = STANDING_IS_LAPSED;
+    if (from->status == ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS)
+        event->imported_as = STANDING_IS_EMERITUS;
 }
 
 READING(import_released, ImportReleased)

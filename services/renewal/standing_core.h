@@ -117,9 +117,10 @@ struct standing_designation {
     /* The dates of a leave, retirement, or sanction, or 0.  They stay until the next one, so that a
  * mistake can be undone. */
     wf_date leave_on, leave_until, retired_on, sanctioned_on;
-    wf_date imported_on; /* 0: it was earned here */
-    bool unreleased;     /* imported, and not checked yet */
-    bool is_due_given;   /* the first due date came from a record, not from the rules */
+    wf_date imported_on;              /* 0: it was earned here */
+    enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
+    bool unreleased;                  /* imported, and not checked yet */
+    bool is_due_given; /* the first due date came from a record, not from the rules */
     enum standing_status status_over; /* what a grant replaced */
     wf_date since_over;
     struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
@@ -295,21 +296,22 @@ struct standing_event {
     int32_t fee_kind;
     int64_t amount_minor;
     char currency[4];
-    bool gives_rsc;              /* SUBMITTED */
-    bool satisfied;              /* AUDIT, SIGNATURE_DECIDED */
-    bool is_checked;             /* ETHICS: staff entered it, so its version needs no decision */
-    bool is_return;              /* GRANTED: a reinstatement */
-    bool needs_statement;        /* GRANTED: if one is owed, it stops an asked grant */
-    wf_date extended_until;      /* GRANTED: the time that a joined record had been given */
-    bool is_transfer;            /* GRANTED: by the standing at another association */
-    uint32_t asked;              /* GRANTED: not 0 if the application waits for an answer */
-    int32_t letter;              /* MAIL: enum standing_template */
-    int32_t days;                /* MAIL: days of delay */
-    bool is_late;                /* MAIL: still unsent */
-    bool is_bounced;             /* MAIL */
-    bool spares_changed;         /* IMPORT_WITHDRAWN */
-    bool gives_back;             /* false in facts of earlier releases, whose undo gave less back */
-    enum standing_change change; /* CHANGE_WITHDRAWN */
+    bool gives_rsc;         /* SUBMITTED */
+    bool satisfied;         /* AUDIT, SIGNATURE_DECIDED */
+    bool is_checked;        /* ETHICS: staff entered it, so its version needs no decision */
+    bool is_return;         /* GRANTED: a reinstatement */
+    bool needs_statement;   /* GRANTED: if one is owed, it stops an asked grant */
+    wf_date extended_until; /* GRANTED: the time that a joined record had been given */
+    bool is_transfer;       /* GRANTED: by the standing at another association */
+    uint32_t asked;         /* GRANTED: not 0 if the application waits for an answer */
+    int32_t letter;         /* MAIL: enum standing_template */
+    int32_t days;           /* MAIL: days of delay */
+    bool is_late;           /* MAIL: still unsent */
+    bool is_bounced;        /* MAIL */
+    bool spares_changed;    /* IMPORT_WITHDRAWN */
+    bool gives_back;        /* false in facts of earlier releases, whose undo gave less back */
+    enum standing_status imported_as;                    /* IMPORTED */
+    enum standing_change change;                         /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     struct standing_activity activity;

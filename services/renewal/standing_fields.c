@@ -139,6 +139,7 @@ static const struct record_member designation[] = {
     RECORD(37, INT, standing_designation, left_last.renewal_on),
     RECORD(38, BOOL, standing_designation, left_last.gives_rsc),
     RECORD(39, INT, standing_designation, left_last.brought),
+    RECORD(40, INT, standing_designation, imported_as),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -16,6 +16,7 @@ bool standing_is_unreleased(const struct standing *standing)
 static bool is_same(const struct standing_designation *one, const struct standing_event *event)
 {
     return one->imported_on != 0 && one->endorsed_on == event->on &&
+           one->imported_as == event->imported_as &&
            (one->term.due == event->until || one->last.due == event->until);
 }
 
@@ -27,8 +28,21 @@ static enum standing_reason refusal(const struct standing_work *work,
         return STANDING_BECAUSE_IMPORT_KNOWN;
     if (event->on > work->today || event->on > event->until)
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
-    return work->today > standing_last_day(work, event->until) ? STANDING_BECAUSE_IMPORT_OVER
-                                                               : STANDING_BECAUSE_NONE;
+    if (event->imported_as == STANDING_IS_EMERITUS &&
+        !wf_policy_edition(work->association, work->today)->emeritus)
+        return STANDING_BECAUSE_EMERITUS_NOT_OFFERED;
+    return !event->imported_as && work->today > standing_last_day(work, event->until)
+               ? STANDING_BECAUSE_IMPORT_OVER
+               : STANDING_BECAUSE_NONE;
+}
+
+/* A list does not say when it ended.  It was no later than the day after its renewal ran out, and it is so today. */
+static void arrive_ended(struct standing_work *work, struct standing_designation *one)
+{
+    one->status = one->imported_as = work->event->imported_as;
+    one->since = one->term.due < work->today ? one->term.due + 1 : work->today;
+    if (one->status == STANDING_IS_EMERITUS)
+        one->retired_on = one->since;
 }
 
 /* The imported "renewed until" date overrides the rules. */
@@ -57,7 +71,9 @@ struct wf_verdict standing_import(struct standing_work *work)
     one->term = (struct standing_term){.due = event->until,
                                        .hours_from = standing_hours_begin(work, event->until)};
     memcpy(one->application, event->reference, sizeof one->application);
-    if (after->phase == STANDING_SANCTIONED) {
+    if (event->imported_as)
+        arrive_ended(work, one);
+    if (after->phase == STANDING_SANCTIONED && one->status != STANDING_IS_LAPSED) {
         one->sanctioned_on = work->today;
         standing_arrive_sanctioned(work, one);
     }
@@ -65,6 +81,9 @@ struct wf_verdict standing_import(struct standing_work *work)
         after->leave_until = after->return_on = 0;
     standing_report(work, one);
     standing_cycle_settle(work);
+    if (after->phase == STANDING_NONE || after->phase == STANDING_LAPSED ||
+        after->phase == STANDING_EMERITUS)
+        standing_rest(work);
     return wf_applied();
 }
 
@@ -80,7 +99,7 @@ struct wf_verdict standing_release(struct standing_work *work)
             continue;
         is_known = true;
         is_new |= one->unreleased;
-        if (one->unreleased && after->phase == STANDING_SANCTIONED)
+        if (one->unreleased && after->phase == STANDING_SANCTIONED && !one->imported_as)
             standing_tell_sanctioned(work, one);
         one->unreleased = false;
     }
@@ -96,9 +115,10 @@ struct wf_verdict standing_release(struct standing_work *work)
 static bool is_changed(const struct standing *standing, const struct standing_designation *one)
 {
     const struct standing_cycle *cycle = &standing->cycle;
-    return one->status != STANDING_IS_ACTIVE || one->term.renewal_on != 0 ||
-           one->last.renewal_on != 0 || cycle->ethics_on != 0 || cycle->no_sanction_on != 0 ||
-           cycle->undo.is_possible || standing->exception_count > 0 ||
+    return one->status != (one->imported_as ? one->imported_as : STANDING_IS_ACTIVE) ||
+           standing->return_on != 0 || one->term.renewal_on != 0 || one->last.renewal_on != 0 ||
+           cycle->ethics_on != 0 || cycle->no_sanction_on != 0 || cycle->undo.is_possible ||
+           standing->exception_count > 0 ||
            (standing->payment_count > 0 &&
             standing->payments[standing->payment_count - 1].paid_on >= cycle->paid_from);
 }

@@ -11,12 +11,16 @@
 
 /* ---- reports to intake (SPEC 4) ---- */
 
-static void report(const struct standing *standing, int32_t index, struct wf_plan *plan)
+static void report(const struct standing *standing, const struct standing_event *event,
+                   int32_t index, struct wf_plan *plan)
 {
     const struct standing_designation *one = &standing->designations[index];
     char since[WF_DATE_TEXT];
     char due[WF_DATE_TEXT] = "";
+    char held_from[WF_DATE_TEXT] = "";
     wf_date_format(one->since, since);
+    if (event->imported_as && one->status == event->imported_as)
+        wf_date_format(one->endorsed_on, held_from);
     if (one->status == STANDING_IS_ACTIVE)
         wf_date_format(standing_held_until(standing, index), due);
     Endorse__V1__StandingChanged message = ENDORSE__V1__STANDING_CHANGED__INIT;
@@ -27,6 +31,7 @@ static void report(const struct standing *standing, int32_t index, struct wf_pla
     message.status = (Endorse__V1__StandingStatus)one->status;
     message.since_on = since;
     message.renewal_due_on = due;
+    message.held_from_on = held_from;
     message.application_id = (char *)(one->imported_on == 0 ? one->application : "");
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
 }
@@ -255,7 +260,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     }
     for (int32_t i = 0; i < standing->designation_count; i++) {
         if ((done->reports >> i & 1) != 0)
-            report(standing, i, plan);
+            report(standing, event, i, plan);
     }
     move_away(&at, before, event, done->moves, plan);
     tell_opening(&at, before, plan);

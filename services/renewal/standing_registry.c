@@ -63,6 +63,8 @@ bool standing_registry_ending(const struct standing *before, const struct standi
                    ended);
     (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s%s", since, ended,
                    is_inactive ? "|inactive" : "");
-    return was_active || standing_is_unindexed(before) ||
+    bool is_corrected = is_inactive && new->imported_as &&new->unreleased &&
+                        (old->since != new->since || old->endorsed_on != new->endorsed_on);
+    return was_active || is_corrected || standing_is_unindexed(before) ||
            is_inactive != standing_is_inactive(before, designation);
 }

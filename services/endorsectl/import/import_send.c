@@ -85,15 +85,23 @@ static void make_claim(void *context, size_t index, struct ctl_act *act)
 
 static void make_part(void *context, size_t index, struct ctl_act *act)
 {
-    static const enum wf_message orders[IMPORT_PARTS] = {
-        WF_MESSAGE_PERSON_NAMED, WF_MESSAGE_PERSON_ADDRESSED, WF_MESSAGE_IMPORT_ORDERED};
+    /* Only portals and staff may publish an event, so each has a twin for operators. */
+    static const enum wf_message orders[WF_MESSAGE_COUNT] = {
+        [WF_MESSAGE_PERSON_NAME_CHANGED] = WF_MESSAGE_PERSON_NAMED,
+        [WF_MESSAGE_PERSON_ADDRESS_CHANGED] = WF_MESSAGE_PERSON_ADDRESSED,
+        [WF_MESSAGE_STANDING_IMPORTED] = WF_MESSAGE_IMPORT_ORDERED,
+        [WF_MESSAGE_MEMBERSHIP_VERIFIED] = WF_MESSAGE_IMPORT_MEMBERSHIP_ORDERED,
+        [WF_MESSAGE_MEMBERSHIP_EXPIRED] = WF_MESSAGE_IMPORT_MEMBERSHIP_END_ORDERED,
+        [WF_MESSAGE_ACTIVITY_ADDED] = WF_MESSAGE_IMPORT_HOURS_ORDERED,
+        [WF_MESSAGE_STANDING_FEE_PAID] = WF_MESSAGE_IMPORT_FEE_ORDERED,
+        [WF_MESSAGE_FEE_PAID] = WF_MESSAGE_IMPORT_APPLICATION_FEE_ORDERED};
     struct sending *sending = context;
     struct import_terms terms = {.association = sending->run->association,
                                  .import_id = sending->run->id};
     struct import_act event;
     address(sending, index, sending->acts[index].row->id, act);
     import_act_fill(&event, sending->acts[index].row, sending->acts[index].part, &terms);
-    act->message = orders[sending->acts[index].part];
+    act->message = orders[event.message];
     wf_pack(&event.payload.base, &act->payload);
 }
 

@@ -300,6 +300,8 @@ static void decode_standing(struct wf_payload_reader *reader, const ProtobufCMes
     PAYLOAD_DATE(reader, event->is.standing.since, from, since_on);
     PAYLOAD_DATE(reader, event->is.standing.renewal_due, from, renewal_due_on);
     PAYLOAD_TEXT(reader, event->is.standing.application, from, application_id);
+    if (from->held_from_on[0])
+        PAYLOAD_DATE(reader, event->held_from, from, held_from_on);
 }
 
 static void decode_sanction_told(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -692,6 +694,16 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
                                      .as = WF_MESSAGE_PERSON_ADDRESS_CHANGED},
     [WF_MESSAGE_IMPORT_ORDERED] = {decode_imported, PERSON_EVENT_STANDING_FACT,
                                    .as = WF_MESSAGE_STANDING_IMPORTED},
+    [WF_MESSAGE_IMPORT_MEMBERSHIP_ORDERED] = {decode_membership_verified,
+                                              PERSON_EVENT_MEMBERSHIP_VERIFIED,
+                                              .as = WF_MESSAGE_MEMBERSHIP_VERIFIED},
+    [WF_MESSAGE_IMPORT_MEMBERSHIP_END_ORDERED] = {decode_membership_expired,
+                                                  PERSON_EVENT_MEMBERSHIP_EXPIRED,
+                                                  .as = WF_MESSAGE_MEMBERSHIP_EXPIRED},
+    [WF_MESSAGE_IMPORT_HOURS_ORDERED] = {decode_activity, PERSON_EVENT_ACTIVITY,
+                                         .as = WF_MESSAGE_ACTIVITY_ADDED},
+    [WF_MESSAGE_IMPORT_FEE_ORDERED] = {decode_fee, PERSON_EVENT_STANDING_FACT,
+                                       .as = WF_MESSAGE_STANDING_FEE_PAID},
     [WF_MESSAGE_IMPORT_RELEASE_ORDERED] = {decode_import_released, PERSON_EVENT_STANDING_FACT,
                                            .as = WF_MESSAGE_IMPORT_RELEASED},
     [WF_MESSAGE_IMPORT_WITHDRAWAL_ORDERED] = {decode_import_withdrawn, PERSON_EVENT_STANDING_FACT,

@@ -241,6 +241,7 @@ struct person_event {
     struct wf_event_meta meta;
     struct person_sender sender;
     enum person_event_id kind;
+    wf_date held_from; /* STANDING_CHANGED of what was imported as ended; else 0 */
     uint32_t raw_size;
     uint8_t raw[PERSON_PROFILE + 256]; /* an external event, packed for forwarding */
     union {

@@ -145,6 +145,12 @@ static void person_note_span(struct person_work *work, const struct person_stand
     if (standing->status == STANDING_WITHDRAWN) {
         if (!forget_span(after, standing))
             return;
+    } else if (work->event->held_from != 0) { /* a reinstatement needs the time that it was held */
+        (void)forget_span(after, standing);   /* of the import that this one corrects */
+        begin_span(after, standing);
+        span = &after->spans[after->span_count - 1];
+        span->from = work->event->held_from;
+        span->until = standing->since - 1;
     } else if (active == (span != NULL) || standing->since == WF_NO_DATE) {
         return;
     } else if (!active) {

@@ -16,7 +16,7 @@
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
  *   no-change sanction|lift|leave|retirement      extend DATE
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
- *   import CAT LINE ID endorsed DATE until DATE      release ID      no-import ID [spare]
+ *   import CAT LINE ID endorsed DATE until DATE [lapsed|emeritus]      release ID      no-import ID [spare]
  *   remind      no-remind      no-extend      link
  * "earlier" makes any of them a fact as an earlier release sent it.
  * A step "fees FROM SET_ON WITHDRAWN_ON|- KIND/CATEGORY=MINOR ..." is a change of fees from the workspace. */
@@ -250,9 +250,14 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_GRANT_WITHDRAWN:
     case STANDING_ON_JOINED:
     case STANDING_ON_EXCEPTION_WITHDRAWN:
-    case STANDING_ON_IMPORTED:
     case STANDING_ON_IMPORT_RELEASED:
         strcpy(event->reference, word);
+        break;
+    case STANDING_ON_IMPORTED:
+        if (strcmp(word, "lapsed") == 0 || strcmp(word, "emeritus") == 0)
+            event->imported_as = word[0] == 'l' ? STANDING_IS_LAPSED : STANDING_IS_EMERITUS;
+        else
+            strcpy(event->reference, word);
         break;
     case STANDING_ON_IMPORT_WITHDRAWN:
         event->spares_changed = strcmp(word, "spare") == 0;
