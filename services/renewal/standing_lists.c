@@ -264,7 +264,34 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     return rows;
 }
 
-/* "fees" {rows: [{person, id, amount, on}]}: {rows}, with {isTaken, text} for each renewal fee, as renewal
+/* "payments" {rows: [{person, amount, on, until}]}: {rows}, with the {last} payment, and those of that amount from
+ * those days as {alike}. */
+static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    const json_t *rows = json_object_get(asked, "rows");
+    json_t *answers = json_array();
+    (void)error;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        json_auto_t *shown = roster_open(roster, wf_text_in(row, "person"))
+                                 ? standing_shown(&roster->at, TO_COORDINATOR, roster->now)
+                                 : NULL;
+        json_t *all = json_object_get(shown, "payments"), *alike = json_array();
+        for (size_t k = 0; k < json_array_size(all); k++) {
+            json_t *payment = json_array_get(all, k);
+            if (wf_number_in(payment, "amount") == wf_number_in(row, "amount") &&
+                wf_number_in(payment, "on") >= wf_number_in(row, "on") &&
+                wf_number_in(payment, "on") <= wf_number_in(row, "until"))
+                (void)json_array_append(alike, payment);
+        }
+        (void)json_array_append_new(
+            answers, json_pack("{s:o s:O*}", "alike", alike, "last", json_array_get(all, 0)));
+    }
+    return json_pack("{s:o}", "rows", answers);
+}
+
+/* "fees" {rows: [{person, id, kind, amount, on}]}: {rows}, with {isTaken, text} for each fee, as renewal
  * would answer it.  A dry run cannot tell, since it ends at the person's record. */
 static json_t *view_fees(void *context, const json_t *asked, struct wf_error *error)
 {
@@ -279,10 +306,11 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
         const json_t *row = json_array_get(rows, i);
         const char *person = wf_text_in(row, "person");
         struct wf_verdict verdict = wf_applied();
-        struct standing_event fee = {.kind = STANDING_ON_FEE,
-                                     .fee_kind = STANDING_FEE_RENEWAL,
-                                     .amount_minor = wf_number_in(row, "amount"),
-                                     .on = (wf_date)wf_number_in(row, "on")};
+        struct standing_event fee = {
+            .kind = STANDING_ON_FEE,
+            .fee_kind = (int32_t)MAX(wf_number_in(row, "kind"), STANDING_FEE_RENEWAL),
+            .amount_minor = wf_number_in(row, "amount"),
+            .on = (wf_date)wf_number_in(row, "on")};
         (void)g_strlcpy(fee.reference, wf_text_in(row, "id"), sizeof fee.reference);
         (void)g_strlcpy(fee.currency, wf_text_in(asked, "currency"), sizeof fee.currency);
         if (roster_open(roster, person)) {
@@ -327,13 +355,10 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"summary", view_summary},
-                                           {"ids", view_ids},
-                                           {"rows", view_rows},
-                                           {"fees", view_fees},
-                                           {"figures", view_figures},
-                                           {"imports", view_imports},
-                                           {0}};
+    static const struct wf_view views[] = {{"summary", view_summary},   {"ids", view_ids},
+                                           {"rows", view_rows},         {"fees", view_fees},
+                                           {"payments", view_payments}, {"figures", view_figures},
+                                           {"imports", view_imports},   {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;
     (void)id, (void)state;

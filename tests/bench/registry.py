@@ -48,7 +48,7 @@ def fill(system, names):
             table.writerow(["Name", "Email", "Endorsement", "Endorsed on", "Renewed until"])
             for number, name in enumerate(names[begin:begin + A_FILE], begin):
                 table.writerow([" ".join(name), f"p{number}@bench.example", "IFS", "2020-03-01", until])
-        system.doors.ctl("import", "endorsed", path, "--association", ASSOCIATION)
+        system.doors.ctl("import", "endorsed", path, "--association", ASSOCIATION, "--person", "similar=new")
     wait_until("the registry", lambda: listed(system) == len(names), 600)
     system.wait_quiet(600)
 

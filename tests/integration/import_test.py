@@ -2,11 +2,13 @@
 """An association brings its list of who is endorsed: asked about what is unclear, on the registry at once, no letter
 before the release, undone as if it had not been.  The terminal and the workspace have one list of imports.
 5,000 rows take less than a minute."""
+import datetime
 import itertools
 import json
 import os
 import subprocess
 
+from renewal_office import sees
 from system import System, dump, wait_until
 from workspace import Workspace
 
@@ -142,6 +144,62 @@ def check_one_list(system):
     assert not os.path.exists(os.path.join(system.state, "imports"))
 
 
+def check_whose_rows(system):
+    """Each kind of list finds its people alike in both places, and asks before anything counts twice."""
+    cora, base = Workspace(system).add("coordinator", ASSOCIATION), f"/staff/{ASSOCIATION}"
+    day = system.doors.today() - datetime.timedelta(days=3)
+
+    def terminal(kind, text, *words):
+        told = run(system, kind, write(system, "kind.csv", text, "utf-8"), "--association", ASSOCIATION, *words)[1]
+        system.wait_quiet()
+        return told
+
+    def trial(kind, text):
+        return cora.get(base + "/import").submit("Start the trial run", kind=kind, file=("kind.csv", text.encode()))
+
+    def answered(page, label):
+        return page.submit("Import what", **{page.all("select")[0].attributes["name"]: page.named("option", label).attributes["value"]})
+
+    def page_of(name):
+        system.wait_quiet()
+        return cora.send(base + "/people", {"find": name}).follow(name)
+
+    head = "Name,Email,Endorsement,Endorsed on,Renewed until\n"
+    dana = '"Dana Beth Whose, MSW, IMH-E",{}@whose.example,IFA,2015-02-03,2027-12-31\n'
+    terminal("endorsed", head + dana.format("boss") + "Rob Whose,rob@whose.example,IFA,2015-02-03,2027-12-31\n")
+    asked = trial("endorsed", head + dana.format("dana").replace("IFA", "IFS"))
+    sees(answered(asked, "Keep the address"), "The list's address, dana@whose.example, is not taken")
+    sees(answered(trial("endorsed", head + dana.format("dana")), "Change the address"), "1 row imported", "changes the email address")
+    assert "boss@" not in sees(page_of("Dana Beth Whose"), "dana@whose.example").text
+
+    names = "Ana Beth Whose", "Bob Whose", "Rob Lee Whose", "Dana Beth Whose"
+    paid = "Name,Amount,Date\n" + "".join(f"{name},25,{day}\n" for name in names)
+    sees(trial("payments", paid), "1 ready", "3 with a question", "Rob Whose (rob@whose.example)", "For the record of Dana Beth Whose, MSW")
+    told = terminal("payments", paid, "--without-unclear")
+    assert [row["row"] for row in told["questions"]] == [2, 3, 4] and told["imported"], dump(told)
+    sees(trial("payments", paid), "Row 5, Dana Beth Whose: already on record")
+
+    page_of("Rob Whose").follow("Enter hours").submit("Save", topic="Training", amount="3", on=str(day))
+    hours = f"Name,Kind,Hours,Date\nRob Whose,Training,3,{day}\n"
+    assert [row["question"] for row in terminal("hours", hours)["questions"]] == ["on-record"]
+    assert terminal("hours", hours, "--on-record", "2=take")["imported"]
+    sees(answered(sees(trial("hours", hours + "\n,,,x"), "has 3 hours from"), "both count"), "1 row imported")
+    assert page_of("Rob Whose").text.count("Remove the hours") == 3
+
+    members = "Name,Member through\nRob Whose,2072-06-30\nRob Whose,2020-06-30\n"
+    assert [row["until"] for row in terminal("memberships", members)["people"]] == ["2072-06-30"]
+    assert terminal("memberships", members.replace("2072", "2032"), "--on-record", "2=take")["imported"]
+    sees(page_of("Rob Whose"), "June 30, 2032")
+
+    file = cora.get(base + "/paper").submit("Open the file", name="Pia Paper", email="pia@whose.example", category="FS-IMH")
+    paid = f"Name,Amount,Date\nPia Paper,1.23,{day}\n"
+    sees(answered(sees(trial("payments", paid), "Which fee is that for?"), "Registration fee"), "1 row imported")
+    paid = paid.replace("1.23", "4.56")
+    option = terminal("payments", paid)["questions"][0]["answer"].split()
+    assert terminal("payments", paid, *option[:2])["imported"]
+    sees(cora.get(file.path), "$1.23 for the registration fee", "$4.56 for the registration fee")
+
+
 def check_many(system):
     rows = [f"Person {n} Example,p{n}@many.example,IFA,2015-02-03,2027-12-31" for n in range(5000)]
     path = write(system, "many.csv", "Name,Email,Endorsement,Endorsed on,Renewed until\n" + "\n".join(rows), "utf-8")
@@ -156,6 +214,7 @@ def main():
         check_silence_and_release(system, number)
         check_undo(system, words, number)
         check_one_list(system)
+        check_whose_rows(system)
         check_many(system)
 
 

@@ -156,9 +156,10 @@ def check_lists_of_facts(office):
     day = f"{office.year}-10-02"
     lists = {"memberships": [["Name", "Member through"], [BLAKE, office.due], [CASEY, office.due]],
              "payments": [["Name", "Amount", "Date"], [BLAKE, "$25.00", day], [AVERY, "25", day], ["No One", "25", day]],
-             "hours": [["Name", "Title", "Kind", "Hours", "Date"], *([CASEY, title, "Training", "2", day] for title in "ABB")]}
+             "hours": [["Name", "Title", "Kind", "Hours", "Date"], *([CASEY, title, "Training", "2", day] for title in "AB")]}
     for kind, rows in lists.items():
-        sees(office.trial(*rows, kind=kind).submit("Import 2 rows"), "2 rows imported")
+        trial = sees(office.trial(*rows, kind=kind), f"For the record of {rows[1][0]} ({email_of(rows[1][0])})")
+        sees(trial.submit("Import 2 rows"), "2 rows imported")
         sees(office.trial(*rows, kind=kind), "nothing to import", "already on record")
     office.system.wait_quiet()
     page = sees(office.person(CASEY), "4 of 15 hours")

@@ -341,6 +341,22 @@ START_TEST(spec_3_6_who_had_hours_of_her_hears_of_each_change)
 }
 END_TEST
 
+/* The second list corrects the first. */
+START_TEST(spec_3_6_what_is_imported_as_lapsed_was_held_until_then)
+{
+    for (wf_date from = today - 900; from <= today - 800; from += 100) {
+        begin(PERSON_EVENT_STANDING_CHANGED, "");
+        event->is.standing = (struct person_standing){
+            "One", 6, 1, .status = 2, .since = today - 100, .renewal_due = WF_NO_DATE};
+        event->held_from = from;
+        step();
+        ck_assert_int_eq(state->span_count, 1);
+        ck_assert_int_eq(state->spans[0].from, from);
+        ck_assert_int_eq(state->spans[0].until, today - 101);
+    }
+}
+END_TEST
+
 START_TEST(spec_3_6_an_end_by_mistake_leaves_no_gap)
 {
     say_standing("One", 1, today - 100);
@@ -594,6 +610,7 @@ int main(void)
     tcase_add_test(tests, spec_3_6_a_provider_answers_for_the_day);
     tcase_add_test(tests, spec_3_6_hours_count_once_somebody_says_who_gave_them);
     tcase_add_test(tests, spec_3_6_who_had_hours_of_her_hears_of_each_change);
+    tcase_add_test(tests, spec_3_6_what_is_imported_as_lapsed_was_held_until_then);
     tcase_add_test(tests, spec_3_6_an_end_by_mistake_leaves_no_gap);
     tcase_add_test(tests, spec_3_6_an_application_of_a_provider_hears_of_each_change);
     tcase_add_test(tests, spec_3_6_what_an_association_verified_counts_for_its_days);

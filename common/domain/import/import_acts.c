@@ -1,5 +1,6 @@
 #include "import_acts.h"
 
+#include "wf_member.h"
 #include "wf_people.h"
 #include "wf_validate.h"
 
@@ -7,10 +8,89 @@
 #include <string.h>
 
 #include "import_row_texts.def"
+#include "import_whose_texts.def"
 
-const char *import_person_answer(const struct import_answers *answers, const struct import_row *row)
+#define WITH_ADDRESS "+address"
+
+/* ---- words about a row ---- */
+
+static const char *keep(struct import_list *list, const char *text)
 {
-    return import_row_answer(answers->people, row->number);
+    return g_string_chunk_insert_const(list->texts, text);
+}
+
+static const char *joined(struct import_list *list, const char *first, const char *between,
+                          const char *second)
+{
+    if (!first || !first[0] || !second || !second[0])
+        return first && first[0] ? first : second ? second : "";
+    g_autofree char *text = g_strconcat(first, between, second, NULL);
+    return keep(list, text);
+}
+
+void import_offer(struct import_list *list, struct import_row *row, const char *value,
+                  const char *label)
+{
+    row->whose.choices = joined(list, row->whose.choices, "\n", joined(list, value, "\t", label));
+}
+
+void import_add_note(struct import_list *list, struct import_row *row, const char *text)
+{
+    if (text[0])
+        row->note = joined(list, row->note, " ", text);
+}
+
+static const char *say_person(struct import_list *list, const char *text, const char *name,
+                              const char *email)
+{
+    return import_say(list, text, {"name", name}, {"email", email[0] ? email : TEXT_NO_ADDRESS});
+}
+
+const char *import_row_person(struct import_list *list, const struct import_row *row)
+{
+    return row->whose.name ? say_person(list, TEXT_PERSON_AT, row->whose.name, row->whose.email)
+                           : row->id;
+}
+
+static bool has_other_address(const struct import_row *row, const char *email)
+{
+    return wf_email_is_valid(row->email) && g_ascii_strcasecmp(row->email, email) != 0;
+}
+
+const char *import_row_record(struct import_list *list, const struct import_row *row)
+{
+    if (!row->is_there)
+        return say_person(list, TEXT_GOES_TO_NEW, "", row->email);
+    const char *text = import_say(list, TEXT_GOES_TO, {"person", import_row_person(list, row)});
+    if (row->whose.email && has_other_address(row, row->whose.email))
+        text = joined(list, text, " ",
+                      import_say(list,
+                                 import_has_part(row, IMPORT_PART_ADDRESS) ? TEXT_ADDRESS_TAKEN
+                                                                           : TEXT_ADDRESS_NOT_TAKEN,
+                                 {"email", row->email}));
+    return joined(list, text, " ", row->whose.has);
+}
+
+/* ---- whose row it is ---- */
+
+const char *import_person_answer_in(const struct import_answers *answers,
+                                    const struct import_row *row, char id[static WF_ID_MAX + 1])
+{
+    const char *answer = import_row_answer(answers->people, row->number);
+    if (!answer)
+        return NULL;
+    size_t length =
+        strlen(answer) - (g_str_has_suffix(answer, WITH_ADDRESS) ? strlen(WITH_ADDRESS) : 0);
+    (void)g_strlcpy(id, answer, MIN(length, (size_t)WF_ID_MAX) + 1);
+    return id;
+}
+
+bool import_person_may_be(const struct import_answers *answers, const json_t *person)
+{
+    return answers->kind != IMPORT_ENDORSEMENTS || wf_flag_in(person, "hasName") ||
+           wf_flag_in(person, "hasEmail") ||
+           (wf_flag_in(person, "isAlike") &&
+            g_strcmp0(import_answer(answers->people, "similar"), "new") != 0);
 }
 
 /* The option is the safe answer alone, so that no one takes a stranger by copying it. */
@@ -23,44 +103,123 @@ static void ask_about_stranger(struct import_list *list, struct import_row *row,
                                {"id", match->similar}, {"whose", match->whose}));
 }
 
+static const char *name_of(const char *id, const json_t *person)
+{
+    return wf_text_in(person, "name")[0] ? wf_text_in(person, "name") : id;
+}
+
+/* An address that the association may not see is not its to change. */
+static bool can_move(const struct import_row *row, const char *email)
+{
+    return has_other_address(row, email) && (!email[0] || wf_email_is_valid(email));
+}
+
+/* Returns who was offered. */
+static const char *offer_people(struct import_list *list, struct import_row *row,
+                                const struct import_answers *answers, json_t *matches)
+{
+    const char *id = NULL, *people = "";
+    const json_t *person = NULL;
+    json_object_foreach(matches, id, person)
+    {
+        const char *name = name_of(id, person), *email = wf_text_in(person, "email");
+        if (!import_person_may_be(answers, person))
+            continue;
+        people = joined(list, people, "; ", say_person(list, TEXT_PERSON_AT, name, email));
+        import_offer(
+            list, row, id,
+            say_person(list,
+                       can_move(row, email) && email[0] ? TEXT_SAME_PERSON_KEEPS : TEXT_SAME_PERSON,
+                       name, email));
+        if (can_move(row, email))
+            import_offer(list, row, joined(list, id, "", WITH_ADDRESS),
+                         say_person(list, TEXT_SAME_PERSON_MOVES, name, row->email));
+    }
+    import_offer(list, row, "new",
+                 answers->kind == IMPORT_ENDORSEMENTS ? TEXT_OTHER_PERSON : TEXT_OTHER_PERSON_OUT);
+    return people;
+}
+
+static void ask_who(struct import_list *list, struct import_row *row,
+                    const struct import_answers *answers, const struct import_match *match)
+{
+    json_t *matches = json_object_get(match->found, "matches");
+    g_autoptr(GString) option = g_string_new(NULL);
+    g_string_printf(option, "--person %u=%s (or ", row->number, match->similar);
+    if (can_move(row, wf_text_in(json_object_get(matches, match->similar), "email")))
+        g_string_append_printf(option, "%u=%s" WITH_ADDRESS ", or ", row->number, match->similar);
+    g_string_append_printf(option, "%u=new)", row->number);
+    const char *question = match->has_name ? TEXT_KNOWN_NAME : TEXT_KNOWN_EMAIL;
+    if (match->has_name == match->has_email)
+        question = match->has_name ? TEXT_KNOWN : TEXT_KNOWN_ALIKE;
+    if (match->is_one_of_several && (match->has_name || match->has_email))
+        question = TEXT_KNOWN_SEVERAL;
+    import_list_ask(list, row, "person-known", option->str,
+                    import_say(list, TEXT_KNOWN_ARE, {"question", question},
+                               {"people", offer_people(list, row, answers, matches)}));
+}
+
+static void note_record(struct import_list *list, struct import_row *row, const json_t *found)
+{
+    const json_t *person = json_object_get(json_object_get(found, "matches"), row->id);
+    if (!person && strcmp(wf_text_in(found, "id"), row->id) == 0)
+        person = found;
+    if (!row->is_there || !json_object_get(person, "name"))
+        return;
+    row->whose.name = keep(list, name_of(row->id, person));
+    row->whose.email = keep(list, wf_text_in(person, "email"));
+}
+
 void import_person_decide(struct import_list *list, struct import_row *row,
                           const struct import_answers *answers, const struct import_match *match)
 {
     const char *answer = import_person_answer(answers, row);
     bool is_new = answer && strcmp(answer, "new") == 0;
-    if (!wf_text_is_clean(row->name, strlen(row->name), WF_NAME_MAX))
+    if ((row->name[0] || answers->kind == IMPORT_ENDORSEMENTS) &&
+        !wf_text_is_clean(row->name, strlen(row->name), WF_NAME_MAX))
         import_leave_out(row, TEXT_OUT_BAD_NAME);
     if (answer && !is_new) {
         (void)g_strlcpy(row->id, answer, sizeof row->id);
         row->is_known = row->is_there = match->is_answer_there;
-        if (!row->is_known)
-            import_list_ask(list, row, "person-unknown", TEXT_OTHER_ID,
-                            import_say(list, TEXT_NO_PERSON, {"id", answer}));
+        note_record(list, row, match->found);
+        row->whose.takes_address =
+            g_str_has_suffix(import_row_answer(answers->people, row->number), WITH_ADDRESS) &&
+            row->whose.email && can_move(row, row->whose.email);
+        if (row->is_known)
+            return;
+        (void)offer_people(list, row, answers, json_object_get(match->found, "matches"));
+        import_list_ask(list, row, "person-unknown", TEXT_OTHER_ID,
+                        import_say(list, TEXT_NO_PERSON, {"id", answer}));
         return;
     }
     /* The ID comes from the list or from an earlier import of this row.  Sending it again changes nothing. */
     (void)g_strlcpy(row->id, match->id, sizeof row->id);
     row->is_there = match->is_there;
+    note_record(list, row, match->found);
     if (is_new || row->is_there || !match->similar)
         return;
-    if (match->whose) {
+    if (match->whose)
         ask_about_stranger(list, row, match);
-        return;
+    else
+        ask_who(list, row, answers, match);
+}
+
+GPtrArray *import_ready_rows(const struct import_list *list)
+{
+    GPtrArray *ready = g_ptr_array_new();
+    for (guint i = 0; i < list->rows->len; i++) {
+        if (import_has_part(import_row_at(list, i), IMPORT_PART_FACT))
+            g_ptr_array_add(ready, import_row_at(list, i));
     }
-    g_autofree char *option =
-        g_strdup_printf("--person %u=%s (or %u=new)", row->number, match->similar, row->number);
-    const char *partly = match->has_name ? TEXT_KNOWN_NAME : TEXT_KNOWN_EMAIL;
-    import_list_ask(list, row, "person-known", option,
-                    match->has_name && match->has_email ? TEXT_KNOWN : partly);
+    return ready;
 }
 
 const char *import_row_note(struct import_list *list, const struct import_row *row)
 {
-    if (row->note)
-        return row->note;
-    if (!*row->given_id || strcmp(row->given_id, row->id) == 0)
-        return "";
-    return import_say(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id});
+    if (!*row->given_id || strcmp(row->given_id, row->id) == 0 || !row->category)
+        return row->note ? row->note : "";
+    return joined(list, row->note, " ",
+                  import_say(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id}));
 }
 
 void import_judge_overlaps(struct import_list *list)
@@ -117,8 +276,16 @@ bool import_has_part(const struct import_row *row, enum import_part part)
 {
     if (row->questions || row->is_left_out)
         return false;
-    return part == IMPORT_PART_FACT ||
-           (!row->is_known && (part == IMPORT_PART_NAME || *row->email));
+    if (part == IMPORT_PART_NAME)
+        return !row->is_known;
+    if (part == IMPORT_PART_ADDRESS)
+        return row->whose.takes_address || (!row->is_known && *row->email);
+    return part == IMPORT_PART_FACT || row->whose.takes_membership;
+}
+
+bool import_brings_more(const struct import_row *row)
+{
+    return row->whose.takes_address || row->whose.takes_membership;
 }
 
 static void fill_standing(struct import_act *act, const struct import_row *row,
@@ -134,12 +301,24 @@ static void fill_standing(struct import_act *act, const struct import_row *row,
     standing->endorsed_on = act->on;
     standing->renewed_until_on = act->until;
     standing->import_id = (char *)terms->import_id;
+    if (row->standing != IMPORT_ACTIVE)
+        standing->status = row->standing == IMPORT_EMERITUS
+                               ? ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS
+                               : ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED;
 }
 
+/* Only an expiration takes back a later date. */
 static void fill_membership(struct import_act *act, const struct import_row *row,
                             const struct import_terms *terms)
 {
-    (void)row;
+    if (row->whose.shortens_membership) {
+        endorse__v1__membership_expired__init(&act->payload.expiration);
+        act->message = WF_MESSAGE_MEMBERSHIP_EXPIRED;
+        wf_date_format(row->until + 1, act->until);
+        act->payload.expiration.association = (char *)terms->association;
+        act->payload.expiration.expired_on = act->until;
+        return;
+    }
     endorse__v1__membership_verified__init(&act->payload.membership);
     act->message = WF_MESSAGE_MEMBERSHIP_VERIFIED;
     act->payload.membership.association = (char *)terms->association;
@@ -151,10 +330,16 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
 {
     Endorse__V1__FeePaid *fee = &act->payload.fee;
     endorse__v1__fee_paid__init(fee);
-    act->message = WF_MESSAGE_STANDING_FEE_PAID;
-    fee->association = (char *)terms->association;
+    if (row->whose.application) {
+        act->message = WF_MESSAGE_FEE_PAID;
+        act->kind = "application";
+        act->to = row->whose.application;
+    } else {
+        act->message = WF_MESSAGE_STANDING_FEE_PAID;
+        fee->association = (char *)terms->association;
+    }
     fee->payment_id = act->id;
-    fee->kind = ENDORSE__V1__FEE_KIND__FEE_RENEWAL;
+    fee->kind = (Endorse__V1__FeeKind)row->whose.fee_kind;
     fee->amount_minor = row->hundredths;
     fee->currency = (char *)terms->currency;
     fee->paid_on = act->on;
@@ -194,10 +379,12 @@ void import_act_fill(struct import_act *act, const struct import_row *row, enum 
         fill_standing, fill_membership, fill_fee, fill_hours};
     wf_date_format(row->on, act->on);
     wf_date_format(row->until, act->until);
-    /* Made of the facts, so that a row counts once in whichever file it comes. */
-    (void)g_snprintf(act->id, sizeof act->id, "list-%s-%d-%d-%d-%u", act->on,
-                     (int)(row->until - row->on), (int)row->topic, (int)row->hundredths,
-                     row->ordinal);
+    memcpy(act->id, row->whose.entry, sizeof act->id);
+    if (!act->id[0]) /* a form's caller makes its own ID from the facts */
+        (void)g_snprintf(act->id, sizeof act->id, "list-%s-%d-%d-%d-0", act->on,
+                         (int)(row->until - row->on), (int)row->topic, (int)row->hundredths);
+    act->kind = "person";
+    act->to = row->id;
     if (part == IMPORT_PART_NAME) {
         endorse__v1__person_name_changed__init(&act->payload.name);
         act->message = WF_MESSAGE_PERSON_NAME_CHANGED;
@@ -206,6 +393,9 @@ void import_act_fill(struct import_act *act, const struct import_row *row, enum 
         endorse__v1__person_address_changed__init(&act->payload.address);
         act->message = WF_MESSAGE_PERSON_ADDRESS_CHANGED;
         act->payload.address.email = (char *)row->email;
+    } else if (part == IMPORT_PART_MEMBERSHIP) {
+        wf_date_format(row->member_until, act->until);
+        fill_membership(act, row, terms);
     } else {
         facts[terms->kind](act, row, terms);
     }

@@ -16,15 +16,32 @@ struct import_match {
     bool is_there;            /* that ID exists */
     const char *similar;      /* the ID of someone who may be the same person, or NULL */
     bool has_name, has_email; /* what they share with the row */
+    bool is_one_of_several;   /* someone else fits just as well */
     const char *whose;        /* NULL if the similar one is the association's own */
     bool is_answer_there;     /* the ID in import_person_answer() exists */
+    const json_t *found;      /* intake's answer */
 };
-/* An ID, "new", or NULL. */
-const char *import_person_answer(const struct import_answers *answers,
-                                 const struct import_row *row);
+/* An ID, "new", or NULL.  An answer may end in "+address", which takes the row's, and is no part of the ID. */
+const char *import_person_answer_in(const struct import_answers *answers,
+                                    const struct import_row *row, char id[static WF_ID_MAX + 1]);
+#define import_person_answer(answers, row)                                                         \
+    import_person_answer_in(answers, row, (char[WF_ID_MAX + 1]){0})
+/* Whether one of intake's matches is worth a question.  Any is for a row that cannot make a record of its own. */
+bool import_person_may_be(const struct import_answers *answers, const json_t *person);
 /* Gives the row its person's ID, or a question. */
 void import_person_decide(struct import_list *list, struct import_row *row,
                           const struct import_answers *answers, const struct import_match *match);
+/* Adds an answer to those that the row's question offers. */
+void import_offer(struct import_list *list, struct import_row *row, const char *value,
+                  const char *label);
+/* Adds a sentence, which may be "", to the row's note. */
+void import_add_note(struct import_list *list, struct import_row *row, const char *text);
+/* The name and the address that the row's person has on record. */
+const char *import_row_person(struct import_list *list, const struct import_row *row);
+/* Whose record a row goes to, what that has, and what becomes of its address; "" if there is nothing to say. */
+const char *import_row_record(struct import_list *list, const struct import_row *row);
+/* A new array of the rows that are neither left out nor in question. */
+GPtrArray *import_ready_rows(const struct import_list *list);
 /* The row's note, or that its person does not have the number on the list as their ID; "" if there is nothing to say. */
 const char *import_row_note(struct import_list *list, const struct import_row *row);
 /* Leaves out supervision whose days overlap those of an earlier row, which the person's record would refuse. */
@@ -52,9 +69,17 @@ struct import_hours {
 /* Makes a row of the form, and notes its faults.  The row has a `provider` if the caller must look one up. */
 void import_hours_read(struct import_hours *typed, struct import_row *row);
 
-enum import_part { IMPORT_PART_NAME, IMPORT_PART_ADDRESS, IMPORT_PART_FACT, IMPORT_PARTS };
+enum import_part {
+    IMPORT_PART_NAME,
+    IMPORT_PART_ADDRESS,
+    IMPORT_PART_MEMBERSHIP,
+    IMPORT_PART_FACT,
+    IMPORT_PARTS
+};
 /* False for every part of a row that is left out or in question. */
 bool import_has_part(const struct import_row *row, enum import_part part);
+/* Whether a row is worth sending even if its endorsement is on record. */
+bool import_brings_more(const struct import_row *row);
 
 struct import_terms {
     enum import_kind kind;
@@ -63,12 +88,14 @@ struct import_terms {
 /* The event as a portal would publish it.  It borrows from itself, the row, and the terms. */
 struct import_act {
     enum wf_message message;
+    const char *kind, *to; /* intake's aggregate: a person or an application, and its ID */
     union {
         ProtobufCMessage base;
         Endorse__V1__PersonNameChanged name;
         Endorse__V1__PersonAddressChanged address;
         Endorse__V1__StandingImported standing;
         Endorse__V1__MembershipVerified membership;
+        Endorse__V1__MembershipExpired expiration;
         Endorse__V1__FeePaid fee;
         Endorse__V1__ActivityAdded hours;
     } payload;

@@ -1,14 +1,22 @@
 #include "import_ask.h"
 
+#include "wf_category_names.h"
 #include "wf_member.h"
+#include "wf_names.h"
 #include "wf_people.h"
 #include "wf_validate.h"
+
+#include "endorse/v1/internal.pb-c.h"
 
 #include <string.h>
 
 #include "import_row_texts.def"
+#include "import_whose_texts.def"
 
 enum { ROWS_AT_ONCE = 40 };
+enum { YEAR_2000 = 10957 }; /* the first day that an event takes as a renewal date */
+
+#define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
 json_t *import_ask_rows(const struct import_source *source, enum wf_message owner, const char *view,
                         json_t *arguments)
@@ -35,8 +43,12 @@ static const char *if_clean(const char *text, size_t most)
 
 json_t *import_row_json(const struct import_row *row, const char *id)
 {
-    return json_pack("{s:s s:s s:s}", "id", if_clean(id, WF_ID_MAX), "name",
-                     if_clean(row->name, WF_NAME_MAX), "email", if_clean(row->email, WF_EMAIL_MAX));
+    const char *name = if_clean(row->name, WF_NAME_MAX);
+    char bare[WF_NAME_MAX + 1];
+    import_name_bare(name, bare, sizeof bare);
+    return json_pack("{s:s s:s s:s* s:s}", "id", if_clean(id, WF_ID_MAX), "name", name, "bare",
+                     strcmp(bare, name) != 0 ? bare : NULL, "email",
+                     if_clean(row->email, WF_EMAIL_MAX));
 }
 
 json_t *import_ask_matches(const struct import_source *source, const struct import_list *list)
@@ -50,43 +62,157 @@ json_t *import_ask_matches(const struct import_source *source, const struct impo
                            json_pack("{s:o}", "rows", rows));
 }
 
-/* An address says more than a name. */
-static int rank_of(bool has_name, bool has_email)
+/* Intake does not know the letters after a name from a "Jr.", so the last word on a name is said here. */
+static bool has_name(const struct import_row *row, const json_t *person)
 {
-    return 2 * has_email + has_name;
+    char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
+    import_name_bare(if_clean(row->name, WF_NAME_MAX), listed, sizeof listed);
+    import_name_bare(wf_text_in(person, "name"), kept, sizeof kept);
+    return wf_names_are_same(listed, kept);
 }
 
-/* A payment or an entry of hours is for someone on record, so a name that only one person has is enough. */
+/* An endorsement needs both name and address, since a new person may share one of them.  Any other row is for someone
+ * on record, and is theirs if they alone fit all that it says. */
+static bool is_exact(const struct import_answers *answers, const struct import_row *row,
+                     const struct import_match *match)
+{
+    bool is_part_enough = answers->kind != IMPORT_ENDORSEMENTS;
+    return !match->is_one_of_several && (match->has_name || match->has_email) &&
+           (match->has_name || (is_part_enough && !row->name[0])) &&
+           (match->has_email || (is_part_enough && !row->email[0]));
+}
+
 struct import_match import_match_of(const struct import_answers *answers,
                                     const struct import_row *row, const json_t *found)
 {
     json_t *matches = json_object_get(found, "matches");
     const char *answer = import_person_answer(answers, row), *id = NULL;
-    bool name_is_enough = answers->kind != IMPORT_ENDORSEMENTS && !row->email[0];
     const json_t *person = NULL;
+    int best = -1;
     struct import_match match = {.id = wf_text_in(found, "id"),
                                  .is_there = wf_flag_in(found, "isThere"),
-                                 .is_answer_there = answer && json_object_get(matches, answer)};
-    if (name_is_enough && json_object_size(matches) > 1 && strcmp(match.id, row->given_id) != 0)
-        match.is_there = false;
+                                 .is_answer_there = answer && json_object_get(matches, answer),
+                                 .found = found};
     json_object_foreach(matches, id, person)
     {
-        bool has_name = wf_flag_in(person, "hasName"), has_email = wf_flag_in(person, "hasEmail");
-        if (rank_of(has_name, has_email) <= rank_of(match.has_name, match.has_email))
+        /* An address says more than a name, and someone with a case goes before their other record as a rater. */
+        bool is_named = has_name(row, person), is_addressed = wf_flag_in(person, "hasEmail");
+        int rank = 4 * is_addressed + 2 * is_named +
+                   (is_named && is_addressed && wf_flag_in(person, "isListed"));
+        if (rank < best || (!is_named && !import_person_may_be(answers, person)))
             continue;
+        match.is_one_of_several = rank == best;
+        if (rank == best)
+            continue;
+        best = rank;
         match.similar = id;
-        match.has_name = has_name;
-        match.has_email = has_email;
+        match.has_name = is_named;
+        match.has_email = is_addressed;
     }
-    if (!match.is_there && !answer && match.has_name &&
-        (match.has_email || (name_is_enough && json_object_size(matches) == 1))) {
+    /* An ID that was made from a name alone does not tell namesakes apart. */
+    if (answers->kind != IMPORT_ENDORSEMENTS && !wf_flag_in(found, "isOfNumber") && match.similar)
+        match.is_there = false;
+    if (!match.is_there && !answer && is_exact(answers, row, &match)) {
         match.id = match.similar;
         match.is_there = true;
     }
     return match;
 }
 
+const char *import_ask_supervisor(const struct import_source *source, const char *typed,
+                                  const char **problem)
+{
+    g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, WF_EMAIL_MAX));
+    const json_t *found = source->ask(source->context, WF_MESSAGE_PEOPLE_READ, "provider",
+                                      json_pack("{s:s}", "find", search));
+    int64_t count = wf_number_in(found, "count");
+    *problem = count == 0 ? TEXT_NO_SUPERVISOR : TEXT_MANY_SUPERVISORS;
+    if (!found)
+        return NULL;
+    return count == 1 ? wf_text_in(found, "id") : "";
+}
+
+/* A new object with {id, problem} for each supervisor as the list names them, or NULL. */
+static json_t *ask_supervisors(const struct import_source *source, const struct import_list *list)
+{
+    json_auto_t *all = json_object();
+    bool have_come = true;
+    for (guint i = 0; i < list->rows->len; i++) {
+        const char *typed = import_row_at(list, i)->provider, *problem = NULL;
+        if (!typed[0] || json_object_get(all, typed))
+            continue;
+        const char *id = import_ask_supervisor(source, typed, &problem);
+        have_come &= id != NULL;
+        (void)json_object_set_new_nocheck(all, typed,
+                                          json_pack("{s:s* s:s}", "id", id, "problem", problem));
+    }
+    return have_come ? json_incref(all) : NULL;
+}
+
+static void take_supervisor(struct import_list *list, struct import_row *row, const json_t *found)
+{
+    (void)g_strlcpy(row->provider_id, wf_text_in(found, "id"), sizeof row->provider_id);
+    if (row->provider_id[0])
+        return;
+    import_list_ask(list, row, "supervisor-unknown", TEXT_CORRECT_CELL,
+                    wf_text_in(found, "problem"));
+    import_list_about(list, IMPORT_PROVIDER, row->provider);
+}
+
+static void take_person(const struct import_answers *answers, struct import_list *list,
+                        struct import_row *row, const json_t *found)
+{
+    struct import_match match = import_match_of(answers, row, found);
+    unsigned questions = row->questions;
+    bool is_no_one = g_strcmp0(import_person_answer(answers, row), "new") == 0;
+    import_person_decide(list, row, answers, &match);
+    /* What is on record stays.  A missing address is added, also after an import that was cut short. */
+    row->is_known |= row->is_there &&
+                     (answers->kind != IMPORT_ENDORSEMENTS || !wf_flag_in(found, "isIncomplete"));
+    if (answers->kind != IMPORT_ENDORSEMENTS &&
+        (is_no_one || (!row->is_there && row->questions == questions)))
+        import_leave_out(row, TEXT_OUT_STRANGER);
+}
+
+bool import_judge_people(const struct import_source *source, const struct import_answers *answers,
+                         struct import_list *list)
+{
+    json_auto_t *found = import_ask_matches(source, list),
+                *supervisors = ask_supervisors(source, list);
+    for (guint i = 0; found && supervisors && i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        /* Two real payments or trainings can look exactly alike, so import_judge_entries() asks. */
+        if (answers->kind >= IMPORT_PAYMENTS && strcmp(row->why, TEXT_OUT_REPEATED) == 0) {
+            row->is_left_out = false;
+            row->why = "";
+        }
+        if (!row->is_left_out)
+            take_person(answers, list, row, json_array_get(found, i));
+        if (!row->is_left_out && row->provider[0])
+            take_supervisor(list, row, json_object_get(supervisors, row->provider));
+    }
+    return found && supervisors;
+}
+
 /* ---- what renewal has ---- */
+
+const char *import_title(const struct import_source *source, const struct import_answers *answers,
+                         const json_t *endorsement)
+{
+    return wf_category_title(
+        source->policy ? wf_policy_edition(source->policy, answers->today) : NULL,
+        (int)wf_number_in(endorsement, "category"), (int)wf_number_in(endorsement, "ageLine"));
+}
+
+/* What has ended since its release is still the endorsement that an older list calls active. */
+static bool has_status(const struct import_row *row, const json_t *one)
+{
+    int64_t status = wf_number_in(one, "status");
+    if (row->standing != IMPORT_ACTIVE)
+        return status == (row->standing == IMPORT_EMERITUS ? STATUS(EMERITUS) : STATUS(LAPSED));
+    return !wf_flag_in(one, "isReplaceable") ||
+           (status != STATUS(LAPSED) && status != STATUS(EMERITUS));
+}
 
 static void judge_endorsement(struct import_row *row, const json_t *held,
                               const struct wf_association *policy, wf_date today)
@@ -98,15 +224,45 @@ static void judge_endorsement(struct import_row *row, const json_t *held,
             continue;
         int64_t until = wf_number_in(one, "heldUntil");
         bool is_same = wf_number_in(one, "endorsedOn") == row->endorsed;
-        row->is_held = is_same && until == row->until;
+        row->is_held = is_same && until == row->until && has_status(row, one);
         if (row->is_held)
             return;
-        if (!wf_flag_in(one, "isReplaceable"))
+        if (!wf_flag_in(one, "isReplaceable") && !has_status(row, one))
+            import_leave_out(row, TEXT_OUT_OTHER_STATUS);
+        else if (!wf_flag_in(one, "isReplaceable"))
             import_leave_out(row, is_same && until > row->until ? TEXT_OUT_HERE : TEXT_OUT_KNOWN);
     }
-    if (policy && row->until < today &&
+    if (policy && row->standing == IMPORT_EMERITUS && !wf_policy_edition(policy, today)->emeritus)
+        import_leave_out(row, TEXT_OUT_NO_EMERITUS);
+    if (policy && row->standing == IMPORT_ACTIVE && row->until < today &&
         wf_policy_grace_end(wf_policy_edition(policy, row->until), row->until) < today)
         import_leave_out(row, TEXT_OUT_OVER);
+    if (row->until < YEAR_2000)
+        import_leave_out(row, TEXT_OUT_TOO_OLD);
+}
+
+static void note_standing(const struct import_source *source, const struct import_answers *answers,
+                          struct import_list *list, struct import_row *row, const json_t *standing)
+{
+    const json_t *held = json_object_get(standing, "endorsements");
+    g_autoptr(GString) titles = g_string_new(NULL);
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        const char *title = import_title(source, answers, one);
+        bool is_active = wf_number_in(one, "status") == STATUS(ACTIVE);
+        row->whose.can_renew |= is_active || (wf_flag_in(one, "isOverdue") &&
+                                              row->on <= wf_number_in(standing, "lastDay"));
+        row->whose.can_return |= wf_flag_in(one, "isInactive");
+        g_string_append_printf(
+            titles, "%s%s", i ? ", " : "",
+            is_active ? title : import_say(list, TEXT_HAS_ENDED, {"endorsement", title}));
+    }
+    /* The terminal asks again after it has sent the rows. */
+    if (titles->len && answers->kind == IMPORT_ENDORSEMENTS && !row->whose.has)
+        row->whose.has = import_say(list, TEXT_HAS_ENDORSEMENTS, {"endorsements", titles->str});
+    if (!row->whose.has)
+        row->whose.has = "";
+    row->is_endorsed = titles->len > 0;
 }
 
 /* A new object by person, or NULL.  A new person has no standing, unless this import has just given them one. */
@@ -139,9 +295,23 @@ bool import_judge_standings(const struct import_source *source,
     for (guint i = 0; all && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         const json_t *held = json_object_get(json_object_get(all, row->id), "endorsements");
-        row->is_endorsed = json_array_size(held) > 0;
+        note_standing(source, answers, list, row, json_object_get(all, row->id));
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
             judge_endorsement(row, held, source->policy, answers->today);
     }
     return all != NULL;
+}
+
+void import_add_notes(struct import_list *list)
+{
+    static const char *const standings[] = {[IMPORT_ACTIVE] = "",
+                                            [IMPORT_LAPSED] = TEXT_COMES_LAPSED,
+                                            [IMPORT_INACTIVE] = TEXT_COMES_INACTIVE,
+                                            [IMPORT_EMERITUS] = TEXT_COMES_EMERITUS};
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        import_add_note(list, row, row->is_held ? TEXT_ENDORSEMENT_HERE : standings[row->standing]);
+        if (row->phone[0] || row->postal[0])
+            import_add_note(list, row, TEXT_CONTACT_NOT_TAKEN);
+    }
 }

@@ -10,22 +10,42 @@ struct import_source {
     json_t *(*ask)(void *context, enum wf_message owner, const char *view, json_t *arguments);
     void *context;
     const struct wf_association *policy; /* may be NULL */
+    const char *currency;
+    const struct wf_table *table; /* of the list */
 };
 
 /* Takes `arguments`, and asks about its "rows" a few at a time.  Returns a new array with one answer for each, or
  * NULL if any is missing. */
 json_t *import_ask_rows(const struct import_source *source, enum wf_message owner, const char *view,
                         json_t *arguments);
-/* A new {id, name, email}, with "" for a text that no record could hold. */
+/* A new {id, name, bare, email}, with "" for a text that no record could hold. */
 json_t *import_row_json(const struct import_row *row, const char *id);
 /* For each row, what intake finds among the association's people.  As import_ask_rows(). */
 json_t *import_ask_matches(const struct import_source *source, const struct import_list *list);
 /* Reads one of those answers, and borrows from it. */
 struct import_match import_match_of(const struct import_answers *answers,
                                     const struct import_row *row, const json_t *found);
-/* Sets `is_held` and `is_endorsed` of each row, and leaves out the endorsements that renewal would refuse.  False,
- * with nothing changed, if an answer is missing. */
-bool import_judge_standings(const struct import_source *source,
+/* The ID of the supervisor whom `typed` names; "" with *problem set if there is not exactly one.  NULL: the answer
+ * has not come. */
+const char *import_ask_supervisor(const struct import_source *source, const char *typed,
+                                  const char **problem);
+/* The name of the endorsement {category, ageLine}. */
+const char *import_title(const struct import_source *source, const struct import_answers *answers,
+                         const json_t *endorsement);
+
+/* The steps of a trial, in order.  Each is false, with nothing changed, if an answer is missing. */
+typedef bool import_judge_f(const struct import_source *source,
                             const struct import_answers *answers, struct import_list *list);
+/* Gives each row its person and its supervisor, or a question. */
+import_judge_f import_judge_people;
+/* Sets `is_held` and `is_endorsed` of each row, and leaves out the endorsements that renewal would refuse. */
+import_judge_f import_judge_standings;
+/* Compares memberships, payments, and hours with those on record, and finds the fee that a payment is for. */
+import_judge_f import_judge_entries;
+/* Leaves out the payments that renewal would refuse. */
+import_judge_f import_judge_fees;
+
+/* Adds to the note of each row what its reading does not show. */
+void import_add_notes(struct import_list *list);
 
 #endif

@@ -412,11 +412,6 @@ static void read_fact(struct reading *reading, struct import_row *row)
         g_string_append_printf(cells, "\t%s", wf_table_cell(reading->table, row->place, i));
     if (count_seen(reading, g_string_free(cells, FALSE)) > 0)
         import_leave_out(row, TEXT_OUT_REPEATED);
-    else
-        row->ordinal =
-            count_seen(reading, g_strdup_printf("%d %d %d %d %s", (int)row->on, (int)row->until,
-                                                (int)row->topic, (int)row->hundredths,
-                                                person_key(reading, row)));
 }
 
 static void read_row(struct reading *reading, size_t at)

@@ -67,19 +67,35 @@ enum import_column {
 /* The operator's answers; zero where none was given. */
 struct import_answers {
     enum import_kind kind;
-    const int32_t *places;     /* of each column, or -1: replaces what the headings say */
-    const GPtrArray *cells;    /* "57 endorsed-on=2/28/2019": corrections */
-    const GPtrArray *sharings; /* "34=one" or "34=two": `shared`, for one row */
-    wf_date today;             /* by the installation's clock */
-    const GPtrArray *columns;  /* "Lvl=endorsement" */
-    const GPtrArray *readings; /* "IMHM=MHM_C": what a word of the list means */
-    const GPtrArray *people;   /* "18=p-0100" or "18=new": who a row is */
-    const char *left_out;      /* "12,18": rows */
+    const int32_t *places;      /* of each column, or -1: replaces what the headings say */
+    const GPtrArray *cells;     /* "57 endorsed-on=2/28/2019": corrections */
+    const GPtrArray *sharings;  /* "34=one" or "34=two": `shared`, for one row */
+    wf_date today;              /* by the installation's clock */
+    const GPtrArray *columns;   /* "Lvl=endorsement" */
+    const GPtrArray *readings;  /* "IMHM=MHM_C": what a word of the list means */
+    const GPtrArray *people;    /* "18=p-0100" or "18=new": who a row is */
+    const GPtrArray *on_record; /* "18=take" or "18=skip": a row that may be on record already */
+    const GPtrArray *fees;      /* "18=renewal" or "18=A-7:processing": what a payment is for */
+    const char *left_out;       /* "12,18": rows */
     enum { IMPORT_DATES_UNKNOWN = 0, IMPORT_MONTH_FIRST, IMPORT_DAY_FIRST } dates;
     int32_t age_line;
     wf_date until; /* of rows without one; 0: none */
     enum { IMPORT_PASSED_ASK = 0, IMPORT_PASSED_TAKE, IMPORT_PASSED_LEAVE } passed;
     enum { IMPORT_SHARED_ASK = 0, IMPORT_SHARED_ONE, IMPORT_SHARED_TWO } shared;
+};
+
+/* What the owners' answers make of a row: whose record it goes to, and what it brings there. */
+struct import_whose {         /* texts live as long as the list, and are NULL where there is none */
+    const char *name, *email; /* as on record */
+    const char *has;          /* what the record has already, as a sentence */
+    const char *choices;      /* the answers to the row's question: lines of "value\tlabel" */
+    const char *application;  /* that a payment is for */
+    int32_t fee_kind;
+    char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
+    bool can_renew, can_return;
+    bool takes_address;    /* someone said that the row's is the right one */
+    bool takes_membership; /* of a row in a list of endorsed people */
+    bool shortens_membership;
 };
 
 struct import_row { /* texts live as long as the list and its table */
@@ -100,7 +116,7 @@ struct import_row { /* texts live as long as the list and its table */
     enum import_topic topic;
     const char *provider; /* as the list names them */
     char provider_id[WF_ID_MAX + 1];
-    unsigned ordinal; /* among the person's rows with the same facts */
+    struct import_whose whose;
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_endorsed; /* the person holds some endorsement here */

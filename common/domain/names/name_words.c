@@ -325,3 +325,10 @@ bool wf_names_are_alike(const char *one, const char *other)
            (there == WF_NAME_MATCHES && strchr(one, ' ')) ||
            (back == WF_NAME_MATCHES && strchr(other, ' '));
 }
+
+bool wf_names_are_same(const char *one, const char *other)
+{
+    g_autofree struct name_words *left = name_words_read(one), *right = name_words_read(other);
+    return left->count > 0 && memcmp(left->starts, right->starts, sizeof left->starts) == 0 &&
+           strcmp(left->letters, right->letters) == 0;
+}

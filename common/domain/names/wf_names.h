@@ -20,6 +20,8 @@ enum wf_name_match wf_name_compare(const char *search, const char *name);
 /* Whether two names may be one person's.  A middle name, a nickname, or a typing error does not make it another's.  A
  * single word is too little to go by. */
 bool wf_names_are_alike(const char *one, const char *other);
+/* The same words in the same order, and at least one. */
+bool wf_names_are_same(const char *one, const char *other);
 
 /* Keys for strcmp; release them with free().  Invalid UTF-8 counts as "". */
 char *wf_name_folded(const char *name);

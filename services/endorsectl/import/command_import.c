@@ -1,4 +1,4 @@
-/* endorsectl import: brings in a new association's list of endorsed professionals.  A dry run shows how the
+/* endorsectl import: brings in a new association's list of endorsed professionals, or any other kind.  A dry run shows how the
  * file is read and asks what only a person can know.  No one gets an email until the import is released. */
 #include "ctl_installation.h"
 #include "ctl_judged.h"
@@ -37,20 +37,25 @@ static int take_choice(const struct ctl *ctl, const char *name, const char *firs
 
 static bool take_answers(const struct ctl *ctl, struct import_answers *answers)
 {
-    const char *until = ctl_value(ctl, "--renewed-until");
     int dates = take_choice(ctl, "--dates", "month-first", "day-first");
-    int ages = take_choice(ctl, "--ages", "infant", "early-childhood");
-    int passed = take_choice(ctl, "--passed", "import", "leave-out");
-    int shared = take_choice(ctl, "--shared-address", "one", "two");
     answers->left_out = ctl_value(ctl, "--leave-out");
     answers->columns = take_all(ctl, "--column");
     answers->readings = take_all(ctl, "--read");
     answers->people = take_all(ctl, "--person");
     answers->dates = dates;
+    return dates >= 0;
+}
+
+static bool take_endorsed_answers(const struct ctl *ctl, struct import_answers *answers)
+{
+    const char *until = ctl_value(ctl, "--renewed-until");
+    int ages = take_choice(ctl, "--ages", "infant", "early-childhood");
+    int passed = take_choice(ctl, "--passed", "import", "leave-out");
+    int shared = take_choice(ctl, "--shared-address", "one", "two");
     answers->age_line = ages;
     answers->passed = passed;
     answers->shared = shared;
-    return dates >= 0 && ages >= 0 && passed >= 0 && shared >= 0 &&
+    return ages >= 0 && passed >= 0 && shared >= 0 &&
            (!until || wf_date_parse(until, &answers->until));
 }
 
@@ -105,28 +110,44 @@ static json_t *questions_of(const struct import_list *list)
     return all;
 }
 
-static json_t *rows_of(const struct import_list *list, bool left_out)
+static void put_facts(json_t *object, const struct import_row *row, enum import_kind kind)
+{
+    char on[WF_DATE_TEXT], until[WF_DATE_TEXT];
+    wf_date_format(kind == IMPORT_ENDORSEMENTS ? row->endorsed : row->on, on);
+    wf_date_format(row->until, until);
+    if (kind == IMPORT_ENDORSEMENTS) {
+        wf_put_text(object, "endorsement", wf_category_code(row->category));
+        wf_put_text(object, "ageLine", row->age_line == 2 ? "ECMH" : "IMH");
+        wf_put_text(object, "endorsedOn", on);
+        wf_put_text(object, "renewedUntil", until);
+        return;
+    }
+    if (kind != IMPORT_PAYMENTS)
+        wf_put_text(object, "until", until);
+    if (kind == IMPORT_MEMBERSHIPS)
+        return;
+    wf_put_text(object, "on", on);
+    wf_put_text(object, "amount",
+                ctl_format("%d.%02d", row->hundredths / 100, row->hundredths % 100));
+    wf_put_optional(object, "kind", kind == IMPORT_HOURS ? import_topic_name(row->topic) : "");
+    wf_put_optional(object, "application", row->whose.application ? row->whose.application : "");
+}
+
+static json_t *rows_of(struct import_list *list, enum import_kind kind, bool left_out)
 {
     json_t *all = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
-        char endorsed[WF_DATE_TEXT], until[WF_DATE_TEXT];
         if (row->is_left_out != left_out || (!left_out && row->questions))
             continue;
         json_t *object = json_pack("{s:i,s:s}", "row", (int)row->number, "name", row->name);
         if (left_out) {
             wf_put_text(object, "why", row->why);
         } else {
-            wf_date_format(row->endorsed, endorsed);
-            wf_date_format(row->until, until);
             wf_put_text(object, "person", row->id);
-            const char *note = import_row_note((struct import_list *)(uintptr_t)list, row);
-            if (note[0])
-                wf_put_text(object, "note", note);
-            wf_put_text(object, "endorsement", wf_category_code(row->category));
-            wf_put_text(object, "ageLine", row->age_line == 2 ? "ECMH" : "IMH");
-            wf_put_text(object, "endorsedOn", endorsed);
-            wf_put_text(object, "renewedUntil", until);
+            wf_put_optional(object, "note", import_row_note(list, row));
+            wf_put_optional(object, "record", row->is_there ? import_row_record(list, row) : "");
+            put_facts(object, row, kind);
         }
         (void)json_array_append_new(all, object);
     }
@@ -153,31 +174,36 @@ static void print_columns(const json_t *columns)
     (void)puts("");
 }
 
-static void print_all(const struct ctl *ctl, const json_t *whole, const struct counts *counts)
+static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t *whole,
+                      const struct counts *counts)
 {
-    static const char *const people[] = {"row",         "row",          "name",
-                                         "name",        "person",       "person",
-                                         "endorsement", "endorsement",  "endorsedOn",
-                                         "endorsed on", "renewedUntil", "renewed through",
-                                         NULL};
+#define WHO "row", "row", "name", "name", "person", "person"
+    static const char *const people[IMPORT_KIND_COUNT][16] = {
+        {WHO, "endorsement", "endorsement", "endorsedOn", "endorsed on", "renewedUntil",
+         "renewed through"},
+        {WHO, "until", "member through"},
+        {WHO, "amount", "amount", "on", "paid on"},
+        {WHO, "kind", "kind", "amount", "hours", "on", "date"}};
+#undef WHO
     static const char *const questions[] = {
         "row", "row", "name", "name", "text", "what is unclear", "answer", "answer", NULL};
     static const char *const left_out[] = {
         "row", "row", "name", "name", "why", "why it is left out", NULL};
     const json_t *ready = json_object_get(whole, "people");
-    for (size_t i = 0; i < json_array_size(ready); i++) {
+    for (size_t i = 0; kind == IMPORT_ENDORSEMENTS && i < json_array_size(ready); i++) {
         json_t *row = json_array_get(ready, i);
         wf_put_text(row, "endorsement",
                     ctl_category_name(wf_text_in(row, "endorsement"), wf_text_in(row, "ageLine")));
     }
     print_columns(json_object_get(whole, "columns"));
     (void)puts("");
-    ctl_table(ctl, ready, TEXT_NONE_READY, people);
+    ctl_table(ctl, ready, TEXT_NONE_READY, people[kind]);
     for (size_t i = 0; i < json_array_size(ready); i++) {
         const json_t *row = json_array_get(ready, i);
-        if (wf_text_in(row, "note")[0])
+        const char *record = wf_text_in(row, "record"), *note = wf_text_in(row, "note");
+        if (record[0] || note[0])
             ctl_say(TEXT_ROW_NOTE, {"row", wf_number(wf_number_in(row, "row"))},
-                    {"note", wf_text_in(row, "note")});
+                    {"note", ctl_format("%s%s%s", record, record[0] && note[0] ? " " : "", note)});
     }
     if (counts->unclear) {
         (void)puts("");
@@ -189,7 +215,7 @@ static void print_all(const struct ctl *ctl, const json_t *whole, const struct c
     }
 }
 
-/* ---- endorsed ---- */
+/* ---- the commands ---- */
 
 struct job {
     struct import_run run;
@@ -221,6 +247,8 @@ static int check_rows(struct job *job, const struct import_source *source)
 {
     for (int waited = 0; import_is_under_way(job->run.ctl, &waited);)
         continue;
+    if (job->answers.kind != IMPORT_ENDORSEMENTS)
+        return 0;
     if (!import_judge_standings(source, &job->answers, &job->list))
         return -1;
     for (guint i = 0; !source->policy && i < job->list.rows->len; i++) {
@@ -239,8 +267,8 @@ static int check_rows(struct job *job, const struct import_source *source)
 static int run_job(struct job *job, const struct wf_policy_book *book)
 {
     struct import_run *run = &job->run;
-    const struct import_source source = {
-        import_ask, run, book ? wf_policy_association(book, run->association) : NULL};
+    struct import_source source = {
+        import_ask, run, .policy = book ? wf_policy_association(book, run->association) : NULL};
     wf_time now = 0;
     if (book && !source.policy)
         return wf_fail(&run->error, WF_CONFIG, "%s",
@@ -250,10 +278,20 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
         return -1;
     job->answers.today =
         book ? wf_policy_local_date(book, source.policy, now) : wf_time_to_utc_date(now);
+    if (!book && job->answers.kind == IMPORT_PAYMENTS)
+        return wf_fail(&run->error, WF_CONFIG, "%s", TEXT_NO_CURRENCY);
+    run->kind = job->answers.kind;
+    run->currency = source.currency =
+        book ? wf_policy_edition(source.policy, job->answers.today)->currency : "";
+    source.table = job->table;
     if (import_list_read(job->table, &job->answers, &job->list, &run->error) || name_import(job) ||
         import_people_find(run, &job->answers, &job->list) ||
-        !import_judge_standings(&source, &job->answers, &job->list))
+        !import_judge_standings(&source, &job->answers, &job->list) ||
+        !import_judge_entries(&source, &job->answers, &job->list) ||
+        !import_judge_fees(&source, &job->answers, &job->list))
         return -1;
+    import_judge_overlaps(&job->list);
+    import_add_notes(&job->list);
     /* One unclear row stops the whole import, unless --without-unclear is given. */
     struct counts counts = count(&job->list);
     job->is_sent = !ctl_flag(run->ctl, "--dry-run") && counts.ready &&
@@ -265,20 +303,22 @@ static int tell_job(struct job *job)
 {
     struct ctl *ctl = job->run.ctl;
     struct counts counts = count(&job->list);
-    json_auto_t *whole =
-        json_pack("{s:s,s:s,s:b,s:o,s:o,s:o,s:o}", "import", job->run.id, "association",
-                  job->run.association, "imported", job->is_sent, "columns",
-                  columns_of(job->table, &job->list), "people", rows_of(&job->list, false),
-                  "questions", questions_of(&job->list), "leftOut", rows_of(&job->list, true));
+    json_auto_t *whole = json_pack(
+        "{s:s,s:s,s:b,s:o,s:o,s:o,s:o}", "import", job->run.id, "association", job->run.association,
+        "imported", job->is_sent, "columns", columns_of(job->table, &job->list), "people",
+        rows_of(&job->list, job->answers.kind, false), "questions", questions_of(&job->list),
+        "leftOut", rows_of(&job->list, job->answers.kind, true));
     if (ctl->json) {
         ctl_json(whole);
     } else {
-        print_all(ctl, whole, &counts);
+        print_all(ctl, job->answers.kind, whole, &counts);
         (void)puts("");
         ctl_say(job->is_sent ? TEXT_ROWS_IMPORTED : TEXT_ROWS_READY,
                 {"count", wf_number(counts.ready)}, {"unclear", wf_number(counts.unclear)},
                 {"out", wf_number(counts.out)});
-        if (job->is_sent && import_is_held(&job->run)) {
+        if (job->is_sent && job->answers.kind != IMPORT_ENDORSEMENTS) {
+            (void)puts(TEXT_NEXT_CORRECT);
+        } else if (job->is_sent && import_is_held(&job->run)) {
             ctl_say(TEXT_NEXT_RELEASE, {"id", job->run.id});
             ctl_say(TEXT_NEXT_UNDO, {"id", job->run.id},
                     {"days", wf_counted(IMPORT_UNDO_DAYS, "day", "days")});
@@ -291,9 +331,10 @@ static int tell_job(struct job *job)
     return job->is_sent || (ctl_flag(ctl, "--dry-run") && !counts.unclear) ? CTL_OK : CTL_NO;
 }
 
-int ctl_import_endorsed(struct ctl *ctl)
+static int import_file(struct ctl *ctl, struct import_answers answers)
 {
-    struct job job = {.run = {.ctl = ctl, .association = ctl_value(ctl, "--association")}};
+    struct job job = {.run = {.ctl = ctl, .association = ctl_value(ctl, "--association")},
+                      .answers = answers};
     int code = CTL_USAGE;
     if (!take_answers(ctl, &job.answers) || !job.run.association)
         code = ctl_usage(ctl);
@@ -306,4 +347,32 @@ int ctl_import_endorsed(struct ctl *ctl)
     wf_table_free(&job.table);
     free_answers(&job.answers);
     return code;
+}
+
+int ctl_import_endorsed(struct ctl *ctl)
+{
+    struct import_answers answers = {.kind = IMPORT_ENDORSEMENTS};
+    return take_endorsed_answers(ctl, &answers) ? import_file(ctl, answers) : ctl_usage(ctl);
+}
+
+static int import_entries(struct ctl *ctl, enum import_kind kind)
+{
+    g_autoptr(GPtrArray) on_record = take_all(ctl, "--on-record"), fees = take_all(ctl, "--fee");
+    return import_file(ctl,
+                       (struct import_answers){.kind = kind, .on_record = on_record, .fees = fees});
+}
+
+int ctl_import_memberships(struct ctl *ctl)
+{
+    return import_entries(ctl, IMPORT_MEMBERSHIPS);
+}
+
+int ctl_import_payments(struct ctl *ctl)
+{
+    return import_entries(ctl, IMPORT_PAYMENTS);
+}
+
+int ctl_import_hours(struct ctl *ctl)
+{
+    return import_entries(ctl, IMPORT_HOURS);
 }

@@ -12,6 +12,8 @@ enum { IMPORT_UNDO_DAYS = 30 };
 struct import_run {
     struct ctl *ctl;
     const char *association;
+    enum import_kind kind;
+    const char *currency;
     char id[WF_ID_MAX + 1]; /* of the import */
     uint8_t key
         [32]; /* the installation's secret, so that no one else can derive the IDs of people and imports */

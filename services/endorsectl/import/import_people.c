@@ -91,8 +91,9 @@ static void decide(const struct import_answers *answers, struct import_list *lis
     if (wf_flag_in(has_own_id ? own : answer, "isErased"))
         import_leave_out(row, TEXT_OUT_ERASED);
     if (match.is_answer_there && whose_is(answer))
-        row->note =
-            import_say(list, TEXT_TAKES_STRANGER, {"id", row->id}, {"whose", whose_is(answer)});
+        import_add_note(
+            list, row,
+            import_say(list, TEXT_TAKES_STRANGER, {"id", row->id}, {"whose", whose_is(answer)}));
     /* A list corrects the name and address of its own people, but only the portal that entered a rater changes theirs. */
     row->is_known |= row->is_there &&
                      (!has_own_id || (wf_flag_in(own, "isOwn") && !wf_flag_in(own, "isListed")));
@@ -101,7 +102,9 @@ static void decide(const struct import_answers *answers, struct import_list *lis
 int import_people_find(struct import_run *run, const struct import_answers *answers,
                        struct import_list *list)
 {
-    const struct import_source source = {import_ask, run, NULL};
+    const struct import_source source = {.ask = import_ask, .context = run};
+    if (answers->kind != IMPORT_ENDORSEMENTS) /* it makes no record, and goes to no stranger */
+        return import_judge_people(&source, answers, list) ? 0 : -1;
     json_auto_t *found = import_ask_matches(&source, list);
     if (!found)
         return -1;

@@ -53,10 +53,10 @@ static int send_all(struct sending *sending, ctl_act_make_f *make, ctl_act_done_
                        &sending->run->error);
 }
 
-static void address(const struct sending *sending, size_t index, const char *person,
+static void address(const struct sending *sending, size_t index, const char *kind, const char *id,
                     struct ctl_act *act)
 {
-    struct wf_address to = wf_address_make(WF_INTAKE, "person", person);
+    struct wf_address to = wf_address_make(WF_INTAKE, kind, id);
     wf_address_format(&to, act->to);
     (void)snprintf(act->key, sizeof act->key, "import-%s-%zu", sending->key, index);
 }
@@ -77,7 +77,7 @@ static void make_claim(void *context, size_t index, struct ctl_act *act)
 {
     struct sending *sending = context;
     Endorse__V1__ImportClaimed claim = ENDORSE__V1__IMPORT_CLAIMED__INIT;
-    address(sending, index, sending->acts[index].row->id, act);
+    address(sending, index, "person", sending->acts[index].row->id, act);
     claim.association = (char *)sending->run->association;
     act->message = WF_MESSAGE_IMPORT_CLAIMED;
     wf_pack(&claim.base, &act->payload);
@@ -96,11 +96,11 @@ static void make_part(void *context, size_t index, struct ctl_act *act)
         [WF_MESSAGE_STANDING_FEE_PAID] = WF_MESSAGE_IMPORT_FEE_ORDERED,
         [WF_MESSAGE_FEE_PAID] = WF_MESSAGE_IMPORT_APPLICATION_FEE_ORDERED};
     struct sending *sending = context;
-    struct import_terms terms = {.association = sending->run->association,
-                                 .import_id = sending->run->id};
+    struct import_terms terms = {sending->run->kind, sending->run->association, sending->run->id,
+                                 sending->run->currency};
     struct import_act event;
-    address(sending, index, sending->acts[index].row->id, act);
     import_act_fill(&event, sending->acts[index].row, sending->acts[index].part, &terms);
+    address(sending, index, event.kind, event.to, act);
     act->message = orders[event.message];
     wf_pack(&event.payload.base, &act->payload);
 }
@@ -110,9 +110,13 @@ static void take_row_answer(void *context, size_t index, const struct ctl_answer
 {
     struct sending *sending = context;
     struct import_row *row = sending->acts[index].row;
-    bool is_kept = sending->is_claimed && sending->acts[index].part != IMPORT_PART_FACT &&
+    bool is_kept = sending->is_claimed && sending->acts[index].part <= IMPORT_PART_ADDRESS &&
                    strcmp(answer->reason, "other-portal") == 0;
     take_answer(sending, index, answer);
+    if (is_kept) {
+        row->is_known = true;
+        row->whose.takes_address = false;
+    }
     if (answer->ok || is_kept || row->is_left_out)
         return;
     import_leave_out(row, sending->refusal);
@@ -120,11 +124,12 @@ static void take_row_answer(void *context, size_t index, const struct ctl_answer
         import_say_left_behind(sending->list, row, TEXT_ERASE_BY_COMMAND);
 }
 
-static int send_parts(struct sending *sending, enum import_part last, ctl_act_make_f *make)
+static int send_parts(struct sending *sending, enum import_part first, enum import_part last,
+                      ctl_act_make_f *make)
 {
     sending->count = 0;
     for (guint i = 0; i < sending->list->rows->len; i++) {
-        for (enum import_part part = 0; part <= last; part++) {
+        for (enum import_part part = first; part <= last; part++) {
             if (!import_has_part(import_row_at(sending->list, i), part))
                 continue;
             sending->acts[sending->count].row = import_row_at(sending->list, i);
@@ -134,16 +139,18 @@ static int send_parts(struct sending *sending, enum import_part last, ctl_act_ma
     return send_all(sending, make, take_row_answer);
 }
 
-/* A record is the association's before it has a name, and a row whose record is another's sends nothing more. */
+/* A record is the association's before it has a name, and a row whose record is another's sends nothing more.  Hours
+ * name no association, so a record that a portal keeps takes them only after such a claim. */
 int import_send(struct import_run *run, struct import_list *list)
 {
     struct sending sending = {.run = run, .list = list};
     g_autofree void *room = sending.acts =
         g_malloc_n((size_t)list->rows->len * IMPORT_PARTS, sizeof *sending.acts);
-    if (send_parts(&sending, IMPORT_PART_NAME, make_claim))
+    enum import_part claimed = run->kind == IMPORT_HOURS ? IMPORT_PART_FACT : IMPORT_PART_NAME;
+    if (send_parts(&sending, claimed, claimed, make_claim))
         return -1;
     sending.is_claimed = true;
-    return send_parts(&sending, IMPORT_PART_FACT, make_part);
+    return send_parts(&sending, IMPORT_PART_NAME, IMPORT_PART_FACT, make_part);
 }
 
 bool import_is_under_way(struct ctl *ctl, int *waited)
@@ -171,7 +178,8 @@ static void make_word(void *context, size_t index, struct ctl_act *act)
     struct sending *sending = context;
     Endorse__V1__ImportWithdrawn undo = ENDORSE__V1__IMPORT_WITHDRAWN__INIT;
     Endorse__V1__ImportReleased release = ENDORSE__V1__IMPORT_RELEASED__INIT;
-    address(sending, index, json_string_value(json_array_get(sending->people, index)), act);
+    address(sending, index, "person", json_string_value(json_array_get(sending->people, index)),
+            act);
     undo.association = release.association = (char *)sending->run->association;
     undo.import_id = release.import_id = sending->run->id;
     undo.reason = (char *)TEXT_SEE_RECORD;

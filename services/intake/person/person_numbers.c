@@ -32,8 +32,14 @@ static bool has_address(const struct listed *row, const char *id)
 
 bool person_has_name(const struct person_entry *entry, const char *name)
 {
+    g_autofree char *bare = g_strndup(entry->name, strcspn(entry->name, ","));
     return name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
-           wf_name_compare(entry->name, name) != WF_NAME_OTHER;
+           wf_name_compare(bare, name) != WF_NAME_OTHER;
+}
+
+const char *person_row_name(const json_t *row)
+{
+    return wf_text_in(row, wf_text_in(row, "bare")[0] ? "bare" : "name");
 }
 
 static bool may_be(const struct listed *row, const char *id)
@@ -116,8 +122,8 @@ int person_number_of(struct intake *intake, const char *association, const json_
 {
     const char *given = wf_text_in(row, "id");
     struct listed listed = {intake, portal_cards_now(intake, error), association,
-                            wf_text_in(row, "name"), wf_text_in(row, "email")};
-    g_autofree char *text = g_strdup_printf("%s\n%s", listed.name, listed.email);
+                            person_row_name(row), wf_text_in(row, "email")};
+    g_autofree char *text = g_strdup_printf("%s\n%s", wf_text_in(row, "name"), listed.email);
     g_autofree char *folded = g_utf8_casefold(text, -1);
     char by_name[WF_ID_MAX + 1], by_number[WF_ID_MAX + 1];
     make_id(&listed, folded, by_name);
@@ -195,7 +201,7 @@ static int answer_row(struct intake *intake, const char *association, const json
                       json_t *answer, struct wf_error *error)
 {
     struct namesake search = {
-        .row = {intake, NULL, association, wf_text_in(row, "name"), wf_text_in(row, "email")}};
+        .row = {intake, NULL, association, person_row_name(row), wf_text_in(row, "email")}};
     if (wf_flag_in(row, "seeksNamesake") && search.row.name[0])
         person_directory_search(intake, search.row.name, take_namesake, &search);
     const char *id = search.best ? search.best->id : "";

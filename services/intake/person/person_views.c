@@ -5,6 +5,7 @@
 #include "person_check.h"
 #include "person_codec.h"
 #include "person_directory.h"
+#include "person_entries.h"
 #include "person_numbers.h"
 #include "read_view.h"
 #include "wf_people.h"
@@ -21,6 +22,7 @@ struct viewing {
     const char *association;
     bool is_staff; /* or the gateway, which checks a person's link against their address */
     struct person_state *state; /* room to read one record */
+    const char *account;
 };
 
 /* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
@@ -86,14 +88,14 @@ struct search {
     const char *association; /* NULL: all */
     bool
         is_secret; /* staff typed an address, which must not find someone whose address they cannot see */
-    enum wf_name_match wanted;
+    enum wf_name_match wanted; /* WF_NAME_OTHER: both matching and near names */
     GPtrArray *entries;
 };
 
 static void take_found(void *context, void *entry, enum wf_name_match match)
 {
     struct search *search = context;
-    if (match == search->wanted &&
+    if ((match == search->wanted || search->wanted == WF_NAME_OTHER) &&
         (!search->is_secret || person_entry_is_open_to(entry, search->association)) &&
         (!search->association || person_entry_is_known_at(entry, search->association)))
         g_ptr_array_add(search->entries, entry);
@@ -274,44 +276,111 @@ static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error
     return json_pack("{s:i s:s}", "count", count, "id", id);
 }
 
-static void add_matches(const struct viewing *viewing, json_t *matches, const GPtrArray *entries,
-                        const json_t *row, bool is_listed)
+/* ---- whom a row of a list means ---- */
+
+/* Bits, from the least telling.  Someone with a case goes before their other record as a rater. */
+enum { FITS_LISTED = 1, FITS_ALIKE = 2, FITS_NAME = 4, FITS_EMAIL = 8, FITS_ALL = 15 };
+
+struct matching {
+    const struct viewing *viewing;
+    const char *name, *email;
+    struct {
+        const struct person_entry *entry;
+        unsigned fit;
+    } best[MATCHES_MAX + 1]; /* in order; the last is room to move */
+    size_t count;
+};
+
+/* A search that finds someone whose name it does not fit has found a name or an address that they had. */
+static unsigned fit_of(const struct matching *matching, const struct person_entry *entry,
+                       const char *search)
 {
-    const char *name = wf_text_in(row, "name"), *email = wf_text_in(row, "email");
-    for (guint i = 0; i < entries->len && json_object_size(matches) < MATCHES_MAX; i++) {
-        const struct person_entry *entry = entries->pdata[i];
-        bool has_name = person_has_name(entry, name);
-        bool has_email = email[0] && g_ascii_strcasecmp(email_of(viewing, entry), email) == 0;
-        if ((has_name || has_email) && person_entry_is_at(entry, viewing->association) == is_listed)
-            wf_put(matches, entry->id,
-                   json_pack("{s:s s:s s:b s:b}", "name", entry->name, "email",
-                             email_of(viewing, entry), "hasName", has_name, "hasEmail", has_email));
+    g_autofree char *bare = g_strndup(entry->name, strcspn(entry->name, ","));
+    unsigned fit = person_entry_is_at(entry, matching->viewing->association) ? FITS_LISTED : 0;
+    if (wf_names_are_same(matching->name, bare) || wf_names_are_same(matching->name, entry->name))
+        fit |= FITS_NAME | FITS_ALIKE;
+    else if (wf_names_are_alike(matching->name, bare) ||
+             wf_name_compare(search, entry->name) == WF_NAME_OTHER)
+        fit |= FITS_ALIKE;
+    if (matching->email[0] &&
+        g_ascii_strcasecmp(email_of(matching->viewing, entry), matching->email) == 0)
+        fit |= FITS_EMAIL | FITS_ALIKE;
+    return fit;
+}
+
+static void add_matches(struct matching *matching, const char *search)
+{
+    g_autoptr(GPtrArray) found =
+        find(matching->viewing, matching->viewing->association, search, WF_NAME_OTHER);
+    for (guint i = 0; i < found->len; i++) {
+        size_t at = 0;
+        while (at < matching->count && matching->best[at].entry != found->pdata[i])
+            at++;
+        if (at < matching->count)
+            continue;
+        unsigned fit = fit_of(matching, found->pdata[i], search);
+        for (; at > 0 && matching->best[at - 1].fit < fit; at--)
+            matching->best[at] = matching->best[at - 1];
+        matching->best[at].entry = found->pdata[i];
+        matching->best[at].fit = fit;
+        matching->count = MIN(matching->count + 1, (size_t)MATCHES_MAX);
     }
 }
 
-/* Someone who has two records, one with a case and one as a rater, is found by the first. */
+/* A search needs every word to be on record, so a middle name would hide the person.  A number is no middle name. */
+static void add_without_middle(struct matching *matching)
+{
+    const char *first = strchr(matching->name, ' '), *last = strrchr(matching->name, ' ');
+    if (first == last || matching->count > 0 || strpbrk(matching->name, "0123456789"))
+        return;
+    g_autofree char *ends =
+        g_strdup_printf("%.*s%s", (int)(first - matching->name), matching->name, last);
+    add_matches(matching, ends);
+}
+
+static json_t *matches_json(const struct viewing *viewing, const json_t *row)
+{
+    struct matching matching = {viewing, person_row_name(row), .email = wf_text_in(row, "email")};
+    json_t *matches = json_object();
+    add_matches(&matching, matching.email);
+    if (matching.best[0].fit != FITS_ALL)
+        add_matches(&matching, matching.name);
+    add_without_middle(&matching);
+    for (size_t i = 0; i < matching.count; i++) {
+        const struct person_entry *entry = matching.best[i].entry;
+        unsigned fit = matching.best[i].fit;
+        wf_put(matches, entry->id,
+               json_pack("{s:s s:s s:b s:b s:b s:b}", "name", entry->name, "email",
+                         email_of(viewing, entry), "hasName", fit & FITS_NAME, "hasEmail",
+                         fit & FITS_EMAIL, "isAlike", fit & FITS_ALIKE, "isListed",
+                         fit & FITS_LISTED));
+    }
+    return matches;
+}
+
 static json_t *match_json(const struct viewing *viewing, const json_t *row,
                           const struct person_number *number)
 {
-    const char *name = wf_text_in(row, "name"), *email = wf_text_in(row, "email");
-    g_autoptr(GPtrArray) addressed = find(viewing, viewing->association, email, WF_NAME_MATCHES);
-    g_autoptr(GPtrArray) named = find(viewing, viewing->association, name, WF_NAME_MATCHES);
     const struct person_entry *numbered = person_directory_get(viewing->intake, number->id);
     const char *id = number->is_of_number && numbered->joined[0] ? numbered->joined : number->id;
     const struct person_entry *there = page_entry(viewing, id);
     /* A portal of several associations has not said for which of them it entered this person. */
     bool is_portals = number->is_of_number && numbered->name[0];
-    json_t *matches = json_object();
-    for (int round = 0; round < 2; round++) {
-        add_matches(viewing, matches, addressed, row, round == 0);
-        add_matches(viewing, matches, named, row, round == 0);
-    }
-    return json_pack("{s:s s:b s:b s:b s:o}", "id", id, "isOfNumber", number->is_of_number,
-                     "isThere", there || is_portals, "isIncomplete",
-                     there && (!there->name[0] || !there->email[0]), "matches", matches);
+    return json_pack("{s:s s:b s:b s:b s:o s:s* s:s*}", "id", id, "isOfNumber",
+                     number->is_of_number, "isThere", there || is_portals, "isIncomplete",
+                     there && (!there->name[0] || !there->email[0]), "matches",
+                     matches_json(viewing, row), "name", there ? there->name : NULL, "email",
+                     there ? email_of(viewing, there) : NULL);
 }
 
-/* "match" {rows: [{id, name, email}]}: the ID that each row would get, and who has its name or address */
+/* "entries": person_entries.h */
+static json_t *view_entries(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    return person_entries(viewing->intake, viewing->association, viewing->account, asked, error);
+}
+
+/* "match" {rows: [{id, name, bare, email}]}: the ID that each row would get, and who fits it best */
 static json_t *view_match(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -331,17 +400,18 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"ids", view_ids},           {"rows", view_rows},   {"doubles", view_doubles},
-        {"one", view_one},           {"held", view_held},   {"erasures", view_erasures},
-        {"provider", view_provider}, {"match", view_match}, {0}};
+    static const struct wf_view views[] = {{"ids", view_ids},           {"rows", view_rows},
+                                           {"doubles", view_doubles},   {"one", view_one},
+                                           {"held", view_held},         {"erasures", view_erasures},
+                                           {"provider", view_provider}, {"match", view_match},
+                                           {"entries", view_entries},   {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     (void)worker, (void)id, (void)state;
     if (person_directory_refresh(service, error))
         return -1;
     struct person_state *room = g_new(struct person_state, 1);
     struct viewing viewing = {service, question->association,
-                              question->account[0] || question->role, room};
+                              question->account[0] || question->role, room, question->account};
     int result = wf_view_answer(views, &viewing, question, reply, error);
     g_free(room);
     return result;

@@ -162,11 +162,13 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model)
             unclear++;
             continue;
         }
-        const char *note = row->is_known && !row->note ? "" : import_row_note(&trial->list, row);
+        const char *note = import_row_note(&trial->list, row);
         without_email += !row->is_left_out && !row->is_known && !row->email[0];
         (void)json_array_append_new(
             row->is_left_out ? out : ready,
-            json_pack("{s:i s:s s:s* s:s s:b}", "row", (int)row->number, "name", row->name, "note",
+            json_pack("{s:i s:s s:s s:s* s:s s:b}", "row", (int)row->number, "name",
+                      row->name[0] ? row->name : row->email, "record",
+                      row->is_left_out ? "" : import_row_record(&trial->list, row), "note",
                       note[0] ? note : NULL, "text",
                       row->is_left_out ? row->why : row_reading(page, row, trial->answers.kind),
                       "is_leftover", strcmp(row->why, TEXT_OUT_HERE) != 0));
@@ -249,7 +251,7 @@ static void note_results(struct page *page, struct trial *trial)
             import_leave_out(row, g_string_chunk_insert_const(trial->list.texts, answer->text));
         else if (answer && strcmp(answer->reason, "paid-already") == 0)
             row->note = g_string_chunk_insert_const(trial->list.texts, answer->text);
-        else if (answer && answer->is_unchanged)
+        else if (answer && answer->is_unchanged && !import_brings_more(row))
             import_leave_out(row, TEXT_OUT_HERE);
         if (answer && !answer->is_ok && is_begun && !row->is_there)
             import_say_left_behind(&trial->list, row, TEXT_ERASE_ON_PAGE);

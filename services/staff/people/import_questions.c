@@ -46,18 +46,12 @@ static void offer_endorsements(const struct asking *asking)
     }
 }
 
-static void offer_people(const struct asking *asking, const char *number)
+/* Those of questions about the records (struct import_whose). */
+static void offer_choices(const struct asking *asking)
 {
-    const char *id = NULL;
-    const json_t *person = NULL;
-    json_object_foreach(json_object_get(asking->trial->matches, number), id, person)
-    {
-        const char *email = wf_text_in(person, "email");
-        offer(asking, id,
-              page_say(asking->page, TEXT_SAME_PERSON, {"name", people_name(asking->page, person)},
-                       {"email", email[0] ? email : id}));
-    }
-    offer(asking, "new", TEXT_OTHER_PERSON);
+    g_auto(GStrv) words = g_strsplit_set(asking->row->whose.choices, "\t\n", 0);
+    for (char **word = words; word[0] && word[1]; word += 2)
+        offer(asking, word[0], word[1]);
 }
 
 /* An unknown word means the same in every row, but each "Mentor" can be of another kind. */
@@ -104,9 +98,13 @@ static const char *ask(const struct asking *asking)
             offer(asking, choices[i].options[k].name, choices[i].options[k].value);
         return page_say(asking->page, choices[i].about, {"row", number});
     }
-    if (g_str_has_prefix(code, "person-")) {
-        offer_people(asking, number);
-        return page_format(asking->page, "person %s", number);
+    const char *about = g_str_has_prefix(code, "person-") ? "person"
+                        : strcmp(code, "which-fee") == 0  ? "fee"
+                        : strcmp(code, "on-record") == 0  ? code
+                                                          : NULL;
+    if (about) {
+        offer_choices(asking);
+        return page_format(asking->page, "%s %s", about, number);
     }
     offer(asking, page_format(asking->page, "%u", asking->row->same_as), TEXT_USE_THIS_ROW);
     offer(asking, number, TEXT_USE_OTHER_ROW);

@@ -23,10 +23,9 @@ static void take_answer(struct trial *trial, const char *about, const char *answ
     const struct {
         const char *prefix;
         GPtrArray *list;
-    } lists[] = {{"read ", trial->readings},
-                 {"cell ", trial->cells},
-                 {"person ", trial->people},
-                 {"shared ", trial->sharings}};
+    } lists[] = {{"read ", trial->readings}, {"cell ", trial->cells},
+                 {"person ", trial->people}, {"on-record ", trial->on_record},
+                 {"fee ", trial->fees},      {"shared ", trial->sharings}};
     struct import_answers *answers = &trial->answers;
     wf_date day_first = 0;
     wf_put_text(trial->given, about, answer);
@@ -79,10 +78,11 @@ static void free_trial(void *thing)
     g_ptr_array_unref(trial->readings);
     g_ptr_array_unref(trial->cells);
     g_ptr_array_unref(trial->people);
+    g_ptr_array_unref(trial->on_record);
+    g_ptr_array_unref(trial->fees);
     g_ptr_array_unref(trial->sharings);
     (void)g_string_free(trial->left_out, TRUE);
     json_decref(trial->given);
-    json_decref(trial->matches);
     g_free(trial);
 }
 
@@ -109,26 +109,21 @@ static void name_import(struct page *page, struct trial *trial)
                      digest);
 }
 
-static void fill_act(struct page *page, const struct trial *trial, const struct import_row *row,
-                     enum import_part part, struct import_act *act)
-{
-    import_act_fill(act, row, part,
-                    &(struct import_terms){trial->answers.kind, page->association, trial->import_id,
-                                           wf_policy_edition(page->policy, page->today)->currency});
-}
-
 const struct page_answer *trial_send(struct page *page, const struct trial *trial,
                                      const struct import_row *row, enum import_part part,
                                      bool is_dry)
 {
     struct import_act act;
-    fill_act(page, trial, row, part, &act);
-    return people_act(page, row->id,
-                      (struct page_call){.message = act.message,
-                                         .payload = &act.payload.base,
-                                         .number = row->number,
-                                         .is_dry = is_dry,
-                                         .is_optional = true});
+    import_act_fill(&act, row, part,
+                    &(struct import_terms){trial->answers.kind, page->association, trial->import_id,
+                                           people_source(page).currency});
+    return page_act(page,
+                    &(struct page_call){.message = act.message,
+                                        .to = page_format(page, "intake/%s/%s", act.kind, act.to),
+                                        .payload = &act.payload.base,
+                                        .number = row->number,
+                                        .is_dry = is_dry,
+                                        .is_optional = true});
 }
 
 struct trial *trial_read(struct page *page, enum import_kind kind)
@@ -140,10 +135,11 @@ struct trial *trial_read(struct page *page, enum import_kind kind)
     trial->answers.readings = trial->readings = g_ptr_array_new_with_free_func(g_free);
     trial->answers.cells = trial->cells = g_ptr_array_new_with_free_func(g_free);
     trial->answers.people = trial->people = g_ptr_array_new_with_free_func(g_free);
+    trial->answers.on_record = trial->on_record = g_ptr_array_new_with_free_func(g_free);
+    trial->answers.fees = trial->fees = g_ptr_array_new_with_free_func(g_free);
     trial->answers.sharings = trial->sharings = g_ptr_array_new_with_free_func(g_free);
     trial->left_out = g_string_new(NULL);
     trial->given = json_object();
-    trial->matches = json_object();
     page_stash(page, trial, free_trial);
     read_answers(page, trial);
     name_import(page, trial);
@@ -151,73 +147,7 @@ struct trial *trial_read(struct page *page, enum import_kind kind)
     return trial;
 }
 
-/* ---- whose row it is ---- */
-
-static json_t *ask(void *page, enum wf_message owner, const char *view, json_t *arguments)
-{
-    return people_view(page, owner, view, arguments);
-}
-
-#define SOURCE(page) (&(struct import_source){ask, page, (page)->policy})
-
-static void find_supervisor(struct page *page, struct trial *trial, struct import_row *row)
-{
-    const char *problem = NULL;
-    const char *id = people_supervisor(page, row->provider, &problem);
-    (void)g_strlcpy(row->provider_id, id ? id : "", sizeof row->provider_id);
-    if (row->provider_id[0])
-        return;
-    import_list_ask(&trial->list, row, "supervisor-unknown", "", problem);
-    import_list_about(&trial->list, IMPORT_PROVIDER, row->provider);
-}
-
-static void find_person(struct page *page, struct trial *trial, struct import_row *row,
-                        const json_t *found)
-{
-    struct import_match match = import_match_of(&trial->answers, row, found);
-    unsigned questions = row->questions;
-    bool is_no_one = g_strcmp0(import_person_answer(&trial->answers, row), "new") == 0;
-    (void)json_object_set(trial->matches, page_format(page, "%u", row->number),
-                          json_object_get(found, "matches"));
-    import_person_decide(&trial->list, row, &trial->answers, &match);
-    /* What is on record stays.  A missing address is added, also after an import that was cut short. */
-    row->is_known |= row->is_there && (trial->answers.kind != IMPORT_ENDORSEMENTS ||
-                                       !wf_flag_in(found, "isIncomplete"));
-    if (trial->answers.kind != IMPORT_ENDORSEMENTS &&
-        (is_no_one || (!row->is_there && row->questions == questions)))
-        import_leave_out(row, TEXT_OUT_STRANGER);
-    if (row->provider[0])
-        find_supervisor(page, trial, row);
-}
-
-static bool find_people(struct page *page, struct trial *trial)
-{
-    json_auto_t *found = import_ask_matches(SOURCE(page), &trial->list);
-    const char *problem = NULL;
-    for (size_t i = 0; i < trial->list.rows->len; i++) {
-        if (trial_row(trial, i)->provider[0])
-            (void)people_supervisor(page, trial_row(trial, i)->provider, &problem);
-    }
-    if (page_is_waiting(page))
-        return false;
-    for (size_t i = 0; i < json_array_size(found); i++) {
-        if (!trial_row(trial, i)->is_left_out)
-            find_person(page, trial, trial_row(trial, i), json_array_get(found, i));
-    }
-    return found != NULL;
-}
-
 /* ---- what the import would do.  Each step changes rows only once all its answers have come. ---- */
-
-static GPtrArray *ready_rows(const struct trial *trial)
-{
-    GPtrArray *ready = g_ptr_array_new();
-    for (size_t i = 0; i < trial->list.rows->len; i++) {
-        if (import_has_part(trial_row(trial, i), IMPORT_PART_FACT))
-            g_ptr_array_add(ready, trial_row(trial, i));
-    }
-    return ready;
-}
 
 static const char *kept(const struct trial *trial, const char *text)
 {
@@ -227,7 +157,7 @@ static const char *kept(const struct trial *trial, const char *text)
 /* The gate would refuse the asker's own row only after a part of it has made a record. */
 static bool judge_askers(struct page *page, struct trial *trial)
 {
-    g_autoptr(GPtrArray) ready = ready_rows(trial);
+    g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);
     json_t *all = page_keep(page, json_object());
     bool have_come = true;
     for (guint from = 0; from < ready->len; from += ASKERS_AT_ONCE) {
@@ -235,7 +165,7 @@ static bool judge_askers(struct page *page, struct trial *trial)
         for (guint i = from; i < from + ASKERS_AT_ONCE && i < ready->len; i++) {
             const struct import_row *row = ready->pdata[i];
             json_t *asked = import_row_json(row, row->id);
-            if (row->is_known)
+            if (!import_has_part(row, IMPORT_PART_ADDRESS))
                 wf_put_text(asked, "email", "");
             (void)json_array_append_new(rows, asked);
         }
@@ -259,7 +189,8 @@ static const struct page_answer *try_row(struct page *page, const struct trial *
     const struct page_answer *first = NULL;
     /* An ID of our own making has no record yet, so nothing refuses its name and address. */
     bool is_fresh = !row->is_there && strcmp(row->id, row->given_id) != 0;
-    for (enum import_part part = is_fresh ? IMPORT_PART_FACT : 0; part < IMPORT_PARTS; part++) {
+    for (enum import_part part = is_fresh ? IMPORT_PART_ADDRESS + 1 : 0; part < IMPORT_PARTS;
+         part++) {
         if (!import_has_part(row, part))
             continue;
         const struct page_answer *answer = trial_send(page, trial, row, part, true);
@@ -270,7 +201,7 @@ static const struct page_answer *try_row(struct page *page, const struct trial *
 
 static bool judge_dry_runs(struct page *page, struct trial *trial)
 {
-    g_autoptr(GPtrArray) ready = ready_rows(trial);
+    g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);
     g_autoptr(GPtrArray) answers = g_ptr_array_new();
     for (guint i = 0; i < ready->len; i++)
         g_ptr_array_add(answers, (void *)try_row(page, trial, ready->pdata[i]));
@@ -278,7 +209,7 @@ static bool judge_dry_runs(struct page *page, struct trial *trial)
         return false;
     for (guint i = 0; i < ready->len; i++) {
         const struct page_answer *answer = answers->pdata[i];
-        if (!answer->is_ok || answer->is_unchanged)
+        if (!answer->is_ok || (answer->is_unchanged && !import_brings_more(ready->pdata[i])))
             import_leave_out(ready->pdata[i],
                              answer->is_ok ? TEXT_OUT_HERE : kept(trial, answer->text));
     }
@@ -286,63 +217,36 @@ static bool judge_dry_runs(struct page *page, struct trial *trial)
     return true;
 }
 
-static int by_person(const void *left, const void *right)
+static bool judge_held(struct page *page, struct trial *trial)
 {
-    const struct import_row *one = *(void *const *)left, *other = *(void *const *)right;
-    return strcmp(one->id, other->id); /* GLib's sort is stable */
-}
-
-static bool judge_fees(struct page *page, struct trial *trial)
-{
-    if (trial->answers.kind != IMPORT_PAYMENTS)
-        return true;
-    g_autoptr(GPtrArray) ready = ready_rows(trial);
-    json_t *rows = json_array();
-    g_ptr_array_sort(ready, by_person);
-    for (guint i = 0; i < ready->len; i++) {
-        const struct import_row *row = ready->pdata[i];
-        struct import_act act;
-        fill_act(page, trial, row, IMPORT_PART_FACT, &act);
-        (void)json_array_append_new(rows,
-                                    json_pack("{s:s s:s s:i s:i}", "person", row->id, "id", act.id,
-                                              "amount", row->hundredths, "on", row->on));
-    }
-    json_auto_t *all =
-        import_ask_rows(SOURCE(page), WF_MESSAGE_RENEWALS_READ, "fees",
-                        json_pack("{s:o s:s}", "rows", rows, "currency",
-                                  wf_policy_edition(page->policy, page->today)->currency));
-    if (!all)
-        return false;
-    for (guint i = 0; i < ready->len; i++) {
-        struct import_row *row = ready->pdata[i];
-        const char *text = kept(trial, wf_text_in(json_array_get(all, i), "text"));
-        if (wf_flag_in(json_array_get(all, i), "isTaken"))
-            row->note = text;
-        else
-            import_leave_out(row, text[0] ? text : TEXT_OUT_HERE);
-    }
-    return true;
-}
-
-static bool judge_standings(struct page *page, struct trial *trial)
-{
-    if (!import_judge_standings(SOURCE(page), &trial->answers, &trial->list))
-        return false;
+    (void)page;
     for (size_t i = 0; i < trial->list.rows->len; i++) {
-        struct import_row *row = trial_row(trial, i);
-        if (row->is_held)
-            import_leave_out(row, TEXT_OUT_HERE);
-        if (trial->answers.kind == IMPORT_PAYMENTS && !row->questions && !row->is_endorsed)
-            import_leave_out(row, TEXT_OUT_NOT_ENDORSED);
+        if (trial_row(trial, i)->is_held && !import_brings_more(trial_row(trial, i)))
+            import_leave_out(trial_row(trial, i), TEXT_OUT_HERE);
     }
+    import_add_notes(&trial->list);
     return true;
 }
 
 bool trial_judge(struct page *page, struct trial *trial)
 {
-    static bool (*const steps[])(struct page *, struct trial *) = {
-        find_people, judge_standings, judge_askers, judge_dry_runs, judge_fees};
-    while (trial->stage < G_N_ELEMENTS(steps) && steps[trial->stage](page, trial))
-        trial->stage++;
-    return trial->stage == G_N_ELEMENTS(steps);
+    static const struct {
+        import_judge_f *shared;
+        bool (*own)(struct page *, struct trial *);
+    } steps[] = {{.shared = import_judge_people},
+                 {.shared = import_judge_standings},
+                 {.own = judge_askers},
+                 {.shared = import_judge_entries},
+                 {.own = judge_held},
+                 {.own = judge_dry_runs},
+                 {.shared = import_judge_fees}};
+    struct import_source source = people_source(page);
+    source.table = trial->table;
+    for (; trial->stage < G_N_ELEMENTS(steps); trial->stage++) {
+        import_judge_f *shared = steps[trial->stage].shared;
+        if (shared ? !shared(&source, &trial->answers, &trial->list)
+                   : !steps[trial->stage].own(page, trial))
+            return false;
+    }
+    return true;
 }

@@ -13,12 +13,15 @@ struct trial {
     struct import_answers answers;
     char import_id[WF_ID_MAX + 1];
     int32_t places[IMPORT_COLUMN_COUNT];
-    GPtrArray *readings, *cells, *people, *sharings;
+    GPtrArray *readings, *cells, *people, *on_record, *fees, *sharings;
     GString *left_out;
-    json_t *given; /* the answers, by what they are about: "dates", "cell 57 email", "person 18" */
-    json_t *matches; /* by row number: who has that row's name or address */
-    unsigned stage;  /* how many steps of trial_judge() are done */
+    json_t *given;  /* the answers, by what they are about: "dates", "cell 57 email", "person 18" */
+    unsigned stage; /* how many steps of trial_judge() are done */
 };
+
+/* ---- people_ask.c ---- */
+/* How a page asks the owners for the shared code of imports. */
+struct import_source people_source(struct page *page);
 
 /* ---- import_trial.c ---- */
 /* The page owns it. */

@@ -1,8 +1,6 @@
-#include "people.h"
+#include "import_trial.h"
 
 #include "endorse/v1/staff.pb-c.h"
-
-#include "people_texts.def"
 
 enum { ROWS_AT_ONCE = 50, TRIES = 5, CATCH_UP_MS = 40 };
 
@@ -179,16 +177,22 @@ GPtrArray *people_list(struct page *page, const char *list)
     return common_ids(all, chosen);
 }
 
+static json_t *ask(void *page, enum wf_message owner, const char *view, json_t *arguments)
+{
+    return people_view(page, owner, view, arguments);
+}
+
+struct import_source people_source(struct page *page)
+{
+    return (struct import_source){ask, page, page->policy,
+                                  .currency =
+                                      wf_policy_edition(page->policy, page->today)->currency};
+}
+
 const char *people_supervisor(struct page *page, const char *typed, const char **problem)
 {
-    g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, PEOPLE_TYPED_MAX));
-    const json_t *found =
-        people_view(page, WF_MESSAGE_PEOPLE_READ, "provider", json_pack("{s:s}", "find", search));
-    int64_t count = wf_number_in(found, "count");
-    *problem = count == 0 ? TEXT_NO_SUPERVISOR : TEXT_MANY_SUPERVISORS;
-    if (!found)
-        return NULL;
-    return count == 1 ? wf_text_in(found, "id") : "";
+    struct import_source source = people_source(page);
+    return import_ask_supervisor(&source, typed, problem);
 }
 
 const struct page_answer *people_act(struct page *page, const char *person, struct page_call call)

@@ -1,0 +1,445 @@
+/* Memberships, payments, and hours, compared with what their person has on record. */
+#include "import_ask.h"
+
+#include "wf_category_names.h"
+#include "wf_labels.h"
+#include "wf_locale.h"
+#include "wf_member.h"
+
+#include <string.h>
+
+#include "import_row_texts.def"
+#include "import_whose_texts.def"
+
+#define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
+
+enum { NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
+enum { MARK_DIGITS = 12 };
+
+struct comparing {
+    const struct import_source *source;
+    const struct import_answers *answers;
+    struct import_list *list;
+    GPtrArray *rows; /* those that are compared */
+    json_t *people;  /* intake's answer for each */
+    json_t *own;     /* "<person> <ID>" of every entry that this list makes */
+    json_t *paid;    /* the fees of applications that an earlier row pays */
+    bool skips_all;
+};
+
+/* ---- words ---- */
+
+static const char *locale_of(const struct import_source *source)
+{
+    return source->policy ? source->policy->locale : "en-US";
+}
+
+static const char *day(const struct comparing *at, int64_t date)
+{
+    return g_string_chunk_insert_const(at->list->texts,
+                                       wf_day(locale_of(at->source), (wf_date)date));
+}
+
+static const char *amount(const struct comparing *at, int64_t hundredths)
+{
+    return g_string_chunk_insert_const(
+        at->list->texts, at->answers->kind == IMPORT_HOURS
+                             ? wf_hundredths(hundredths, "hour", "hours")
+                             : wf_money(locale_of(at->source), at->source->currency, hundredths));
+}
+
+/* ---- a row that may be on record ---- */
+
+/* True if the row is to come in.  Otherwise it is left out, or has the question. */
+static bool is_said_to_count(const struct comparing *at, struct import_row *row, const char *text)
+{
+    const char *answer = import_row_answer(at->answers->on_record, row->number);
+    bool is_membership = at->answers->kind == IMPORT_MEMBERSHIPS;
+    if (g_strcmp0(answer, "take") == 0)
+        return true;
+    if (g_strcmp0(answer, "skip") == 0 || at->skips_all) {
+        import_leave_out(row, TEXT_OUT_HERE);
+        return false;
+    }
+    g_autofree char *option =
+        g_strdup_printf("--on-record %u=skip (or %u=take, or rest=skip)", row->number, row->number);
+    import_list_ask(at->list, row, "on-record", option, text);
+    import_offer(at->list, row, "skip", is_membership ? TEXT_RECORD_IS_RIGHT : TEXT_SAME_ONE);
+    import_offer(at->list, row, "take", is_membership ? TEXT_ROW_IS_RIGHT : TEXT_ANOTHER_ONE);
+    import_offer(at->list, row, "skip-rest", is_membership ? TEXT_RECORD_ALL : TEXT_SAME_ALL);
+    return false;
+}
+
+static bool skips_all(const GPtrArray *answers)
+{
+    bool does = g_strcmp0(import_answer(answers, "rest"), "skip") == 0;
+    for (guint i = 0; answers && i < answers->len; i++)
+        does |= g_str_has_suffix(answers->pdata[i], "=skip-rest");
+    return does;
+}
+
+/* ---- memberships ---- */
+
+static wf_date membership_of(const struct comparing *at, const struct import_row *row)
+{
+    return at->answers->kind == IMPORT_MEMBERSHIPS ? row->until : row->member_until;
+}
+
+/* Only a list of memberships can shorten one, since in any other the date is a side matter. */
+static void compare_membership(const struct comparing *at, struct import_row *row, wf_date kept)
+{
+    wf_date until = membership_of(at, row);
+    if (at->answers->kind != IMPORT_MEMBERSHIPS) {
+        row->whose.takes_membership = until > kept;
+        if (until != kept)
+            import_add_note(
+                at->list, row,
+                import_say(at->list,
+                           until > kept ? TEXT_MEMBERSHIP_TAKEN : TEXT_MEMBERSHIP_NOT_TAKEN,
+                           {"date", day(at, MAX(until, kept))}));
+        return;
+    }
+    if (kept)
+        row->whose.has = import_say(at->list, TEXT_HAS_MEMBERSHIP, {"date", day(at, kept)});
+    if (until == kept)
+        import_leave_out(row, TEXT_OUT_HERE);
+    else if (until < kept)
+        row->whose.shortens_membership = is_said_to_count(
+            at, row,
+            import_say(at->list, TEXT_LASTS_LONGER, {"person", import_row_person(at->list, row)},
+                       {"date", day(at, kept)}, {"earlier", day(at, until)}));
+}
+
+static void compare_memberships(const struct comparing *at)
+{
+    g_autoptr(GHashTable) latest = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < at->rows->len; i++) {
+        struct import_row *row = at->rows->pdata[i], *best = g_hash_table_lookup(latest, row->id);
+        if (!best || membership_of(at, row) > membership_of(at, best))
+            (void)g_hash_table_insert(latest, row->id, row);
+    }
+    for (guint i = 0; i < at->rows->len; i++) {
+        struct import_row *row = at->rows->pdata[i], *best = g_hash_table_lookup(latest, row->id);
+        if (row == best)
+            compare_membership(at, row,
+                               (wf_date)wf_number_in(json_array_get(at->people, i), "memberUntil"));
+        else if (at->answers->kind == IMPORT_MEMBERSHIPS)
+            import_leave_out(
+                row, import_say(at->list, TEXT_OUT_LATER_ROW, {"row", wf_number(best->number)}));
+    }
+}
+
+/* ---- the IDs of payments and hours ---- */
+
+static char *digest_of(const struct wf_table *table)
+{
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    for (size_t row = 0; row < wf_table_rows(table); row++) {
+        for (size_t i = 0; i < wf_table_cells(table, row); i++) {
+            const char *cell = wf_table_cell(table, row, i);
+            g_checksum_update(sum, (const guchar *)cell, (gssize)strlen(cell) + 1);
+        }
+    }
+    return g_strdup(g_checksum_get_string(sum));
+}
+
+/* A title or a reference makes a row the same in whichever file it comes.  Without one, only its place in this very
+ * file does, and the same facts in another file are a question.  Sets `same_as` where a row before says the same. */
+static void name_entries(const struct comparing *at)
+{
+    g_autofree char *file = digest_of(at->source->table);
+    json_auto_t *seen = json_object(), *first = json_object();
+    for (guint i = 0; i < at->rows->len; i++) {
+        struct import_row *row = at->rows->pdata[i];
+        char on[WF_DATE_TEXT];
+        g_autofree char *title = g_utf8_casefold(row->title, -1);
+        g_autofree char *facts = g_strdup_printf("%d %d %d %d %s", (int)row->on, (int)row->until,
+                                                 (int)row->topic, (int)row->hundredths, title);
+        g_autofree char *key = g_strconcat(row->id, " ", facts, NULL);
+        int64_t before = wf_number_in(seen, key);
+        wf_put_number(seen, key, before + 1);
+        row->same_as = (unsigned)wf_number_in(first, key);
+        if (!before)
+            wf_put_number(first, key, row->number);
+        g_autofree char *text = g_strdup_printf("%s\n%s %d", facts, title[0] ? "" : file,
+                                                title[0] ? (int)before : (int)row->place);
+        g_autofree char *mark = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
+        wf_date_format(row->on, on);
+        (void)g_snprintf(row->whose.entry, sizeof row->whose.entry, "list-%s-%.*s", on, MARK_DIGITS,
+                         mark);
+        g_autofree char *own = g_strconcat(row->id, " ", row->whose.entry, NULL);
+        wf_put_flag(at->own, own, true);
+    }
+}
+
+/* What another row of this list stands for is no reason to ask.  True if the row is to come in. */
+static bool compare_entry(const struct comparing *at, struct import_row *row, const json_t *alike)
+{
+    const json_t *other = NULL;
+    for (size_t i = 0; i < json_array_size(alike); i++) {
+        const json_t *one = json_array_get(alike, i);
+        g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
+        int64_t on = wf_number_in(one, "on");
+        if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
+            import_leave_out(row, TEXT_OUT_HERE);
+        else if (wf_flag_in(one, "isSameProvider"))
+            import_leave_out(row, TEXT_OUT_SUPERVISED);
+        else if (!json_object_get(at->own, key) &&
+                 (at->answers->kind == IMPORT_HOURS || ABS(on - row->on) <= NEAR_DAYS))
+            other = one;
+    }
+    if (row->is_left_out || (!other && !row->same_as))
+        return !row->is_left_out;
+    if (!other)
+        return is_said_to_count(
+            at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}));
+    return is_said_to_count(
+        at, row,
+        import_say(at->list,
+                   at->answers->kind == IMPORT_HOURS ? TEXT_MAY_BE_ENTERED : TEXT_MAY_BE_PAID,
+                   {"person", import_row_person(at->list, row)},
+                   {"amount", amount(at, wf_number_in(other, "amount"))},
+                   {"date", day(at, wf_number_in(other, "on"))}));
+}
+
+static void compare_hours(const struct comparing *at, struct import_row *row, const json_t *found)
+{
+    int64_t count = wf_number_in(found, "count");
+    if (count > 0)
+        row->whose.has = import_say(at->list, TEXT_HAS_HOURS,
+                                    {"entries", wf_counted(count, TEXT_ENTRY, TEXT_ENTRIES)},
+                                    {"date", day(at, wf_number_in(found, "last"))});
+    (void)compare_entry(at, row, json_object_get(found, "alike"));
+}
+
+/* ---- which fee a payment is for ---- */
+
+static const char *fee_name(int64_t kind)
+{
+    const ProtobufCEnumValue *value =
+        protobuf_c_enum_descriptor_get_value(&endorse__v1__fee_kind__descriptor, (int)kind);
+    return wf_label("fee", value ? value->name : "", TEXT_FEE_RENEWAL);
+}
+
+/* "renewal", or "A-7:processing" */
+static const char *fee_value(const struct comparing *at, const json_t *fee)
+{
+    static const char *const words[] = {[FEE(REGISTRATION)] = "registration",
+                                        [FEE(PROCESSING)] = "processing",
+                                        [FEE(RENEWAL)] = "renewal",
+                                        [FEE(LATE)] = "late",
+                                        [FEE(REINSTATEMENT)] = "reinstatement"};
+    const char *application = wf_text_in(fee, "application");
+    g_autofree char *value =
+        g_strconcat(application, application[0] ? ":" : "", words[wf_number_in(fee, "kind")], NULL);
+    return g_string_chunk_insert_const(at->list->texts, value);
+}
+
+static const char *fee_label(const struct comparing *at, const json_t *fee)
+{
+    const char *name = fee_name(wf_number_in(fee, "kind"));
+    if (!json_object_get(fee, "application"))
+        return name;
+    return import_say(at->list, TEXT_FEE_OF_APPLICATION, {"fee", name},
+                      {"endorsement", import_title(at->source, at->answers, fee)});
+}
+
+/* A new array of the fees that the row may be for. */
+static json_t *fees_of(const struct import_row *row, const json_t *open)
+{
+    json_t *fees = json_array();
+    bool is_unsaid = row->purpose == IMPORT_FOR_UNSAID, has_return = false;
+    for (size_t i = 0; i < json_array_size(open); i++) {
+        json_t *fee = json_array_get(open, i);
+        bool is_return = wf_flag_in(fee, "isReturn");
+        has_return |= is_return;
+        if (row->purpose == IMPORT_FOR_APPLICATION ||
+            (row->purpose == IMPORT_FOR_REINSTATEMENT && is_return) ||
+            (is_unsaid && (wf_number_in(fee, "owed") > 0 || !row->whose.can_renew)))
+            (void)json_array_append(fees, fee);
+    }
+    int kind = row->purpose == IMPORT_FOR_LATE ? FEE(LATE) : FEE(RENEWAL);
+    if (row->purpose == IMPORT_FOR_REINSTATEMENT ||
+        (is_unsaid && row->whose.can_return && !row->whose.can_renew))
+        kind = FEE(REINSTATEMENT);
+    if (row->is_endorsed && row->purpose != IMPORT_FOR_APPLICATION &&
+        !(kind == FEE(REINSTATEMENT) && has_return))
+        (void)json_array_append_new(fees, json_pack("{s:i}", "kind", kind));
+    return fees;
+}
+
+/* The answer, or else the only fee that the row can mean.  An application's is known by the amount that it owes. */
+static const json_t *fee_meant(const struct comparing *at, const struct import_row *row,
+                               const json_t *fees, const char *answer)
+{
+    const json_t *meant = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < json_array_size(fees); i++) {
+        const json_t *fee = json_array_get(fees, i);
+        bool is_standings = !json_object_get(fee, "application");
+        bool is_guess = wf_number_in(fee, "kind") == FEE(REINSTATEMENT) && !row->purpose;
+        if (g_strcmp0(answer, fee_value(at, fee)) == 0)
+            return fee;
+        if (is_standings && (is_guess || json_array_size(fees) > 1))
+            count += 2;
+        if (is_standings || (wf_number_in(fee, "owed") == row->hundredths &&
+                             !json_object_get(at->paid, fee_value(at, fee)))) {
+            meant = fee;
+            count++;
+        }
+    }
+    return count == 1 && !answer ? meant : NULL;
+}
+
+static void ask_fee(const struct comparing *at, struct import_row *row, const json_t *fees)
+{
+    g_autoptr(GString) option = g_string_new(NULL);
+    g_string_printf(option, "--fee %u=", row->number);
+    for (size_t i = 0; i < json_array_size(fees); i++) {
+        const json_t *fee = json_array_get(fees, i);
+        int64_t owed = wf_number_in(fee, "owed");
+        g_string_append_printf(option, "%s%s", fee_value(at, fee), i ? ", " : " (or ");
+        import_offer(at->list, row, fee_value(at, fee),
+                     owed > 0 ? import_say(at->list, TEXT_FEE_OWED, {"fee", fee_label(at, fee)},
+                                           {"amount", amount(at, owed)})
+                              : fee_label(at, fee));
+    }
+    import_offer(at->list, row, "skip", TEXT_NO_FEE);
+    import_list_ask(at->list, row, "which-fee", g_string_append(option, "skip)")->str,
+                    import_say(at->list, TEXT_WHICH_FEE,
+                               {"person", import_row_person(at->list, row)},
+                               {"amount", amount(at, row->hundredths)}));
+}
+
+static void choose_fee(const struct comparing *at, struct import_row *row, const json_t *open)
+{
+    const char *answer = import_row_answer(at->answers->fees, row->number);
+    json_auto_t *fees = fees_of(row, open);
+    const json_t *fee = fee_meant(at, row, fees, answer);
+    if (json_array_size(fees) == 0) {
+        import_leave_out(row, row->purpose == IMPORT_FOR_APPLICATION ? TEXT_OUT_NO_APPLICATION
+                                                                     : TEXT_OUT_NOT_ENDORSED);
+    } else if (g_strcmp0(answer, "skip") == 0) {
+        import_leave_out(row, TEXT_OUT_ASKED);
+    } else if (!fee) {
+        ask_fee(at, row, fees);
+    } else {
+        row->whose.fee_kind = (int32_t)wf_number_in(fee, "kind");
+        if (json_object_get(fee, "application"))
+            row->whose.application =
+                g_string_chunk_insert_const(at->list->texts, wf_text_in(fee, "application"));
+        wf_put_flag(at->paid, fee_value(at, fee), true);
+        if (row->whose.fee_kind != FEE(RENEWAL) && row->whose.fee_kind != FEE(LATE))
+            import_add_note(at->list, row,
+                            import_say(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
+    }
+}
+
+static void compare_payment(const struct comparing *at, struct import_row *row, const json_t *found,
+                            const json_t *standing)
+{
+    const json_t *last = json_object_get(standing, "last");
+    json_auto_t *alike = json_array();
+    (void)json_array_extend(alike, json_object_get(found, "alike"));
+    (void)json_array_extend(alike, json_object_get(standing, "alike"));
+    if (last)
+        row->whose.has = import_say(at->list, TEXT_HAS_PAYMENT,
+                                    {"amount", amount(at, wf_number_in(last, "amount"))},
+                                    {"date", day(at, wf_number_in(last, "on"))});
+    if (compare_entry(at, row, alike))
+        choose_fee(at, row, json_object_get(found, "fees"));
+}
+
+/* ---- the steps ---- */
+
+static json_t *entries_asked(const struct comparing *at)
+{
+    json_t *rows = json_array();
+    int32_t days = at->answers->kind == IMPORT_PAYMENTS ? NEAR_DAYS : 0;
+    for (guint i = 0; i < at->rows->len; i++) {
+        const struct import_row *row = at->rows->pdata[i];
+        (void)json_array_append_new(
+            rows, json_pack("{s:s s:i s:i s:i s:s s:b}", "person", row->id, "on", row->on - days,
+                            "until", row->until + days, "amount", row->hundredths, "provider",
+                            row->provider_id, "isSupervision", row->topic >= IMPORT_SUPERVISION));
+    }
+    return rows;
+}
+
+bool import_judge_entries(const struct import_source *source, const struct import_answers *answers,
+                          struct import_list *list)
+{
+    bool is_payments = answers->kind == IMPORT_PAYMENTS, is_hours = answers->kind == IMPORT_HOURS;
+    g_autoptr(GPtrArray) rows = import_ready_rows(list);
+    for (guint i = rows->len; answers->kind == IMPORT_ENDORSEMENTS && i-- > 0;) {
+        if (!((struct import_row *)rows->pdata[i])->member_until)
+            (void)g_ptr_array_remove_index(rows, i);
+    }
+    json_auto_t *own = json_object(), *paid = json_object();
+    struct comparing at = {source,
+                           answers,
+                           list,
+                           rows,
+                           .own = own,
+                           .paid = paid,
+                           .skips_all = skips_all(answers->on_record)};
+    json_auto_t *asked = entries_asked(&at);
+    json_auto_t *people = at.people = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
+                                                      json_pack("{s:O s:s}", "rows", asked, "of",
+                                                                is_payments ? "payments"
+                                                                : is_hours  ? "hours"
+                                                                            : "memberships"));
+    json_auto_t *standings =
+        import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "payments",
+                        json_pack("{s:O*}", "rows", is_payments ? asked : NULL));
+    if (!people || !standings)
+        return false;
+    if (!is_payments && !is_hours) {
+        compare_memberships(&at);
+        return true;
+    }
+    name_entries(&at);
+    for (guint i = 0; i < rows->len; i++) {
+        if (is_hours)
+            compare_hours(&at, rows->pdata[i], json_array_get(people, i));
+        else
+            compare_payment(&at, rows->pdata[i], json_array_get(people, i),
+                            json_array_get(standings, i));
+    }
+    return true;
+}
+
+static int by_person(const void *left, const void *right)
+{
+    const struct import_row *one = *(void *const *)left, *other = *(void *const *)right;
+    return strcmp(one->id, other->id); /* GLib's sort is stable */
+}
+
+bool import_judge_fees(const struct import_source *source, const struct import_answers *answers,
+                       struct import_list *list)
+{
+    g_autoptr(GPtrArray) ready = import_ready_rows(list), paying = g_ptr_array_new();
+    json_t *rows = json_array();
+    g_ptr_array_sort(ready, by_person);
+    for (guint i = 0; answers->kind == IMPORT_PAYMENTS && i < ready->len; i++) {
+        struct import_row *row = ready->pdata[i];
+        if (row->whose.application)
+            continue;
+        g_ptr_array_add(paying, row);
+        (void)json_array_append_new(
+            rows, json_pack("{s:s s:s s:i s:i s:i}", "person", row->id, "id", row->whose.entry,
+                            "kind", row->whose.fee_kind, "amount", row->hundredths, "on", row->on));
+    }
+    json_auto_t *all =
+        import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "fees",
+                        json_pack("{s:o s:s}", "rows", rows, "currency", source->currency));
+    for (guint i = 0; all && i < paying->len; i++) {
+        const char *text =
+            g_string_chunk_insert_const(list->texts, wf_text_in(json_array_get(all, i), "text"));
+        if (wf_flag_in(json_array_get(all, i), "isTaken"))
+            import_add_note(list, paying->pdata[i], text);
+        else
+            import_leave_out(paying->pdata[i], text[0] ? text : TEXT_OUT_HERE);
+    }
+    return all != NULL;
+}

@@ -1,0 +1,156 @@
+#include "person_entries.h"
+
+#include "application_codec.h"
+#include "application_judge.h"
+#include "own_case.h"
+#include "person_belonging_core.h"
+#include "person_check.h"
+#include "person_directory.h"
+#include "wf_member.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { ALIKE_MAX = 8 }; /* so that the answer fits a frame */
+
+struct looking {
+    struct intake *intake;
+    const char *association;
+    const json_t *row;
+    struct person_state person;
+    struct application_state file;
+    struct requirement_list judged;
+};
+
+static void put_hours(const struct looking *at, json_t *answer)
+{
+    json_t *alike = json_array();
+    bool is_supervision = wf_flag_in(at->row, "isSupervision");
+    wf_date last = 0;
+    for (int32_t i = 0; i < at->person.activity_count; i++) {
+        const struct person_activity *one = &at->person.activities[i];
+        int32_t amount = is_supervision ? one->rsc : one->training;
+        last = MAX(last, one->until);
+        if (amount > 0 && one->from <= wf_number_in(at->row, "until") &&
+            wf_number_in(at->row, "on") <= one->until && json_array_size(alike) < ALIKE_MAX)
+            (void)json_array_append_new(
+                alike, json_pack("{s:s s:i s:i s:b}", "id", one->id, "on", one->from, "amount",
+                                 amount, "isSameProvider",
+                                 one->provider[0] &&
+                                     strcmp(one->provider, wf_text_in(at->row, "provider")) == 0));
+    }
+    wf_put_number(answer, "count", at->person.activity_count);
+    wf_put_number(answer, "last", last);
+    wf_put(answer, "alike", alike);
+}
+
+static void add_fees(struct looking *at, const char *id, json_t *fees)
+{
+    static const int32_t kinds[REQUIREMENT_COUNT] = {
+        [REQUIREMENT_REGISTRATION_FEE] = FEE_KIND_REGISTRATION,
+        [REQUIREMENT_PROCESSING_FEE] = FEE_KIND_PROCESSING,
+        [REQUIREMENT_RETURN_FEE] = FEE_KIND_REINSTATEMENT};
+    if (application_state_is_final(at->file.state) ||
+        !application_judge(&at->intake->policy, &at->file, wf_worker_now(at->intake->worker),
+                           &at->judged))
+        return;
+    for (int32_t i = 0; i < at->judged.count; i++) {
+        const struct requirement_result *result = &at->judged.results[i];
+        if (kinds[result->id])
+            (void)json_array_append_new(
+                fees,
+                json_pack("{s:s s:i s:I s:b s:i s:i}", "application", id, "kind", kinds[result->id],
+                          "owed", (json_int_t)(result->met ? 0 : result->needed - result->have),
+                          "isReturn", at->file.registration.returning, "category",
+                          at->file.registration.category, "ageLine",
+                          at->file.registration.age_line));
+    }
+}
+
+/* A damaged application is left out. */
+static int add_application(struct looking *at, const char *id, json_t *answer,
+                           struct wf_error *error)
+{
+    struct wf_load load = {.kind = "application", .id = id};
+    json_t *alike = json_object_get(answer, "alike");
+    int result = wf_store_load(wf_worker_store(at->intake->worker), &load, 1, error);
+    memset(&at->file, 0, sizeof at->file);
+    bool is_read = !result && !application_read(&load.fields, &at->file, &(struct wf_error){0}) &&
+                   strcmp(at->file.registration.association, at->association) == 0;
+    wf_fields_fini(&load.fields);
+    for (int32_t i = 0; is_read && i < at->file.fee_count; i++) {
+        const struct application_fee *fee = &at->file.fees[i];
+        if (fee->amount_minor == wf_number_in(at->row, "amount") &&
+            json_array_size(alike) < ALIKE_MAX)
+            (void)json_array_append_new(alike,
+                                        json_pack("{s:s s:i s:I}", "id", fee->payment, "on",
+                                                  fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on,
+                                                  "amount", (json_int_t)fee->amount_minor));
+    }
+    if (is_read)
+        add_fees(at, id, json_object_get(answer, "fees"));
+    return result;
+}
+
+/* An application that granted an endorsement is closed, but a later list may still have its payments. */
+static int put_payments(struct looking *at, json_t *answer, struct wf_error *error)
+{
+    json_auto_t *ids = json_object();
+    const char *id = NULL;
+    const json_t *mark = NULL;
+    wf_put(answer, "alike", json_array());
+    wf_put(answer, "fees", json_array());
+    for (int32_t i = 0; i < at->person.link_count; i++) {
+        if (at->person.links[i].role == LINKED_APPLICANT)
+            wf_put_flag(ids, at->person.links[i].application, true);
+    }
+    for (int32_t i = 0; i < at->person.standing_count; i++)
+        wf_put_flag(ids, at->person.standings[i].application, true);
+    json_object_foreach(ids, id, mark)
+    {
+        if (id[0] && add_application(at, id, answer, error))
+            return -1;
+    }
+    return 0;
+}
+
+static int answer_row(struct looking *at, const struct own *own, const char *of, json_t *answer,
+                      struct wf_error *error)
+{
+    const char *id = wf_text_in(at->row, "person");
+    if (!person_entry_is_known_at(person_directory_get(at->intake, id), at->association) ||
+        own_person(own, id) != OWN_OTHER)
+        return 0;
+    if (person_check_read(at->intake, id, &at->person, error))
+        return -1;
+    if (strcmp(of, "payments") == 0)
+        return put_payments(at, answer, error);
+    const struct person_membership *membership = person_membership_at(&at->person, at->association);
+    if (strcmp(of, "hours") == 0)
+        put_hours(at, answer);
+    else if (membership && membership->until != WF_NO_DATE)
+        wf_put_number(answer, "memberUntil", membership->until);
+    return 0;
+}
+
+json_t *person_entries(struct intake *intake, const char *association, const char *account,
+                       const json_t *asked, struct wf_error *error)
+{
+    const json_t *rows = json_object_get(asked, "rows");
+    json_auto_t *answers = json_array();
+    struct own own;
+    if (own_open(&own, intake, account, association, error))
+        return NULL;
+    struct looking *at = g_new(struct looking, 1);
+    at->intake = intake;
+    at->association = association;
+    int result = 0;
+    for (size_t i = 0; result == 0 && i < json_array_size(rows); i++) {
+        at->row = json_array_get(rows, i);
+        (void)json_array_append_new(answers, json_object());
+        result = answer_row(at, &own, wf_text_in(asked, "of"), json_array_get(answers, i), error);
+    }
+    g_free(at);
+    own_close(&own);
+    return result ? NULL : json_pack("{s:O}", "rows", answers);
+}

@@ -1,0 +1,17 @@
+/* person_entries.h - what a person has on record that a row of a list may repeat, or pay for.  SPEC 3.9. */
+#ifndef PERSON_ENTRIES_H
+#define PERSON_ENTRIES_H
+
+#include "intake_service.h"
+
+#include <jansson.h>
+
+/* Answers {of, rows: [{person, on, until, amount, provider}]} with {rows}, each empty for a stranger.  `of` is
+ *   "memberships": {memberUntil}
+ *   "hours": {count, last, alike: [{id, on, amount, isSameProvider}]}, those that share a day with the row
+ *   "payments": {alike: [{id, on, amount}], fees: [{application, kind, owed, isReturn}]}, of applications
+ * The directory must be fresh (person_directory.h). */
+json_t *person_entries(struct intake *intake, const char *association, const char *account,
+                       const json_t *asked, struct wf_error *error);
+
+#endif

@@ -1,0 +1,266 @@
+/* links: wf_import */
+/* Whose a row is and what it brings, given what the owners answer.  Only an exact match goes through unasked. */
+#include "import_ask.h"
+
+#include "wf_member.h"
+
+#include <check.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { TODAY = 20805 }; /* 2026-12-18 */
+
+#define PAYMENTS(rows) IMPORT_PAYMENTS, "Name,Email,Amount,Date\n" rows
+#define PAYMENT PAYMENTS("Ana Sample,,25,2026-12-10")
+#define HOURS(rows) IMPORT_HOURS, "Name,Kind,Hours,Date\n" rows
+#define MEMBERSHIPS(rows) IMPORT_MEMBERSHIPS, "Name,Member through\n" rows
+#define ENDORSED(email)                                                                            \
+    IMPORT_ENDORSEMENTS, "Name,Email,Endorsement,Endorsed on,Renewed through\n"                    \
+                         "Ana Sample," email ",IFA,2019-05-20,2026-12-31"
+
+/* The owners' answers, with ' for ".  Day 20797 is December 10, and 21183 is the last day of 2027. */
+#define ANA "'p1':{'name':'Ana Sample','email':'ana@home.example','isAlike':true}"
+#define ANA_AT "'p1':{'name':'Ana Sample','email':'ana@home.example','hasEmail':true}"
+#define DANA "'p2':{'name':'Dana Sample','email':'','isAlike':true}"
+#define HOLDS(more) "{'endorsements':[{'category':1,'ageLine':1," more "}]}"
+#define LAPSED HOLDS("'status':2,'isInactive':true")
+#define OWES                                                                                       \
+    "{'fees':[{'application':'A1','kind':1,'owed':1500},{'application':'A1','kind':2,'owed':2500}" \
+    "]}"
+
+static const struct test {
+    const char *what;
+    enum import_kind kind;
+    const char *csv, *outcome;
+    const char *matches, *standing, *entries, *payments;
+    const char *person, *on_record, *fee; /* answers */
+    struct import_row row;                /* what the cells above do not say */
+} tests[] = {
+    {"an exact name", PAYMENT, "p1 renewal.fee.paid 3", .matches = DANA "," ANA},
+    {"a similar name", PAYMENT, "? person-known p2 new", .matches = DANA},
+    {"and its answer", PAYMENT, "p2 renewal.fee.paid 3", .matches = DANA, .person = "2=p2"},
+    {"no one", PAYMENT, "- no such person is on record here", .matches = ""},
+    {"two of a name", PAYMENT, "? person-known p1 p3 new",
+     .matches = ANA ",'p3':{'name':'Ana Sample'}"},
+    {"the same words in another order", PAYMENT, "? person-known p3 new",
+     .matches = "'p3':{'name':'Sample Ana'}"},
+    {"letters on record", PAYMENT, "p3 renewal.fee.paid 3",
+     .matches = "'p3':{'name':'Aña SAMPLE, MSW, IMH-E®'}"},
+    {"letters in the row", PAYMENTS("Ana Sample LCSW,,25,2026-12-10"), "p1 renewal.fee.paid 3",
+     .matches = ANA},
+    {"a junior", PAYMENT, "? person-known p3 new", .matches = "'p3':{'name':'Ana Sample, Jr.'}"},
+    {"an address alone", PAYMENTS("Ana Sample,ana@home.example,25,2026-12-10"),
+     "p1 renewal.fee.paid 3", .matches = ANA_AT, .row.name = ""},
+    {"an address with another name", PAYMENTS("Kim Sample,ana@home.example,25,2026-12-10"),
+     "? person-known p1 new", .matches = ANA_AT},
+
+    {"another address", ENDORSED("new@home.example"), "? person-known p1 p1+address new",
+     .matches = ANA},
+    {"is not taken", ENDORSED("new@home.example"), "p1 standing.imported", .standing = "{}",
+     .person = "2=p1"},
+    {"unless someone says so", ENDORSED("new@home.example"),
+     "p1 person.address.changed standing.imported", .standing = "{}", .person = "2=p1+address"},
+    {"a similar name in a list of people", ENDORSED(""), "? person-known p2 new", .matches = DANA},
+    {"lapsed, with a membership", ENDORSED("ana@home.example"),
+     "p1 membership.verified standing.imported 1", .matches = ANA_AT, .standing = "{}",
+     .row = {.standing = IMPORT_INACTIVE, .member_until = 21183}},
+    {"such a list shortens no membership", ENDORSED("ana@home.example"), "p1 standing.imported",
+     .matches = ANA_AT, .standing = "{}", .entries = "{'memberUntil':21184}",
+     .row.member_until = 21183},
+    {"and ends no endorsement", ENDORSED("ana@home.example"),
+     "- holds this endorsement here already, with another status", .matches = ANA_AT,
+     .row.standing = IMPORT_LAPSED},
+
+    {"the latest membership", MEMBERSHIPS("Ana Sample,2025-12-31\nAna Sample,2027-12-31"),
+     "- row 3 has this person's latest date; p1 membership.verified", .matches = ANA},
+    {"one that is on record", MEMBERSHIPS("Ana Sample,2027-12-31"), "- already on record",
+     .entries = "{'memberUntil':21183}"},
+    {"an earlier one", MEMBERSHIPS("Ana Sample,2027-06-30"), "? on-record skip take skip-rest",
+     .entries = "{'memberUntil':21183}"},
+    {"that corrects it", MEMBERSHIPS("Ana Sample,2027-06-30"), "p1 membership.expired",
+     .entries = "{'memberUntil':21183}", .on_record = "2=take"},
+
+    {"a check that was typed in", PAYMENT, "? on-record skip take skip-rest",
+     .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
+    {"is another", PAYMENT, "p1 renewal.fee.paid 3", .on_record = "2=take",
+     .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
+    {"or the same, as all others", PAYMENT, "- already on record", .on_record = "7=skip-rest",
+     .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
+    {"one that an application has", PAYMENT, "? on-record skip take skip-rest",
+     .entries = "{'alike':[{'id':'x','on':20797,'amount':2500}]}"},
+    {"but not last year's", PAYMENT, "p1 renewal.fee.paid 3",
+     .entries = "{'alike':[{'id':'x','on':20400,'amount':2500}]}"},
+    {"hours of that day", HOURS("Ana Sample,Training,8,2026-12-10"),
+     "? on-record skip take skip-rest",
+     .entries = "{'alike':[{'id':'x','on':20797,'amount':750}]}"},
+    {"two rows alike", HOURS("Ana Sample,Training,3,2026-12-10\nAna Sample,Training,3,2026-12-10"),
+     "p1 renewal.activity.added; ? on-record skip take skip-rest", .matches = ANA},
+
+    {"an applicant pays what is owed", PAYMENT, "A1 application.fee.paid 2", .standing = "{}",
+     .entries = OWES},
+    {"once", PAYMENTS("Ana Sample,,25,2026-12-10\nAna Sample,,25,2026-12-11"),
+     "A1 application.fee.paid 2; ? which-fee A1:registration A1:processing skip", .standing = "{}",
+     .entries = OWES},
+    {"someone endorsed applies too", PAYMENT,
+     "? which-fee A1:registration A1:processing renewal skip", .entries = OWES},
+    {"and its answer", PAYMENT, "A1 application.fee.paid 1", .entries = OWES,
+     .fee = "2=A1:registration"},
+    {"or the list says it", PAYMENT, "p1 renewal.fee.paid 3", .entries = OWES,
+     .row.purpose = IMPORT_FOR_RENEWAL},
+    {"for an application that is not there", PAYMENT,
+     "- has no open application here that asks for a fee", .row.purpose = IMPORT_FOR_APPLICATION},
+    {"someone lapsed pays", PAYMENT, "? which-fee reinstatement skip", .standing = LAPSED},
+    {"for a reinstatement", PAYMENT, "p1 renewal.fee.paid 5", .standing = LAPSED,
+     .row.purpose = IMPORT_FOR_REINSTATEMENT},
+};
+
+static json_t *lent;
+
+static json_t *parsed(const char *text)
+{
+    g_autofree char *quoted = g_strdelimit(g_strdup(text), "'", '"');
+    json_t *json = json_loads(quoted, 0, NULL);
+    ck_assert_msg(json, "%s", text);
+    (void)json_array_append_new(lent, json);
+    return json;
+}
+
+/* Every row gets the same answer. */
+static json_t *ask(void *context, enum wf_message owner, const char *view, json_t *arguments)
+{
+    const struct test *test = context;
+    json_auto_t *asked = arguments;
+    const char *standing = test->standing ? test->standing : HOLDS("'status':1");
+    g_autofree char *match =
+        g_strdup_printf("{'id':'e-1','matches':{%s}}", test->matches ? test->matches : ANA);
+    const char *each = strcmp(view, "match") == 0      ? match
+                       : strcmp(view, "entries") == 0  ? test->entries
+                       : strcmp(view, "payments") == 0 ? test->payments
+                                                       : "{'isTaken':true}";
+    json_t *answer = parsed("{'rows':[]}");
+    (void)owner;
+    for (size_t i = 0; i < json_array_size(json_object_get(asked, "rows")); i++)
+        (void)json_array_append(json_object_get(answer, "rows"), parsed(each ? each : "{}"));
+    for (const char *const *id = (const char *[]){"p1", "p2", "p3", NULL}; *id; id++)
+        (void)json_object_set(answer, *id, parsed(standing));
+    return answer;
+}
+
+static void say_row(GString *said, const struct import_list *list, const struct import_row *row,
+                    enum import_kind kind)
+{
+    if (row->is_left_out) {
+        g_string_append_printf(said, "- %s", row->why);
+    } else if (row->questions) {
+        g_auto(GStrv) choices = g_strsplit(row->whose.choices ? row->whose.choices : "", "\n", 0);
+        g_string_append_printf(
+            said, "? %s",
+            g_array_index(list->questions, struct import_question, list->questions->len - 1).code);
+        for (char **choice = choices; *choice; choice++)
+            g_string_append_printf(said, " %.*s", (int)strcspn(*choice, "\t"), *choice);
+    } else {
+        g_string_append(said, row->whose.application ? row->whose.application : row->id);
+    }
+    for (enum import_part part = 0; part < IMPORT_PARTS; part++) {
+        struct import_act act;
+        if (!import_has_part(row, part))
+            continue;
+        import_act_fill(&act, row, part, &(struct import_terms){kind, "A", "i1", "USD"});
+        const char *type = wf_message_row(act.message)->type + strlen("org.endorse.");
+        g_string_append_printf(said, " %.*s", (int)(strlen(type) - strlen(".v1")), type);
+        if (kind == IMPORT_PAYMENTS && part == IMPORT_PART_FACT)
+            g_string_append_printf(said, " %d", act.payload.fee.kind);
+        if (act.message == WF_MESSAGE_STANDING_IMPORTED && act.payload.standing.status)
+            g_string_append_printf(said, " %d", act.payload.standing.status);
+    }
+}
+
+static GPtrArray *words(const char *text)
+{
+    GPtrArray *list = g_ptr_array_new();
+    if (text)
+        g_ptr_array_add(list, (void *)(uintptr_t)text);
+    return list;
+}
+
+/* Returns the outcome, and gives the ID of the last row's entry. */
+static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
+{
+    g_autoptr(GPtrArray) people = words(test->person), on_record = words(test->on_record),
+                         fees = words(test->fee);
+    struct import_answers answers = {
+        .kind = test->kind, .today = TODAY, .people = people, .on_record = on_record, .fees = fees};
+    struct wf_table *table = NULL;
+    struct import_list list;
+    struct wf_error error = {0};
+    GString *said = g_string_new(NULL);
+    lent = json_array();
+    ck_assert_msg(!wf_table_read(wf_bytes_of(test->csv), &table, &error) &&
+                      !import_list_read(table, &answers, &list, &error),
+                  "%s: %s", test->what, error.text);
+    struct import_row *first = import_row_at(&list, 0);
+    first->name = test->row.name ? test->row.name : first->name;
+    first->title = test->row.title ? test->row.title : first->title;
+    first->standing = test->row.standing;
+    first->member_until = test->row.member_until;
+    first->purpose = test->row.purpose;
+    struct import_source source = {ask, (void *)(uintptr_t)test, NULL, "USD", table};
+    ck_assert(import_judge_people(&source, &answers, &list) &&
+              import_judge_standings(&source, &answers, &list) &&
+              import_judge_entries(&source, &answers, &list) &&
+              import_judge_fees(&source, &answers, &list));
+    for (guint i = 0; i < list.rows->len; i++) {
+        g_string_append(said, i ? "; " : "");
+        say_row(said, &list, import_row_at(&list, i), test->kind);
+        memcpy(entry, import_row_at(&list, i)->whose.entry, WF_ID_MAX + 1);
+    }
+    import_list_free(&list);
+    wf_table_free(&table);
+    json_decref(lent);
+    return g_string_free(said, FALSE);
+}
+
+START_TEST(a_row_is_right_or_asked_about)
+{
+    char entry[WF_ID_MAX + 1];
+    g_autofree char *said = judged(&tests[_i], entry);
+    ck_assert_msg(strcmp(said, tests[_i].outcome) == 0, "%s: %s", tests[_i].what, said);
+}
+END_TEST
+
+/* The first file is imported, and then the second is tried. */
+START_TEST(only_the_same_file_or_the_same_title_is_surely_on_record)
+{
+#define ROW "Ana Sample,Training,3,2026-12-10"
+    static const struct {
+        const char *first_title, *csv, *title, *outcome;
+    } pairs[] = {{"", ROW, "", "- already on record"},
+                 {"", ROW "\n,,,x", "", "? on-record"},
+                 {"Morning", ROW "\n,,,x", "morning", "- already on record"},
+                 {"Morning", ROW, "Afternoon", "? on-record"}};
+    char entry[WF_ID_MAX + 1];
+    for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
+        g_free(judged(&(struct test){"", HOURS(ROW), .row.title = pairs[i].first_title}, entry));
+        g_autofree char *csv = g_strconcat("Name,Kind,Hours,Date\n", pairs[i].csv, NULL);
+        g_autofree char *entries = g_strdup_printf("{'alike':[{'id':'%s','on':20797}]}", entry);
+        g_autofree char *said = judged(
+            &(struct test){"", IMPORT_HOURS, csv, .entries = entries, .row.title = pairs[i].title},
+            entry);
+        ck_assert_msg(g_str_has_prefix(said, pairs[i].outcome), "%zu: %s", i, said);
+    }
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("import_whose");
+    TCase *tcase = tcase_create("all");
+    tcase_add_loop_test(tcase, a_row_is_right_or_asked_about, 0, G_N_ELEMENTS(tests));
+    tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
+    suite_add_tcase(suite, tcase);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
