@@ -92,11 +92,11 @@ groups:
     renewal.audit.changed:
       does: An audit of a renewal was opened, or its audit has a new state.
       members: |
-        state asked|satisfied|failed|next-renewal The state of the audit.
+        state asked|satisfied|failed|next-renewal|withdrawn The state of the audit. Staff can withdraw one that they started.
         until date|null The last day to record its result.
         seed  string    The random number of the draw, in hexadecimal.
         draw  integer   The seed modulo 100. Below the association's percentage, the renewal is audited.
-        cause string    `hours-short` if the form attested the hours, but those entered fall short. Such a renewal is audited whatever the draw.
+        cause string    `hours-short` if the form attested the hours, but those entered fall short. Such a renewal is audited whatever the draw. `staff` if they started the audit, which then has no draw.
     person.erased: {does: The person's data is erased at one or all of your associations. You or their staff asked for it.}
   Webhooks:
     webhook.stopped:
@@ -131,6 +131,7 @@ members: |
   decisions       ReviewDecision[] The decisions of this round.
   draftUntil      date          The last day to submit.
   edition         string        The edition of the association's rules that applied.
+  endedBy         death|resignation|retirement|move Why an archived endorsement ended, if staff recorded that.
   eligibleUntil   date          The last day to take the exam.
   emerging        boolean       The submission is enough for emerging status only.
   emergingUntil   date          The last day of emerging status.

@@ -149,7 +149,9 @@ int effect_decode_attempted(void *service, const ProtobufCMessage *payload, void
         event->kind = EFFECT_ON_REJECTED;
         break;
     case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_NO_ADDRESS:
+    case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNWANTED:
         event->kind = EFFECT_ON_NO_ADDRESS;
+        event->is_unwanted = message->result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNWANTED;
         break;
     case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNCERTAIN:
         event->kind = EFFECT_ON_UNCERTAIN;

@@ -188,6 +188,8 @@ static struct wf_verdict rule_miss(const struct work *work)
     struct effect *after = work->after;
     if (!take_result(work))
         return wf_ignored();
+    if (work->event->is_unwanted)
+        return finish(work, EFFECT_WITHDRAWN);
     after->missing++;
     if (after->mail.link_application[0] || after->missing >= EFFECT_MISSING_MOST)
         return finish(work, EFFECT_NO_ADDRESS);

@@ -81,6 +81,7 @@ struct effect_event {
     enum effect_kind kind;
     uint32_t attempt; /* results: which one ended */
     char detail[EFFECT_DETAIL_MAX + 1];
+    bool is_unwanted;        /* NO_ADDRESS: the recipient has died */
     enum effect_state state; /* REPLACED: how the other letter ended */
     struct effect_mail mail; /* requested */
 };

@@ -88,6 +88,7 @@ int endpoint_decode_attempted(void *service, const ProtobufCMessage *payload, vo
     case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_REFUSED_US: /* mails only, as the next two */
     case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_RETURNED:
     case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNDERWAY:
+    case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNWANTED:
     case ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_RESULT_UNSPECIFIED:
     case _ENDORSE__V1__ATTEMPT_RESULT_IS_INT_SIZE:
     default:

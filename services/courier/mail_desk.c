@@ -76,9 +76,11 @@ static void report(struct mail_desk *desk, const char *id, uint32_t attempt, att
     payload.result = result;
     payload.detail = (char *)detail;
     bool accepted = result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_ACCEPTED;
-    wf_worker_count(desk->courier->worker,
-                    accepted ? WF_METRIC_MAILS_ACCEPTED : WF_METRIC_MAILS_FAILED);
-    if (!accepted) {
+    bool failed = !accepted && result != ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNWANTED;
+    if (accepted || failed)
+        wf_worker_count(desk->courier->worker,
+                        accepted ? WF_METRIC_MAILS_ACCEPTED : WF_METRIC_MAILS_FAILED);
+    if (failed) {
         char word[WF_MAIL_DETAIL];
         (void)snprintf(word, sizeof word, "%s", detail);
         for (char *at = word; *at; at++)
@@ -230,6 +232,10 @@ static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_pe
     char return_path[WF_ID_MAX + 256], address[WF_EMAIL_SMTP];
     struct wf_error error = {0};
     uint32_t attempt = job->effect.attempt;
+    if (to->has_died) {
+        report(desk, job->id, attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNWANTED, "not wanted");
+        return false;
+    }
     if (!to->email[0]) {
         report(desk, job->id, attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_NO_ADDRESS,
                to->is_in_doubt ? "person in doubt" : "no address");

@@ -51,6 +51,7 @@ static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings
     event->age_line = (int32_t)from->age_line;
     event->role = (int32_t)from->role;
     event->waived = from->waived;
+    event->is_corrected = from->is_corrected;
     event->may_change = from->may_change;
     event->not_before = from->not_before_ms;
     return reader.bad ? -1 : 0;

@@ -270,8 +270,9 @@ static bool is_same_application(const struct ratings_state *state,
                                 const struct ratings_event *event)
 {
     return !strcmp(state->applicant_id, event->applicant_id) &&
-           !strcmp(state->association, event->association) && state->category == event->category &&
-           state->age_line == event->age_line;
+           !strcmp(state->association, event->association) &&
+           (event->is_corrected ||
+            (state->category == event->category && state->age_line == event->age_line));
 }
 
 /* Adds a request and pins today's form to it.  All requests must describe the same application.

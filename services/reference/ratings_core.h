@@ -121,6 +121,7 @@ struct ratings_event {
     /* draft, submitted, declined */
     struct ratings_paper paper;
     uint8_t paper_bytes[RATINGS_PAPER_MAX];
+    bool is_corrected; /* ASKED: the category may differ from that of earlier requests */
 };
 
 enum ratings_mail {

@@ -1,6 +1,8 @@
 /* Audits of attested renewals, drawn or opened by short hours: selection, result, and deadline.  SPEC 2.12. */
 #include "standing_rules.h"
 
+#include <string.h>
+
 enum { PERCENT = 100, SEED_BYTES = 8 };
 
 /* The journal stores these bytes with the event, so anyone can repeat the draw. */
@@ -39,7 +41,8 @@ bool standing_audit_is_short(const struct standing_work *work)
 static void ask_for_records(struct standing_work *work, unsigned designations, int32_t days)
 {
     work->after->audit_until = work->today + days;
-    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_AUDIT);
+    struct standing_mail *mail = standing_mail_add(
+        work, work->after->ordered.is_so ? STANDING_MAIL_AUDIT_ORDERED : STANDING_MAIL_AUDIT);
     mail->designations = (uint16_t)designations;
     mail->until = work->after->audit_until;
 }
@@ -51,6 +54,7 @@ static void open_audit(struct standing_work *work, unsigned designations, bool i
     after->audit = STANDING_AUDIT_ASKED;
     after->audited_due = due;
     after->is_audit_short = is_short;
+    memset(&after->ordered, 0, sizeof after->ordered);
     work->effects->audit_changed = true;
     ask_for_records(work, designations,
                     standing_edition(work->association, due)->audit_answer_days);
@@ -67,7 +71,8 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     if (draws)
         after->audit_seed = seed_of(work->event);
     bool is_drawn = (int32_t)(after->audit_seed % PERCENT) < edition->audit_percent;
-    bool is_owed = after->audit == STANDING_AUDIT_NEXT && (draws || after->is_audit_short);
+    bool is_owed = after->audit == STANDING_AUDIT_NEXT &&
+                   (draws || after->is_audit_short || after->ordered.is_so);
     bool is_short = short_of_hours(work, renewed) != 0;
     if (is_drawn || is_owed || is_short)
         open_audit(work, renewed, is_short);
@@ -130,6 +135,50 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
         return wf_applied();
     }
     after->audit = STANDING_AUDIT_NONE;
+    memset(&after->ordered, 0, sizeof after->ordered);
+    standing_cycle_try(work);
+    return wf_applied();
+}
+
+static unsigned active_designations(const struct standing *standing)
+{
+    unsigned active = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        active |= standing->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
+    return active;
+}
+
+/* It needs no renewal on record, since an imported person's last one was made elsewhere. */
+struct wf_verdict standing_audit_order(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    if (after->audit >= STANDING_AUDIT_ASKED)
+        return standing_refuse(STANDING_BECAUSE_AUDIT_OPEN);
+    if (standing_is_unreleased(after))
+        return standing_refuse(STANDING_BECAUSE_UNRELEASED);
+    after->ordered.is_so = true;
+    after->ordered.was_owed = after->audit == STANDING_AUDIT_NEXT;
+    after->ordered.was_short = after->is_audit_short;
+    after->audit = STANDING_AUDIT_ASKED;
+    after->is_audit_short = false;
+    work->effects->audit_changed = true;
+    ask_for_records(work, active_designations(after),
+                    wf_policy_edition(work->association, work->today)->audit_answer_days);
+    return wf_applied();
+}
+
+struct wf_verdict standing_audit_withdraw(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    if (after->audit < STANDING_AUDIT_ASKED || !after->ordered.is_so)
+        return standing_refuse(STANDING_BECAUSE_AUDIT_DRAWN);
+    after->audit = after->ordered.was_owed ? STANDING_AUDIT_NEXT : STANDING_AUDIT_NONE;
+    after->is_audit_short = after->ordered.was_short;
+    after->audit_until = 0;
+    memset(&after->ordered, 0, sizeof after->ordered);
+    work->effects->audit_changed = true;
+    standing_mail_add(work, STANDING_MAIL_AUDIT_WITHDRAWN)->designations =
+        (uint16_t)active_designations(after);
     standing_cycle_try(work);
     return wf_applied();
 }

@@ -38,6 +38,9 @@ _Static_assert((int)STANDING_CHANGE_SANCTION ==
                        (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_RETIREMENT &&
                    (int)STANDING_CHANGE_LIFT == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_LIFT,
                "what can be taken back is the wire's");
+_Static_assert((int)STANDING_ENDED_BY_DEATH == (int)ENDORSE__V1__ENDING_CAUSE__ENDING_DEATH &&
+                   (int)STANDING_ENDED_BY_MOVE == (int)ENDORSE__V1__ENDING_CAUSE__ENDING_MOVE,
+               "the causes of an ending are the wire's");
 
 /* ---- parts of a message ---- */
 
@@ -289,6 +292,38 @@ READING(import_withdrawn, ImportWithdrawn)
     event->spares_changed = wf_is_staff(event->fact_portal);
 }
 
+/* ---- endings and corrections by staff ---- */
+
+/* Only the person's record speaks of a death, since it stops their letters. */
+READING(ended, EndorsementsEnded)
+{
+    check_self(reader, event, from->association, NULL);
+    READ_DAY(reader, event->on, from, on);
+    if (from->cause != ENDORSE__V1__ENDING_CAUSE__ENDING_DEATH)
+        event->ending = (enum standing_ending)from->cause;
+    if (from->is_undone)
+        event->kind = STANDING_ON_END_WITHDRAWN;
+}
+
+READING(death, DeathRecorded)
+{
+    check_self(reader, event, from->association, NULL);
+    READ_DAY(reader, event->on, from, on);
+    event->ending = STANDING_ENDED_BY_DEATH;
+    if (from->is_undone)
+        event->kind = STANDING_ON_END_WITHDRAWN;
+}
+
+READING(corrected, EndorsementCorrected)
+{
+    check_self(reader, event, from->association, NULL);
+    read_kind(reader, (int)from->category, (int)from->age_line, event);
+    READ_DAY(reader, event->right.endorsed_on, from, endorsed_on);
+    event->right.category = (int32_t)from->new_category;
+    event->right.age_line = from->new_age_line ? (int32_t)from->new_age_line : event->age_line;
+    event->is_undone = from->is_undone;
+}
+
 READING(nothing, Empty)
 {
     (void)reader, (void)from, (void)event;
@@ -337,6 +372,11 @@ static const struct fact {
     {WF_MESSAGE_STANDING_IMPORTED, STANDING_ON_IMPORTED, fact_imported},
     {WF_MESSAGE_IMPORT_RELEASED, STANDING_ON_IMPORT_RELEASED, fact_import_released},
     {WF_MESSAGE_IMPORT_WITHDRAWN, STANDING_ON_IMPORT_WITHDRAWN, fact_import_withdrawn},
+    {WF_MESSAGE_STANDING_ENDED, STANDING_ON_ENDED, fact_ended},
+    {WF_MESSAGE_DEATH_RECORDED, STANDING_ON_ENDED, fact_death},
+    {WF_MESSAGE_STANDING_CORRECTED, STANDING_ON_CORRECTED, fact_corrected},
+    {WF_MESSAGE_AUDIT_ORDERED, STANDING_ON_AUDIT_ORDERED, fact_nothing},
+    {WF_MESSAGE_AUDIT_WITHDRAWN, STANDING_ON_AUDIT_WITHDRAWN, fact_nothing},
     {WF_MESSAGE_RENEWAL_REMINDED, STANDING_ON_REMINDED, fact_nothing},
     {WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN, STANDING_ON_REMINDER_WITHDRAWN, fact_nothing},
     {WF_MESSAGE_STANDING_EXTENSION_WITHDRAWN, STANDING_ON_EXTENSION_WITHDRAWN, fact_nothing},

@@ -256,6 +256,7 @@ static struct wf_verdict standing_pass_time(struct standing_work *work)
     X(refuse_is_active, wf_refused(STANDING_BECAUSE_IS_ACTIVE))                                    \
     X(refuse_needs_application, wf_refused(STANDING_BECAUSE_NEEDS_APPLICATION))                    \
     X(refuse_overdue, wf_refused(STANDING_BECAUSE_OVERDUE))                                        \
+    X(refuse_no_active, wf_refused(STANDING_BECAUSE_NO_ACTIVE))                                    \
     X(refuse_erased, wf_refused(STANDING_BECAUSE_ERASED))
 
 #define STANDING_X(cell, verdict)                                                                  \
@@ -305,7 +306,8 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
                                 wf_time now, void *after, void *effects)
 {
     const struct standing *was = before;
-    const struct standing_event *what = event;
+    struct standing_event followed = *(const struct standing_event *)event;
+    const struct standing_event *what = &followed;
     struct standing next = *was;
     struct standing_effects done = {0};
     struct standing_work work = {.policy = policy,
@@ -324,12 +326,17 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
                      : wf_time_to_utc_date(now);
     if (work.association == NULL && needs_policy(cells[what->kind][was->phase]))
         return standing_refuse(STANDING_BECAUSE_ASSOCIATION_UNKNOWN);
+    enum standing_reason ended = standing_ended_refusal(&work);
+    if (ended != STANDING_BECAUSE_NONE)
+        return standing_refuse(ended);
+    standing_follow_correction(was, &followed);
     bool is_moved = work.association != NULL && standing_mind_days(&work);
     struct wf_verdict verdict = cells[what->kind][next.phase](&work);
     if (verdict.step == WF_IGNORED && is_moved && what->kind == STANDING_ON_TICK)
         verdict = wf_applied();
     if (verdict.step != WF_APPLIED)
         return verdict;
+    standing_mind_death(&work);
     standing_end_pause(&work);
     standing_set_aside(&work);
     done.audit_changed |= was->audit >= STANDING_AUDIT_ASKED && next.audit == STANDING_AUDIT_NEXT;

@@ -83,6 +83,15 @@ enum standing_change {
     STANDING_CHANGE_LIFT
 };
 
+/* Why staff ended a designation; the numbers of the protocol's EndingCause.  SPEC 2.21. */
+enum standing_ending {
+    STANDING_ENDED_BY_NOTHING,
+    STANDING_ENDED_BY_DEATH,
+    STANDING_ENDED_BY_RESIGNATION,
+    STANDING_ENDED_BY_RETIREMENT,
+    STANDING_ENDED_BY_MOVE
+};
+
 /* Of an activity; the numbers of the protocol's TrainingTopic. */
 enum standing_topic { STANDING_TOPIC_IMH = 1, STANDING_TOPIC_DEI, STANDING_TOPIC_GIVING_RSC };
 
@@ -100,6 +109,12 @@ struct standing_term {
     wf_date renewal_on; /* the day of its renewal form; 0: none */
     bool gives_rsc;     /* as that form says */
     wf_date brought;    /* the due date that it had in the standing it came from; 0: none */
+};
+
+/* What staff can correct of a designation.  SPEC 2.22. */
+struct standing_granted {
+    int32_t category, age_line;
+    wf_date endorsed_on, applied_on;
 };
 
 struct standing_designation {
@@ -124,6 +139,15 @@ struct standing_designation {
     enum standing_status status_over; /* what a grant replaced */
     wf_date since_over;
     struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
+    struct standing_granted granted;      /* before any correction; category 0: there was none */
+    struct {                              /* of one that is ARCHIVED since it ended.  SPEC 2.21 */
+        enum standing_ending by;
+        int32_t number; /* counts the endings in the order of their records */
+        wf_date recorded_on;
+        enum standing_status status; /* these four: as it found them */
+        wf_date since, return_on;
+        bool was_overdue;
+    } ended;
 };
 
 struct standing_payment {
@@ -260,6 +284,11 @@ struct standing {
     wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
     wf_time bounced_at;  /* the last letter came back; 0: it did not */
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
+    wf_date died_on;
+    struct { /* of an audit that staff started, until it is over */
+        bool is_so;
+        bool was_owed, was_short; /* the next renewal was to be audited anyway, and why */
+    } ordered;
     struct standing_late late[STANDING_END_COUNT];
     struct standing_aside aside;
     struct standing_before_grant before_grant;
@@ -314,6 +343,9 @@ struct standing_event {
     enum standing_change change;                         /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
+    enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
+    struct standing_granted right;        /* CORRECTED; what is 0 stays */
+    bool is_undone;                       /* CORRECTED */
     struct standing_activity activity;
     struct standing_exception exception;
     /* Used to report a refusal.  The core does not read them. */
@@ -347,7 +379,11 @@ struct standing_event {
     X(LIFTED, "sanction-lifted")                                                                   \
     X(UNSANCTIONED, "sanction-withdrawn")                                                          \
     X(CLEARED, "sanction-removed")                                                                 \
-    X(UNLIFTED, "sanction-in-force")
+    X(UNLIFTED, "sanction-in-force")                                                               \
+    X(ENDED, "standing-ended")                                                                     \
+    X(UNENDED, "standing-unended")                                                                 \
+    X(AUDIT_ORDERED, "audit-started")                                                              \
+    X(AUDIT_WITHDRAWN, "audit-withdrawn")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)
@@ -378,7 +414,8 @@ struct standing_effects {
     uint16_t told;       /* why a stored fact has no effect yet; reported to the portal */
     bool told_unchanged; /* report that reason as "unchanged", not as a refusal */
     uint16_t moves; /* bits by index of designations that go to another standing; SPEC 2.14, 2.18 */
-    bool audit_changed;                             /* the portals are told; SPEC 4 */
+    uint16_t corrected; /* the bit of the designation that staff corrected */
+    bool audit_changed; /* the portals are told; SPEC 4 */
     char recall[STANDING_END_COUNT][WF_ID_MAX + 1]; /* letters to withdraw */
     char edition[STANDING_EDITION_MAX + 1];         /* that decided; "" if none did */
 };
@@ -468,6 +505,10 @@ bool standing_signature_waits(const struct standing *standing, wf_date due);
 bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing);
 /* Whether the inactive registry lists a designation.  SPEC 5.1. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
+/* Whether the person died, or nothing is left of what they held since staff recorded an ending.  SPEC 2.21. */
+bool standing_has_ended(const struct standing *standing);
+/* A designation of the ending that was recorded last; NULL: none has ended. */
+const struct standing_designation *standing_last_ended(const struct standing *standing);
 /* Whether an earlier release left it inactive, and the registry does not know that yet. */
 bool standing_is_unindexed(const struct standing *standing);
 

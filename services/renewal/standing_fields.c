@@ -98,6 +98,10 @@ static const struct record_member head[] = {
     RECORD(92, INT, standing, before_grant.way_back.lifted_on),
     RECORD(93, INT, standing, before_grant.way_back.no_sanction_on),
     RECORD(94, INT, standing, before_grant.way_back.return_on),
+    RECORD(120, INT, standing, died_on),
+    RECORD(121, BOOL, standing, ordered.is_so),
+    RECORD(122, BOOL, standing, ordered.was_owed),
+    RECORD(123, BOOL, standing, ordered.was_short),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -140,6 +144,17 @@ static const struct record_member designation[] = {
     RECORD(38, BOOL, standing_designation, left_last.gives_rsc),
     RECORD(39, INT, standing_designation, left_last.brought),
     RECORD(40, INT, standing_designation, imported_as),
+    RECORD(50, INT, standing_designation, ended.by),
+    RECORD(51, INT, standing_designation, ended.number),
+    RECORD(52, INT, standing_designation, ended.recorded_on),
+    RECORD(53, INT, standing_designation, ended.status),
+    RECORD(54, INT, standing_designation, ended.since),
+    RECORD(55, INT, standing_designation, ended.return_on),
+    RECORD(56, BOOL, standing_designation, ended.was_overdue),
+    RECORD(57, INT, standing_designation, granted.category),
+    RECORD(58, INT, standing_designation, granted.age_line),
+    RECORD(59, INT, standing_designation, granted.endorsed_on),
+    RECORD(60, INT, standing_designation, granted.applied_on),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -154,7 +154,8 @@ char *standing_judged_note(struct standing_case at, int32_t place, bool is_accep
     return dumped(object);
 }
 
-char *standing_audit_note(const struct standing *after, const struct standing_effects *effects)
+char *standing_audit_note(const struct standing *after, const struct standing_event *event,
+                          const struct standing_effects *effects)
 {
     static const char *const states[] = {[STANDING_AUDIT_NONE] = "satisfied",
                                          [STANDING_AUDIT_NEXT] = "next-renewal",
@@ -162,11 +163,14 @@ char *standing_audit_note(const struct standing *after, const struct standing_ef
                                          [STANDING_AUDIT_FAILED] = "failed"};
     char seed[17];
     (void)snprintf(seed, sizeof seed, "%016" PRIx64, after->audit_seed);
-    return dumped(json_pack("{s:s s:s s:o s:s s:i s:s s:s*}", "association", after->association,
-                            "state", states[after->audit], "until",
-                            standing_date_json(after->audit_until), "seed", seed, "draw",
-                            (int)(after->audit_seed % PERCENT), "edition", effects->edition,
-                            "cause", after->is_audit_short ? "hours-short" : NULL));
+    return dumped(
+        json_pack("{s:s s:s s:o s:s s:i s:s s:s*}", "association", after->association, "state",
+                  event->kind == STANDING_ON_AUDIT_WITHDRAWN ? "withdrawn" : states[after->audit],
+                  "until", standing_date_json(after->audit_until), "seed", seed, "draw",
+                  (int)(after->audit_seed % PERCENT), "edition", effects->edition, "cause",
+                  after->ordered.is_so    ? "staff"
+                  : after->is_audit_short ? "hours-short"
+                                          : NULL));
 }
 
 char *standing_opened_note(const struct standing_case *at, int32_t place)

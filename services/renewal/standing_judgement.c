@@ -316,6 +316,9 @@ static void add_changes(struct deciding *deciding, const struct standing *after)
         const char *result = result_of(was, &after->designations[i]);
         if (result == NULL)
             continue;
+        if (deciding->event->kind == STANDING_ON_CORRECTED &&
+            (was == NULL || was->status == STANDING_IS_NOTHING))
+            result = "corrected";
         bool is_renewed = strcmp(result, "renewed") == 0;
         add_result(deciding, was != NULL ? was : &after->designations[i], result);
         if (was != NULL && (was->status == STANDING_IS_ACTIVE || was->overdue) &&

@@ -7,6 +7,7 @@
 #include "wf_locale.h"
 #include "wf_say.h"
 
+#include "standing_letter_texts.def"
 #include "standing_texts.def"
 
 enum { ARGUMENTS_MAX = 10 };
@@ -122,7 +123,8 @@ static void fill_audit(struct letter *letter)
     put_date(letter, "records-by", until - (until - at->today) / 3);
     if (at->standing->is_audit_short)
         put_text(letter, "cause", TEXT_CAUSE_SHORT);
-    put_date(letter, "hours-from", letter->first->last.hours_from);
+    const struct standing_designation *first = letter->first;
+    put_date(letter, "hours-from", (first->last.due != 0 ? first->last : first->term).hours_from);
     put_text(letter, "consequence",
              wf_policy_edition(at->association, until + 1)->audit_lapses ? TEXT_AUDIT_LAPSES
                                                                          : TEXT_AUDIT_HOLDS);
@@ -133,6 +135,20 @@ static void fill_audit(struct letter *letter)
 static void fill_since(struct letter *letter)
 {
     put_date(letter, "since_on", letter->mail->due);
+}
+
+static void fill_ended(struct letter *letter)
+{
+    static const char *const causes[] = {[STANDING_ENDED_BY_RESIGNATION] = TEXT_CAUSE_RESIGNATION,
+                                         [STANDING_ENDED_BY_RETIREMENT] = TEXT_CAUSE_RETIREMENT,
+                                         [STANDING_ENDED_BY_MOVE] = TEXT_CAUSE_MOVE};
+    fill_since(letter);
+    put_text(letter, "cause", causes[letter->first->ended.by]);
+}
+
+static void fill_categories(struct letter *letter)
+{
+    (void)letter; /* every letter with a row in `fills` has them */
 }
 
 static void fill_lapsed(struct letter *letter)
@@ -212,6 +228,10 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_UNSANCTIONED] = fill_since,
     [STANDING_MAIL_CLEARED] = fill_since,
     [STANDING_MAIL_UNLIFTED] = fill_since,
+    [STANDING_MAIL_ENDED] = fill_ended,
+    [STANDING_MAIL_UNENDED] = fill_categories,
+    [STANDING_MAIL_AUDIT_ORDERED] = fill_audit,
+    [STANDING_MAIL_AUDIT_WITHDRAWN] = fill_categories,
 };
 
 static void fill(struct letter *letter)

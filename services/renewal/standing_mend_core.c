@@ -214,6 +214,8 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
     one->since_over = 0;
     one->term.renewal_on = 0;
     one->overdue = false;
+    memset(&one->ended, 0, sizeof one->ended);
+    one->granted = (struct standing_granted){0};
     if (is_kept)
         memcpy(one, &replaced, sizeof *one);
     struct standing_sanction *later = standing_sanction_instead(work->after, one, sanctioned_on);

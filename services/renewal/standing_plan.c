@@ -11,8 +11,9 @@
 
 /* ---- reports to intake (SPEC 4) ---- */
 
+/* `mistaken` is the designation as it was before this step corrected it, or NULL. */
 static void report(const struct standing *standing, const struct standing_event *event,
-                   int32_t index, struct wf_plan *plan)
+                   int32_t index, const struct standing_designation *mistaken, struct wf_plan *plan)
 {
     const struct standing_designation *one = &standing->designations[index];
     char since[WF_DATE_TEXT];
@@ -33,7 +34,35 @@ static void report(const struct standing *standing, const struct standing_event 
     message.renewal_due_on = due;
     message.held_from_on = held_from;
     message.application_id = (char *)(one->imported_on == 0 ? one->application : "");
+    message.ended_by = (Endorse__V1__EndingCause)one->ended.by;
+    Endorse__V1__MistakenEndorsement corrects = ENDORSE__V1__MISTAKEN_ENDORSEMENT__INIT;
+    char wrong[WF_DATE_TEXT], right[WF_DATE_TEXT];
+    if (mistaken != NULL) {
+        wf_date_format(mistaken->endorsed_on, wrong);
+        wf_date_format(one->endorsed_on, right);
+        corrects.category = (Endorse__V1__Category)mistaken->category;
+        corrects.age_line = (Endorse__V1__AgeLine)mistaken->age_line;
+        corrects.endorsed_on = wrong;
+        corrects.corrected_on = right;
+        message.corrects = &corrects;
+    }
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
+}
+
+/* A corrected designation goes first, so that it takes over the periods of the mistaken one. */
+static void report_all(const struct standing *before, const struct standing *after,
+                       const struct standing_event *event, const struct standing_effects *done,
+                       struct wf_plan *plan)
+{
+    for (int32_t i = 0; done->corrected != 0 && i < before->designation_count; i++) {
+        const struct standing_designation *was = &before->designations[i];
+        if (was->category == event->category && was->age_line == event->age_line)
+            report(after, event, __builtin_ctz(done->corrected), was, plan);
+    }
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (((done->reports & ~done->corrected) >> i & 1) != 0)
+            report(after, event, i, NULL, plan);
+    }
 }
 
 bool standing_is_awaited(const struct standing_event *event)
@@ -258,16 +287,13 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         standing_tell_applications(&at, before, event, verdict, plan);
         return 0;
     }
-    for (int32_t i = 0; i < standing->designation_count; i++) {
-        if ((done->reports >> i & 1) != 0)
-            report(standing, event, i, plan);
-    }
+    report_all(before, standing, event, done, plan);
     move_away(&at, before, event, done->moves, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
     tell_reason(&at, event, done->told, done->told_unchanged, plan);
     if (done->audit_changed)
-        note(standing, "audit", standing_audit_note(standing, done), plan);
+        note(standing, "audit", standing_audit_note(standing, event, done), plan);
     for (int32_t i = 0; i < done->mail_count; i++)
         standing_letter(&at, event, done, i, plan);
     standing_tell_applications(&at, before, event, verdict, plan);

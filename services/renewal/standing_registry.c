@@ -38,6 +38,12 @@ static wf_date gone_since(const struct standing_designation *one)
 {
     const wf_date ways[] = {one->leave_on, one->retired_on, one->sanctioned_on};
     wf_date since = one->since;
+    bool ended_inactive =
+        one->ended.by != STANDING_ENDED_BY_NOTHING && one->ended.status != STANDING_IS_ACTIVE;
+    if (one->status == STANDING_IS_ARCHIVED && !ended_inactive)
+        return since;
+    if (ended_inactive && one->ended.since < since)
+        since = one->ended.since;
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++)
         since = ways[i] != 0 && ways[i] < since ? ways[i] : since;
     return since;
@@ -59,12 +65,12 @@ bool standing_registry_ending(const struct standing *before, const struct standi
                    : new->active_since != 0 ? new->active_since
                                             : new->endorsed_on,
                    since);
-    wf_date_format(was_active || new->status == STANDING_IS_ARCHIVED ? new->since : gone_since(new),
-                   ended);
+    wf_date_format(was_active ? new->since : gone_since(new), ended);
     (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s%s", since, ended,
                    is_inactive ? "|inactive" : "");
     bool is_corrected = is_inactive && new->imported_as &&new->unreleased &&
                         (old->since != new->since || old->endorsed_on != new->endorsed_on);
+    is_corrected |= old->since != new->since &&new->ended.by != STANDING_ENDED_BY_NOTHING;
     return was_active || is_corrected || standing_is_unindexed(before) ||
            is_inactive != standing_is_inactive(before, designation);
 }

@@ -131,6 +131,8 @@ void standing_audit_recount(struct standing_work *work);
 /* Whether an audit opened for short hours, and they still fall short. */
 bool standing_audit_is_short(const struct standing_work *work);
 struct wf_verdict standing_audit_answer(struct standing_work *work);
+struct wf_verdict standing_audit_order(struct standing_work *work);
+struct wf_verdict standing_audit_withdraw(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 bool standing_audit_is_over(const struct standing_work *work);
 struct wf_verdict standing_audit_overdue(struct standing_work *work);
@@ -164,6 +166,8 @@ void standing_set_aside(struct standing_work *work);
 void standing_take_up_aside(struct standing_work *work);
 /* Makes a designation that arrives under a sanction inactive. */
 void standing_arrive_sanctioned(struct standing_work *work, struct standing_designation *one);
+/* The same for one that comes back from an ending, with what an undo of the sanction needs. */
+void standing_put_under_sanction(struct standing_work *work, struct standing_designation *one);
 /* The letter that a sanction in force made this designation inactive. */
 void standing_tell_sanctioned(struct standing_work *work, const struct standing_designation *one);
 /* Called after a withdrawn grant's designation was put back: a sanction that came since now applies to that.
@@ -191,6 +195,17 @@ void standing_end_leave_on(struct standing *standing, wf_date until);
 /* The reminder before a leave ends, then its end. */
 struct wf_verdict standing_leave_time(struct standing_work *work);
 wf_time standing_leave_deadline(const struct standing_work *work);
+
+/* ---- standing_ends_core.c: SPEC 2.21, 2.22 ---- */
+struct wf_verdict standing_end(struct standing_work *work);
+struct wf_verdict standing_undo_end(struct standing_work *work);
+/* Called after each step: someone who has died holds nothing, and gets no letter. */
+void standing_mind_death(struct standing_work *work);
+/* Why an ending rules the event out; NONE if it does not. */
+enum standing_reason standing_ended_refusal(const struct standing_work *work);
+struct wf_verdict standing_correct(struct standing_work *work);
+/* Makes an event about a grant name the designation as it was corrected since. */
+void standing_follow_correction(const struct standing *standing, struct standing_event *event);
 
 /* ---- standing_return_core.c: SPEC 2.10 ---- */
 struct wf_verdict standing_come_back(struct standing_work *work);

@@ -101,7 +101,8 @@ bool standing_refusal_note(const struct standing_case *at, const struct standing
 /* How a form that was just received or accepted was judged; NULL if there is no policy. */
 char *standing_judged_note(struct standing_case at, int32_t place, bool is_accepted);
 char *standing_opened_note(const struct standing_case *at, int32_t place);
-char *standing_audit_note(const struct standing *after, const struct standing_effects *effects);
+char *standing_audit_note(const struct standing *after, const struct standing_event *event,
+                          const struct standing_effects *effects);
 json_t *standing_date_json(wf_date date); /* 0 is null */
 struct standing_lists {
     json_t *requirements, *not_counted;

@@ -44,6 +44,7 @@ static const struct {
               [STANDING_AUDIT_NEXT] = {"next renewal", ""},
               [STANDING_AUDIT_ASKED] = {"asked", "open"},
               [STANDING_AUDIT_FAILED] = {"failed", "not-passed"}};
+static const char *const endings[] = {"", "death", "resignation", "retirement", "move"};
 static const char *const signatures[] = {[STANDING_DOUBTED_WAITS] = "waits",
                                          [STANDING_DOUBTED_ACCEPTED] = "accepted",
                                          [STANDING_DOUBTED_REFUSED] = "refused"};

@@ -131,7 +131,7 @@ void standing_set_aside(struct standing_work *work)
     enum standing_kind kind = work->event->kind;
     bool can_be_undone = kind == STANDING_ON_SANCTIONED || kind == STANDING_ON_LEAVE ||
                          kind == STANDING_ON_RETIRED || kind == STANDING_ON_ARCHIVED ||
-                         kind == STANDING_ON_TRANSFERRED;
+                         kind == STANDING_ON_TRANSFERRED || kind == STANDING_ON_ENDED;
     if (!can_be_undone || !work->event->gives_back || before->cycle.due == 0 ||
         work->after->cycle.due != 0)
         return;
@@ -179,7 +179,8 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
         standing_find(after, work->event->category, work->event->age_line);
     if (designation != NULL && designation->status == STANDING_IS_ACTIVE)
         return standing_refuse(STANDING_BECAUSE_IS_ACTIVE);
-    if (designation == NULL || designation->status != STANDING_IS_ARCHIVED)
+    if (designation == NULL || designation->status != STANDING_IS_ARCHIVED ||
+        designation->ended.by != STANDING_ENDED_BY_NOTHING)
         return standing_refuse(STANDING_BECAUSE_NEEDS_APPLICATION);
     if (designation->term.due < work->today)
         return standing_refuse(STANDING_BECAUSE_ARCHIVE_OVER);
@@ -379,6 +380,14 @@ void standing_arrive_sanctioned(struct standing_work *work, struct standing_desi
     one->status = STANDING_IS_SANCTIONED;
     if (is_dated)
         one->since = one->sanctioned_on = first_day_under(work, one);
+}
+
+void standing_put_under_sanction(struct standing_work *work, struct standing_designation *one)
+{
+    wf_date since = first_day_under(work, one);
+    note_way(one, STANDING_IS_SANCTIONED, since, 0);
+    one->status = STANDING_IS_SANCTIONED;
+    one->since = since;
 }
 
 void standing_tell_sanctioned(struct standing_work *work, const struct standing_designation *one)

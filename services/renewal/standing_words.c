@@ -211,11 +211,13 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
 #include "standing_cells.def"
 #undef WF_CELLS
     };
+    static const char *const endings[] = {TEXT_RESIGNATION, TEXT_DEATH, TEXT_RESIGNATION,
+                                          TEXT_RETIREMENT, TEXT_MOVE};
     const struct standing_event *what = event;
     wf_say(out, what->change == STANDING_CHANGE_LIFT ? TEXT_LIFT_WITHDRAWN : texts[what->kind],
            {"category", wf_category_name(what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
-           {"until", wf_day(locale, what->until)},
+           {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},
            {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});
 }
 
@@ -316,6 +318,13 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
 void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out)
 {
     const struct standing *standing = at->standing;
+    if (at->association != NULL && standing_has_ended(standing)) {
+        wf_date died_on = standing->died_on;
+        wf_say(
+            out, died_on != 0 ? TEXT_HAS_DIED : TEXT_HAS_ENDED,
+            {"since", day_at(at, died_on != 0 ? died_on : standing_last_ended(standing)->since)});
+        return;
+    }
     for (int32_t i = 0; i < standing->designation_count; i++) {
         if (standing->designations[i].unreleased) {
             wf_say(out, TEXT_UNRELEASED, {"import", standing->designations[i].application});

@@ -259,6 +259,74 @@ def today_names_the_dates_of_those_who_owe(office):
     assert "5 days left" not in today.text and "January 1," not in today.text, today.text
 
 
+def endings_and_corrections(office):
+    """Two associations share Ada, who also applies, is named as a rater, and watches an entry."""
+    ada, ben = "Ada Notreal", "Ben Notreal"
+    office.endorse(office.row(ada), office.row(ben))
+    visitor, ada_id, ben_id = stranger(office), id_of(office, ada), id_of(office, ben)
+
+    def registry():
+        return visitor.get(f"/registry/{ASSOCIATION}?q=Notreal")
+
+    def shows(*phrases):
+        def is_shown():
+            found = registry()
+            return ben in found.text and all(phrase in found.follow(ben).text for phrase in phrases)
+        wait_until(f"{phrases} on the registry", is_shown)
+
+    page = office.person(ben).follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY)
+    page = sees(page.follow("Correct the date").submit("Save", on="2018-03-04", reason=WHY), "Active since March 4, 2018")
+    shows("Infant Family Specialist", "March 4, 2018")
+    page = page.follow("Undo the correction").submit("Undo", reason=WHY)
+    shows("Infant Family Associate", "May 20, 2019")
+    page = sees(page.follow("Start an audit").submit("Start", reason=WHY), "An audit is open")
+    page = page.follow("Undo the audit").submit("Undo", reason=WHY)
+    wait_until("the audit's letters", lambda: len(office.letters(ben, "send records")) == 2)
+
+    form = office.get("/people").follow("Add a supervisor")
+    supervisor = sees(form.submit("Add", name="Sol Faraway", category="MHS-IMH", fromOn="2015-01-02"), "Endorsed elsewhere")
+    hours = page.follow("Enter hours").submit("Save", topic="Reflective supervision", amount="2", on=f"{office.year}-09-01", supervisor="Sol Faraway")
+    sees(hours, "with Sol Faraway")
+    assert "Endorsed elsewhere" not in supervisor.follow("Remove").submit("Remove", reason=WHY).text
+
+    entry = registry().follow(ben).path
+    visitor.send(entry + "/follow", {"email": email_of(ada)})
+    visitor.send(wait_until("the watcher's letter", lambda: office.letters(ada, "onfirm"))[0].find("watcher"), {"do": "confirm"})
+    office.system.add_portal("both", ASSOCIATION, "VAIMH")
+    portal = HttpPortal(office.system, "both")
+    portal.post(registration("e1", "SC-ADA", ada_id, ASSOCIATION))
+    portal.post(registration("e2", "SC-BEN", ben_id, ASSOCIATION))
+    portal.post(cloud_event("e3", "membership.verified", f"person/{ada_id}", association="VAIMH", untilOn=office.due))
+    sees(office.get("/applications/SC-ADA/do/rater").submit("Ask", name="Ray Notreal", email=email_of("Ray Notreal"), role="RATER_COLLEAGUE"))
+    wait_until("the request", lambda: office.letters("Ray Notreal", "Reference request"))
+    sees(office.get("/applications/SC-ADA/do/category").submit("Save", category="FS-IMH", reason=WHY), "Infant Family Specialist")
+    wait_until("a new request", lambda: len(office.letters("Ray Notreal", "Reference request")) == 2)
+    sees(office.get("/applications/SC-BEN/do/rater").submit("Ask", name=ada, email=email_of(ada), role="RATER_COLLEAGUE"))
+    wait_until("the request to Ada", lambda: office.letters(ada, "Reference request"))
+    office.system.wait_quiet()
+    before = len(office.letters(ada, ""))
+
+    form = office.person(ada).follow("Record a death")
+    sees(form.submit("Record", on=f"{office.year + 1}-06-01", reason=WHY), "cannot be in the future", status=422)
+    died = sees(form.submit("Record", on=f"{office.year}-10-01", reason=WHY), "Deceased since October 1", "no emails")
+    wait_until("the name to go", lambda: ada not in registry().text)
+    wait_until("the application's end", lambda: "Withdrawn" in office.person(ada).text)
+    wait_until("Ben's letter", lambda: any("can no longer be asked" in letter.text for letter in office.letters(ben, "")))
+    other = office.workspace.add("coordinator", "VAIMH").get(f"/staff/VAIMH/people/{ada_id}")
+    assert "October 1" not in sees(other, "Another association has recorded").text
+    portal.post(registration("e4", "VA-ADA", ada_id, "VAIMH"))
+    ended = sees(page.follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY), "Moved to another association since")
+    wait_until("the name to go", lambda: ben not in registry().text and office.letters(ben, "has ended"))
+    assert {"death", "move"} <= {outcome["data"].get("endedBy") for outcome in portal.outcomes()}
+    office.advance("8d")
+    assert len(office.letters(ada, "")) == before and len(office.letters("Ray Notreal", "")) == 2
+
+    sees(ended.follow("Undo the ending").submit("Undo", reason=WHY), "Active since May 20, 2019")
+    sees(died.follow("Undo the record").submit("Undo", reason=WHY), "Active since May 20, 2019")
+    wait_until("the rater to be asked again", lambda: len(office.letters("Ray Notreal", "Reference request")) == 3)
+    wait_until("both names", lambda: ada in registry().text and ben in registry().text)
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -269,4 +337,5 @@ def run_checks(office):
 if __name__ == "__main__":
     with open_office() as opened:
         run_checks(opened)
+        endings_and_corrections(opened)  # it moves the clock too
         today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks

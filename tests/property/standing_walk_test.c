@@ -80,6 +80,7 @@ static struct standing_event event_draw(const struct wf_association *association
     event.kind = (enum standing_kind)draw(STANDING_EVENT_COUNT);
     bool ends = event.kind == STANDING_ON_ERASED || event.kind == STANDING_ON_SANCTIONED ||
                 event.kind == STANDING_ON_RETIRED || event.kind == STANDING_ON_JOINED;
+    ends |= event.kind == STANDING_ON_ENDED || event.kind == STANDING_ON_AUDIT_ORDERED;
     if (ends && draw(12) != 0)
         event.kind = STANDING_ON_SUBMITTED;
     event.until = today + (wf_date)draw(800);
@@ -101,6 +102,10 @@ static struct standing_event event_draw(const struct wf_association *association
     event.activity = activity_draw(today);
     event.change = (enum standing_change)(1 + draw(4));
     event.gives_back = true;
+    event.ending = (enum standing_ending)(1 + draw(4));
+    event.right =
+        (struct standing_granted){1 + (int32_t)draw(8), event.age_line, event.on - 400, 0};
+    event.is_undone = event.kind == STANDING_ON_CORRECTED && event.satisfied;
     event.exception.id[0] = (char)('a' + draw(26));
     strcpy(event.exception.requirement, requirements[draw(4)]);
     event.is_bounced = event.spares_changed = event.satisfied;
@@ -141,6 +146,7 @@ static void deadline_agrees(const struct standing *state, wf_time deadline)
                    state->phase == STANDING_GRACE || state->leave_until != 0;
     running &= !standing_is_paused(&policy, state);
     running |= state->asks_at != 0 || state->reminds_at != 0;
+    running |= state->audit == STANDING_AUDIT_ASKED; /* a pause is only the renewal's */
     for (int32_t i = 0; i < state->designation_count; i++)
         running &= !state->designations[i].unreleased;
     ck_assert_int_eq(deadline != WF_NEVER, running);
@@ -164,6 +170,34 @@ static void tick_moves(const struct standing *state, wf_time deadline)
                   (long long)deadline, standing_phase_name(after.phase), (long long)next);
     ck_assert_int_eq(standing_step(&policy, state, &tick, deadline - 1, &after, &effects).step,
                      WF_IGNORED);
+}
+
+/* Wherever a walk has come, an ending leaves nothing on either registry, and its Undo brings every status back. */
+static void ending_goes_back(const struct standing *state, wf_time now)
+{
+    static struct standing ended, back;
+    struct standing_effects effects = {0};
+    struct standing_event event = {.kind = STANDING_ON_ENDED, .gives_back = true};
+    const char *broken = NULL;
+    event.ending = (enum standing_ending)(1 + now / WF_DAY % 2);
+    event.on = wf_time_to_utc_date(now) - 1;
+    if (state->died_on != 0 ||
+        standing_step(&policy, state, &event, now, &ended, &effects).step != WF_APPLIED)
+        return;
+    ck_assert_msg(standing_holds(&ended, &broken), "%s", broken);
+    ck_assert(standing_has_ended(&ended) && ended.cycle.due == 0 && ended.leave_until == 0);
+    for (int32_t i = 0; i < ended.designation_count; i++)
+        ck_assert(!standing_is_inactive(&ended, i));
+    event.kind = STANDING_ON_END_WITHDRAWN;
+    ck_assert_int_eq(standing_step(&policy, &ended, &event, now, &back, &effects).step, WF_APPLIED);
+    ck_assert_msg(standing_holds(&back, &broken), "%s", broken);
+    for (int32_t i = 0; i < state->designation_count; i++) {
+        const struct standing_designation *was = &state->designations[i],
+                                          *is = &back.designations[i];
+        /* The Undo tries the renewal or the return, which may be complete by now. */
+        bool is_complete = is->status == STANDING_IS_ACTIVE && is->term.due > was->term.due;
+        ck_assert(is_complete || (is->status == was->status && is->since == was->since));
+    }
 }
 
 static void walk_step(struct standing *state, struct history *history, wf_time now,
@@ -194,6 +228,8 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
         met.renewed += effects.mails[i].template == STANDING_MAIL_ACCEPTED;
         met.audited += effects.mails[i].template == STANDING_MAIL_AUDIT;
     }
+    if (after.died_on != 0)
+        ck_assert(effects.mail_count == 0 && standing_has_ended(&after));
     *state = after;
     history->events[history->count] = *event;
     history->times[history->count++] = now;
@@ -337,6 +373,8 @@ static void walk(const struct wf_association *association)
             renew_orderly(association, &state, &history, now);
         else
             walk_step(&state, &history, now, &event);
+        if (i % 8 == 7)
+            ending_goes_back(&state, now);
     }
     replay_agrees(&state, &history);
     later_rules_change_nothing(association, &history);

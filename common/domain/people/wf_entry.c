@@ -3,6 +3,8 @@
 #include "wf_seal.h"
 
 #include <ctype.h>
+#include <glib.h>
+#include <sodium.h>
 #include <string.h>
 
 const char *wf_entry_number(const char *handle, char number[static WF_ENTRY_NUMBER])
@@ -38,4 +40,17 @@ bool wf_is_watcher(const char *id)
 {
     size_t prefix = strlen(WF_WATCHER_PREFIX);
     return strncmp(id, WF_WATCHER_PREFIX, prefix) == 0 && strlen(id) == prefix + WF_WATCHER_DIGITS;
+}
+
+/* Spellings that reach one mailbox share its limits: letter case and "+tags" do not count. */
+char *wf_watcher_id(const uint8_t person_key[static 32], const char *email)
+{
+    uint8_t digest[32];
+    char digits[WF_WATCHER_DIGITS + 1];
+    g_autofree char *named =
+        g_strdup_printf("watcher %.*s%s", (int)strcspn(email, "+@"), email, strchr(email, '@'));
+    g_autofree char *folded = g_utf8_casefold(named, -1);
+    wf_hmac(person_key, wf_bytes_of(folded), digest);
+    return g_strconcat(WF_WATCHER_PREFIX,
+                       sodium_bin2hex(digits, sizeof digits, digest, WF_WATCHER_DIGITS / 2), NULL);
 }

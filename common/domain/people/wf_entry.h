@@ -23,5 +23,7 @@ bool wf_entry_link_open(const uint8_t person_key[static 32], const char *kind, c
 #define WF_WATCHER_PREFIX "watcher."
 enum { WF_WATCHER_DIGITS = 40 }; /* follow the prefix */
 bool wf_is_watcher(const char *id);
+/* The ID of the watcher with this valid email address.  Free it with g_free(). */
+char *wf_watcher_id(const uint8_t person_key[static 32], const char *email);
 
 #endif

@@ -221,6 +221,7 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
         result = wf_store_load(intake, loads, count, error);
     for (size_t i = 0; result == 0 && i < count; i++) {
         cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = '\0';
+        cards[i].has_died = wf_fields_find(&loads[i].fields, "died") != NULL;
         cards[i].is_in_doubt = lists(&loads[i].fields, "withheld", cards[i].association);
         if (!wf_fields_find(&loads[i].fields, "name") && !wf_fields_find(&loads[i].fields, "email"))
             continue;

@@ -18,6 +18,7 @@ struct wf_person_card {
     char id[WF_ID_MAX + 1];
     const char *association; /* for which it is read, or NULL: one that erased them reads nothing */
     bool is_in_doubt; /* that association may mean someone else, and must not write to `email` */
+    bool has_died;    /* no one may write to them */
     char name[WF_NAME_MAX + 1];   /* "" if unknown */
     char email[WF_EMAIL_MAX + 1]; /* "" if unknown */
     char sign_in[WF_EMAIL_MAX +

@@ -49,19 +49,6 @@ static bool open_link(struct page *page, const char *kind, struct wf_link *link)
 
 /* ---- watchers ---- */
 
-/* Spellings that reach one mailbox share its limits: letter case and "+tags" do not count. */
-static char *watcher_id(const struct gateway *gateway, const char *email)
-{
-    uint8_t digest[32];
-    char digits[WF_WATCHER_DIGITS + 1];
-    g_autofree char *named =
-        g_strdup_printf("watcher %.*s%s", (int)strcspn(email, "+@"), email, strchr(email, '@'));
-    g_autofree char *folded = g_utf8_casefold(named, -1);
-    wf_hmac(gateway->person_key, wf_bytes_of(folded), digest);
-    return g_strconcat(WF_WATCHER_PREFIX,
-                       sodium_bin2hex(digits, sizeof digits, digest, WF_WATCHER_DIGITS / 2), NULL);
-}
-
 static unsigned ask_to_watch(struct page *page, json_t *model, const struct registry_entry *entry)
 {
     Endorse__V1__WatchAsked asked = ENDORSE__V1__WATCH_ASKED__INIT;
@@ -76,7 +63,8 @@ static unsigned ask_to_watch(struct page *page, json_t *model, const struct regi
     if (!may_mail(page))
         return registry_refuse(page, 429, TEXT_TOO_MANY_LETTERS);
     return registry_send(page, model, WF_MESSAGE_WATCH_ASKED,
-                         page_own(page, watcher_id(page->gateway, asked.email)), &asked.base);
+                         page_own(page, wf_watcher_id(page->gateway->person_key, asked.email)),
+                         &asked.base);
 }
 
 void serve_follow(struct page *page)

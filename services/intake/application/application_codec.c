@@ -93,6 +93,8 @@ static const struct record_member head[] = {
     RECORD(85, INT, application_state, trust),
     RECORD(90, INT, application_state, ratings_removed_on),
     RECORD(91, INT, application_state, removed_on),
+    RECORD(110, BOOL, application_state, has_died),
+    RECORD(111, BOOL, application_state, is_recategorized),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),

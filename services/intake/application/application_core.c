@@ -445,13 +445,27 @@ struct wf_verdict application_rule_category(struct application_work *work)
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
     if (!edition || !is_offered(edition, wish->category, wish->age_line))
         return application_refuse(APPLICATION_REASON_CATEGORY_NOT_OFFERED);
+    enum application_reason_id reason = APPLICATION_REASON_NONE;
     if (after->rater_count > 0)
-        return application_refuse(APPLICATION_REASON_RATERS_ASKED);
+        reason = application_by_staff(work) ? application_ask_anew(work)
+                                            : APPLICATION_REASON_RATERS_ASKED;
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
     after->registration.category = wish->category;
     after->registration.age_line = wish->age_line;
     memcpy(after->edition, edition->name, sizeof after->edition);
     application_tell(work, INTAKE_OUTCOME_CATEGORY_RECORDED, 0);
     return wf_applied();
+}
+
+/* Reviews and an exam are for one category, so even staff cannot change it afterward. */
+struct wf_verdict application_rule_category_late(struct application_work *work)
+{
+    if (application_by_staff(work))
+        return application_refuse(APPLICATION_REASON_CATEGORY_LATE);
+    return work->after->state == APPLICATION_EXAM_ELIGIBLE
+               ? application_rule_refuse_decided(work)
+               : application_rule_refuse_submitted(work);
 }
 
 /* ---- proof of registration, as often as someone needs it: SPEC 2.11 ---- */

@@ -256,7 +256,7 @@ struct
 };
 struct application_facts { /* from a person; the role says which members matter */
     int32_t role;
-    bool erased;
+    bool erased, has_died;
     bool is_old; /* the applicant's, from before data format 4 */
     char person[WF_ID_MAX + 1];
     wf_date member_until; /* WF_NO_DATE: not a member */
@@ -449,7 +449,9 @@ struct application_state {
     wf_date ethics_on;
     char agreement[APPLICATION_CODE + 1];
     wf_date agreement_on;
-    bool is_mistaken; /* the applicant's ID is someone else's.  SPEC 2.20 */
+    bool is_mistaken;      /* the applicant's ID is someone else's.  SPEC 2.20 */
+    bool has_died;         /* it was withdrawn because the applicant died.  SPEC 2.24 */
+    bool is_recategorized; /* staff corrected the category after raters were named */
     bool member_known;
     wf_date member_until;
     char region[12];

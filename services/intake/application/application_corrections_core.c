@@ -139,8 +139,25 @@ static void reopen(struct application_work *work)
     application_come_back(work);
 }
 
+/* The death was recorded by mistake.  No letter had told of the end, so none tells of this. */
+struct wf_verdict application_rule_lives(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const struct application_facts *facts = &work->event->is.facts;
+    if (!after->has_died || facts->role != ROLE_APPLICANT || facts->has_died || facts->erased)
+        return wf_ignored();
+    after->has_died = false;
+    if (after->ratings_removed_on != 0 || after->removed_on != 0)
+        return wf_applied();
+    reopen(work);
+    application_corrected_as(work, APPLICATION_EVENT_REOPENED);
+    return wf_applied();
+}
+
 struct wf_verdict application_rule_reopening(struct application_work *work)
 {
+    if (work->after->has_died)
+        return application_refuse(APPLICATION_REASON_DIED);
     reopen(work);
     application_corrected(work);
     application_mail(work, APPLICATION_MAIL_REOPENED, application_today(work));

@@ -264,6 +264,7 @@ DECODING(person_facts, PersonFacts)
 {
     is->facts.role = (int32_t)from->role;
     is->facts.erased = from->erased;
+    is->facts.has_died = from->has_died;
     PAYLOAD_TEXT(reader, is->facts.person, from, person_id);
     PAYLOAD_DATE(reader, is->facts.member_until, from, member_until_on);
     PAYLOAD_TEXT(reader, is->facts.region, from, residence_region);

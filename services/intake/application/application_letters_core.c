@@ -21,6 +21,8 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
     const struct application_state *after = work->after;
     if (after->is_mistaken)
         return; /* it would reach or name a stranger */
+    if (after->has_died || work->before->has_died)
+        return; /* an advisor must not read that the applicant withdrew, or came back */
     if (is_spared(after, mail))
         return;
     if (mail == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&

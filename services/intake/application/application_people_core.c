@@ -166,7 +166,8 @@ static struct wf_verdict applicant_facts(struct application_work *work)
     const struct application_facts *facts = &work->event->is.facts;
     if (strcmp(facts->person, after->registration.person) != 0)
         return wf_ignored();
-    if (facts->erased)
+    after->has_died = facts->has_died;
+    if (facts->erased || facts->has_died)
         return application_rule_withdrawal(work);
     bool same = after->member_known && after->member_until == facts->member_until &&
                 strcmp(after->region, facts->region) == 0 &&
@@ -197,6 +198,8 @@ static struct wf_verdict rater_facts(struct application_work *work)
     if (!application_is_rater(work->after, person))
         return wf_ignored();
     bool news = application_take_spans(work);
+    if (work->event->is.facts.has_died)
+        news |= application_lose_rater(work, person);
     bool asked = application_rater_linked(work, person).step == WF_APPLIED;
     return news || asked ? wf_applied() : wf_ignored();
 }

@@ -189,6 +189,43 @@ bool application_drop_rater(struct application_work *work, const char *person)
     return true;
 }
 
+/* A rating that they gave before they died still counts. */
+bool application_lose_rater(struct application_work *work, const char *person)
+{
+    int32_t place = application_find_rater(work->after, person);
+    if (place < 0 || !application_rating_is_open(&work->after->raters[place]))
+        return false;
+    cancel(work, place, CANCEL_REPLACED);
+    application_link(work, ROLE_RATER, place, true);
+    application_mail_about_rater(work, place);
+    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    return true;
+}
+
+/* The form and the request name the category, so a rater who has not answered gets new ones. */
+enum application_reason_id application_ask_anew(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    int32_t count = after->rater_count, open = 0;
+    for (int32_t i = 0; i < count; i++) {
+        const struct application_rater *rater = &after->raters[i];
+        if (rater->state == RATING_IS_COMPLETED && !rater->discounted && !rater->kept_by[0])
+            return APPLICATION_REASON_RATED_ALREADY;
+        open += application_rating_is_open(rater);
+    }
+    if (count + open > APPLICATION_RATERS)
+        return APPLICATION_REASON_RATERS_FULL;
+    for (int32_t i = 0; i < count; i++) {
+        if (!application_rating_is_open(&after->raters[i]))
+            continue;
+        cancel(work, i, CANCEL_REPLACED);
+        after->raters[i].closed = true;
+    }
+    application_ask_again(work);
+    after->is_recategorized = true;
+    return APPLICATION_REASON_NONE;
+}
+
 /* A completed rating stays and counts beside the new request. */
 struct wf_verdict application_rule_rater_replaced(struct application_work *work)
 {

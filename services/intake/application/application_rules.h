@@ -231,4 +231,11 @@ application_rule_f application_rule_removal, application_rule_removal_early;
 /* True if the event would need what was deleted. */
 bool application_is_too_late(const struct application_work *work);
 
+/* ---- a death, and a corrected category.  SPEC 2.24, 2.2 ---- */
+application_rule_f application_rule_lives, application_rule_category_late;
+/* Ends the open request to a rater who has died.  True if there was one. */
+bool application_lose_rater(struct application_work *work, const char *person);
+/* Before the category changes.  Anything but NONE refuses the change. */
+enum application_reason_id application_ask_anew(struct application_work *work);
+
 #endif

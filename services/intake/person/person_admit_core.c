@@ -37,6 +37,8 @@ static const char *association_of(const struct person_event *event)
     case PERSON_EVENT_STANDING_FACT:
     case PERSON_EVENT_TRANSFERRED:
         return event->is.fact.association;
+    case PERSON_EVENT_DEATH:
+        return event->is.death.told.association;
     case PERSON_EVENT_ENROLLED:
         return event->is.enrolment.association;
     case PERSON_EVENT_VERIFIED:

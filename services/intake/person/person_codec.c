@@ -5,6 +5,7 @@
 #include "paper_key.h"
 #include "person_belonging_core.h"
 #include "person_check.h"
+#include "person_death_plan.h"
 #include "person_link_rows.h"
 #include "person_seal.h"
 #include "record_collection.h"
@@ -61,6 +62,11 @@ static const struct record_member standing_rows[] = {
     RECORD(3, INT, person_standing, age_line),     RECORD(4, INT, person_standing, status),
     RECORD(5, DATE, person_standing, since),       RECORD(6, DATE, person_standing, renewal_due),
     RECORD(7, TEXT, person_standing, application), RECORD(8, INT, person_standing, ended),
+    RECORD(20, INT, person_standing, ended_by),
+};
+static const struct record_member death_rows[] = {
+    RECORD(1, TEXT, person_death, association),
+    RECORD(2, DATE, person_death, on),
 };
 
 static const struct record_member sanction_rows[] = {
@@ -134,6 +140,9 @@ static const struct record_collection collections[] = {
                       sanction_rows, NULL),
     RECORD_COLLECTION("activity", person_state, activity_count, activities, PERSON_ACTIVITIES,
                       activity_rows, NULL),
+    RECORD_COLLECTION("death", person_state, death_count, deaths, PERSON_DEATHS, death_rows, NULL),
+    RECORD_COLLECTION("closed", person_state, closed_count, closed, PERSON_CLOSED, person_link_rows,
+                      NULL),
     RECORD_COLLECTION("span", person_state, span_count, spans, PERSON_SPANS, span_rows, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
@@ -165,6 +174,8 @@ static void write_erased_and_held(const struct person_state *person, struct wf_f
         wf_buffer_format(&held, "%s ", person->known.holds[i].association);
     write_codes("erased", &erased, fields);
     write_codes("withheld", &held, fields);
+    if (person->death_count > 0)
+        wf_fields_add(fields, wf_bytes_of("died"), wf_bytes_of("1"));
 }
 
 void person_write(const void *state, struct wf_fields *fields)
@@ -302,6 +313,23 @@ static void decode_standing(struct wf_payload_reader *reader, const ProtobufCMes
     PAYLOAD_TEXT(reader, event->is.standing.application, from, application_id);
     if (from->held_from_on[0])
         PAYLOAD_DATE(reader, event->held_from, from, held_from_on);
+    event->is.standing.ended_by = (int32_t)from->ended_by;
+    if (!from->corrects)
+        return;
+    event->mistake.category = (int32_t)from->corrects->category;
+    event->mistake.age_line = (int32_t)from->corrects->age_line;
+    PAYLOAD_DATE(reader, event->mistake.from, from->corrects, endorsed_on);
+    PAYLOAD_DATE(reader, event->mistake.corrected_from, from->corrects, corrected_on);
+}
+
+static void decode_death(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                         struct person_event *event)
+{
+    const Endorse__V1__DeathRecorded *from = (const Endorse__V1__DeathRecorded *)payload;
+    PAYLOAD_FIELD(reader, event->is.death.told.association, death_recorded, from, association);
+    PAYLOAD_DATE(reader, event->is.death.told.on, from, on);
+    PAYLOAD_TEXT(reader, event->is.death.watcher, from, watcher_id);
+    event->is.death.is_undone = from->is_undone;
 }
 
 static void decode_sanction_told(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -383,6 +411,8 @@ DECODING_FACT(lifted, SanctionLifted)
 DECODING_FACT(reinstatement, ReinstatementRequested)
 DECODING_FACT(leave, LeaveStarted)
 DECODING_FACT(retired, Retired)
+DECODING_FACT(ended, EndorsementsEnded)
+DECODING_FACT(corrected, EndorsementCorrected)
 DECODING_FACT(fee_withdrawn, FeeWithdrawn)
 DECODING_FACT(fee_refunded, FeeRefunded)
 DECODING_FACT(renewal_withdrawn, RenewalWithdrawn)
@@ -718,6 +748,11 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_OWN_HOURS_WITHDRAWN] = {decode_activity_withdrawn, PERSON_EVENT_ACTIVITY_WITHDRAWN,
                                         .as = WF_MESSAGE_ACTIVITY_WITHDRAWN},
     [WF_MESSAGE_LEAVE_STARTED] = {decode_leave, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_STANDING_ENDED] = {decode_ended, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_STANDING_CORRECTED] = {decode_corrected, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_AUDIT_ORDERED] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_AUDIT_WITHDRAWN] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_DEATH_RECORDED] = {decode_death, PERSON_EVENT_DEATH, .seal = person_seal_death},
     [WF_MESSAGE_RETIRED] = {decode_retired, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_ENDORSEMENT_WITHDRAWN] = {decode_verified_withdrawn,
                                           PERSON_EVENT_VERIFIED_WITHDRAWN},

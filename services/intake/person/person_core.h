@@ -26,7 +26,9 @@ enum {
     PERSON_ASSOCIATIONS = 48, /* more than a portal can serve */
     PERSON_CLAIMS = 24,
     PERSON_ERASURES = 16,
-    PERSON_OTHERS = 8, /* records that ended in this one */
+    PERSON_DEATHS = 16, /* associations that recorded it */
+    PERSON_CLOSED = 16, /* applications that a death ended */
+    PERSON_OTHERS = 8,  /* records that ended in this one */
     PERSON_STANDINGS = 64,
     PERSON_ACTIVITIES = 256,
     PERSON_SPANS = 24, /* as many as PersonFacts can carry */
@@ -94,7 +96,17 @@ struct person_standing {
     int32_t status; /* the protocol's StandingStatus */
     wf_date since, renewal_due;
     char application[WF_ID_MAX + 1];
-    int32_t ended; /* how often it stopped being active; each time revokes a credential */
+    int32_t ended;    /* how often it stopped being active; each time revokes a credential */
+    int32_t ended_by; /* the protocol's EndingCause */
+};
+struct person_mistake {         /* what a standing had before staff corrected it */
+    int32_t category, age_line; /* 0: nothing was corrected */
+    wf_date from, corrected_from;
+};
+
+struct person_death { /* as one association recorded it.  SPEC 3.15 */
+    char association[32];
+    wf_date on;
 };
 
 struct person_sanction { /* as the standing last told it */
@@ -210,6 +222,9 @@ struct person_state {
     struct person_known known;
     int32_t erasure_count;
     struct person_erasure erasures[PERSON_ERASURES];
+    int32_t death_count, closed_count;
+    struct person_death deaths[PERSON_DEATHS];
+    struct person_link closed[PERSON_CLOSED];
 };
 
 enum { /* the protocol's LinkRole */
@@ -241,7 +256,8 @@ struct person_event {
     struct wf_event_meta meta;
     struct person_sender sender;
     enum person_event_id kind;
-    wf_date held_from; /* STANDING_CHANGED of what was imported as ended; else 0 */
+    wf_date held_from;             /* STANDING_CHANGED of what was imported as ended; else 0 */
+    struct person_mistake mistake; /* STANDING_CHANGED */
     uint32_t raw_size;
     uint8_t raw[PERSON_PROFILE + 256]; /* an external event, packed for forwarding */
     union {
@@ -301,6 +317,11 @@ struct person_event {
         } join;
         struct person_state said; /* SAID: a joined record, without links and standings */
         struct person_claim ruled;
+        struct {
+            struct person_death told;
+            bool is_undone;
+            char watcher[WF_ID_MAX + 1]; /* of their email address, or "" */
+        } death;
         struct { /* ERASURE, SCHEDULED, KEY_DESTROYED */
             char association[32];
             bool is_undone;
@@ -361,6 +382,9 @@ enum person_effect_id {
     PERSON_FORWARD,         /* sends the event to the continuing record */
     PERSON_HAND_STANDING,   /* association: its standing moves to the other record */
     PERSON_ERASE_STANDING,  /* association */
+    PERSON_PASS_DEATH,      /* association: its standing hears of the death, or of its Undo */
+    PERSON_TELL_WATCHER,    /* the same, to the event's watcher */
+    PERSON_TELL_CLOSED,     /* portal: an application that the death had ended; association */
     PERSON_DESTROY_KEY,     /* a job; association or "" */
     PERSON_TELL_ERASED      /* portal; index of the erasure that it asked for, or -1 */
 };
@@ -408,6 +432,8 @@ struct person_sanction person_sanction_at(const struct person_state *state,
                                           const char *association);
 /* True if the person is erased there, or everywhere. */
 bool person_is_erased_at(const struct person_state *state, const char *association);
+/* The day of their death as the association recorded it, or with NULL as any did.  WF_NO_DATE: none has. */
+wf_date person_died_on(const struct person_state *state, const char *association);
 /* When an erasure that waits takes effect there, or with NULL anywhere.  WF_NEVER: none waits. */
 wf_time person_erasure_due(const struct person_state *state, const char *association);
 /* Returns the link's index, or -1. */

@@ -294,6 +294,7 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->erased = list_erasures(&directory->state, true);
     entry->erasing = list_erasures(&directory->state, false);
     entry->addressed_at = directory->state.addressed_at;
+    entry->has_died = directory->state.death_count > 0;
     entry->joined = g_strdup(directory->state.joined);
     entry->addresses = g_ptr_array_ref(addresses);
     read_profile(directory, entry, profile);
@@ -432,7 +433,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         memcmp(&before->email, &after->email, sizeof after->email) != 0 ||
         memcmp(&before->profile, &after->profile, sizeof after->profile) != 0 ||
         memcmp(before->erasures, after->erasures, sizeof after->erasures) != 0 || // NOLINT
-        strcmp(before->joined, after->joined) != 0 ||
+        strcmp(before->joined, after->joined) != 0 || before->death_count != after->death_count ||
         strcmp(say_ties(before, &were), say_ties(after, &are)) != 0)
         wf_mirror_touch(plan, &person_directory_source, id);
     keep_earlier_address(plan, id, before, after);
@@ -445,8 +446,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"",   "", "", "", "", "", "", "",  "",
-                                                NULL, 0,  0,  "", "", "", "", NULL};
+    static const struct person_entry unknown = {"",   "", "", "", "", "", "", "",   "",
+                                                NULL, 0,  0,  "", "", "", "", NULL, false};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }

@@ -33,6 +33,7 @@ struct person_entry {
     const char *held;             /* use person_entry_withheld */
     const char *mistaken;         /* associations that mean someone else */
     GArray *former;               /* of struct person_former; NULL if the profile has none */
+    bool has_died;                /* as any association recorded it */
 };
 
 /* Call it once in each answer, before any of the following. */

@@ -109,6 +109,8 @@ struct wf_verdict person_erase_all(struct person_work *work)
     memset(after->sanctions, 0, sizeof after->sanctions);
     memset(after->opposed, 0, sizeof after->opposed);
     after->sanction_count = after->opposed_count = 0;
+    while (after->death_count > 0)
+        person_drop_death(after, after->deaths[0].association);
     /* Their rating links stop working, their own applications end, and other applications get empty
      * facts. */
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
@@ -198,6 +200,7 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     DROP_AT(after->enrolments, after->enrolment_count, association);
     DROP_AT(after->spans, after->span_count, association);
     DROP_AT(after->sanctions, after->sanction_count, association);
+    person_drop_death(after, association);
     DROP_AT(after->opposed, after->opposed_count, association);
     DROP_AT(after->known.named, after->known.named_count, association);
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);

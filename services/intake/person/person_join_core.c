@@ -184,6 +184,8 @@ struct wf_verdict person_rule_end_in(struct person_work *work)
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (strands_others(work))
         return person_refuse(PERSON_REASON_JOINED_SHARED);
+    if (after->death_count > 0)
+        return person_refuse(PERSON_REASON_JOINED_DIED);
     if (is_inactive(after))
         return person_refuse(PERSON_REASON_JOINED_INACTIVE);
     if (person_erasure_due(after, NULL) != WF_NEVER)
@@ -254,6 +256,7 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
     bool moved = after->email.length != said->email.length ||
                  memcmp(after->email.bytes, said->email.bytes, said->email.length) != 0;
     person_follow_erasures(work, said);
+    person_follow_deaths(work, said);
     for (int32_t i = after->known.hold_count - 1; i >= 0; i--) {
         struct person_hold hold = after->known.holds[i];
         if (!person_is_held_at(said, hold.association))

@@ -135,6 +135,8 @@ struct wf_verdict person_rule_linked(struct person_work *work)
         work->event->is.linked.ended ? person_drop_link(work, link) : wf_ignored();
     if (is_news)
         person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
+    if (work->event->is.linked.ended && dropped.step == WF_APPLIED)
+        person_note_closed(work->after, link);
     if (work->event->is.linked.ended)
         return is_news ? wf_applied() : dropped;
     int32_t place = person_keep_link(work, link);

@@ -8,6 +8,7 @@
 #include "person_address_plan.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
+#include "person_death_plan.h"
 #include "person_directory.h"
 #include "person_staff_core.h"
 #include "read.h"
@@ -78,6 +79,7 @@ static void fill(struct facts *facts, const struct person_planning *person, cons
                    facts->member_until);
     wf_date_format(enrolment ? enrolment->until : WF_NO_DATE, facts->enrolled_until);
     message->erased = person_is_erased_at(state, association);
+    message->has_died = person_died_on(state, association) != WF_NO_DATE;
     message->person_id = (char *)person->id;
     message->member_until_on = facts->member_until;
     message->residence_region = (char *)(message->erased ? "" : state->region);
@@ -215,9 +217,23 @@ static void person_tell_facts(struct person_planning *person, const struct perso
     fill(&facts, person, link->association);
     if (person->event->kind == PERSON_EVENT_LINKED)
         facts.message.asked = person->event->is.linked.asked;
+    /* No request could reach them, whoever recorded the death. */
+    if (person->event->kind == PERSON_EVENT_LINKED && link->role == LINKED_RATER)
+        facts.message.has_died = person->after->death_count > 0;
     if (link->role == LINKED_APPLICANT)
         fill_applicant(&facts, person, link);
     person_send_facts(person->outcomes.plan, &facts.message, link);
+}
+
+/* The application opens again, and then links anew for the rest of the facts. */
+static void person_tell_closed(struct person_planning *person, const struct person_effect *effect)
+{
+    struct person_link link = {.role = LINKED_APPLICANT};
+    struct facts facts;
+    memcpy(link.application, effect->portal, sizeof link.application);
+    memcpy(link.association, effect->association, sizeof link.association);
+    fill(&facts, person, link.association);
+    person_send_facts(person->outcomes.plan, &facts.message, &link);
 }
 
 static void person_tell_moved(struct person_planning *person, const struct person_effect *effect)
@@ -571,16 +587,23 @@ static bool name_changed(const struct person_state *before, const struct person_
            memcmp(before->name.bytes, after->name.bytes, after->name.length) != 0;
 }
 
-/* Returns the status of the same standing in `state`, or STANDING_WITHDRAWN if it is absent. */
-static int32_t status_in(const struct person_state *state, const struct person_standing *standing)
+/* Returns the same standing in `state`, or NULL. */
+static const struct person_standing *standing_in(const struct person_state *state,
+                                                 const struct person_standing *standing)
 {
     for (int32_t i = 0; i < state->standing_count; i++) {
         const struct person_standing *one = &state->standings[i];
         if (one->category == standing->category && one->age_line == standing->age_line &&
             strcmp(one->association, standing->association) == 0)
-            return one->status;
+            return one;
     }
-    return STANDING_WITHDRAWN;
+    return NULL;
+}
+
+static int32_t status_in(const struct person_state *state, const struct person_standing *standing)
+{
+    const struct person_standing *one = standing_in(state, standing);
+    return one ? one->status : STANDING_WITHDRAWN;
 }
 
 /* Indexes standings that changed status, were added, or were removed. */
@@ -588,8 +611,15 @@ static void index_standings(const struct person_state *before, const struct pers
                             const char *person, struct wf_plan *plan)
 {
     for (int32_t i = 0; i < after->standing_count; i++) {
-        if (status_in(before, &after->standings[i]) != after->standings[i].status)
-            badge_index(&after->standings[i], person, plan);
+        const struct person_standing *is = &after->standings[i];
+        struct person_standing revoked = *is;
+        const struct person_standing *was = standing_in(before, is);
+        bool is_redated = was && was->status == is->status && was->ended != is->ended;
+        revoked.status = STANDING_WITHDRAWN;
+        if (is_redated)
+            badge_index(&revoked, person, plan);
+        if (is_redated || status_in(before, is) != is->status)
+            badge_index(is, person, plan);
     }
     for (int32_t i = 0; i < before->standing_count; i++) {
         struct person_standing gone = before->standings[i];
@@ -885,6 +915,13 @@ static void carry_out(struct person_planning *person, const struct person_effect
         break;
     case PERSON_ERASE_STANDING:
         person_pass_erased(person, effect->association);
+        break;
+    case PERSON_PASS_DEATH:
+    case PERSON_TELL_WATCHER:
+        person_death_plan(person->after, person->event, effect, person->outcomes.plan);
+        break;
+    case PERSON_TELL_CLOSED:
+        person_tell_closed(person, effect);
         break;
     case PERSON_DESTROY_KEY:
         destroy_key(person, effect->association);

@@ -177,4 +177,13 @@ person_rule person_rule_end_in;
 person_rule person_rule_forward;
 person_rule person_rule_mirror;
 
+/* ---- person_death_core.c ---- */
+person_rule person_rule_death;
+void person_pass_death(struct person_work *work, const char *association);
+/* Called when a link ends. */
+void person_note_closed(struct person_state *state, const struct person_link *link);
+void person_drop_death(struct person_state *state, const char *association);
+/* A joined record takes over what the continuing one says. */
+void person_follow_deaths(struct person_work *work, const struct person_state *said);
+
 #endif

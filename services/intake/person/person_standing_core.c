@@ -45,9 +45,10 @@ struct wf_verdict person_rule_transferred(struct person_work *work)
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
     if (reason == PERSON_REASON_NONE)
         reason = person_may_pass_on(work, work->event->is.fact.target);
-    /* A sanction there would end the endorsement.  The first association is not told of it. */
+    /* A sanction or a death there would end the endorsement.  The first association is not told of it. */
     if (reason == PERSON_REASON_NONE &&
-        person_sanction_at(work->after, work->event->is.fact.target).state == SANCTION_IN_FORCE)
+        (person_sanction_at(work->after, work->event->is.fact.target).state == SANCTION_IN_FORCE ||
+         person_died_on(work->after, work->event->is.fact.target) != WF_NO_DATE))
         reason = PERSON_REASON_TRANSFER_NOT_POSSIBLE;
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
@@ -161,6 +162,25 @@ static void person_note_span(struct person_work *work, const struct person_stand
     person_tell_spans(work);
 }
 
+/* The periods go over to the corrected endorsement, so hours that the person supervised are judged by it. */
+static void correct_spans(struct person_work *work, const struct person_standing *standing)
+{
+    const struct person_mistake *mistake = &work->event->mistake;
+    struct person_standing wrong = *standing;
+    wrong.category = mistake->category;
+    wrong.age_line = mistake->age_line;
+    for (int32_t i = 0; i < work->after->span_count; i++) {
+        struct person_span *span = &work->after->spans[i];
+        if (!is_of(span, &wrong))
+            continue;
+        span->category = standing->category;
+        span->age_line = standing->age_line;
+        if (span->from == mistake->from)
+            span->from = mistake->corrected_from;
+    }
+    person_tell_spans(work);
+}
+
 /* Finds a period that an association verified.  Returns span_count if there is none. */
 static int32_t find_verified(const struct person_state *state, const struct person_span *verified)
 {
@@ -260,9 +280,10 @@ static void make_room(struct person_state *state)
     }
 }
 
-/* Stores the standing, or removes it if it was withdrawn.  Returns NONE on success. */
-static enum person_reason_id keep_standing(struct person_state *after,
-                                           const struct person_standing *standing)
+/* Stores the standing, or removes it if it was withdrawn.  Returns NONE on success.  A credential with a date that was
+ * corrected is revoked like one that ended. */
+static enum person_reason_id
+keep_standing(struct person_state *after, const struct person_standing *standing, bool is_corrected)
 {
     int32_t place = find_standing(after, standing);
     if (standing->status == STANDING_WITHDRAWN) {
@@ -280,8 +301,9 @@ static enum person_reason_id keep_standing(struct person_state *after,
         after->standing_count++;
     struct person_standing was = after->standings[place];
     after->standings[place] = *standing;
-    after->standings[place].ended =
-        was.ended + (was.status == STANDING_ACTIVE && standing->status != STANDING_ACTIVE);
+    after->standings[place].ended = was.ended + (was.status == STANDING_ACTIVE &&
+                                                 (standing->status != STANDING_ACTIVE ||
+                                                  (is_corrected && standing->since != was.since)));
     return PERSON_REASON_NONE;
 }
 
@@ -290,17 +312,22 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     struct person_state *after = work->after;
     const struct person_standing *standing = &work->event->is.standing;
     bool is_new = !person_has_standing_at(after, standing->association, after->standing_count);
-    enum person_reason_id reason = keep_standing(after, standing);
+    enum person_reason_id reason =
+        keep_standing(after, standing, work->event->mistake.category != 0);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
     if (after->state == PERSON_NONE)
         after->state = PERSON_KNOWN;
+    if (work->event->mistake.category != 0)
+        correct_spans(work, standing);
     if (!person_is_erased_at(after, standing->association))
         person_note_span(work, standing);
     person_tell_portals(work, PERSON_TELL_STANDING, 0, standing->association);
     if (is_new && person_has_standing_at(after, standing->association, after->standing_count)) {
         person_pass_activities(work, standing->association);
         person_pass_membership(work, standing->association);
+        if (person_died_on(after, standing->association) != WF_NO_DATE)
+            person_pass_death(work, standing->association);
     }
     return wf_applied();
 }
@@ -309,7 +336,7 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
 struct wf_verdict person_rule_standing_handed(struct person_work *work)
 {
     const struct person_standing *standing = &work->event->is.standing;
-    (void)keep_standing(work->after, standing);
+    (void)keep_standing(work->after, standing, false);
     if (standing->status == STANDING_ACTIVE)
         memcpy(person_push(work, PERSON_HAND_STANDING, 0)->association, standing->association,
                sizeof standing->association);

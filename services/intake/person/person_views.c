@@ -126,7 +126,7 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     (void)error;
     for (guint i = 0; i < entries->len && (!near[0] || i < NEAR_MAX); i++) {
         const struct person_entry *entry = entries->pdata[i];
-        if (!without_email || !entry->email[0])
+        if (!without_email || !entry->email[0] || entry->has_died)
             g_ptr_array_add(ids, (char *)entry->id);
     }
     return wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);

@@ -26,6 +26,7 @@ static json_t *status_name(int32_t status)
 
 json_t *person_standing_json(const struct person_standing *standing)
 {
+    static const char *const causes[] = {"", "death", "resignation", "retirement", "move"};
     json_t *data = json_object();
     wf_put(data, "association", json_string(standing->association));
     wf_put(data, "category", json_category(standing->category));
@@ -35,6 +36,8 @@ json_t *person_standing_json(const struct person_standing *standing)
     wf_put(data, "renewalDue", json_date(standing->renewal_due));
     if (standing->application[0])
         wf_put(data, "applicationId", json_string(standing->application));
+    if (standing->ended_by > 0 && standing->ended_by <= ENDORSE__V1__ENDING_CAUSE__ENDING_MOVE)
+        wf_put(data, "endedBy", json_string(causes[standing->ended_by]));
     return data;
 }
 
@@ -89,6 +92,10 @@ static void say_fact(const struct person_event *told, struct wf_buffer *out)
         [WF_MESSAGE_RENEWAL_SIGNATURE_ACCEPTED] = TEXT_RENEWAL_SIGNATURE_ACCEPTED,
         [WF_MESSAGE_RENEWAL_SIGNATURE_REFUSED] = TEXT_RENEWAL_SIGNATURE_REFUSED,
         [WF_MESSAGE_LEAVE_STARTED] = TEXT_LEAVE_STARTED,
+        [WF_MESSAGE_STANDING_ENDED] = TEXT_STANDING_ENDED,
+        [WF_MESSAGE_STANDING_CORRECTED] = TEXT_STANDING_CORRECTED,
+        [WF_MESSAGE_AUDIT_ORDERED] = TEXT_AUDIT_ORDERED,
+        [WF_MESSAGE_AUDIT_WITHDRAWN] = TEXT_AUDIT_WITHDRAWN,
         [WF_MESSAGE_RETIRED] = TEXT_RETIRED,
     };
     if (texts[told->meta.message])
@@ -132,6 +139,10 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
         break;
     case PERSON_EVENT_IMPORT_CLAIMED:
         wf_say(out, TEXT_IMPORT_CLAIMED, {"association", told->is.fact.association});
+        break;
+    case PERSON_EVENT_DEATH:
+        wf_say(out, told->is.death.is_undone ? TEXT_DEATH_UNDONE : TEXT_DEATH_RECORDED,
+               {"association", told->is.death.told.association});
         break;
     case PERSON_EVENT_BOUNCED:
         wf_buffer_text(out, TEXT_BOUNCED);

@@ -10,8 +10,8 @@ page_f files_file, files_note, files_raters, files_exceptions, files_enter; /* f
 page_f files_decision, files_check, files_record, files_correction,
     files_undo; /* files_decision.c */
 page_f files_reviews, files_review, files_send_review, files_undo_review,
-    files_hand_back;            /* files_review.c */
-page_f files_form, files_paper; /* files_form.c */
+    files_hand_back;                              /* files_review.c */
+page_f files_form, files_paper, files_supervisor; /* files_form.c */
 
 enum { FILES_WHY_MOST = 4000, FILES_WORDS_MOST = 1400 }; /* bytes, as in fields.def */
 #define FILES_HOLD (30 * WF_MINUTE)

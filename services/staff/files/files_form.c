@@ -2,7 +2,7 @@
 #include "files.h"
 
 #include "people/people.h"
-#include "staff_form.h"
+#include "people/people_form.h"
 
 #include <glib.h>
 
@@ -124,6 +124,8 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
                json_pack("{s:s s:s s:s}", "id", id, "name", name, "email", email));
     }
     wf_put_text(form->data, row->name, id);
+    if (strcmp(form->kind, "person") == 0)
+        form->id = id;
 }
 
 static json_t *choices_of(const struct staff_form *form, const struct staff_row *row)
@@ -222,7 +224,7 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
     if ((newcomer || applicant[0]) && !is_someone_else(form, newcomer, applicant))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
-    return !newcomer || send_act(form, trial)->is_ok;
+    return !newcomer || form->send(form, trial)->is_ok;
 }
 
 /* Stores the asker's word that the applicant only has their name, which someone else is then asked to confirm. */
@@ -286,6 +288,29 @@ static void serve(struct page *page, const char *name, json_t *facts)
         wf_put_text(facts, "back", form.row->source);
         staff_form_show(&form, "files_form.html");
     }
+}
+
+/* The act goes to the person whom the form names. */
+static const struct page_answer *send_to_supervisor(struct staff_form *form, struct page_call call)
+{
+    json_auto_t *data = call.data;
+    call.data = json_copy(data);
+    (void)json_object_del(call.data, "personId");
+    return people_act(form->page, form->id, call);
+}
+
+void files_supervisor(struct page *page)
+{
+    struct staff_form form = {page, page_keep(page, json_object()), "person", "",
+                              .send = send_to_supervisor};
+    if (staff_form_open(&form, rows, "paper-supervisor") && carry_out(&form)) {
+        page_done(page, staff_url(page, "/people/%s", form.id),
+                  page_say(page, TEXT_DONE, {"what", form.row->did}));
+        return;
+    }
+    wf_put_text(form.facts, "lead", form.row->hint);
+    wf_put_flag(form.facts, "is_of_person", true);
+    staff_form_show(&form, "files_form.html");
 }
 
 /* The field `item` names a rater by their request, or an entry, payment, exception, or reviewer by ID. */

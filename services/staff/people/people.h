@@ -79,4 +79,10 @@ page_f person_copy_page, person_copy_download, person_erase_page, person_undo_er
 page_f lists_page, lists_download, figures_page;
 page_f import_page, import_sample;
 
+/* ---- person_ends.c ---- */
+/* The words for why an endorsement ended; NULL if staff recorded no ending. */
+const char *people_ending(const json_t *endorsement);
+void people_ends_facts(struct page *page, json_t *facts, const json_t *person);
+void people_add_ends(struct page *page, json_t *model, const json_t *person);
+
 #endif

@@ -73,12 +73,13 @@ json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t
     return have_come ? rows : NULL;
 }
 
-/* Hours reach renewal a moment after the person's record has taken them. */
+/* Hours and a death reach renewal a moment after the person's record has taken them. */
 static bool lags(const json_t *person, const json_t *standing)
 {
     const char *newest = wf_text_in(json_array_get(json_object_get(person, "hours"), 0), "id");
-    return newest[0] && json_array_size(json_object_get(standing, "endorsements")) > 0 &&
-           !wf_flag_in(json_object_get(standing, "hoursKnown"), newest);
+    return json_array_size(json_object_get(standing, "endorsements")) > 0 &&
+           ((newest[0] && !wf_flag_in(json_object_get(standing, "hoursKnown"), newest)) ||
+            wf_number_in(person, "diedOn") != wf_number_in(standing, "deathKnown"));
 }
 
 /* Renewal has no key, so intake opens the reasons of exceptions.  False: the answer has not come. */

@@ -9,6 +9,10 @@
 #define DAY(member, its_field, source, label, hint)                                                \
     ASK(date, member, source, label, hint, .field = its_field, .if_empty = TEXT_NO_DATE)
 
+/* person_ends.c */
+extern const struct staff_field cause_field, association_field, offered_field, elsewhere_field,
+    held_field;
+
 const struct page_answer *people_send(struct staff_form *form, struct page_call call);
 
 #endif

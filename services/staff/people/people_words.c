@@ -84,6 +84,8 @@ const char *people_status(const json_t *endorsement)
                                            [PEOPLE_STATUS(ARCHIVED)] = TEXT_ARCHIVED,
                                            [PEOPLE_STATUS(EMERITUS)] = TEXT_EMERITUS};
     size_t status = (size_t)people_int(endorsement, "status");
+    if (people_ending(endorsement))
+        return people_ending(endorsement);
     if (wf_flag_in(endorsement, "isLifted"))
         return TEXT_INACTIVE;
     return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";
@@ -132,6 +134,8 @@ const char *people_list_title(struct page *page, const char *list)
 
 const char *people_unreachable(const json_t *person)
 {
+    if (wf_flag_in(person, "hasDied"))
+        return TEXT_HAS_DIED;
     if (!wf_text_in(person, "email")[0])
         return TEXT_NO_EMAIL;
     return wf_number_in(person, "bouncedAt") > wf_number_in(person, "addressedAt") ? TEXT_BOUNCED

@@ -203,8 +203,8 @@ static bool send_lift(struct staff_form *form, struct page_call call)
 static bool send_link(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;
-    if (!wf_text_in(form->facts, "email")[0])
-        page_problem(page, NULL, TEXT_NO_EMAIL);
+    if (!wf_text_in(form->facts, "email")[0] || wf_flag_in(person_of(form), "hasDied"))
+        page_problem(page, NULL, people_unreachable(person_of(form)));
     form->has_changed = true;
     call.to = page_format(page, "renewal/standing/%s~%s", page->association, form->id);
     return page_act(page, &call)->is_ok;
@@ -250,6 +250,7 @@ static json_t *facts_of(struct page *page, json_t *person)
     wf_put_text(facts, "own_name", wf_text_in(person, "name"));
     payment_add_facts(page, person, facts);
     wf_put_text(facts, "currency", wf_policy_edition(page->policy, page->today)->currency);
+    people_ends_facts(page, facts, person);
     return facts;
 }
 

@@ -224,6 +224,7 @@ void person_page(struct page *page)
     add_items(page, model, person, "sanctions", sanction_model);
     add_signature(page, model, json_object_get(person, "signature"));
     add_offers(page, model, person);
+    people_add_ends(page, model, person);
     page_show(page, "people_person.html", people_name(page, person), model);
 }
 

@@ -449,6 +449,15 @@ static void verb_erased(const struct words *words, struct application_event *eve
     event->is.facts.member_until = WF_NO_DATE;
     event->is.facts.enrolled_until = WF_NO_DATE;
 }
+/* died <person>: p1 is the applicant, and anyone else a rater */
+static void verb_died(const struct words *words, struct application_event *event)
+{
+    verb_erased(words, event);
+    event->is.facts.erased = false;
+    event->is.facts.has_died = true;
+    if (strcmp(event->is.facts.person, "p1") != 0)
+        event->is.facts.role = ROLE_RATER;
+}
 /* enrolled <person> yes|no <until> */
 static void verb_enrolled(const struct words *words, struct application_event *event)
 {
@@ -715,6 +724,7 @@ static const struct {
     {"answer", verb_answer, true},
     {"against", verb_against, true},
     {"erased", verb_erased, true},
+    {"died", verb_died, true},
     {"remove", verb_remove, true},
     {"enrolled", verb_enrolled, true},
     {"mail", verb_mail, true},

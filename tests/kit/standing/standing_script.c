@@ -41,6 +41,7 @@ static const char *const lines[] = {"", "IMH", "ECMH"};
 static const char *const statuses[] = {"none",       "active",   "lapsed",   "leave",
                                        "sanctioned", "archived", "emeritus", "erased"};
 
+static const char *const endings[] = {"", "death", "resignation", "retirement", "move"};
 static const char *const changes[] = {"", "sanction", "leave", "retirement", "lift"};
 
 /* ---- words ---- */
@@ -271,6 +272,20 @@ static void read_own(struct reading *reading, char *word)
         event->is_checked = strcmp(word, "paper") == 0;
         strcpy(event->version, word);
         break;
+    case STANDING_ON_ENDED:
+    case STANDING_ON_END_WITHDRAWN:
+        event->ending = (enum standing_ending)find(endings, 5, word);
+        break;
+    case STANDING_ON_CORRECTED:
+        event->is_undone = strcmp(word, "undone") == 0;
+        if (strcmp(word, "to") == 0)
+            event->right.category = find(categories, WF_CATEGORIES, follow(reading));
+        else if (!event->is_undone)
+            event->right.endorsed_on = day(word);
+        event->right.age_line = event->age_line;
+        break;
+    case STANDING_ON_AUDIT_ORDERED:
+    case STANDING_ON_AUDIT_WITHDRAWN:
     case STANDING_ON_TICK:
     case STANDING_ON_INDEXED:
     case STANDING_ON_NO_SANCTION:
@@ -334,6 +349,11 @@ static const struct {
              {"link", STANDING_ON_LINK_WANTED},
              {"readdress", STANDING_ON_ADDRESS_REPLACED},
              {"accept", STANDING_ON_SIGNATURE_DECIDED},
+             {"end", STANDING_ON_ENDED},
+             {"no-end", STANDING_ON_END_WITHDRAWN},
+             {"correct", STANDING_ON_CORRECTED},
+             {"order", STANDING_ON_AUDIT_ORDERED},
+             {"no-order", STANDING_ON_AUDIT_WITHDRAWN},
              {"index", STANDING_ON_INDEXED},
              {"ask", STANDING_ON_SANCTION_ASKED},
              {"letter", STANDING_ON_MAIL}};

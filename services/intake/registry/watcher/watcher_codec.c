@@ -33,6 +33,8 @@ void watcher_write(const void *state, struct wf_fields *fields)
     const struct watcher_address *address = &((const struct watcher *)state)->address;
     record_write_field(RECORD_TABLE(head), "head", state, fields);
     record_write_collections(&watches, 1, state, fields);
+    if (((const struct watcher *)state)->has_died)
+        wf_fields_add(fields, wf_bytes_of("died"), wf_bytes_of("1"));
     if (address->length)
         wf_fields_add(fields, (struct wf_bytes){(const uint8_t *)"email", strlen("email")},
                       (struct wf_bytes){address->sealed, address->length});
@@ -58,6 +60,7 @@ int watcher_read(const struct wf_fields *fields, void *state, struct wf_error *e
         return wf_fail(error, WF_BROKEN, "a watcher's head or address is damaged");
     if (record_read(RECORD_TABLE(head), first->value, state, error) != 0)
         return -1;
+    ((struct watcher *)state)->has_died = wf_fields_find(fields, "died") != NULL;
     return record_read_collections(&watches, 1, fields, state, error);
 }
 
@@ -116,6 +119,11 @@ int watcher_decode(void *service, const ProtobufCMessage *payload, void *event,
     (void)service;
     if (decoded->meta.message == WF_MESSAGE_WATCH_ASKED)
         return decode_asked((const Endorse__V1__WatchAsked *)payload, decoded, error);
+    if (decoded->meta.message == WF_MESSAGE_WATCHER_DIED) {
+        decoded->kind = WATCHER_EVENT_DIED;
+        decoded->has_died = !((const Endorse__V1__DeathRecorded *)payload)->is_undone;
+        return 0;
+    }
     const Endorse__V1__WatchNamed *from = (const Endorse__V1__WatchNamed *)payload;
     decoded->kind = kinds[decoded->meta.message];
     decoded->watch.number = from->number;

@@ -146,8 +146,18 @@ static struct wf_verdict rule_tell(struct work *work)
     return wf_applied();
 }
 
+/* The watches stay, in case this is undone. */
+static struct wf_verdict rule_hush(struct work *work)
+{
+    if (work->after->has_died == work->event->has_died)
+        return wf_ignored();
+    work->after->has_died = work->event->has_died;
+    return wf_applied();
+}
+
 static struct wf_verdict rule_forget(struct work *work)
 {
+    work->after->has_died = false;
     work->after->state = WATCHER_ENDING;
     work->after->address = (struct watcher_address){0};
     work->after->quiet_at = work->now + WF_MINUTE;

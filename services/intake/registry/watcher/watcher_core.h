@@ -45,7 +45,8 @@ struct watcher {
     uint32_t last_number;
     int32_t unanswered; /* requests to confirm since the last confirmation */
     wf_time
-        quiet_at; /* the last letter has had time to leave and be answered; ENDING: the next try */
+        quiet_at;  /* the last letter has had time to leave and be answered; ENDING: the next try */
+    bool has_died; /* the person who has this address, so the courier drops its letters */
     int32_t watch_count;
     struct watch watches[WATCHES_MOST];
 };
@@ -53,6 +54,7 @@ struct watcher_event {
     struct wf_event_meta meta;
     enum watcher_event_id kind;
     struct watch watch; /* STOPPED with number 0: all */
+    bool has_died;      /* DIED; false: that was a mistake */
     struct watcher_address address;
 };
 struct watcher_effects {

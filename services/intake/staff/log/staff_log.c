@@ -5,6 +5,7 @@
 #include "record_collection.h"
 #include "wf_arena.h"
 #include "wf_payload.h"
+#include "wf_people.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/staff.pb-c.h"
@@ -43,8 +44,15 @@ static int find_reviewer(struct intake *intake, const char *association,
                          Endorse__V1__StaffReviewNoted note, struct wf_buffer *kept,
                          struct wf_error *error)
 {
+    struct wf_person_card card = {0};
+    (void)g_strlcpy(card.id, note.person, sizeof card.id);
+    if (wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error) &&
+        error->code != WF_BROKEN)
+        return -1;
+    bool has_died = card.has_died; /* the courier cannot tell whose an account is */
+    explicit_bzero(&card, sizeof card);
     json_auto_t *team = account_team(intake, association, STAFF_REVIEWER, error);
-    for (size_t i = 0; i < json_array_size(team); i++) {
+    for (size_t i = 0; i < json_array_size(team) && !has_died; i++) {
         const json_t *grant = json_array_get(team, i);
         if (strcmp(json_string_value(json_object_get(grant, "person")), note.person) == 0)
             note.account = (char *)json_string_value(json_object_get(grant, "account"));

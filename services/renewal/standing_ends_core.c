@@ -1,0 +1,351 @@
+/* A death, a resignation, a retirement, or a move away, and corrections of an endorsement.  SPEC 2.21, 2.22. */
+#include "standing_rules.h"
+
+#include <string.h>
+
+/* ---- endings ---- */
+
+static bool can_end(const struct standing_designation *one)
+{
+    return one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_ARCHIVED &&
+           one->status != STANDING_IS_ERASED;
+}
+
+const struct standing_designation *standing_last_ended(const struct standing *standing)
+{
+    const struct standing_designation *last = NULL;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->ended.by != STANDING_ENDED_BY_NOTHING &&
+            (last == NULL || one->ended.number > last->ended.number))
+            last = one;
+    }
+    return last;
+}
+
+bool standing_has_ended(const struct standing *standing)
+{
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        if (can_end(&standing->designations[i]))
+            return false;
+    }
+    return standing->died_on != 0 || standing_last_ended(standing) != NULL;
+}
+
+/* Returns a bit for each designation that ended.  A sanction stays in force, so no one resigns their way out of it. */
+static uint16_t end_all(struct standing_work *work, enum standing_ending by, wf_date on)
+{
+    struct standing *after = work->after;
+    const struct standing_designation *last = standing_last_ended(after);
+    int32_t number = last != NULL ? last->ended.number + 1 : 1;
+    unsigned ended = 0;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (!can_end(one))
+            continue;
+        one->ended.by = by;
+        one->ended.number = number;
+        one->ended.recorded_on = work->today;
+        one->ended.status = one->status;
+        one->ended.since = one->since;
+        one->ended.return_on = after->return_on;
+        one->ended.was_overdue = one->overdue;
+        if (one->status == STANDING_IS_ACTIVE)
+            one->active_since = one->since;
+        one->status = STANDING_IS_ARCHIVED;
+        one->since = on > one->active_since ? on : one->active_since;
+        one->overdue = false;
+        standing_report(work, one);
+        ended |= 1u << i;
+    }
+    if (ended == 0)
+        return 0;
+    after->asks_at = after->reminds_at = 0;
+    standing_rest_again(work);
+    return (uint16_t)ended;
+}
+
+struct wf_verdict standing_end(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    struct standing *after = work->after;
+    if (event->ending == STANDING_ENDED_BY_DEATH) { /* the person's record has judged the date */
+        after->died_on = event->on;
+        for (int32_t i = 0; i < after->designation_count; i++) {
+            struct standing_designation *one = &after->designations[i];
+            wf_date since = event->on > one->active_since ? event->on : one->active_since;
+            if (one->ended.by != STANDING_ENDED_BY_DEATH || one->since == since)
+                continue;
+            one->since = since;
+            standing_report(work, one);
+        }
+        return wf_applied(); /* standing_mind_death() ends the rest */
+    }
+    if (event->ending == STANDING_ENDED_BY_NOTHING || event->on == 0)
+        return standing_refuse(STANDING_BECAUSE_ENDING_UNCLEAR);
+    if (event->on > work->today)
+        return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (can_end(&after->designations[i]) && event->on < after->designations[i].endorsed_on)
+            return standing_refuse(STANDING_BECAUSE_ENDS_BEFORE_START);
+    }
+    uint16_t ended = end_all(work, event->ending, event->on);
+    if (ended == 0)
+        return standing_refuse(STANDING_BECAUSE_NOT_ENDORSED);
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_ENDED);
+    mail->designations = ended;
+    mail->due = event->on;
+    return wf_applied();
+}
+
+/* What still arrives, such as a grant on its way or the person's other record, is kept and ends at once. */
+void standing_mind_death(struct standing_work *work)
+{
+    if (work->after->died_on == 0)
+        return;
+    if (work->association != NULL)
+        (void)end_all(work, STANDING_ENDED_BY_DEATH, work->after->died_on);
+    work->effects->mail_count = 0;
+}
+
+static bool is_under_sanction(const struct standing *standing)
+{
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        if (standing->designations[i].ended.status == STANDING_IS_SANCTIONED)
+            return true;
+    }
+    return false;
+}
+
+/* The cells would answer as for a lapse, and offer a reinstatement that is not possible. */
+enum standing_reason standing_ended_refusal(const struct standing_work *work)
+{
+    const struct standing *standing = work->after;
+    enum standing_kind kind = work->event->kind;
+    if (kind == STANDING_ON_CHANGE_WITHDRAWN && is_under_sanction(standing))
+        return STANDING_BECAUSE_UNDO_ENDING_FIRST;
+    bool needs_endorsement =
+        kind == STANDING_ON_SUBMITTED || kind == STANDING_ON_FEE || kind == STANDING_ON_ETHICS ||
+        kind == STANDING_ON_ARCHIVED || kind == STANDING_ON_UNARCHIVED ||
+        kind == STANDING_ON_LEAVE || kind == STANDING_ON_RETIRED ||
+        kind == STANDING_ON_REINSTATEMENT || kind == STANDING_ON_TRANSFERRED ||
+        kind == STANDING_ON_EXTENDED || kind == STANDING_ON_EXCEPTION ||
+        kind == STANDING_ON_REMINDED || kind == STANDING_ON_LINK_WANTED ||
+        kind == STANDING_ON_AUDIT || kind == STANDING_ON_AUDIT_ORDERED ||
+        kind == STANDING_ON_SIGNATURE_DECIDED || kind == STANDING_ON_CORRECTED ||
+        (kind == STANDING_ON_ENDED && work->event->ending != STANDING_ENDED_BY_DEATH);
+    if (!needs_endorsement || !standing_has_ended(standing))
+        return STANDING_BECAUSE_NONE;
+    return standing->died_on != 0 ? STANDING_BECAUSE_DIED : STANDING_BECAUSE_ENDED;
+}
+
+/* Returns the day on which the return from a lapse or a leave had been asked for, or 0. */
+static wf_date bring_back(struct standing_work *work, struct standing_designation *one)
+{
+    wf_date return_on = one->ended.return_on, left = one->leave_until - one->ended.recorded_on;
+    one->status = one->ended.status;
+    one->since = one->ended.since;
+    one->overdue = one->ended.was_overdue;
+    if (one->status == STANDING_IS_ON_LEAVE && one->leave_until - work->today < STANDING_FAIR_DAYS)
+        one->leave_until = work->today + (left > STANDING_FAIR_DAYS ? left : STANDING_FAIR_DAYS);
+    memset(&one->ended, 0, sizeof one->ended);
+    standing_report(work, one);
+    return return_on;
+}
+
+/* After a death no letter had gone out, so none is corrected.  The renewal's own letter says what is due. */
+static void tell_back(struct standing_work *work, unsigned back, bool was_death)
+{
+    unsigned active = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++)
+        active |= work->after->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
+    if (was_death) {
+        if (work->after->phase == STANDING_OPEN)
+            (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, work->after->cycle.due);
+        return;
+    }
+    struct standing_mail *mail = standing_mail_add(
+        work, (back & active) != 0 ? STANDING_MAIL_RESTORED : STANDING_MAIL_UNENDED);
+    mail->designations = (uint16_t)((back & active) != 0 ? back & active : back);
+    if ((back & active) != 0)
+        mail->due = standing_in_time_until(work, work->after->cycle.due);
+}
+
+struct wf_verdict standing_undo_end(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    const struct standing_designation *last = standing_last_ended(after);
+    bool is_death = work->event->ending == STANDING_ENDED_BY_DEATH;
+    if (is_death && after->died_on == 0)
+        return wf_ignored();
+    if (!is_death && (after->died_on != 0 || last == NULL))
+        return standing_refuse(after->died_on != 0 ? STANDING_BECAUSE_DIED
+                                                   : STANDING_BECAUSE_CHANGE_UNKNOWN);
+    int32_t number = last != NULL ? last->ended.number : 0;
+    wf_date from = work->today, return_on = 0;
+    unsigned back = 0;
+    after->died_on = 0;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (is_death ? one->ended.by != STANDING_ENDED_BY_DEATH : one->ended.number != number)
+            continue;
+        from = one->ended.recorded_on < from ? one->ended.recorded_on : from;
+        return_on = bring_back(work, one);
+        if (after->phase == STANDING_SANCTIONED && one->status != STANDING_IS_LAPSED &&
+            one->status != STANDING_IS_SANCTIONED) /* it was reported since */
+            standing_put_under_sanction(work, one);
+        back |= 1u << i;
+    }
+    if (back == 0)
+        return wf_applied();
+    standing_rest_again(work);
+    if (after->cycle.due == 0 && after->phase != STANDING_SANCTIONED)
+        standing_go_on(after, &(struct standing_way_back){after->lifted_on, 0, return_on});
+    if (after->cycle.due != work->before->cycle.due) {
+        standing_give_time(work, from);
+        if (work->today >= standing_opens(work, after->cycle.due))
+            standing_cycle_open(work);
+    }
+    tell_back(work, back, is_death);
+    standing_take_up_aside(work);
+    standing_try(work);
+    return wf_applied();
+}
+
+/* ---- corrections ---- */
+
+static bool is_offered(const struct standing_work *work, wf_date on, int32_t category,
+                       int32_t age_line)
+{
+    const struct wf_edition *edition = wf_policy_edition(work->association, on);
+    return edition->categories[category].offered && (edition->age_lines >> age_line & 1) != 0;
+}
+
+/* The registry and the person's record know an endorsement by its category, so the wrong one is reported as never
+ * held, and the right one takes a place of its own. */
+static struct standing_designation *rename_to(struct standing_work *work,
+                                              struct standing_designation *one, int32_t category,
+                                              int32_t age_line)
+{
+    struct standing *after = work->after;
+    struct standing_designation *right = standing_find(after, category, age_line);
+    if (right == NULL)
+        right = &after->designations[after->designation_count++];
+    int32_t from = (int32_t)(one - after->designations),
+            to = (int32_t)(right - after->designations);
+    for (int32_t i = 0; i < after->replaced_count; i++) {
+        struct standing_designation *kept = &after->replaced[i];
+        if (kept->category == one->category && kept->age_line == one->age_line)
+            kept->category = category, kept->age_line = age_line;
+    }
+    for (int32_t i = 0; i < after->sanction_count; i++) {
+        int32_t *spared = &after->sanctions[i].spared;
+        *spared = (*spared & ~(1 << to)) | (*spared >> from & 1) << to;
+    }
+    memcpy(right, one, sizeof *right);
+    memset(one, 0, sizeof *one);
+    one->category = right->category;
+    one->age_line = right->age_line;
+    one->since = right->since;
+    right->category = category;
+    right->age_line = age_line;
+    standing_report(work, one);
+    return right;
+}
+
+static void redate(struct standing_designation *one, wf_date on)
+{
+    if (one->since == one->endorsed_on)
+        one->since = on;
+    if (one->active_since == one->endorsed_on)
+        one->active_since = on;
+    if (one->applied_on == one->endorsed_on || one->applied_on > on)
+        one->applied_on = on;
+    one->endorsed_on = on;
+}
+
+static enum standing_reason correction_refusal(const struct standing_work *work,
+                                               const struct standing_designation *one,
+                                               const struct standing_granted *right)
+{
+    const struct standing_designation *other =
+        standing_find(work->after, right->category, right->age_line);
+    bool renames = right->category != one->category || right->age_line != one->age_line;
+    if (renames && other != NULL && other->status != STANDING_IS_NOTHING)
+        return STANDING_BECAUSE_HELD_ALREADY;
+    if (renames && !work->event->is_undone &&
+        !is_offered(work, work->today, right->category, right->age_line) &&
+        !is_offered(work, right->endorsed_on, right->category, right->age_line))
+        return STANDING_BECAUSE_NOT_OFFERED;
+    if (right->endorsed_on == one->endorsed_on || work->event->is_undone)
+        return STANDING_BECAUSE_NONE;
+    if (right->endorsed_on > work->today)
+        return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
+    if ((one->since != one->endorsed_on && right->endorsed_on >= one->since) ||
+        (one->last.due != 0 && right->endorsed_on > one->last.due))
+        return STANDING_BECAUSE_STARTS_TOO_LATE;
+    return STANDING_BECAUSE_NONE;
+}
+
+/* The due date stays: the person was told it, and may have renewed by it. */
+struct wf_verdict standing_correct(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    struct standing_designation *one = standing_find(work->after, event->category, event->age_line);
+    if (one == NULL || one->status == STANDING_IS_NOTHING)
+        return standing_refuse(STANDING_BECAUSE_NOT_HELD);
+    if (one->status != STANDING_IS_ACTIVE)
+        return standing_refuse(STANDING_BECAUSE_CORRECTS_INACTIVE);
+    if (event->is_undone && one->granted.category == 0)
+        return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
+    struct standing_granted was = {one->category, one->age_line, one->endorsed_on, one->applied_on};
+    struct standing_granted first = one->granted.category != 0 ? one->granted : was;
+    struct standing_granted right = event->is_undone ? first : event->right;
+    if (right.category == 0)
+        right.category = was.category, right.age_line = was.age_line;
+    if (right.endorsed_on == 0)
+        right.endorsed_on = was.endorsed_on;
+    bool renames = right.category != was.category || right.age_line != was.age_line;
+    if (!renames && right.endorsed_on == was.endorsed_on)
+        return wf_ignored();
+    enum standing_reason reason = correction_refusal(work, one, &right);
+    if (reason != STANDING_BECAUSE_NONE)
+        return standing_refuse(reason);
+    if (renames)
+        one = rename_to(work, one, right.category, right.age_line);
+    redate(one, right.endorsed_on);
+    one->granted = first;
+    if (right.category == first.category && right.age_line == first.age_line &&
+        right.endorsed_on == first.endorsed_on) {
+        one->applied_on = first.applied_on;
+        one->granted = (struct standing_granted){0};
+    }
+    standing_report(work, one);
+    work->effects->corrected = (uint16_t)(1u << (one - work->after->designations));
+    standing_try(work);
+    return wf_applied();
+}
+
+/* An application goes on naming its grant as it made it, when it completes, ends, or takes back that grant. */
+void standing_follow_correction(const struct standing *standing, struct standing_event *event)
+{
+    bool is_grant = event->kind == STANDING_ON_GRANTED;
+    if (!is_grant && event->kind != STANDING_ON_GRANT_WITHDRAWN &&
+        (event->kind != STANDING_ON_ARCHIVED || event->fact_portal[0] != '\0'))
+        return;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->granted.category != event->category || one->granted.age_line != event->age_line ||
+            (is_grant && strcmp(one->application, event->reference) != 0))
+            continue;
+        bool is_its_day = event->on == one->granted.endorsed_on;
+        if (event->kind == STANDING_ON_GRANT_WITHDRAWN && !is_its_day &&
+            event->on != one->active_since)
+            continue;
+        event->category = one->category;
+        event->age_line = one->age_line;
+        if (is_its_day)
+            event->on = one->endorsed_on;
+        return;
+    }
+}

@@ -1,0 +1,167 @@
+/* Endings, corrections, audits, and endorsements held elsewhere: their fields, and their part of a person's page. */
+#include "people.h"
+
+#include "files/files.h"
+#include "people_form.h"
+#include "wf_category_names.h"
+
+#include "ends_texts.def"
+
+enum { CODE_MOST = 64 };
+
+/* ---- fields ---- */
+
+static void read_choice(struct staff_form *form, const struct staff_row *row)
+{
+    wf_put_optional(form->data, row->name, staff_typed(form, row, CODE_MOST));
+}
+
+static void put_kind(json_t *data, const char *code, const char *category, const char *age_line)
+{
+    const char *line = strchr(code, '-');
+    if (!line)
+        return;
+    wf_put(data, category, json_stringn(code, (size_t)(line - code)));
+    wf_put_text(data, age_line, line + 1);
+}
+
+/* The source is the member for the age line. */
+static void read_category(struct staff_form *form, const struct staff_row *row)
+{
+    put_kind(form->data, staff_typed(form, row, CODE_MOST), row->name, row->source);
+}
+
+/* The link that leads to the form says which endorsement it is about. */
+static void read_held(struct staff_form *form, const struct staff_row *row)
+{
+    (void)row;
+    put_kind(form->data, page_field(form->page, "held"), "category", "ageLine");
+}
+
+static void add_choice(json_t *choices, const char *value, const char *label)
+{
+    (void)json_array_append_new(choices, json_pack("{s:s s:s}", "value", value, "label", label));
+}
+
+static json_t *causes(const struct staff_form *form, const struct staff_row *row)
+{
+    json_t *choices = json_array();
+    (void)form, (void)row;
+    add_choice(choices, "ENDING_RESIGNATION", TEXT_THEY_RESIGNED);
+    add_choice(choices, "ENDING_RETIREMENT", TEXT_THEY_RETIRED);
+    add_choice(choices, "ENDING_MOVE", TEXT_THEY_MOVED);
+    return choices;
+}
+
+static json_t *associations(const struct staff_form *form, const struct staff_row *row)
+{
+    const struct wf_policy_book *book = form->page->book;
+    json_t *choices = json_array();
+    (void)row;
+    for (int32_t i = 0; i < book->count; i++) {
+        if (strcmp(book->associations[i].id, form->page->association) != 0)
+            add_choice(choices, book->associations[i].id, book->associations[i].name);
+    }
+    return choices;
+}
+
+static json_t *offered(const struct staff_form *form, const struct staff_row *row)
+{
+    (void)row;
+    return files_endorsements(form->page, "");
+}
+
+static const char *title_of(struct page *page, int32_t category, int32_t age_line)
+{
+    const char *name = wf_category_name(category, age_line);
+    if (strcmp(wf_category_name(category, ENDORSE__V1__AGE_LINE__IMH),
+               wf_category_name(category, ENDORSE__V1__AGE_LINE__ECMH)) != 0)
+        return name;
+    return page_format(page, "%s, %s", name, files_name("ages", wf_age_line_code(age_line)));
+}
+
+/* Another association may have granted what this one does not offer. */
+static json_t *all_endorsements(const struct staff_form *form, const struct staff_row *row)
+{
+    json_t *choices = json_array();
+    (void)row;
+    for (int32_t line = 1; line < WF_AGE_LINES; line++) {
+        for (int32_t category = 1; category < WF_CATEGORIES; category++)
+            add_choice(choices, people_kind(form->page, category, line),
+                       title_of(form->page, category, line));
+    }
+    return choices;
+}
+
+const struct staff_field cause_field = {read_choice, .choices = causes};
+const struct staff_field association_field = {read_choice, .choices = associations};
+const struct staff_field offered_field = {read_category, .choices = offered};
+const struct staff_field elsewhere_field = {read_category, .choices = all_endorsements};
+const struct staff_field held_field = {.read = read_held};
+
+/* ---- pages ---- */
+
+void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
+{
+    const json_t *held = json_object_get(person, "endorsements");
+    wf_put_text(facts, "held", page_field(page, "held"));
+    wf_put_text(facts, "held_from", page_field(page, "from"));
+    wf_put_flag(facts, "offers_emeritus", wf_policy_edition(page->policy, page->today)->emeritus);
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (strcmp(people_kind(page, people_int(one, "category"), people_int(one, "ageLine")),
+                   page_field(page, "held")) != 0)
+            continue;
+        wf_put_text(facts, "held_title", people_title(page, one));
+        wf_put_text(facts, "endorsed", people_day(page, one, "endorsedOn"));
+    }
+}
+
+const char *people_ending(const json_t *endorsement)
+{
+    static const char *const endings[] = {NULL, TEXT_ENDED_BY_DEATH, TEXT_RESIGNED, TEXT_RETIRED,
+                                          TEXT_MOVED_AWAY};
+    size_t cause = (size_t)people_int(endorsement, "endedBy");
+    return cause < G_N_ELEMENTS(endings) ? endings[cause] : NULL;
+}
+
+static json_t *elsewhere_model(struct page *page, const json_t *span)
+{
+    int32_t category = people_int(span, "category"), line = people_int(span, "ageLine");
+    return json_pack("{s:s s:s s:s s:s s:s}", "title",
+                     category ? title_of(page, category, line) : "", "kind",
+                     category ? people_kind(page, category, line) : "", "from_iso",
+                     people_iso(page, people_int(span, "from")), "from",
+                     people_day(page, span, "from"), "until", people_day(page, span, "until"));
+}
+
+void people_add_ends(struct page *page, json_t *model, const json_t *person)
+{
+    const json_t *held = json_object_get(person, "endorsements");
+    const json_t *spans = json_object_get(person, "verified");
+    json_t *active = json_array(), *elsewhere = json_array();
+    bool has_died = people_int(person, "diedOn") != 0, can_end = false, has_ending = false;
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        can_end |= people_int(one, "status") != PEOPLE_STATUS(ARCHIVED);
+        has_ending |= people_ending(one) != NULL;
+        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE))
+            (void)json_array_append_new(
+                active, json_pack("{s:s s:s s:b}", "title", people_title(page, one), "kind",
+                                  people_kind(page, people_int(one, "category"),
+                                              people_int(one, "ageLine")),
+                                  "is_corrected", wf_flag_in(one, "isCorrected")));
+    }
+    for (size_t i = 0; i < json_array_size(spans); i++)
+        (void)json_array_append_new(elsewhere, elsewhere_model(page, json_array_get(spans, i)));
+    wf_put_text(model, "died", people_day(page, person, "diedOn"));
+    wf_put_flag(model, "died_elsewhere", !has_died && wf_flag_in(person, "hasDied"));
+    wf_put_flag(model, "has_ended", has_died || (has_ending && !can_end));
+    wf_put_flag(model, "can_end", can_end && !has_died);
+    wf_put_flag(model, "can_undo_end", has_ending && !has_died);
+    wf_put_flag(model, "can_audit", json_array_size(active) && !wf_flag_in(person, "isAudited"));
+    wf_put_flag(model, "can_undo_audit", wf_flag_in(person, "isAuditOrdered"));
+    wf_put_flag(model, "has_several", json_array_size(active) > 1);
+    wf_put(model, "active", active);
+    wf_put(model, "elsewhere", elsewhere);
+}
