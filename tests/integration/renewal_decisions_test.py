@@ -134,7 +134,7 @@ def change_fees(office):
     sees(page, "Renewal fee: $45", f"the one due December 31, {office.year + 1}", "Set by Robin Example", WHY)
     page = page.follow("Change fees").submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "450"})
     page = sees(page.follow("Withdraw").submit("Withdraw", reason=WHY), "Withdrawn by Robin Example")
-    sees(page.follow("Say how to pay").submit("Save", text=HOW_TO_PAY, link="pay.example.org/fees", reason=WHY), HOW_TO_PAY)
+    sees(page.follow("Say how to pay").submit("Save", text=HOW_TO_PAY.replace(" to ", " to\r\n"), link="pay.example.org/fees", reason=WHY), HOW_TO_PAY)
     office.person(FRANKIE).follow("Send a renewal link").submit("Send the link")
     own = Member(types.SimpleNamespace(port=office.system.port))
     sees(wait_until("how to pay", lambda: HOW_TO_PAY in (page := own.get(office.link(FRANKIE, "link"))).text and page), "$25 to pay")
@@ -148,7 +148,8 @@ def check_everyone_names_the_same_fee(office):
     rules = office.portal.get(f"/v1/associations/{ASSOCIATION}/requirements").json
     own = rules["categories"][0]
     fees = {fee["kind"]: fee["amountMinor"] for fee in own["fees"]}
-    assert (fees["FEE_REGISTRATION"], fees["FEE_RENEWAL"], rules["howToPay"]) == (3350, 4500, HOW_TO_PAY) and "FEE_LATE" not in fees, rules
+    assert (fees["FEE_REGISTRATION"], fees["FEE_RENEWAL"], rules["payUrl"]) == (3350, 4500, "https://pay.example.org/fees"), rules
+    assert "FEE_LATE" not in fees and rules["howToPay"].split() == HOW_TO_PAY.split(), rules
     assert [each["needed"] for each in own["requirements"] if each["requirement"] == "registration-fee"] == [3350], own
     sees(office.get("/more/rules"), "Renewal fee $45 Your association", "Registration fee $33.50")
     shown = system.doors.ctl("policy", "show", ASSOCIATION, "--category", "FA", "--on", str(system.doors.today()))["figures"]
@@ -159,7 +160,8 @@ def check_everyone_names_the_same_fee(office):
     assert system.kill("renewal.0")
     wait_until("renewal", lambda: system.row("renewal.0")["pid"] != killed)
     sees(office.person(AVERY).follow("Enter a payment"), "They owe $45")
-    system.doors.ctl("decision", "explain", f"{ASSOCIATION}~{office.person(AVERY).path.rpartition('/')[2]}")  # it fails if it differs
+    standing = f"{ASSOCIATION}~{office.person(AVERY).path.rpartition('/')[2]}"
+    system.doors.ctl("decision", "explain", standing)  # it fails if a line comes out differently
 
 
 def check_late_check(office):
@@ -170,6 +172,21 @@ def check_late_check(office):
     page = sees(form.submit("Save", amount="25", on=f"{office.year + 1}-01-20"), f"$25 Renewal due December 31, {office.year}")
     page = page.follow("Enter a payment").submit("Save", on=f"{office.year + 1}-01-21")
     sees(page, f"$25 Late fee for the renewal due December 31, {office.year}")
+
+
+def check_reinstatement_fee_pays_for_the_return(office):
+    def send(kind, /, **data):
+        answer = office.portal.post(cloud_event(uuid.uuid4().hex, kind, "application/back", **data))
+        assert answer.status < 300, answer
+
+    today, person = str(office.system.doors.today()), office.person(FRANKIE).path.rpartition("/")[2]
+    send("application.registered", association=ASSOCIATION, personId=person, category="FA", ageLine="IMH", registeredOn=today,
+         returning=True)
+    assert HOW_TO_PAY in words_of(office, FRANKIE, "application is open")
+    send("application.fee.paid", paymentId="back", kind="FEE_REINSTATEMENT", amountMinor=5000, currency="USD", paidOn=today)
+    judged = office.portal.get("/v1/applications/back").json["requirements"]
+    assert [each["met"] for each in judged if each["requirement"] == "processing-fee"] == [True], judged
+    office.system.doors.ctl("decision", "explain", "back")
 
 
 def main():
@@ -184,6 +201,7 @@ def main():
         check_decisions(office)
         check_everyone_names_the_same_fee(office)
         check_late_check(office)
+        check_reinstatement_fee_pays_for_the_return(office)
         check_new_installation_lists_at_once(office, robin)
 
 

@@ -70,6 +70,8 @@ static const char *state_of(struct page *page, const json_t *row)
     bool is_over = people_int(row, "until") != 0 && people_int(row, "until") < page->today;
     if (wf_flag_in(row, "isComplete"))
         return TEXT_IS_COMPLETE;
+    if (people_int(row, "kind") == FEE(LATE))
+        return page_say(page, TEXT_IS_PART, {"amount", people_money(page, owed)});
     return page_say(page, owed > 0 ? TEXT_IS_OWED : TEXT_IS_NOT_OWED,
                     {"amount", people_money(page, owed)},
                     {"until", is_over ? people_day(page, row, "until") : ""});
