@@ -6,9 +6,10 @@ import datetime
 import itertools
 import json
 import os
+import shlex
 import subprocess
 
-from renewal_office import sees
+from renewal_office import HEADINGS, as_workbook, sees
 from system import System, dump, wait_until
 from workspace import Workspace
 
@@ -60,6 +61,19 @@ def check_list(system):
     assert code == 0 and told["imported"], dump(told)
     wait_until("the registry", lambda: entries(system) == {"Noël Exemplar", "Blake Sample", "Casey Mockup"})
     return words, told["import"], {row["name"]: row for row in told["people"]}
+
+
+def check_sheets(system):
+    path = os.path.join(system.state, "sheets.xlsx")
+    rows = [HEADINGS + ["Notes"], *([f"{first} Sheet", "", "IFA", "2015-02-03", "2027-12-31", "moved"] for first in ("Ada", "Ben"))]
+    with open(path, "wb") as file:
+        file.write(as_workbook(First=rows[:2], Second=rows))
+    words = ("endorsed", path, "--association", ASSOCIATION, "--dry-run", "--sheet", "second")
+    told = run(system, *words)[1]
+    assert told["sheet"] == "Second" and '"First"' in told["unused"][0] and '"Notes"' in told["unused"][1], dump(told)
+    (option,) = {question["answer"] for question in told["questions"]}
+    assert len(run(system, *words, *shlex.split(option)[:2])[1]["people"]) == 2, option
+    assert "no sheet of that name" in str(run(system, *words[:-1], "third")[1])
 
 
 def check_again(system, words, number, people):
@@ -130,8 +144,9 @@ def check_one_list(system):
         return number
 
     for n, (maker, actor) in enumerate(itertools.product(("terminal", "workspace"), repeat=2)):
+        kinds = ("IFA", "IFS") if maker == actor else ("IFA & IFS",)
         text = "Name,Email,Endorsement,Endorsed on,Renewed until\n" + "".join(
-            f"Una {maker}{actor},una{n}@one.example,{kind},2015-02-03,2027-12-31\n" for kind in ("IFA", "IFS"))
+            f"Una {maker}{actor},una{n}@one.example,{kind},2015-02-03,2027-12-31\n" for kind in kinds)
         first = new_import(maker, text)
         people = agree(first, "waits for its release", "release", "undo")
         number = new_import(actor, text.replace("2015", "2016"))
@@ -211,6 +226,7 @@ def main():
     with System() as system:
         words, number, people = check_list(system)
         check_again(system, words, number, people)
+        check_sheets(system)
         check_silence_and_release(system, number)
         check_undo(system, words, number)
         check_one_list(system)

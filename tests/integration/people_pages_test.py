@@ -6,7 +6,7 @@ import types
 import zipfile
 
 from portals import HttpPortal, cloud_event, registration
-from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, email_of, open_office, sees
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, open_office, sees
 from system import wait_until
 from workspace import Member
 
@@ -64,6 +64,17 @@ def check_bad_files(office):
     for kind, expected in ("endorsed", "1 ready"), ("memberships", "no such"), ("payments", "no such"), ("hours", "no such"):
         sample = office.get(f"/import/sample?kind={kind}").body
         sees(start.submit("Start the trial run", kind=kind, file=("sample.xlsx", sample)), expected)
+
+
+def check_sheets_and_shared_questions(office):
+    people = [office.row(f"{first} Sheet") + ["On hold", "M"] for first in ("Ada", "Ben")]
+    book = as_workbook(Note=[["Updated", "December"], ["By", "Robin"]], Babies=[HEADINGS + ["Status", "Shirt"], *people],
+                       Preschool=[HEADINGS[::-1], office.row("Cy Sheet", "ECFA, ECFS")[::-1]])
+    trial = office.get("/import").submit("Start the trial run", file=("list.xlsx", book))
+    sees(trial, 'We read the sheet "Babies"', '"Preschool" has 2 rows', 'these columns: "Shirt"', "2 with a question")
+    assert len(trial.all("select")) == 1
+    other = sees(sees(answer(trial, "Try again", {2: "active"}), "2 ready").submit('Try "Preschool"'), "2 ready", "Cy Sheet")
+    sees(other.submit("Change the columns").submit("Try it"), "2 ready", "Early Childhood Family Specialist")
 
 
 def check_search_and_text(office):

@@ -3,6 +3,7 @@ import contextlib
 import csv
 import datetime
 import io
+import zipfile
 
 from relay import Relay
 from system import System, wait_until
@@ -11,6 +12,19 @@ from workspace import Workspace
 ASSOCIATION = "SCIMHA"  # opens October 1, due December 31, late through January 31; $25 and 15 hours
 BASE = f"/staff/{ASSOCIATION}"
 HEADINGS = ["Name", "Email", "Endorsement", "Endorsed on", "Renewed through"]
+
+
+def as_workbook(**sheets):
+    file = io.BytesIO()
+    with zipfile.ZipFile(file, "w") as book:
+        book.writestr("xl/workbook.xml", '<workbook xmlns:r="r"><sheets>%s</sheets></workbook>' % "".join(
+            f'<sheet name="{name}" r:id="{name}"/>' for name in sheets))
+        book.writestr("xl/_rels/workbook.xml.rels", "<Relationships>%s</Relationships>" % "".join(
+            f'<Relationship Id="{name}" Target="{name}.xml"/>' for name in sheets))
+        for name, rows in sheets.items():
+            book.writestr(f"xl/{name}.xml", "<worksheet>%s</worksheet>" % "".join(
+                "<row>%s</row>" % "".join(f"<c><is><t>{cell}</t></is></c>" for cell in row) for row in rows))
+    return file.getvalue()
 
 
 def as_csv(*rows):

@@ -2,6 +2,7 @@
 /* Lists of endorsed people as associations keep them: what is plain is read, what is not becomes a question, and its
  * option settles it. */
 #include "import_acts.h"
+#include "import_reading.h"
 
 #include <check.h>
 #include <dirent.h>
@@ -252,8 +253,10 @@ START_TEST(endorsements_are_known_by_many_names)
                  {"Infant", 0, 1},
                  {"specialist", 0, 0}};
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-        int32_t category = 0, age_line = 0;
-        import_category(texts[i].text, &category, &age_line);
+        struct import_named named;
+        import_endorsements_read(texts[i].text, &named);
+        int32_t category = named.all[0].category, age_line = named.ages;
+        ck_assert(named.count == (category != 0) && (!category || !*named.rest));
         ck_assert_msg(category == texts[i].category && age_line == texts[i].age_line, "%s: %d %d",
                       texts[i].text, category, age_line);
     }
@@ -289,7 +292,7 @@ END_TEST
 START_TEST(every_way_of_saving_gives_the_same_people)
 {
     static const char people[] =
-        "Noël Exemplar 1 1 2014-05-03 2026-12-31; Sample, Blake 2 1 2019-11-20 2027-12-31; "
+        "Noël Exemplar 1 1 2014-05-03 2026-12-31; Blake Sample 2 1 2019-11-20 2027-12-31; "
         "Casey Mockup 5 1 2016-01-15 2026-12-31; ";
     DIR *folder = opendir(WF_SOURCE_DIR "/tests/unit/lists");
     int read = 0;

@@ -1,12 +1,19 @@
-/* Finds the header row and the meaning of its columns, from common headings or from --column. */
-#include "import_list.h"
+/* Finds the sheet, its header row, and the meaning of its columns, from common headings or from --column. */
+#include "import_reading.h"
 
-#include <stdio.h>
 #include <string.h>
 
+#include "import_reading_texts.def"
 #include "import_row_texts.def"
 
-enum { LOOKED_AT = 30 }; /* the header is within this many rows */
+enum {
+    LOOKED_AT = 30, /* the header is within this many rows, and the list within this many sheets */
+    HEADING_MAX = 80,
+    EXACT = 300,
+    CLOSE = 200,
+    LAST_RESORT = 100,
+    ANSWERED = 1000
+};
 
 const char *import_column_meaning(enum import_column column)
 {
@@ -18,14 +25,20 @@ const char *import_column_meaning(enum import_column column)
     return meanings[column];
 }
 
-#define BIT(column) (1u << IMPORT_##column)
+#define BIT(column) ((uint64_t)1 << IMPORT_##column)
 static const struct {
-    unsigned needed, optional; /* besides the columns that name the person */
+    uint64_t needed, optional; /* besides the columns that name the person */
 } kinds[IMPORT_KIND_COUNT] = {
-    [IMPORT_ENDORSEMENTS] = {BIT(CATEGORY) | BIT(ENDORSED), BIT(AGE_LINE) | BIT(UNTIL)},
-    [IMPORT_MEMBERSHIPS] = {BIT(UNTIL), 0},
-    [IMPORT_PAYMENTS] = {BIT(DATE) | BIT(AMOUNT), 0},
-    [IMPORT_HOURS] = {BIT(DATE) | BIT(AMOUNT) | BIT(TOPIC), BIT(UNTIL) | BIT(PROVIDER)},
+    [IMPORT_ENDORSEMENTS] = {BIT(CATEGORY) | BIT(ENDORSED),
+                             BIT(AGE_LINE) | BIT(UNTIL) | BIT(STATUS) | BIT(CATEGORY_2) |
+                                 BIT(ENDORSED_2) | BIT(UNTIL_2) | BIT(MEMBER_UNTIL) | BIT(PHONE) |
+                                 BIT(STREET) | BIT(STREET_2) | BIT(CITY) | BIT(STATE) | BIT(ZIP)},
+    [IMPORT_MEMBERSHIPS] = {BIT(UNTIL), BIT(STATUS) | BIT(PAID)},
+    [IMPORT_PAYMENTS] = {BIT(DATE) | BIT(AMOUNT), BIT(STATUS) | BIT(PAID) | BIT(REFUND) |
+                                                      BIT(CURRENCY) | BIT(PURPOSE) | BIT(TITLE) |
+                                                      BIT(TIME) | BIT(ZONE)},
+    [IMPORT_HOURS] = {BIT(DATE) | BIT(AMOUNT),
+                      BIT(TOPIC) | BIT(UNTIL) | BIT(PROVIDER) | BIT(STATUS) | BIT(TITLE)},
 };
 
 bool import_column_is_of(enum import_column column, enum import_kind kind)
@@ -33,147 +46,259 @@ bool import_column_is_of(enum import_column column, enum import_kind kind)
     return column <= IMPORT_ID || ((kinds[kind].needed | kinds[kind].optional) >> column & 1);
 }
 
+/* Other lists are about people on record, whom an email address is enough to find. */
 enum import_column import_column_missing(const struct import_list *list, enum import_kind kind)
 {
+    const int32_t *at = list->columns;
     int column = 0;
-    if (list->columns[IMPORT_NAME] < 0 && list->columns[IMPORT_LAST] < 0)
+    if (at[IMPORT_NAME] < 0 && (at[IMPORT_FIRST] < 0 || at[IMPORT_LAST] < 0) &&
+        (kind == IMPORT_ENDORSEMENTS || at[IMPORT_EMAIL] < 0))
         return IMPORT_NAME;
     while (column < IMPORT_COLUMN_COUNT &&
-           (list->columns[column] >= 0 || !(kinds[kind].needed >> column & 1)))
+           (at[column] >= 0 || !((kinds[kind].needed | list->undecided) >> column & 1)))
         column++;
     return (enum import_column)column;
 }
 
-/* Headings are compared without spaces, punctuation and capitals.  "=" must match the whole heading, the
- * others any part of it.  The first match wins. */
-static const struct {
-    const char *words;
+/* ---- one heading ---- */
+
+enum {
+    ENDORSED = 1 << IMPORT_ENDORSEMENTS,
+    MEMBERS = 1 << IMPORT_MEMBERSHIPS,
+    PAYMENTS = 1 << IMPORT_PAYMENTS,
+    HOURS = 1 << IMPORT_HOURS,
+    ALL = ENDORSED | MEMBERS | PAYMENTS | HOURS
+};
+static const struct rule {
     enum import_column column;
-} headers[] = {
-    {"=id", IMPORT_ID},
-    {"memberid", IMPORT_ID},
-    {"personid", IMPORT_ID},
-    {"membernumber", IMPORT_ID},
-    {"memberno", IMPORT_ID},
-    {"portalid", IMPORT_ID},
-    {"supervisor", IMPORT_PROVIDER},
-    {"provider", IMPORT_PROVIDER},
-    {"mail", IMPORT_EMAIL},
-    {"firstname", IMPORT_FIRST},
-    {"givenname", IMPORT_FIRST},
-    {"=first", IMPORT_FIRST},
-    {"lastname", IMPORT_LAST},
-    {"surname", IMPORT_LAST},
-    {"familyname", IMPORT_LAST},
-    {"=last", IMPORT_LAST},
-    {"renewaldate", IMPORT_UNTIL},
-    {"renewaldue", IMPORT_UNTIL},
-    {"nextrenewal", IMPORT_UNTIL},
-    {"until", IMPORT_UNTIL},
-    {"thru", IMPORT_UNTIL},
-    {"through", IMPORT_UNTIL},
-    {"expir", IMPORT_UNTIL},
-    {"=due", IMPORT_UNTIL},
-    {"duedate", IMPORT_UNTIL},
-    {"enddate", IMPORT_UNTIL},
-    {"ageline", IMPORT_AGE_LINE},
-    {"agegroup", IMPORT_AGE_LINE},
-    {"=line", IMPORT_AGE_LINE},
-    {"=ages", IMPORT_AGE_LINE},
-    {"endorsedon", IMPORT_ENDORSED},
-    {"endorsementdate", IMPORT_ENDORSED},
-    {"dateendorsed", IMPORT_ENDORSED},
-    {"dateofendorsement", IMPORT_ENDORSED},
-    {"dateearned", IMPORT_ENDORSED},
-    {"dateawarded", IMPORT_ENDORSED},
-    {"origdate", IMPORT_ENDORSED},
-    {"originaldate", IMPORT_ENDORSED},
-    {"startdate", IMPORT_ENDORSED},
-    {"issue", IMPORT_ENDORSED},
-    {"=endorsed", IMPORT_ENDORSED},
-    {"endorsedsince", IMPORT_ENDORSED},
-    {"=since", IMPORT_ENDORSED},
-    {"=earned", IMPORT_ENDORSED},
-    {"=endorsement", IMPORT_CATEGORY},
-    {"endorsementtype", IMPORT_CATEGORY},
-    {"endorsementlevel", IMPORT_CATEGORY},
-    {"endorsementcategory", IMPORT_CATEGORY},
-    {"category", IMPORT_CATEGORY},
-    {"level", IMPORT_CATEGORY},
-    {"=lvl", IMPORT_CATEGORY},
-    {"=credential", IMPORT_CATEGORY},
-    {"=type", IMPORT_CATEGORY},
-    {"=name", IMPORT_NAME},
-    {"fullname", IMPORT_NAME},
-    {"nameof", IMPORT_NAME},
-    {"displayname", IMPORT_NAME},
-    {"endorseename", IMPORT_NAME},
-    {"=endorsee", IMPORT_NAME},
-    {"=person", IMPORT_NAME},
-    {"=member", IMPORT_NAME},
-    {"date", IMPORT_DATE},
-    {"paidon", IMPORT_DATE},
-    {"=from", IMPORT_DATE},
-    {"kind", IMPORT_TOPIC},
-    {"topic", IMPORT_TOPIC},
-    {"type", IMPORT_TOPIC},
-    {"amount", IMPORT_AMOUNT},
-    {"hours", IMPORT_AMOUNT},
-    {"=fee", IMPORT_AMOUNT},
-    {"=paid", IMPORT_AMOUNT},
+    unsigned kinds;
+    const char *exact, *keys, *harmless, *last_resort;
+} rules[] = {
+#define IMPORT_HEADING(column, ...) {IMPORT_##column, __VA_ARGS__},
+#include "import_headings.def"
+#undef IMPORT_HEADING
 };
 
-static int by_words(const char *header, enum import_kind kind)
+static bool is_close(const char *words, const struct rule *rule)
 {
-    char plain[120];
-    import_plain(header, plain, sizeof plain);
-    for (size_t i = 0; *plain && i < sizeof headers / sizeof *headers; i++) {
-        const char *words = headers[i].words;
-        if (!import_column_is_of(headers[i].column, kind))
-            continue;
-        if (*words == '=' ? strcmp(words + 1, plain) == 0 : strstr(plain, words) != NULL)
-            return (int)headers[i].column;
+    if (!import_has_any(words, rule->keys))
+        return false;
+    g_auto(GStrv) each = g_strsplit(words, " ", 0);
+    for (size_t i = 0; each[i]; i++) {
+        if (*each[i] && !import_rank(each[i], rule->keys) && !import_rank(each[i], rule->harmless))
+            return false;
     }
-    return -1;
+    return g_strv_length(each) > 3; /* a key alone is exact, or says too little */
 }
 
-static int by_answer(const char *header, const struct import_answers *answers)
+static unsigned score_of(const char *words, const struct rule *rule)
 {
-    const char *meaning = import_answer(answers->columns, header);
+    unsigned exact = import_rank(words, rule->exact),
+             resort = import_rank(words, rule->last_resort);
+    if (exact || resort)
+        return exact ? EXACT - exact : LAST_RESORT - resort;
+    return is_close(words, rule) ? CLOSE : 0;
+}
+
+struct match {
+    int column; /* or -1 */
+    unsigned score;
+};
+
+static struct match best_rule(const char *words, enum import_kind kind)
+{
+    struct match best = {-1, 0};
+    for (size_t i = 0; i < G_N_ELEMENTS(rules); i++) {
+        unsigned score = rules[i].kinds >> kind & 1 ? score_of(words, &rules[i]) : 0;
+        if (score > best.score)
+            best = (struct match){(int)rules[i].column, score};
+    }
+    return best;
+}
+
+static const enum import_column pairs[][2] = {{IMPORT_CATEGORY, IMPORT_CATEGORY_2},
+                                              {IMPORT_ENDORSED, IMPORT_ENDORSED_2},
+                                              {IMPORT_UNTIL, IMPORT_UNTIL_2}};
+
+/* "ECMH Category" and "Endorsed on 2" are about a second endorsement, "IMH-E Date" about the first. */
+static struct match by_pair(const char *words)
+{
+    static const char *const tags[] = {" imh e ",  " ecmh e ",          " imh ", " ecmh ",
+                                       " infant ", " early childhood ", " 1 ",   " 2 ",
+                                       " 2nd ",    " second "};
+    g_autoptr(GString) rest = g_string_new(words);
+    for (size_t i = 0; i < G_N_ELEMENTS(tags); i++)
+        (void)g_string_replace(rest, tags[i], " ", 0);
+    if (rest->len == strlen(words))
+        return (struct match){-1, 0};
+    struct match match = best_rule(rest->str, IMPORT_ENDORSEMENTS);
+    if (import_rank(rest->str, "date") || (rest->len == 1 && import_has_any(words, "imh|ecmh")))
+        match = (struct match){rest->len > 1 ? IMPORT_ENDORSED : IMPORT_CATEGORY, CLOSE};
+    for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
+        if (match.column == (int)pairs[i][0])
+            return (struct match){(int)pairs[i][import_has_any(words, "ecmh|early|2|2nd|second")],
+                                  match.score};
+    }
+    return (struct match){-1, 0};
+}
+
+static struct match by_answer(const char *heading, const struct import_answers *answers)
+{
+    const char *meaning = import_answer(answers->columns, heading);
     for (int i = 0; meaning && i < IMPORT_COLUMN_COUNT; i++)
         if (strcmp(import_column_meaning((enum import_column)i), meaning) == 0)
-            return i;
-    return -1;
+            return (struct match){i, ANSWERED};
+    return (struct match){-1, meaning ? ANSWERED : 0};
 }
 
-/* Returns how many columns the row names.  The first column with a meaning wins, unless --column names
- * another. */
-static unsigned name_columns(const struct wf_table *table, size_t row,
-                             const struct import_answers *answers,
-                             int32_t columns[static IMPORT_COLUMN_COUNT])
+/* ---- one row of headings ---- */
+
+static bool has_heading(const struct wf_table *table, size_t row, const char *phrases)
 {
-    bool answered[IMPORT_COLUMN_COUNT] = {false};
-    unsigned found = 0;
-    for (int i = 0; i < IMPORT_COLUMN_COUNT; i++)
-        columns[i] = -1;
     for (size_t place = 0; place < wf_table_cells(table, row); place++) {
-        const char *header = wf_table_cell(table, row, place);
-        int answer = by_answer(header, answers);
-        int column = answer >= 0 ? answer : by_words(header, answers->kind);
-        if (column < 0 || answered[column] || (columns[column] >= 0 && answer < 0))
-            continue;
-        found += columns[column] < 0;
-        columns[column] = (int32_t)place;
-        answered[column] = answer >= 0;
+        char plain[HEADING_MAX];
+        import_plain(wf_table_cell(table, row, place), plain, sizeof plain);
+        if (import_rank(plain, phrases))
+            return true;
     }
-    return found;
+    return false;
+}
+
+/* In a membership program's export, the date that expires is the membership's.  In Stripe's, "id" is the payment's. */
+static struct match by_words(const char *heading, enum import_kind kind, bool is_export)
+{
+    if (!*heading || strlen(heading) > HEADING_MAX)
+        return (struct match){-1, 0};
+    g_autofree char *words = import_words(heading);
+    if (is_export && kind == IMPORT_ENDORSEMENTS && import_rank(words, "renewaldue|expirationdate"))
+        return (struct match){IMPORT_MEMBER_UNTIL, EXACT};
+    if (is_export && kind == IMPORT_PAYMENTS && import_rank(words, "id"))
+        return (struct match){IMPORT_TITLE, EXACT};
+    if (strchr(heading, '#') && import_rank(words, "member|membership"))
+        return (struct match){IMPORT_ID, CLOSE};
+    struct match match = best_rule(words, kind);
+    return match.score || kind != IMPORT_ENDORSEMENTS ? match : by_pair(words);
+}
+
+/* "Paid" can hold the day or the amount, if no other column does. */
+static void share_paid(const struct wf_table *table, size_t header, int32_t *columns)
+{
+    const char *cell = "";
+    wf_date day = 0, other = 0;
+    for (size_t row = header + 1; columns[IMPORT_PAID] >= 0 && !*cell && row < wf_table_rows(table);
+         row++)
+        cell = wf_table_cell(table, row, (size_t)columns[IMPORT_PAID]);
+    enum import_day read = import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other);
+    if (columns[IMPORT_DATE] < 0 && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
+        columns[IMPORT_DATE] = columns[IMPORT_PAID];
+    else if (columns[IMPORT_AMOUNT] < 0 && import_hundredths(cell) > 100)
+        columns[IMPORT_AMOUNT] = columns[IMPORT_PAID];
+}
+
+/* Drops columns that say nothing without another. */
+static void settle(int32_t *columns)
+{
+    bool has_two = columns[IMPORT_CATEGORY] >= 0 && columns[IMPORT_CATEGORY_2] >= 0;
+    for (size_t i = 0; !has_two && i < G_N_ELEMENTS(pairs); i++) {
+        if (columns[pairs[i][0]] < 0)
+            columns[pairs[i][0]] = columns[pairs[i][1]];
+        columns[pairs[i][1]] = -1;
+    }
+    for (int column = IMPORT_STREET_2; columns[IMPORT_STREET] < 0 && column <= IMPORT_ZIP; column++)
+        columns[column] = -1;
+    if (columns[IMPORT_NAME] < 0 && (columns[IMPORT_FIRST] < 0 || columns[IMPORT_LAST] < 0))
+        columns[IMPORT_FIRST] = columns[IMPORT_LAST] = -1;
+}
+
+/* Gives each meaning its best heading, and returns how good a header the row is.  If two headings fit a date, an
+ * amount, or the endorsement equally well, someone has to choose. */
+static unsigned name_columns(const struct wf_table *table, const struct import_answers *answers,
+                             struct import_list *list)
+{
+    const uint64_t facts = BIT(CATEGORY) | BIT(ENDORSED) | BIT(DATE) | BIT(UNTIL) | BIT(AMOUNT);
+    bool is_export = has_heading(table, list->header,
+                                 answers->kind == IMPORT_PAYMENTS
+                                     ? "createdutc|createddateutc|amountrefunded"
+                                     : "renewaldatelastchanged|membershiplevel|profileid|namelast");
+    unsigned scores[IMPORT_COLUMN_COUNT] = {0}, found = 0;
+    uint64_t tied = 0;
+    memset(list->columns, -1, sizeof list->columns);
+    for (size_t place = 0; place < wf_table_cells(table, list->header); place++) {
+        const char *heading = wf_table_cell(table, list->header, place);
+        struct match match = by_answer(heading, answers);
+        match = match.score ? match : by_words(heading, answers->kind, is_export);
+        if (match.column < 0 || match.score < scores[match.column])
+            continue;
+        uint64_t bit = (uint64_t)1 << match.column;
+        found += scores[match.column] == 0;
+        tied = match.score == scores[match.column] && match.score < ANSWERED ? tied | bit
+                                                                             : tied & ~bit;
+        if (match.score > scores[match.column])
+            list->columns[match.column] = (int32_t)place;
+        scores[match.column] = match.score;
+    }
+    if (answers->kind == IMPORT_PAYMENTS)
+        share_paid(table, list->header, list->columns);
+    settle(list->columns);
+    list->undecided = 0;
+    bool is_whole = import_column_missing(list, answers->kind) == IMPORT_COLUMN_COUNT;
+    list->undecided = tied & facts;
+    for (int column = 0; column < IMPORT_COLUMN_COUNT; column++)
+        list->columns[column] = list->undecided >> column & 1 ? -1 : list->columns[column];
+    return is_whole ? ANSWERED : found;
+}
+
+/* ---- the sheet ---- */
+
+static unsigned find_header(const struct wf_table *table, const struct import_answers *answers,
+                            struct import_list *list)
+{
+    struct import_list tried = {0};
+    unsigned best = 0;
+    list->header = list->undecided = 0;
+    memset(list->columns, -1, sizeof list->columns);
+    for (; tried.header < MIN(wf_table_rows(table), LOOKED_AT) && best < ANSWERED; tried.header++) {
+        unsigned score = name_columns(table, answers, &tried);
+        if (score <= best)
+            continue;
+        best = score;
+        list->header = tried.header;
+        list->undecided = tried.undecided;
+        memcpy(list->columns, tried.columns, sizeof tried.columns);
+    }
+    return best;
+}
+
+/* The first visible sheet that has all needed columns, or else the one that has most. */
+static int choose_sheet(struct wf_table *table, const struct import_answers *answers,
+                        struct import_list *list, struct wf_error *error)
+{
+    size_t chosen = wf_table_chosen(table);
+    unsigned best = 0;
+    for (size_t i = 0; i < wf_table_sheets(table); i++) {
+        const struct wf_table_sheet *sheet = wf_table_sheet(table, i);
+        if (answers->sheet && *answers->sheet) {
+            if (g_ascii_strcasecmp(answers->sheet, sheet->name) != 0 || !sheet->rows)
+                continue;
+            wf_table_choose(table, i);
+            return 0;
+        }
+        if (sheet->is_hidden || sheet->rows < 2 || i >= LOOKED_AT || best == ANSWERED)
+            continue;
+        wf_table_choose(table, i);
+        unsigned score = find_header(table, answers, list);
+        chosen = score > best ? i : chosen;
+        best = MAX(best, score);
+    }
+    wf_table_choose(table, chosen);
+    return answers->sheet && *answers->sheet ? wf_fail(error, WF_CONFIG, "%s", TEXT_NO_SHEET) : 0;
 }
 
 static int check_answers(const struct import_answers *answers, struct wf_error *error)
 {
     for (guint i = 0; answers->columns && i < answers->columns->len; i++) {
         const char *answer = answers->columns->pdata[i], *equals = strrchr(answer, '=');
-        bool known = false;
+        bool known = equals && strcmp(equals + 1, "unused") == 0;
         for (int c = 0; equals && c < IMPORT_COLUMN_COUNT; c++)
             known =
                 known || (import_column_is_of((enum import_column)c, answers->kind) &&
@@ -184,30 +309,22 @@ static int check_answers(const struct import_answers *answers, struct wf_error *
     return 0;
 }
 
-int import_columns_find(const struct wf_table *table, const struct import_answers *answers,
+int import_columns_find(struct wf_table *table, const struct import_answers *answers,
                         struct import_list *list, struct wf_error *error)
 {
-    unsigned best = 0;
-    memset(list->columns, -1, sizeof list->columns);
-    if (check_answers(answers, error))
-        return -1;
-    for (size_t row = 0; row < wf_table_rows(table) && row < LOOKED_AT; row++) {
-        int32_t columns[IMPORT_COLUMN_COUNT];
-        unsigned found = name_columns(table, row, answers, columns);
-        if (found <= best)
-            continue;
-        best = found;
-        list->header = row;
-        memcpy(list->columns, columns, sizeof columns);
-    }
-    if (answers->places)
+    int result = check_answers(answers, error) || choose_sheet(table, answers, list, error);
+    (void)find_header(table, answers, list);
+    if (answers->places) {
         memcpy(list->columns, answers->places, sizeof list->columns);
+        list->undecided = 0;
+    }
     enum import_column missing = import_column_missing(list, answers->kind);
-    if (missing == IMPORT_COLUMN_COUNT)
-        return 0;
+    if (result || missing == IMPORT_COLUMN_COUNT)
+        return -result;
     const char *meaning = import_column_meaning(missing);
     return wf_fail(error, WF_INVALID, "%s",
-                   import_say(list, TEXT_NO_COLUMN,
+                   import_say(list,
+                              list->undecided >> missing & 1 ? TEXT_TWO_COLUMNS : TEXT_NO_COLUMN,
                               {"column", missing == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE : meaning},
                               {"meaning", meaning}));
 }

@@ -4,6 +4,7 @@
 #define IMPORT_LIST_H
 
 #include "wf_address.h"
+#include "wf_policy.h"
 #include "wf_say.h"
 #include "wf_table.h"
 #include "wf_time.h"
@@ -56,7 +57,25 @@ enum import_purpose {
     X(UNTIL, "renewed-until")                                                                      \
     X(AMOUNT, "amount")                                                                            \
     X(TOPIC, "kind")                                                                               \
-    X(PROVIDER, "supervisor")
+    X(PROVIDER, "supervisor")                                                                      \
+    X(TITLE, "title")                                                                              \
+    X(STATUS, "status")                                                                            \
+    X(PAID, "paid")                                                                                \
+    X(REFUND, "refund")                                                                            \
+    X(CURRENCY, "currency")                                                                        \
+    X(PURPOSE, "purpose")                                                                          \
+    X(TIME, "time")                                                                                \
+    X(ZONE, "time-zone")                                                                           \
+    X(CATEGORY_2, "second-endorsement")                                                            \
+    X(ENDORSED_2, "second-endorsed-on")                                                            \
+    X(UNTIL_2, "second-renewed-until")                                                             \
+    X(MEMBER_UNTIL, "member-until")                                                                \
+    X(PHONE, "phone")                                                                              \
+    X(STREET, "address")                                                                           \
+    X(STREET_2, "address-2")                                                                       \
+    X(CITY, "city")                                                                                \
+    X(STATE, "state")                                                                              \
+    X(ZIP, "zip")
 enum import_column {
 #define IMPORT_X(symbol, meaning) IMPORT_##symbol,
     IMPORT_COLUMNS(IMPORT_X)
@@ -67,6 +86,10 @@ enum import_column {
 /* The operator's answers; zero where none was given. */
 struct import_answers {
     enum import_kind kind;
+    /* These two give the time zone and the currency, or are NULL. */
+    const struct wf_policy_book *book;
+    const struct wf_association *policy;
+    const char *sheet;          /* by name */
     const int32_t *places;      /* of each column, or -1: replaces what the headings say */
     const GPtrArray *cells;     /* "57 endorsed-on=2/28/2019": corrections */
     const GPtrArray *sharings;  /* "34=one" or "34=two": `shared`, for one row */
@@ -98,8 +121,10 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     bool shortens_membership;
 };
 
+/* A row of the file with several endorsements becomes several, with the same number. */
 struct import_row { /* texts live as long as the list and its table */
     unsigned number;
+    unsigned sibling;                    /* how many rows before it have the same number */
     unsigned same_as;                    /* an earlier row with this person and endorsement, or 0 */
     size_t place;                        /* in the table */
     const char *name, *email, *given_id; /* "" where there is none */
@@ -126,19 +151,34 @@ struct import_row { /* texts live as long as the list and its table */
     const char *note; /* about a row that comes in, or NULL */
     unsigned questions;
 };
+enum { IMPORT_CHOICES_MAX = 4 };
+#define IMPORT_LEAVE_OUT "leave-out"
 struct import_question {
     unsigned row;
-    const char *code;   /* stable, for programs */
-    const char *text;   /* what was seen */
-    const char *option; /* what settles it in a terminal */
+    int32_t category, age_line; /* which of the row's endorsements, if that was known */
+    const char *code;           /* stable, for programs */
+    const char *text;           /* what was seen */
+    const char *option;         /* what settles it in a terminal */
     enum import_column column;
     const char *cell; /* what that column says; NULL if the question is about no one cell */
+    /* A question for all cells of one form is answered by "<about>=<answer>" in `readings`.  The answer is one of the
+     * choices, if it has any, or IMPORT_LEAVE_OUT. */
+    const char *about;
+    struct wf_value choices[IMPORT_CHOICES_MAX]; /* the answer, and its label */
+};
+/* Something in the file that the import does not use. */
+struct import_remark {
+    const char *text;
+    GArray *rows; /* unsigned; empty if it is about the whole list */
 };
 struct import_list {
     int32_t columns[IMPORT_COLUMN_COUNT]; /* place, or -1 */
     size_t header;                        /* row of the table */
     GArray *rows;                         /* struct import_row */
     GArray *questions;                    /* struct import_question */
+    uint64_t undecided; /* as bits, the columns that two headings fit equally well */
+    GPtrArray *remarks; /* struct import_remark */
+    GHashTable *remarked;
     GStringChunk *texts;
 };
 
@@ -147,14 +187,17 @@ static inline struct import_row *import_row_at(const struct import_list *list, s
     return &g_array_index(list->rows, struct import_row, index);
 }
 
-/* WF_INVALID: a needed column is missing, and the text says which.  The list then has only its best guess of
+/* Chooses the sheet of the table.  WF_INVALID: a needed column is missing, and the text says which.  The list then has only its best guess of
  * header and columns. */
-int import_list_read(const struct wf_table *table, const struct import_answers *answers,
+int import_list_read(struct wf_table *table, const struct import_answers *answers,
                      struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 void import_list_ask(struct import_list *list, struct import_row *row, const char *code,
                      const char *option, const char *text);
 /* Adds to the last question which cell it is about. */
 void import_list_about(struct import_list *list, enum import_column column, const char *cell);
+/* NULL if the row has been left out since. */
+const struct import_row *import_question_row(const struct import_list *list,
+                                             const struct import_question *question);
 /* The first reason stays. */
 void import_leave_out(struct import_row *row, const char *why);
 /* A text with its values (wf_say.h), which lives as long as the list. */
@@ -168,9 +211,13 @@ void import_list_free(struct import_list *list);
 const char *import_answer(const GPtrArray *answers, const char *about);
 const char *import_row_answer(const GPtrArray *answers, unsigned row);
 
-/* import_columns.c: finds the header and what its columns hold. */
-int import_columns_find(const struct wf_table *table, const struct import_answers *answers,
-                        struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
+/* import_remarks.c */
+/* A new text for ascending row numbers: "3, 7–9". */
+char *import_rows_named(const GArray *numbers);
+/* The remark with its rows. */
+const char *import_remark_said(struct import_list *list, const struct import_remark *remark);
+
+/* import_columns.c */
 const char *import_column_meaning(enum import_column column);
 bool import_column_is_of(enum import_column column, enum import_kind kind);
 /* The first needed column that the list lacks, or IMPORT_COLUMN_COUNT. */
@@ -183,8 +230,6 @@ void import_name_bare(const char *name, char *bare, size_t size);
 /* import_words.c: what people write in cells. */
 /* Lower-case letters and digits alone: "E-mail Address" -> "emailaddress". */
 void import_plain(const char *text, char *plain, size_t size);
-/* 0 where the text does not say it; -1: a Mentor, but not which. */
-void import_category(const char *text, int32_t *category, int32_t *age_line);
 /* "12", "1.5", "1,5", "$1,200.00" in hundredths; 0 if it is no number above zero and up to 10,000. */
 int32_t import_hundredths(const char *text);
 enum import_topic import_topic_read(const char *text);
@@ -192,6 +237,8 @@ enum import_topic import_topic_read(const char *text);
 const char *import_topic_name(enum import_topic topic);
 /* Of a stored entry of hours, by its TrainingTopic and its flags. */
 enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing);
+
+/* import_days.c */
 enum import_day { IMPORT_DAY_NONE, IMPORT_DAY_GOOD, IMPORT_DAY_EITHER, IMPORT_DAY_WRONG };
 /* EITHER means that the date is ambiguous: *day reads it month first, *other day first. */
 enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other);

@@ -1,7 +1,12 @@
-/* Names as people write them: with letters after them, or with the last name first. */
-#include "import_list.h"
+/* Who a row is about: names as people write them, with letters after them or the last name first; addresses; IDs. */
+#include "import_reading.h"
+
+#include "wf_validate.h"
 
 #include <string.h>
+
+#include "import_reading_texts.def"
+#include "import_row_texts.def"
 
 enum { NAME_MAX_READ = 400 }; /* a longer text is no name, and is left as it is */
 
@@ -102,4 +107,228 @@ void import_name_bare(const char *name, char *bare, size_t size)
     (void)g_utf8_validate_len(name, MIN(bare_length(name), size - 1), &end);
     memmove(bare, name, (size_t)(end - name));
     bare[end - name] = '\0';
+}
+
+char *import_name_key(const char *name)
+{
+    char bare[NAME_MAX_READ], plain[NAME_MAX_READ];
+    import_name_bare(name, bare, sizeof bare);
+    import_plain(bare, plain, sizeof plain);
+    return g_strdup(plain);
+}
+
+/* ---- a row's name ---- */
+
+/* Where "Jane Dorrow (deceased)", "Jane Dorrow - lapsed", or "Jane Dorrow*" stops being a name, or NULL. */
+static const char *find_addition(const char *name, enum import_kind kind)
+{
+    const char *found = NULL;
+    if (strlen(name) > NAME_MAX_READ || !import_has_alarm(name, kind))
+        return *name && g_str_has_suffix(name + 1, "*") ? name + 1 + strcspn(name + 1, "*") : NULL;
+    for (const char *at = name + 1; *at; at++) {
+        bool is_break =
+            strchr("([,", *at) || g_str_has_prefix(at, " - ") || g_str_has_prefix(at, " – ");
+        bool is_third_word = *at == ' ' && at > strchr(name, ' ') && !found;
+        if ((is_break || is_third_word) && import_has_alarm(at, kind))
+            found = at;
+    }
+    return found;
+}
+
+/* The comma of "Sample, Blake", but not that of "Blake Sample, Jr." or "Blake Sample, MSW".  NULL if there is none. */
+static const char *find_comma(const char *name)
+{
+    size_t end = bare_length(name);
+    const char *comma = memchr(name, ',', end);
+    struct word last = last_word(name, end);
+    if (!comma || comma == name || end > NAME_MAX_READ || last.start < comma ||
+        (is_generation(&last) && last.start <= comma + 2))
+        return NULL;
+    return comma;
+}
+
+static bool has_one_word_before(const char *name, const char *comma)
+{
+    return !memchr(name, ' ', (size_t)(comma - name));
+}
+
+/* "Van Sample, Ana" could be a name and a title.  If most others have the last name first, so has this one. */
+void import_names_survey(struct import_reading *reading)
+{
+    size_t names = 0, sure = 0;
+    g_autofree char *heading = import_words(import_heading(reading, IMPORT_NAME));
+    for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++) {
+        const char *name = import_cell(reading, row, IMPORT_NAME), *comma = find_comma(name);
+        names += *name != '\0';
+        sure += comma && has_one_word_before(name, comma);
+    }
+    reading->is_last_first =
+        sure * 2 > names || import_has_any(heading, "last first|last name first");
+}
+
+/* "Sample, Blake, Jr., MSW" becomes "Blake Sample, Jr., MSW". */
+static char *turn(const char *name, const char *comma)
+{
+    const char *first = comma + 1 + strspn(comma + 1, " ");
+    size_t end = bare_length(name);
+    struct word last = last_word(name, end);
+    if (is_generation(&last)) {
+        last = last_word(name, (size_t)(last.start - name));
+        end = (size_t)(last.start - name) + last.length;
+    }
+    return g_strdup_printf("%.*s %.*s%s", (int)MAX(name + end - first, 0), first,
+                           (int)(comma - name), name, name + end);
+}
+
+static char *join_name(const struct import_reading *reading, size_t row)
+{
+    const char *name = import_cell(reading, row, IMPORT_NAME),
+               *first = import_cell(reading, row, IMPORT_FIRST),
+               *last = import_cell(reading, row, IMPORT_LAST);
+    if (*last && !*first && *name && !strchr(name, ' ') && strcmp(name, last) != 0)
+        first = name; /* "Name" beside "Surname" */
+    if (*name && !(*first && *last))
+        return g_strdup(name);
+    return g_strdup_printf("%s%s%s", first, *first && *last ? " " : "", last);
+}
+
+const char *import_name_read(const struct import_reading *reading, struct import_row *row)
+{
+    g_autofree char *name = join_name(reading, row->place);
+    const char *found = find_addition(name, reading->answers->kind), *addition = NULL;
+    if (found) {
+        addition = import_short(reading->list, found + strspn(found, " ,-"), 200);
+        name[found - name] = '\0';
+        (void)g_strchomp(name);
+    }
+    const char *comma = find_comma(name);
+    bool turns = comma && (reading->is_last_first || has_one_word_before(name, comma) ||
+                           g_strcmp0(import_meant(reading, name), "last-first") == 0);
+    g_autofree char *turned = turns ? turn(name, comma) : NULL;
+    row->name = g_string_chunk_insert_const(reading->list->texts, turns ? turned : name);
+    return addition;
+}
+
+void import_name_judge(const struct import_reading *reading, struct import_row *row)
+{
+    const char *comma = find_comma(row->name);
+    if (*row->name == '#') /* a formula's error */
+        import_ask_cell(reading, row, IMPORT_NAME, "name-invalid", TEXT_CORRECT_CELL,
+                        TEXT_BAD_NAME);
+    if (!comma || strchr(row->name, '\n'))
+        return;
+    g_autofree char *turned = turn(row->name, comma);
+    (void)import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "name-order",
+            .about = row->name,
+            .text = import_say(reading->list, TEXT_WHICH_ORDER, {"name", turned}),
+            .choices = {{"last-first", TEXT_LAST_FIRST}, {"as-written", TEXT_AS_WRITTEN}}});
+}
+
+/* ---- addresses and IDs ---- */
+
+const char *import_filled(const struct import_reading *reading, const struct import_row *row,
+                          enum import_column column)
+{
+    const char *text = import_cell(reading, row->place, column);
+    g_autofree char *words = import_words(text);
+    if (!*text || (words[1] && !import_rank(words, "na|none|no|noemail|unknown|tbd|pending|new|0")))
+        return text;
+    import_remark(reading->list, row->number,
+                  import_say(reading->list, TEXT_UNUSED_PART,
+                             {"column", import_heading(reading, column)},
+                             {"text", import_short(reading->list, text, 80)}));
+    return "";
+}
+
+/* Of "Jane <jane@one.example>" or "jane@one.example; jd@two.example", the first address. */
+static const char *read_email(const struct import_reading *reading, const struct import_row *row)
+{
+    const char *text = import_filled(reading, row, IMPORT_EMAIL), *sign = strchr(text, '@');
+    if (!sign)
+        return text;
+    const char *start = g_str_has_prefix(text, "mailto:") ? text + strlen("mailto:") : text,
+               *bracket = memchr(text, '<', (size_t)(sign - text));
+    start = bracket ? bracket + 1 : start;
+    const char *end = sign + strcspn(sign, " >;,/\r\n"), *rest = end + strspn(end, " >;,/\r\n");
+    g_autofree char *address = g_strndup(start, (size_t)(end - start));
+    if (!wf_email_is_valid(address) || (*rest && !strchr(rest, '@')))
+        return text;
+    if (*rest)
+        import_remark(reading->list, row->number, TEXT_UNUSED_EMAIL);
+    return g_string_chunk_insert_const(reading->list->texts, address);
+}
+
+static const char *read_postal(const struct import_reading *reading, const struct import_row *row)
+{
+    g_autoptr(GString) postal = g_string_new(import_filled(reading, row, IMPORT_STREET));
+    for (enum import_column column = IMPORT_STREET_2; column <= IMPORT_ZIP; column++) {
+        const char *part = import_cell(reading, row->place, column);
+        /* A spreadsheet drops the zero of 02139. */
+        bool lost_zero =
+            column == IMPORT_ZIP && strlen(part) == 4 &&
+            strlen(import_cell(reading, row->place, IMPORT_STATE)) == 2 &&
+            strstr("CT MA ME NH NJ RI VT", import_cell(reading, row->place, IMPORT_STATE));
+        if (*part && postal->len)
+            g_string_append_printf(postal, "%s%s%s", column == IMPORT_ZIP ? " " : ", ",
+                                   lost_zero ? "0" : "", part);
+        else if (*part)
+            import_remark(reading->list, row->number, TEXT_UNUSED_TOWN);
+    }
+    (void)g_string_replace(postal, "\r", "", 0);
+    (void)g_string_replace(postal, "\n", ", ", 0);
+    return g_string_chunk_insert_const(reading->list->texts, postal->str);
+}
+
+void import_contact_read(const struct import_reading *reading, struct import_row *row)
+{
+    row->email = read_email(reading, row);
+    row->given_id = import_filled(reading, row, IMPORT_ID);
+    row->phone = import_filled(reading, row, IMPORT_PHONE);
+    row->postal = read_postal(reading, row);
+}
+
+/* Notes, for each ID, the first two rows that have it under different names. */
+void import_ids_survey(struct import_reading *reading)
+{
+    for (size_t place = reading->list->header + 1; place < wf_table_rows(reading->table); place++) {
+        struct import_row row = {.place = place,
+                                 .number = wf_table_row_number(reading->table, place)};
+        const char *id = import_cell(reading, place, IMPORT_ID);
+        if (!*id || import_is_left_out(reading, row.number))
+            continue;
+        (void)import_name_read(reading, &row);
+        struct import_holders *holders = g_hash_table_lookup(reading->ids, id);
+        if (!holders) {
+            holders = g_new0(struct import_holders, 1);
+            (void)g_hash_table_insert(reading->ids, g_strdup(id), holders);
+        }
+        g_autofree char *key = import_name_key(row.name),
+                        *first = import_name_key(holders->names[0] ? holders->names[0] : "");
+        if (*key && !holders->names[1] && strcmp(key, first) != 0)
+            holders->names[holders->names[0] != NULL] = row.name;
+    }
+}
+
+void import_id_judge(const struct import_reading *reading, struct import_row *row)
+{
+    const struct import_holders *holders = g_hash_table_lookup(reading->ids, row->given_id);
+    if (!holders || !holders->names[1])
+        return;
+    const char *id = import_short(reading->list, row->given_id, 80);
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "id-shared",
+            .about = import_say(reading->list, "ID {{id}}", {"id", id}),
+            .text = import_say(reading->list, TEXT_SHARED_ID, {"id", id},
+                               {"first", import_short(reading->list, holders->names[0], 120)},
+                               {"second", import_short(reading->list, holders->names[1], 120)}),
+            .choices = {{"two", TEXT_DIFFERENT_PEOPLE}, {"one", TEXT_FIRST_NAME_STAYS}}});
+    if (g_strcmp0(answer, "one") == 0)
+        row->name = holders->names[0];
+    else
+        row->given_id = "";
 }

@@ -1,9 +1,8 @@
-/* Days and endorsements as people write them. */
-#include "import_list.h"
+/* Words, amounts, and kinds of hours as people write them. */
+#include "import_reading.h"
 
 #include "endorse/v1/events.pb-c.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,88 +19,67 @@ void import_plain(const char *text, char *plain, size_t size)
     g_free(folded);
 }
 
-/* ---- endorsements ---- */
-
-/* Words that tell the category, in the order in which they are looked for. */
-static const struct {
-    const char *words;
-    int32_t category;
-} names[] = {
-    {"endorsedreflective", ENDORSE__V1__CATEGORY__ERS},
-    {"reflectivesupervis", ENDORSE__V1__CATEGORY__FRS},
-    {"familyassociate", ENDORSE__V1__CATEGORY__FA},
-    {"familyspecialist", ENDORSE__V1__CATEGORY__FS},
-    {"healthspecialist", ENDORSE__V1__CATEGORY__MHS},
-    {"mentorclinical", ENDORSE__V1__CATEGORY__MHM_C},
-    {"clinicalmentor", ENDORSE__V1__CATEGORY__MHM_C},
-    {"mentorpolicy", ENDORSE__V1__CATEGORY__MHM_P},
-    {"policymentor", ENDORSE__V1__CATEGORY__MHM_P},
-    {"mentorresearch", ENDORSE__V1__CATEGORY__MHM_RF},
-    {"mentorfaculty", ENDORSE__V1__CATEGORY__MHM_RF},
-    {"researchfacultymentor", ENDORSE__V1__CATEGORY__MHM_RF},
-    {"mentor", -1},
-};
-/* Abbreviations, after the prefix for the age range: I or EC. */
-static const struct {
-    const char *letters;
-    int32_t category;
-} letters[] = {
-    {"fa", ENDORSE__V1__CATEGORY__FA},
-    {"fs", ENDORSE__V1__CATEGORY__FS},
-    {"frs", ENDORSE__V1__CATEGORY__FRS},
-    {"mhs", ENDORSE__V1__CATEGORY__MHS},
-    {"mhm", -1},
-    {"mhmc", ENDORSE__V1__CATEGORY__MHM_C},
-    {"mhmp", ENDORSE__V1__CATEGORY__MHM_P},
-    {"mhmr", ENDORSE__V1__CATEGORY__MHM_RF},
-    {"mhmf", ENDORSE__V1__CATEGORY__MHM_RF},
-    {"mhmrf", ENDORSE__V1__CATEGORY__MHM_RF},
-};
-
-static int32_t find_letters(const char *plain)
+char *import_words(const char *text)
 {
-    for (size_t i = 0; i < sizeof letters / sizeof *letters; i++)
-        if (strcmp(letters[i].letters, plain) == 0)
-            return letters[i].category;
-    return 0;
+    char *words = g_malloc(strlen(text) + 3), *to = words;
+    *to++ = ' ';
+    for (const char *at = text; *at; at++) {
+        bool is_wide = (unsigned char)*at >= 0x80;
+        size_t length = is_wide ? strnlen(at, (size_t)g_utf8_skip[(unsigned char)*at]) : 1;
+        if (is_wide ? g_unichar_isalnum(g_utf8_get_char_validated(at, -1)) : g_ascii_isalnum(*at)) {
+            for (size_t i = 0; i < length; i++)
+                *to++ = g_ascii_tolower(at[i]);
+        } else if (to[-1] != ' ') {
+            *to++ = ' ';
+        }
+        at += length - 1;
+    }
+    if (to[-1] != ' ')
+        *to++ = ' ';
+    *to = '\0';
+    return words;
 }
 
-/* "IFS", "ecmhmp", "FS" */
-static bool read_short(const char *plain, int32_t *category, int32_t *age_line)
+/* Where the phrases have exactly this one, or NULL. */
+static const char *find_phrase(const char *phrases, const char *phrase, size_t length)
 {
-    bool is_early = strncmp(plain, "ec", 2) == 0;
-    bool is_infant = plain[0] == 'i';
-    *category = strcmp(plain, "ers") == 0 ? ENDORSE__V1__CATEGORY__ERS
-                                          : find_letters(plain + (is_early ? 2 : is_infant));
-    if (*category && *age_line == 0 && (is_early || is_infant))
-        *age_line = is_early ? ENDORSE__V1__AGE_LINE__ECMH : ENDORSE__V1__AGE_LINE__IMH;
-    return *category != 0;
+    for (const char *at = phrases; length && (at = strstr(at, phrase)); at++) {
+        if ((at == phrases || at[-1] == '|') && (!at[length] || at[length] == '|'))
+            return at;
+    }
+    return NULL;
 }
 
-void import_category(const char *text, int32_t *category, int32_t *age_line)
+unsigned import_rank(const char *words, const char *phrases)
 {
-    char plain[200];
-    import_plain(text, plain, sizeof plain);
-    *category = 0;
-    *age_line = 0;
-    if (strstr(plain, "earlychildhood") || strstr(plain, "ecmh"))
-        *age_line = ENDORSE__V1__AGE_LINE__ECMH;
-    else if (strstr(plain, "infant") || strstr(plain, "imh"))
-        *age_line = ENDORSE__V1__AGE_LINE__IMH;
-    if (read_short(plain, category, age_line))
-        return;
-    for (size_t i = 0; i < sizeof names / sizeof *names && !*category; i++)
-        if (strstr(plain, names[i].words))
-            *category = names[i].category;
-    /* "IFS - IMH-E": the first word is the short name. */
-    char first[40];
-    size_t length = strcspn(text, " (,/");
-    if (*category || length >= sizeof first)
-        return;
-    memcpy(first, text, length);
-    first[length] = '\0';
-    import_plain(first, plain, sizeof plain);
-    (void)read_short(plain, category, age_line);
+    char plain[48];
+    size_t length = 0;
+    for (const char *at = words; *at; at++) {
+        if (length + 1 == sizeof plain)
+            return 0;
+        if (*at != ' ')
+            plain[length++] = *at;
+    }
+    plain[length] = '\0';
+    const char *found = find_phrase(phrases, plain, length);
+    unsigned rank = found != NULL;
+    for (const char *at = phrases; found && at < found; at++)
+        rank += *at == '|';
+    return rank;
+}
+
+bool import_has_any(const char *words, const char *phrases)
+{
+    char phrase[48] = " ";
+    for (size_t length = 0; *phrases; phrases += length + (phrases[length] == '|')) {
+        length = strcspn(phrases, "|");
+        WF_ASSERT(length + 3 <= sizeof phrase);
+        memcpy(phrase + 1, phrases, length);
+        memcpy(phrase + 1 + length, " ", 2);
+        if (strstr(words, phrase))
+            return true;
+    }
+    return false;
 }
 
 /* ---- amounts and hours ---- */
@@ -125,30 +103,86 @@ int32_t import_hundredths(const char *text)
     return at[strspn(at, " ")] == '\0' && number <= MOST ? number : 0;
 }
 
-/* The first match wins: "Training in providing reflective supervision" is not supervision. */
+/* Reads "1.5", "1 1/2", or "1½" in hundredths, and moves on.  0 if there is no such number. */
+static int32_t take_number(const char **at)
+{
+    static const struct {
+        const char *text;
+        int32_t hundredths;
+    } fractions[] = {{"1/2", 50}, {"½", 50}, {"1/4", 25}, {"¼", 25}, {"3/4", 75}, {"¾", 75}};
+    size_t length = strspn(*at, "0123456789.,");
+    length = (*at)[length] == '/' ? 0 : length;
+    g_autofree char *number = g_strndup(*at, length);
+    int32_t hundredths = import_hundredths(number);
+    *at += length + strspn(*at + length, " ");
+    for (size_t i = 0; i < G_N_ELEMENTS(fractions); i++) {
+        if (g_str_has_prefix(*at, fractions[i].text)) {
+            *at += strlen(fractions[i].text);
+            return hundredths + fractions[i].hundredths;
+        }
+    }
+    return hundredths;
+}
+
+/* 60 for hours, 1 for minutes, or `unsaid`. */
+static int32_t take_unit(const char **at, int32_t unsaid)
+{
+    *at += strspn(*at, " ");
+    g_autofree char *unit = g_ascii_strdown(*at, (gssize)strspn(*at, "hoursmintesHOURSMINTES"));
+    int32_t minutes = import_rank(unit, "h|hr|hrs|hour|hours")
+                          ? 60
+                          : import_rank(unit, "m|min|mins|minute|minutes") > 0;
+    if (minutes)
+        *at += strlen(unit) + strspn(*at + strlen(unit), ". ");
+    return minutes ? minutes : unsaid;
+}
+
+int32_t import_duration(const char *text, bool is_minutes)
+{
+    const char *at = text, *colon = text + strspn(text, "0123456789");
+    int32_t minutes = 0; /* in hundredths */
+    if (*colon == ':') {
+        if (colon - text > 3 || strspn(colon + 1, "0123456789") != 2 || colon[1] > '5' ||
+            is_minutes)
+            return 0;
+        minutes = 100 * (int32_t)(60 * strtol(text, NULL, 10) + strtol(colon + 1, NULL, 10));
+        at = colon + (g_str_has_prefix(colon + 3, ":00") ? 6 : 3);
+        minutes = take_unit(&at, 60) == 60 ? minutes : 0;
+    } else {
+        int32_t number = take_number(&at), unit = take_unit(&at, 0);
+        minutes = number * (unit ? unit : is_minutes ? 1 : 60);
+        if (unit == 60 && *at) {
+            number = take_number(&at);
+            minutes = number && number < 6000 && take_unit(&at, 1) == 1 ? minutes + number : 0;
+        }
+    }
+    return *at ? 0 : (minutes + 30) / 60;
+}
+
+/* The first match wins: "Training in providing reflective supervision" is not supervision.  Supervision counts only
+ * if it is called reflective, and nothing else besides. */
 enum import_topic import_topic_read(const char *text)
 {
     static const struct {
         const char *words;
         enum import_topic topic;
-    } topics[] = {{"diversity", IMPORT_DIVERSITY},
-                  {"traininginproviding", IMPORT_PROVIDING},
-                  {"providing", IMPORT_NO_TOPIC}, /* the training, or hours given to others? */
-                  {"deitraining", IMPORT_DIVERSITY},
-                  {"training", IMPORT_TRAINING},
-                  {"reviewing", IMPORT_REVIEWING},
-                  {"advising", IMPORT_REVIEWING},
-                  {"peer", IMPORT_PEER},
-                  {"supervision", IMPORT_SUPERVISION}};
-    char plain[200];
-    import_plain(text, plain, sizeof plain);
+    } topics[] = {
+        {"diversity|dei", IMPORT_DIVERSITY},
+        {"training in providing", IMPORT_PROVIDING},
+        /* the training, or hours given to others? */
+        {"providing|provided|given|gave|taught|presented|presenter|not|non", IMPORT_NO_TOPIC},
+        {"training|trainings|workshop|webinar|conference|course", IMPORT_TRAINING},
+        {"reviewing|advising", IMPORT_REVIEWING},
+        {"clinical|administrative|licensure", IMPORT_NO_TOPIC},
+        {"peers|peer supervision|peer reflective|peer rsc|rsc peer|supervision peer", IMPORT_PEER},
+        {"reflective supervision|reflective consultation|reflective group|rsc|rs c",
+         IMPORT_SUPERVISION}};
+    g_autofree char *words = import_words(text);
     for (size_t i = 0; i < G_N_ELEMENTS(topics); i++) {
-        if (strstr(plain, topics[i].words))
+        if (import_has_any(words, topics[i].words))
             return topics[i].topic;
     }
-    if (strcmp(plain, "dei") == 0)
-        return IMPORT_DIVERSITY;
-    return strcmp(plain, "rsc") == 0 ? IMPORT_SUPERVISION : IMPORT_NO_TOPIC;
+    return import_rank(words, "peer") ? IMPORT_PEER : IMPORT_NO_TOPIC;
 }
 
 enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing)
@@ -175,113 +209,4 @@ const char *import_topic_name(enum import_topic topic)
                                                            TEXT_TOPIC_SUPERVISION,
                                                            TEXT_TOPIC_PEER};
     return topics[topic];
-}
-
-/* ---- days ---- */
-
-static int find_month(const char *word)
-{
-    static const char months[] = "janfebmaraprmayjunjulaugsepoctnovdec";
-    char plain[16];
-    import_plain(word, plain, sizeof plain);
-    if (strlen(plain) < 3)
-        return 0;
-    plain[3] = '\0';
-    const char *found = strstr(months, plain);
-    return found && (found - months) % 3 == 0 ? (int)(found - months) / 3 + 1 : 0;
-}
-
-/* A two-digit year means 1970 to 2069. */
-static bool make_day(long year, long month, long day, wf_date *date)
-{
-    char text[40];
-    if (year < 100)
-        year += year < 70 ? 2000 : 1900;
-    (void)snprintf(text, sizeof text, "%04ld-%02ld-%02ld", year, month, day);
-    return wf_date_parse(text, date);
-}
-
-struct parts {
-    long numbers[3];
-    size_t digits[3];
-    int count, month; /* 0: no name of a month */
-    char between;     /* the first sign between two numbers */
-};
-
-/* False if the text is more than a date.  A time after the date is ignored. */
-static bool split(const char *text, struct parts *parts)
-{
-    *parts = (struct parts){0};
-    for (const char *at = text; *at;) {
-        if (g_ascii_isdigit(*at)) {
-            char *end = NULL;
-            if (parts->count == 3)
-                return *at && strchr(at, ':'); /* "2024-03-04 00:00:00" */
-            parts->numbers[parts->count] = strtol(at, &end, 10);
-            parts->digits[parts->count++] = (size_t)(end - at);
-            at = end;
-            if (parts->count == 1)
-                parts->between = *at;
-        } else if (g_ascii_isalpha(*at)) {
-            char word[16];
-            size_t length = 0;
-            while (g_ascii_isalpha(at[length]))
-                length++;
-            (void)snprintf(word, sizeof word, "%.*s", (int)(length < 15 ? length : 15), at);
-            int month = find_month(word);
-            /* "3rd", "T00:00:00Z", "Monday" */
-            if (month && parts->month)
-                return false;
-            parts->month = month ? month : parts->month;
-            at += length;
-        } else {
-            at++;
-        }
-    }
-    return true;
-}
-
-static enum import_day read_numbers(const struct parts *parts, int dates, wf_date *day,
-                                    wf_date *other)
-{
-    const long *n = parts->numbers;
-    if (parts->digits[0] == 4)
-        return make_day(n[0], n[1], n[2], day) ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
-    bool month_first = make_day(n[2], n[0], n[1], day);
-    bool day_first = make_day(n[2], n[1], n[0], other);
-    if (parts->between == '.' || dates == IMPORT_DAY_FIRST) {
-        *day = *other;
-        return day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
-    }
-    if (dates == IMPORT_MONTH_FIRST)
-        return month_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
-    if (month_first && day_first && *day != *other)
-        return IMPORT_DAY_EITHER;
-    if (!month_first)
-        *day = *other;
-    return month_first || day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
-}
-
-enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other)
-{
-    struct parts parts;
-    *day = *other = 0;
-    if (!*text || strcmp(text, "-") == 0)
-        return IMPORT_DAY_NONE;
-    if (!split(text, &parts))
-        return IMPORT_DAY_WRONG;
-    if (parts.month && parts.count == 2) { /* "May 3, 2014", "3 May 2014", "2014 May 3" */
-        bool is_first = parts.digits[0] == 4;
-        return make_day(parts.numbers[!is_first], parts.month, parts.numbers[is_first], day)
-                   ? IMPORT_DAY_GOOD
-                   : IMPORT_DAY_WRONG;
-    }
-    /* A spreadsheet date without its format: days since the end of 1899.  Accepted for 1954 to 2119. */
-    if (parts.count == 1 && !parts.month && parts.digits[0] == 5 && parts.numbers[0] >= 20000 &&
-        parts.numbers[0] < 80000 && strlen(text) == 5) {
-        *day = (wf_date)parts.numbers[0] - 25569;
-        return IMPORT_DAY_GOOD;
-    }
-    return parts.count == 3 && !parts.month ? read_numbers(&parts, dates, day, other)
-                                            : IMPORT_DAY_WRONG;
 }

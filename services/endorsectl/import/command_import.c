@@ -39,6 +39,7 @@ static bool take_answers(const struct ctl *ctl, struct import_answers *answers)
 {
     int dates = take_choice(ctl, "--dates", "month-first", "day-first");
     answers->left_out = ctl_value(ctl, "--leave-out");
+    answers->sheet = ctl_value(ctl, "--sheet");
     answers->columns = take_all(ctl, "--column");
     answers->readings = take_all(ctl, "--read");
     answers->people = take_all(ctl, "--person");
@@ -84,24 +85,14 @@ static struct counts count(const struct import_list *list)
     return counts;
 }
 
-static const struct import_row *find_row(const struct import_list *list, unsigned number)
-{
-    for (guint i = 0; i < list->rows->len; i++) {
-        const struct import_row *row = import_row_at(list, i);
-        if (row->number == number)
-            return row;
-    }
-    return NULL;
-}
-
 static json_t *questions_of(const struct import_list *list)
 {
     json_t *all = json_array();
     for (guint i = 0; i < list->questions->len; i++) {
         const struct import_question *question =
             &g_array_index(list->questions, struct import_question, i);
-        const struct import_row *row = find_row(list, question->row);
-        if (row && !row->is_left_out)
+        const struct import_row *row = import_question_row(list, question);
+        if (row)
             (void)json_array_append_new(all, json_pack("{s:i,s:s,s:s,s:s,s:s}", "row",
                                                        (int)question->row, "name", row->name,
                                                        "question", question->code, "text",
@@ -164,6 +155,55 @@ static json_t *columns_of(const struct wf_table *table, const struct import_list
     return all;
 }
 
+static json_t *unused_of(struct import_list *list)
+{
+    json_t *all = json_array();
+    for (guint i = 0; i < list->remarks->len; i++)
+        (void)json_array_append_new(all,
+                                    json_string(import_remark_said(list, list->remarks->pdata[i])));
+    return all;
+}
+
+/* A new array.  Of the questions that one answer settles it has the first, with the rows of all. */
+static json_t *questions_once(const json_t *questions)
+{
+    json_t *all = json_array();
+    g_autoptr(GHashTable) seen =
+        g_hash_table_new_full(g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_array_unref);
+    for (size_t i = 0; i < json_array_size(questions); i++) {
+        json_t *question = json_array_get(questions, i);
+        const char *answer = wf_text_in(question, "answer");
+        unsigned row = (unsigned)wf_number_in(question, "row");
+        GArray *rows = g_hash_table_lookup(seen, answer);
+        if (!rows)
+            (void)json_array_append_new(all, json_copy(question));
+        if (!rows && g_str_has_prefix(answer, "--"))
+            (void)g_hash_table_insert(seen, (void *)(uintptr_t)answer,
+                                      rows = g_array_new(FALSE, FALSE, sizeof row));
+        if (rows && (!rows->len || g_array_index(rows, unsigned, rows->len - 1) != row))
+            g_array_append_val(rows, row);
+    }
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *question = json_array_get(all, i);
+        const GArray *rows = g_hash_table_lookup(seen, wf_text_in(question, "answer"));
+        g_autofree char *named = rows && rows->len > 1 ? import_rows_named(rows) : NULL;
+        if (named)
+            wf_put_text(question, "text",
+                        ctl_fill(TEXT_SAME_FOR_ROWS, {"text", wf_text_in(question, "text")},
+                                 {"rows", named}));
+    }
+    return all;
+}
+
+static void print_unused(const json_t *whole)
+{
+    const json_t *unused = json_object_get(whole, "unused");
+    if (wf_text_in(whole, "sheet")[0])
+        ctl_say(TEXT_SHEET_READ, {"sheet", wf_text_in(whole, "sheet")});
+    for (size_t i = 0; i < json_array_size(unused); i++)
+        (void)puts(json_string_value(json_array_get(unused, i)));
+}
+
 static void print_columns(const json_t *columns)
 {
     const char *meaning = NULL;
@@ -196,6 +236,7 @@ static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t
                     ctl_category_name(wf_text_in(row, "endorsement"), wf_text_in(row, "ageLine")));
     }
     print_columns(json_object_get(whole, "columns"));
+    print_unused(whole);
     (void)puts("");
     ctl_table(ctl, ready, TEXT_NONE_READY, people[kind]);
     for (size_t i = 0; i < json_array_size(ready); i++) {
@@ -206,8 +247,9 @@ static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t
                     {"note", ctl_format("%s%s%s", record, record[0] && note[0] ? " " : "", note)});
     }
     if (counts->unclear) {
+        json_auto_t *once = questions_once(json_object_get(whole, "questions"));
         (void)puts("");
-        ctl_table(ctl, json_object_get(whole, "questions"), "", questions);
+        ctl_table(ctl, once, "", questions);
     }
     if (counts->out) {
         (void)puts("");
@@ -276,6 +318,8 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
     if (ctl_business_time(run->ctl, &now, &run->error) || import_key_read(run) ||
         wf_table_read_file(run->ctl->words[0], &job->table, &run->error))
         return -1;
+    job->answers.book = book;
+    job->answers.policy = source.policy;
     job->answers.today =
         book ? wf_policy_local_date(book, source.policy, now) : wf_time_to_utc_date(now);
     if (!book && job->answers.kind == IMPORT_PAYMENTS)
@@ -308,6 +352,9 @@ static int tell_job(struct job *job)
         "imported", job->is_sent, "columns", columns_of(job->table, &job->list), "people",
         rows_of(&job->list, job->answers.kind, false), "questions", questions_of(&job->list),
         "leftOut", rows_of(&job->list, job->answers.kind, true));
+    wf_put(whole, "unused", unused_of(&job->list));
+    if (wf_table_sheets(job->table) > 1)
+        wf_put_text(whole, "sheet", wf_table_sheet(job->table, wf_table_chosen(job->table))->name);
     if (ctl->json) {
         ctl_json(whole);
     } else {

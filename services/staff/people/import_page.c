@@ -7,6 +7,8 @@
 #include "import_row_texts.def"
 #include "people_texts.def"
 
+enum { HEADING_MAX = 80, REMARKS_MAX = 100 };
+
 static const struct kind {
     const char *name, *label, *logged;
     const char *headings, *sample;
@@ -84,6 +86,8 @@ static const char *column_label(enum import_column column, enum import_kind kind
         IMPORT_COLUMNS(IMPORT_X)
 #undef IMPORT_X
     };
+    if (column == IMPORT_TITLE && kind == IMPORT_PAYMENTS)
+        return TEXT_COLUMN_REFERENCE;
     if (column == IMPORT_AMOUNT && kind == IMPORT_HOURS)
         return TEXT_KIND_HOURS;
     return column == IMPORT_UNTIL && kind != IMPORT_ENDORSEMENTS ? TEXT_COLUMN_END : labels[column];
@@ -93,33 +97,66 @@ static json_t *column_model(const struct trial *trial, enum import_column column
 {
     json_t *headings = json_array();
     int32_t chosen = trial->list.columns[column];
-    for (size_t place = 0; place < wf_table_cells(trial->table, trial->list.header); place++)
-        (void)json_array_append_new(
-            headings, json_pack("{s:i s:s s:b}", "place", (int)place, "heading",
-                                wf_table_cell(trial->table, trial->list.header, place), "is_chosen",
-                                (int32_t)place == chosen));
+    for (size_t place = 0; place < wf_table_cells(trial->table, trial->list.header); place++) {
+        const char *heading = wf_table_cell(trial->table, trial->list.header, place);
+        g_autofree char *start = g_utf8_substring(heading, 0, g_utf8_strlen(heading, HEADING_MAX));
+        (void)json_array_append_new(headings,
+                                    json_pack("{s:i s:s s:b}", "place", (int)place, "heading",
+                                              start, "is_chosen", (int32_t)place == chosen));
+    }
     return json_pack("{s:s s:s s:i s:o}", "meaning", import_column_meaning(column), "label",
                      column_label(column, trial->answers.kind), "chosen", chosen, "headings",
                      headings);
 }
 
+/* Adds "sheets" and "unused", as HTML. */
+static void add_what_is_unused(struct page *page, struct trial *trial, json_t *model)
+{
+    json_t *sheets = json_array(), *remarks = json_array();
+    size_t chosen = wf_table_chosen(trial->table),
+           count = trial->list.rows ? trial->list.remarks->len : 0;
+    for (size_t i = 0; i < wf_table_sheets(trial->table); i++) {
+        const struct wf_table_sheet *sheet = wf_table_sheet(trial->table, i);
+        if (i != chosen && (sheet->rows || sheet->fault))
+            (void)json_array_append_new(
+                sheets, json_pack("{s:s s:s*}", "name", sheet->name, "fault", sheet->fault));
+    }
+    for (size_t i = 0; i < MIN(count, REMARKS_MAX); i++)
+        (void)json_array_append_new(
+            remarks, json_string(import_remark_said(&trial->list, trial->list.remarks->pdata[i])));
+    json_t *part = page_keep(
+        page,
+        json_pack("{s:s s:b s:o s:b s:o s:s}", "sheet", wf_table_sheet(trial->table, chosen)->name,
+                  "has_sheets", json_array_size(sheets) > 0, "sheets", sheets, "has_remarks",
+                  count > 0, "remarks", remarks, "more",
+                  count > REMARKS_MAX ? page_format(page, "%zu", count - REMARKS_MAX) : ""));
+    wf_put_text(model, "sheets", page_render(page, "people_sheets.html", part));
+    wf_put_text(model, "unused", page_render(page, "people_unused.html", part));
+}
+
 /* What every step's form has. */
-static json_t *form_model(struct page *page, const struct trial *trial)
+static json_t *form_model(struct page *page, struct trial *trial)
 {
     const char *kind = kinds[trial->answers.kind].name;
     json_t *columns = json_array();
+    bool has_more = false;
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
-        if (import_column_is_of(column, trial->answers.kind))
-            (void)json_array_append_new(columns, column_model(trial, column));
+        if (!import_column_is_of(column, trial->answers.kind))
+            continue;
+        json_t *one = column_model(trial, column);
+        wf_put_flag(one, "opens_more", column > IMPORT_PROVIDER && !has_more);
+        has_more = column > IMPORT_PROVIDER;
+        (void)json_array_append_new(columns, one);
     }
     json_t *model = json_pack("{s:o s:s s:b}", "columns", columns, "kind", kind,
                               page_format(page, "is_%s", kind), true);
+    add_what_is_unused(page, trial, model);
     wf_put_text(model, "file_name", page_upload(page, "file").name);
     wf_put_text(model, "file", page_carry_upload(page, "file"));
     return model;
 }
 
-static void show_columns(struct page *page, const struct trial *trial)
+static void show_columns(struct page *page, struct trial *trial)
 {
     enum import_column missing = import_column_missing(&trial->list, trial->answers.kind);
     json_t *model = form_model(page, trial);
@@ -210,15 +247,16 @@ static void download_leftovers(struct page *page, const struct trial *trial)
     const char *refused = page_format(page, " %s ", page_field(page, "refused"));
     struct wf_sheet *sheet = wf_sheet_create(TEXT_LEFTOVERS);
     copy_row(sheet, trial, trial->list.header, TEXT_LEFTOVER_HEADING);
-    for (size_t i = 0; i < trial->list.rows->len; i++) {
+    for (size_t i = 0, copied = 0; i < trial->list.rows->len; i++) {
         const struct import_row *row = trial_row(trial, i);
-        if (strcmp(row->why, TEXT_OUT_HERE) == 0)
+        bool is_ready = import_has_part(row, IMPORT_PART_FACT);
+        if (strcmp(row->why, TEXT_OUT_HERE) == 0 || row->number == copied ||
+            (is_ready && !strstr(refused, page_format(page, " %u ", row->number))))
             continue;
-        if (!import_has_part(row, IMPORT_PART_FACT))
-            copy_row(sheet, trial, row->place,
-                     row->is_left_out ? row->why : first_question(trial, row));
-        else if (strstr(refused, page_format(page, " %u ", row->number)))
-            copy_row(sheet, trial, row->place, TEXT_OUT_REFUSED);
+        const char *why = is_ready ? TEXT_OUT_REFUSED : row->why;
+        copy_row(sheet, trial, row->place,
+                 is_ready || row->is_left_out ? why : first_question(trial, row));
+        copied = row->number;
     }
     people_download(page, "leftovers", &sheet);
 }

@@ -58,14 +58,23 @@ static void offer_choices(const struct asking *asking)
 static const char *ask_cell(const struct asking *asking)
 {
     const struct import_question *question = asking->question;
-    if (question->column == IMPORT_CATEGORY)
+    for (size_t i = 0; i < IMPORT_CHOICES_MAX && question->choices[i].name; i++)
+        offer(asking, question->choices[i].name, question->choices[i].value);
+    if (question->column == IMPORT_CATEGORY || question->column == IMPORT_CATEGORY_2)
         offer_endorsements(asking);
     for (enum import_topic topic = IMPORT_TRAINING;
          question->column == IMPORT_TOPIC && topic < IMPORT_TOPIC_COUNT; topic++)
         offer(asking, import_topic_name(topic), import_topic_name(topic));
-    if (json_array_size(asking->options) > 0 && question->cell[0] && asking->row->category >= 0)
-        return page_format(asking->page, "read %s", question->cell);
-    if (question->column == IMPORT_UNTIL && asking->trial->list.columns[IMPORT_UNTIL] < 0)
+    if (question->column == IMPORT_AGE_LINE) {
+        offer(asking, TEXT_INFANT, TEXT_INFANT);
+        offer(asking, TEXT_EARLY_CHILDHOOD, TEXT_EARLY_CHILDHOOD);
+    }
+    if (question->about && json_array_size(asking->options) > 0)
+        offer(asking, IMPORT_LEAVE_OUT, TEXT_LEAVE_OUT);
+    if (question->about)
+        return page_format(asking->page, "read %s", question->about);
+    if (strcmp(question->code, "day-missing") == 0 &&
+        (question->column == IMPORT_UNTIL || question->column == IMPORT_UNTIL_2))
         return "until";
     return page_format(asking->page, "cell %u %s", question->row,
                        import_column_meaning(question->column));
@@ -89,7 +98,7 @@ static const char *ask(const struct asking *asking)
     };
     const char *code = asking->question->code,
                *number = page_format(asking->page, "%u", asking->row->number);
-    if (asking->question->cell)
+    if (asking->question->cell || asking->question->about)
         return ask_cell(asking);
     for (size_t i = 0; i < G_N_ELEMENTS(choices); i++) {
         if (strcmp(choices[i].code, code) != 0)
@@ -124,14 +133,10 @@ static void add_question(struct asking *asking, json_t *questions)
     wf_put(questions, about,
            json_pack("{s:s s:s s:i s:s s:s s:s s:O s:b}", "about", about, "field",
                      trial_field(page, about), "row", (int)asking->row->number, "name",
-                     asking->row->name, "text", asking->question->text, "value",
-                     g_str_has_prefix(about, "cell ") ? cell : "", "options", asking->options,
-                     "is_choice", json_array_size(asking->options) > 0));
-}
-
-static int by_number(const void *number, const void *row)
-{
-    return (int)*(const unsigned *)number - (int)((const struct import_row *)row)->number;
+                     asking->row->name[0] ? asking->row->name : asking->row->email, "text",
+                     asking->question->text, "value", g_str_has_prefix(about, "cell ") ? cell : "",
+                     "options", asking->options, "is_choice",
+                     json_array_size(asking->options) > 0));
 }
 
 void trial_add_questions(struct page *page, const struct trial *trial, json_t *model)
@@ -143,9 +148,8 @@ void trial_add_questions(struct page *page, const struct trial *trial, json_t *m
     for (guint i = 0; list->questions && i < list->questions->len; i++) {
         struct asking asking = {
             page, trial, .question = &g_array_index(list->questions, struct import_question, i)};
-        asking.row = bsearch(&asking.question->row, list->rows->data, list->rows->len,
-                             sizeof *asking.row, by_number);
-        if (asking.row && !asking.row->is_left_out)
+        asking.row = import_question_row(list, asking.question);
+        if (asking.row)
             add_question(&asking, open);
     }
     json_object_foreach(open, about, value)

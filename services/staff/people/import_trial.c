@@ -59,12 +59,13 @@ static void read_answers(struct page *page, struct trial *trial)
             take_answer(trial, about, answer);
     }
     trial->answers.left_out = trial->left_out->str;
+    trial->answers.sheet = page_field(page, "sheet");
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         const char *typed =
             page_field(page, page_format(page, "column-%s", import_column_meaning(column)));
         gint64 place = -1;
         if (import_column_is_of(column, trial->answers.kind) &&
-            g_ascii_string_to_signed(typed, 10, -1, WF_TABLE_COLUMNS_MAX, &place, NULL))
+            g_ascii_string_to_signed(typed, 10, -1, WF_TABLE_COLUMNS_MAX - 1, &place, NULL))
             trial->answers.places = trial->places;
         trial->places[column] = (int32_t)place;
     }
@@ -121,7 +122,7 @@ const struct page_answer *trial_send(struct page *page, const struct trial *tria
                     &(struct page_call){.message = act.message,
                                         .to = page_format(page, "intake/%s/%s", act.kind, act.to),
                                         .payload = &act.payload.base,
-                                        .number = row->number,
+                                        .number = row->number | row->sibling << 25,
                                         .is_dry = is_dry,
                                         .is_optional = true});
 }
@@ -131,7 +132,11 @@ struct trial *trial_read(struct page *page, enum import_kind kind)
     if (page_stashed(page))
         return page_stashed(page);
     struct trial *trial = g_new0(struct trial, 1);
-    trial->answers = (struct import_answers){.kind = kind, .today = page->today};
+    trial->answers = (struct import_answers){.kind = kind,
+                                             .today = page->today,
+                                             .book = page->book,
+                                             .policy = page->policy,
+                                             .sheet = page_field(page, "other-sheet")};
     trial->answers.readings = trial->readings = g_ptr_array_new_with_free_func(g_free);
     trial->answers.cells = trial->cells = g_ptr_array_new_with_free_func(g_free);
     trial->answers.people = trial->people = g_ptr_array_new_with_free_func(g_free);
@@ -141,7 +146,8 @@ struct trial *trial_read(struct page *page, enum import_kind kind)
     trial->left_out = g_string_new(NULL);
     trial->given = json_object();
     page_stash(page, trial, free_trial);
-    read_answers(page, trial);
+    if (!trial->answers.sheet[0]) /* another sheet has other columns and rows */
+        read_answers(page, trial);
     name_import(page, trial);
     (void)read_file(page_upload(page, "file").bytes, trial);
     return trial;

@@ -1,0 +1,205 @@
+/* The endorsements that a cell names: by name, abbreviation, or old level, one or several. */
+#include "import_reading.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <string.h>
+
+enum { MENTOR = -1, INFANT = ENDORSE__V1__AGE_LINE__IMH, EARLY = ENDORSE__V1__AGE_LINE__ECMH };
+#define CATEGORY(symbol) ENDORSE__V1__CATEGORY__##symbol
+
+/* The first phrase that fits is taken.  Worker and Practitioner are Western Australia's names. */
+static const struct phrase {
+    const char *words;
+    enum {
+        NAME,
+        SHORT, /* can have I or EC in front */
+        LEVEL,
+        SPECIALTY, /* of a Mentor */
+        AGES,
+        MARK, /* ages too, but it usually follows the name */
+        PAST,
+        FILLER
+    } role;
+    int32_t value;
+} phrases[] = {
+    {"endorsed reflective supervisor|ers", NAME, CATEGORY(ERS)},
+    {"family reflective supervisor|reflective supervisor", NAME, CATEGORY(FRS)},
+    {"family associate|family worker", NAME, CATEGORY(FA)},
+    {"family specialist|family practitioner", NAME, CATEGORY(FS)},
+    {"mental health specialist|mental health practitioner|mh specialist", NAME, CATEGORY(MHS)},
+    {"clinical mentor", NAME, CATEGORY(MHM_C)},
+    {"policy mentor", NAME, CATEGORY(MHM_P)},
+    {"research faculty mentor", NAME, CATEGORY(MHM_RF)},
+    {"mental health mentor|mentor", NAME, MENTOR},
+    {"fa|fw", SHORT, CATEGORY(FA)},
+    {"fs|fp", SHORT, CATEGORY(FS)},
+    {"frs", SHORT, CATEGORY(FRS)},
+    {"mhs|mhp", SHORT, CATEGORY(MHS)},
+    {"mhmc", SHORT, CATEGORY(MHM_C)},
+    {"mhmp", SHORT, CATEGORY(MHM_P)},
+    {"mhmrf|mhmr|mhmf", SHORT, CATEGORY(MHM_RF)},
+    {"mhm", SHORT, MENTOR},
+    {"clinical|c", SPECIALTY, CATEGORY(MHM_C)},
+    {"policy|p", SPECIALTY, CATEGORY(MHM_P)},
+    {"research faculty|research|faculty|r f|rf|r|f", SPECIALTY, CATEGORY(MHM_RF)},
+    {"i ecmh e|iecmh e|i ecmh|iecmh", MARK, IMPORT_BOTH_AGES},
+    {"imh e|imhe|fimh e", MARK, INFANT},
+    {"ecmh e|ecmhe", MARK, EARLY},
+    {"infant|imh|0 3|0 to 3|birth to 3", AGES, INFANT},
+    {"early childhood|ecmh|ec|3 6|3 to 6|3 5", AGES, EARLY},
+    {"i|1", LEVEL, CATEGORY(FA)},
+    {"ii|2", LEVEL, CATEGORY(FS)},
+    {"iii|3", LEVEL, CATEGORY(MHS)},
+    {"iv|4", LEVEL, MENTOR},
+    {"formerly|previously|was|upgraded from", PAST, 0},
+    {"mental health|endorsement|endorsed|level|lvl|category|cat|and|as|an|ages|years", FILLER, 0},
+};
+
+/* How many bytes of `at` one of the phrases takes, with its space.  A long word may be plural. */
+static size_t take(const char *at, const char *list)
+{
+    for (size_t length = 0; *list; list += length + (list[length] == '|')) {
+        length = strcspn(list, "|");
+        if (strncmp(at, list, length) != 0)
+            continue;
+        size_t end = length + (length > 5 && at[length] == 's');
+        if (at[end] == ' ')
+            return end + 1;
+    }
+    return 0;
+}
+
+struct scan {
+    struct import_named *named;
+    int32_t ages; /* that wait for their name */
+};
+
+static void add(struct scan *scan, int32_t category, int32_t ages)
+{
+    struct import_named *named = scan->named;
+    named->conflicts |=
+        named->count == IMPORT_NAMED_MAX || (ages && scan->ages && ages != scan->ages);
+    if (named->count == IMPORT_NAMED_MAX)
+        return;
+    named->ages |= ages;
+    named->all[named->count].category = category;
+    named->all[named->count++].age_line = ages ? ages : scan->ages;
+    scan->ages = 0;
+}
+
+static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix)
+{
+    struct import_named *named = scan->named;
+    __auto_type last = named->count ? &named->all[named->count - 1] : NULL;
+    switch (phrase->role) {
+    case NAME:
+    case SHORT:
+    case LEVEL:
+        add(scan, phrase->value, prefix);
+        break;
+    case SPECIALTY:
+        if (!last || (last->category != MENTOR && last->category < CATEGORY(MHM_C)))
+            return false;
+        if (last->category == MENTOR)
+            last->category = phrase->value;
+        else
+            add(scan, phrase->value, last->age_line);
+        break;
+    case MARK:
+    case AGES:
+        named->ages |= phrase->value;
+        if (phrase->role == MARK && last && (!last->age_line || (last->age_line & phrase->value)))
+            last->age_line = last->age_line ? last->age_line : phrase->value;
+        else
+            scan->ages |= phrase->value;
+        break;
+    case PAST:
+        named->has_past = true;
+        break;
+    case FILLER:
+        break;
+    }
+    return true;
+}
+
+/* Returns how many bytes it took.  A number is a level only at the start or behind the word for one. */
+static size_t step(struct scan *scan, const char *words, const char *at)
+{
+    bool may_be_level =
+        at == words + 1 ||
+        (at - words >= 5 && (!strncmp(at - 4, "vel ", 4) || !strncmp(at - 4, "lvl ", 4) ||
+                             !strncmp(at - 4, "ory ", 4) || !strncmp(at - 4, "cat ", 4)));
+    size_t prefix = g_str_has_prefix(at, "ec") ? 2 : *at == 'i';
+    for (const struct phrase *phrase = phrases; phrase < phrases + G_N_ELEMENTS(phrases);
+         phrase++) {
+        size_t skipped = phrase->role == SHORT ? prefix : 0,
+               length = take(at + skipped, phrase->words);
+        if (length && (phrase->role != LEVEL || may_be_level) &&
+            apply(scan, phrase,
+                  skipped == 2   ? EARLY
+                  : skipped == 1 ? INFANT
+                                 : 0))
+            return skipped + length;
+    }
+    char *rest = scan->named->rest;
+    size_t length = strcspn(at, " "), had = strlen(rest);
+    if (had + length + 2 <= sizeof scan->named->rest)
+        (void)g_snprintf(rest + had, length + 2, "%s%.*s", had ? " " : "", (int)length, at);
+    else
+        scan->named->conflicts = true;
+    return length + 1;
+}
+
+/* "Level II: Infant Family Specialist (IFS)" names one endorsement three times. */
+static void merge(struct import_named *named)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < named->count; i++) {
+        __auto_type one = named->all[i];
+        size_t same = 0;
+        for (; same < count; same++) {
+            __auto_type other = named->all[same];
+            bool is_kin = one.category == other.category ||
+                          (MIN(one.category, other.category) == MENTOR &&
+                           MAX(one.category, other.category) >= CATEGORY(MHM_C));
+            if (is_kin && (!one.age_line || !other.age_line || one.age_line == other.age_line))
+                break;
+        }
+        if (same == count)
+            named->all[count++] = one;
+        named->all[same].category = MAX(one.category, named->all[same].category);
+        named->all[same].age_line |= one.age_line;
+    }
+    named->count = count;
+}
+
+void import_endorsements_read(const char *text, struct import_named *named)
+{
+    g_autofree char *words = import_words(text);
+    struct scan scan = {named, 0};
+    *named = (struct import_named){.conflicts = strlen(text) > 2 * sizeof named->rest};
+    for (const char *at = words + 1; *at && !named->has_past && !named->conflicts;)
+        at += step(&scan, words, at);
+    if (scan.ages && named->count) {
+        int32_t *last = &named->all[named->count - 1].age_line;
+        named->conflicts |= *last && *last != scan.ages;
+        *last = *last ? *last : scan.ages;
+    }
+    /* "IFS, ERS": one that does not say its ages has those of the rest of the cell. */
+    for (size_t i = 0; i < named->count; i++) {
+        if (!named->all[i].age_line && named->ages != IMPORT_BOTH_AGES)
+            named->all[i].age_line = named->ages;
+    }
+    merge(named);
+    /* "IFS or ECFS" is caught by its word, and "IFS?" here. */
+    named->conflicts |=
+        strchr(text, '?') || strchr(text, '*') || strchr(text, '>') || strstr(text, "→");
+}
+
+int32_t import_ages_read(const char *text)
+{
+    struct import_named named;
+    import_endorsements_read(text, &named);
+    return named.ages == IMPORT_BOTH_AGES ? 0 : named.ages;
+}

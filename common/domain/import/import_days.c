@@ -1,0 +1,352 @@
+/* Days and times as people and programs write them. */
+#include "import_reading.h"
+
+#include "wf_locale.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "import_reading_texts.def"
+#include "import_row_texts.def"
+
+enum { DAY_TEXT_MAX = 100 };
+
+/* ---- times ---- */
+
+struct clock {
+    const char *start; /* NULL if the text has no time */
+    const char *zone;  /* all that follows the time */
+    long minutes;
+};
+
+/* "3:05 PM", "T15:05:00.000Z" */
+static struct clock find_clock(const char *text)
+{
+    const char *colon = strchr(text, ':');
+    char *at = NULL;
+    if (!colon || colon == text || !g_ascii_isdigit(colon[-1]) ||
+        strspn(colon + 1, "0123456789") != 2)
+        return (struct clock){.zone = ""};
+    struct clock clock = {.start = colon - 1 - (colon - text > 1 && g_ascii_isdigit(colon[-2]))};
+    long hours = strtol(clock.start, NULL, 10), minutes = strtol(colon + 1, &at, 10);
+    at += strspn(at, ":.0123456789");
+    at += strspn(at, " ");
+    at += g_str_has_prefix(at, "\xe2\x80\xaf")
+              ? 3
+              : 0; /* the narrow space that some programs put before PM */
+    if (*at && strchr("aApP", *at) && g_ascii_tolower(at[1 + (at[1] == '.')]) == 'm') {
+        hours = hours % 12 + (g_ascii_tolower(*at) == 'p' ? 12 : 0);
+        at += at[1] == '.' ? 3 : 2;
+    }
+    clock.minutes = hours * 60 + minutes;
+    clock.zone = at + strspn(at, ". ");
+    return clock;
+}
+
+/* Minutes east of UTC, for "PST", "Z", "-05:00", or "GMT+0800 (its name)". */
+static bool read_zone(const char *zone, long *minutes)
+{
+    static const struct {
+        const char *names;
+        long minutes;
+    } zones[] = {{"|z|ut|utc|gmt", 0}, {"edt", -240},      {"est|cdt", -300}, {"cst|mdt", -360},
+                 {"mst|pdt", -420},    {"pst|akdt", -480}, {"akst", -540},    {"hst", -600},
+                 {"bst|cet", 60},      {"cest", 120},      {"awst", 480},     {"acst", 570},
+                 {"aest", 600},        {"acdt", 630},      {"aedt", 660}};
+    const char *sign = zone + strcspn(zone, "+-");
+    g_autofree char *name = g_ascii_strdown(zone, sign - zone);
+    bool is_utc = !*name || import_rank(name, zones[0].names);
+    if (*sign && is_utc && g_ascii_isdigit(sign[1]) && strspn(sign + 1, "0123456789") <= 4) {
+        char *end = NULL;
+        long number = strtol(sign + 1, &end, 10);
+        *minutes = end - sign > 3 ? number / 100 * 60 + number % 100 : number * 60;
+        if (end[0] == ':' && strspn(end + 1, "0123456789") == 2)
+            *minutes += strtol(end + 1, &end, 10);
+        *minutes *= *sign == '-' ? -1 : 1;
+        return labs(*minutes) <= 14 * 60 && (!*end || g_str_has_prefix(end, " ("));
+    }
+    for (size_t i = 0; !*sign && i < G_N_ELEMENTS(zones); i++) {
+        *minutes = zones[i].minutes;
+        if (import_rank(name, zones[i].names))
+            return true;
+    }
+    return false;
+}
+
+/* Moves a day to the association's own, if the text has a time with a zone.  `zone` is for a text without one, or "".
+ * Midnight in UTC is how programs write a day that has no time, so it stays.  Returns an unknown zone, or NULL. */
+static const char *localize(const struct import_answers *answers, const char *text,
+                            const char *zone, wf_date *day)
+{
+    struct clock clock = find_clock(text);
+    long offset = 0;
+    zone = *clock.zone ? clock.zone : zone;
+    if (!clock.start || !*zone)
+        return NULL;
+    if (!read_zone(zone, &offset) || !answers->policy)
+        return zone;
+    if (clock.minutes || offset)
+        *day = wf_policy_local_date(answers->book, answers->policy,
+                                    wf_time_from_utc_date(*day) +
+                                        (clock.minutes - offset) * WF_MINUTE);
+    return NULL;
+}
+
+/* ---- days ---- */
+
+static int find_month(const char *word)
+{
+    static const char *const months[] = {"january",   "february", "march",    "april",
+                                         "may",       "june",     "july",     "august",
+                                         "september", "october",  "november", "december"};
+    for (size_t i = 0; strlen(word) >= 3 && i < G_N_ELEMENTS(months); i++) {
+        if (g_str_has_prefix(months[i], word))
+            return (int)i + 1;
+    }
+    return 0;
+}
+
+/* A two-digit year means 1970 to 2069. */
+static bool make_day(long year, long month, long day, wf_date *date)
+{
+    char text[72];
+    if (year < 100)
+        year += year < 70 ? 2000 : 1900;
+    (void)snprintf(text, sizeof text, "%04ld-%02ld-%02ld", year, month, day);
+    return wf_date_parse(text, date);
+}
+
+struct parts {
+    long numbers[3];
+    size_t digits[3];
+    int count, month; /* 0: no name of a month */
+    char between;     /* the first sign between two numbers */
+};
+
+static bool take_word(const char *start, size_t length, struct parts *parts)
+{
+    g_autofree char *word = g_ascii_strdown(start, (gssize)length);
+    int month = find_month(word);
+    if (month && parts->month)
+        return false;
+    parts->month = month ? month : parts->month;
+    return month ||
+           import_rank(word,
+                       "st|nd|rd|th|t|of|at|mon|tue|tues|wed|thu|thur|thurs|fri|sat|sun|monday|"
+                       "tuesday|wednesday|thursday|friday|saturday|sunday");
+}
+
+/* False if the text is more than a date and a time: "12/31/2026 (lapsed)" is not just a day. */
+static bool split(const char *text, struct parts *parts)
+{
+    struct clock clock = find_clock(text);
+    long offset = 0;
+    *parts = (struct parts){0};
+    if (strlen(text) > DAY_TEXT_MAX || strpbrk(text, "?*") ||
+        (!read_zone(clock.zone, &offset) &&
+         (strlen(clock.zone) > 5 || clock.zone[strspn(clock.zone, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")])))
+        return false;
+    for (const char *at = text; *at && (!clock.start || at < clock.start);) {
+        size_t length = 0;
+        while (g_ascii_isalpha(at[length]))
+            length++;
+        if (length && !take_word(at, length, parts))
+            return false;
+        if (g_ascii_isdigit(*at)) {
+            if (parts->count == 3)
+                return false;
+            length = strspn(at, "0123456789");
+            parts->between = parts->count ? parts->between : at[length];
+            parts->numbers[parts->count] = strtol(at, NULL, 10);
+            parts->digits[parts->count++] = length;
+        }
+        at += length ? length : 1;
+    }
+    return true;
+}
+
+/* 12 for a year alone, 1 for a month and year, and *first is its first day.  Otherwise 0. */
+static int read_months(const char *text, wf_date *first)
+{
+    struct parts parts;
+    if (!split(text, &parts) || parts.count == 0 || parts.count + (parts.month > 0) > 2)
+        return 0;
+    bool is_year_last = parts.count == 2 && parts.digits[1] == 4;
+    long month = parts.count == 2 ? parts.numbers[!is_year_last] : parts.month;
+    if (parts.digits[is_year_last] != 4 || (parts.count == 2 && !month) ||
+        !make_day(parts.numbers[is_year_last], month ? month : 1, 1, first))
+        return 0;
+    return month ? 1 : 12;
+}
+
+static enum import_day read_numbers(const struct parts *parts, int dates, wf_date *day,
+                                    wf_date *other)
+{
+    const long *n = parts->numbers;
+    if (parts->digits[0] == 4)
+        return make_day(n[0], n[1], n[2], day) ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+    bool month_first = make_day(n[2], n[0], n[1], day);
+    bool day_first = make_day(n[2], n[1], n[0], other);
+    if (parts->between == '.' || dates == IMPORT_DAY_FIRST) {
+        *day = *other;
+        return day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+    }
+    if (dates == IMPORT_MONTH_FIRST)
+        return month_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+    if (month_first && day_first && *day != *other)
+        return IMPORT_DAY_EITHER;
+    if (!month_first)
+        *day = *other;
+    return month_first || day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+}
+
+enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other)
+{
+    struct parts parts;
+    *day = *other = 0;
+    if (!*text || strcmp(text, "-") == 0)
+        return IMPORT_DAY_NONE;
+    if (!split(text, &parts))
+        return IMPORT_DAY_WRONG;
+    if (parts.month && parts.count == 2) { /* "May 3, 2014", "3 May 2014", "2014 May 3" */
+        bool is_first = parts.digits[0] == 4;
+        return make_day(parts.numbers[!is_first], parts.month, parts.numbers[is_first], day)
+                   ? IMPORT_DAY_GOOD
+                   : IMPORT_DAY_WRONG;
+    }
+    /* A spreadsheet date without its format: days since the end of 1899.  Accepted for 1954 to 2119. */
+    if (parts.count == 1 && !parts.month && parts.digits[0] == 5 && parts.numbers[0] >= 20000 &&
+        parts.numbers[0] < 80000 && strlen(text) == 5) {
+        *day = (wf_date)parts.numbers[0] - 25569;
+        return IMPORT_DAY_GOOD;
+    }
+    return parts.count == 3 && !parts.month ? read_numbers(&parts, dates, day, other)
+                                            : IMPORT_DAY_WRONG;
+}
+
+/* ---- the days of a list ---- */
+
+/* A date that can be read only one way settles the order for all, unless another contradicts it. */
+void import_days_survey(struct import_reading *reading)
+{
+    static const enum import_column columns[] = {IMPORT_ENDORSED, IMPORT_DATE,
+                                                 IMPORT_UNTIL,    IMPORT_ENDORSED_2,
+                                                 IMPORT_UNTIL_2,  IMPORT_MEMBER_UNTIL};
+    bool seen[3] = {false};
+    for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++)
+        for (size_t i = 0; i < G_N_ELEMENTS(columns); i++) {
+            const char *text = import_cell(reading, row, columns[i]);
+            wf_date day = 0, other = 0;
+            if (!*text || strspn(text, "0123456789") == 4)
+                continue;
+            bool is_month_first =
+                import_day_read(text, IMPORT_MONTH_FIRST, &day, &other) == IMPORT_DAY_GOOD;
+            bool is_day_first =
+                import_day_read(text, IMPORT_DAY_FIRST, &day, &other) == IMPORT_DAY_GOOD;
+            if (is_month_first != is_day_first)
+                seen[is_month_first ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST] = true;
+        }
+    reading->dates = reading->answers->dates;
+    if (reading->dates == IMPORT_DATES_UNKNOWN &&
+        seen[IMPORT_MONTH_FIRST] != seen[IMPORT_DAY_FIRST])
+        reading->dates = seen[IMPORT_MONTH_FIRST] ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST;
+}
+
+static const char *date_name(const struct import_reading *reading, enum import_column column)
+{
+    bool is_end = column == IMPORT_UNTIL || column == IMPORT_UNTIL_2;
+    if (column == IMPORT_MEMBER_UNTIL)
+        return TEXT_MEMBERSHIP_DATE;
+    if (reading->answers->kind == IMPORT_ENDORSEMENTS)
+        return is_end ? TEXT_RENEWAL_DATE : TEXT_ENDORSED_DATE;
+    return is_end ? TEXT_END_DATE : TEXT_PLAIN_DATE;
+}
+
+/* The zone can be in the cell, in a column of its own, or in the heading. */
+static void take_zone(const struct import_reading *reading, struct import_row *row,
+                      enum import_column column, wf_date *day)
+{
+    const char *text = import_cell(reading, row->place, column),
+               *zone = import_cell(reading, row->place, IMPORT_ZONE);
+    const char *time = strchr(text, ':') ? text : import_cell(reading, row->place, IMPORT_TIME);
+    if (!*time)
+        return;
+    g_autofree char *heading = import_words(import_heading(reading, column));
+    zone = localize(reading->answers, time,
+                    !*zone && import_has_any(heading, "utc|gmt") ? "UTC" : zone, day);
+    if (!zone)
+        return;
+    zone = import_short(reading->list, zone, 40);
+    (void)import_confirm(reading, row, "zone-unknown",
+                         import_say(reading->list, "zone {{zone}}", {"zone", zone}),
+                         import_say(reading->list, TEXT_UNKNOWN_ZONE, {"zone", zone}));
+}
+
+/* "2019" and "May 2019" get one question for the column. */
+static bool read_part_of_day(const struct import_reading *reading, struct import_row *row,
+                             enum import_column column, wf_date *day)
+{
+    const char *text = import_cell(reading, row->place, column);
+    int months = read_months(text, day);
+    if (!months)
+        return false;
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "no-such-day",
+            .about = import_form(reading, import_heading(reading, column),
+                                 months > 1 ? "year" : "month"),
+            .text = import_say(reading->list, months > 1 ? TEXT_ONLY_YEAR : TEXT_ONLY_MONTH,
+                               {"column", date_name(reading, column)}, {"text", text}),
+            .choices = {{"first-day", TEXT_FIRST_DAY}, {"last-day", TEXT_LAST_DAY}}});
+    if (g_strcmp0(answer, "last-day") == 0)
+        *day = wf_date_add_months(*day, months) - 1;
+    return true;
+}
+
+/* Words in place of a last day, such as "Lifetime", mean the same in every row.  A first day is each person's own. */
+void import_day_cell(const struct import_reading *reading, struct import_row *row,
+                     enum import_column column, wf_date *day)
+{
+    const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
+    const char *what = date_name(reading, column), *about = NULL;
+    bool is_end = column == IMPORT_UNTIL || column == IMPORT_UNTIL_2;
+    wf_date other = 0;
+    if ((is_end || column == IMPORT_MEMBER_UNTIL) && *text && strcmp(text, "-") != 0 &&
+        !strpbrk(text, "0123456789"))
+        about = import_form(reading, import_heading(reading, column), text);
+    const char *meant = about ? import_meant(reading, about) : NULL;
+    if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
+        import_leave_out(row, TEXT_OUT_ASKED);
+    switch (import_day_read(meant ? meant : text, reading->dates, day, &other)) {
+    case IMPORT_DAY_GOOD:
+        take_zone(reading, row, column, day);
+        break;
+    case IMPORT_DAY_EITHER:
+        import_list_ask(reading->list, row, "month-or-day-first",
+                        "--dates month-first (or day-first)",
+                        import_say(reading->list, TEXT_WHICH_DATE, {"column", what},
+                                   {"text", meant ? meant : text}, {"first", wf_day("en-US", *day)},
+                                   {"second", wf_day("en-US", other)}));
+        break;
+    case IMPORT_DAY_NONE:
+        *day = is_end ? reading->answers->until : 0;
+        if (!*day)
+            import_ask_cell(reading, row, column, "day-missing",
+                            is_end ? "--renewed-until YYYY-MM-DD"
+                                   : import_correct_or_skip(reading, row),
+                            import_say(reading->list, TEXT_NO_DATE, {"column", what}));
+        break;
+    case IMPORT_DAY_WRONG:
+        if (read_part_of_day(reading, row, column, day))
+            break;
+        import_ask_cell(
+            reading, row, column, "no-such-day",
+            about ? import_say(reading->list, "--read \"{{about}}=YYYY-MM-DD\"", {"about", about})
+                  : import_correct_or_skip(reading, row),
+            import_say(reading->list, TEXT_BAD_DATE, {"column", what}, {"text", text}));
+        import_last_question(reading->list)->about = about;
+        break;
+    }
+}

@@ -1,0 +1,283 @@
+/* A row of a list of endorsed people. */
+#include "import_reading.h"
+
+#include "wf_category_names.h"
+#include "wf_validate.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "import_reading_texts.def"
+#include "import_row_texts.def"
+
+/* ---- who is who ---- */
+
+static const char *person_key(const struct import_reading *reading, const struct import_row *row)
+{
+    g_autofree char *name = import_name_key(row->name), *email = g_ascii_strdown(row->email, -1),
+                    *key = g_strconcat(email, name, NULL);
+    return *row->given_id ? row->given_id : g_string_chunk_insert_const(reading->list->texts, key);
+}
+
+static void judge_contact(const struct import_reading *reading, struct import_row *row)
+{
+    if (*row->given_id && !wf_id_is_valid(row->given_id))
+        import_ask_cell(reading, row, IMPORT_ID, "id-invalid", TEXT_CORRECT_CELL,
+                        import_say(reading->list, TEXT_BAD_ID,
+                                   {"text", import_short(reading->list, row->given_id, 200)}));
+    if (*row->email && !wf_email_is_valid(row->email))
+        import_ask_cell(reading, row, IMPORT_EMAIL, "email-invalid", TEXT_CORRECT_CELL,
+                        import_say(reading->list, TEXT_BAD_EMAIL,
+                                   {"text", import_short(reading->list, row->email, 200)}));
+}
+
+static void judge_twice(struct import_reading *reading, struct import_row *row)
+{
+    char leave[80];
+    g_autofree char *key =
+        g_strdup_printf("%d.%d.%s", row->category, row->age_line, person_key(reading, row));
+    size_t before = GPOINTER_TO_SIZE(g_hash_table_lookup(reading->persons, key));
+    if (!before) {
+        (void)g_hash_table_insert(reading->persons, g_strdup(key),
+                                  GSIZE_TO_POINTER(reading->list->rows->len + 1));
+        return;
+    }
+    const struct import_row *first = import_row_at(reading->list, before - 1);
+    (void)snprintf(leave, sizeof leave, "--leave-out %u (or %u)", row->number, first->number);
+    row->same_as = first->number;
+    if (first->endorsed == row->endorsed && first->until == row->until &&
+        first->standing == row->standing)
+        import_leave_out(row, TEXT_OUT_REPEATED);
+    else
+        import_list_ask(reading->list, row, "twice", leave,
+                        import_say(reading->list, TEXT_TWICE, {"row", wf_number(first->number)}));
+}
+
+/* An address that two names share: two people, or one whose name was written twice? */
+static void judge_address(struct import_reading *reading, struct import_row *row)
+{
+    char email[260];
+    if (!*row->email || *row->given_id || row->is_left_out)
+        return;
+    import_plain(row->email, email, sizeof email);
+    const char *name = g_hash_table_lookup(reading->emails, email);
+    if (!name) {
+        (void)g_hash_table_insert(reading->emails, g_strdup(email), (gpointer)(uintptr_t)row->name);
+        return;
+    }
+    g_autofree char *one = import_name_key(name), *other = import_name_key(row->name);
+    if (strcmp(one, other) == 0) {
+        char whole[2][200];
+        import_plain(name, whole[0], sizeof whole[0]);
+        import_plain(row->name, whole[1], sizeof whole[1]);
+        row->name = strcmp(whole[0], whole[1]) != 0
+                        ? name
+                        : row->name; /* other letters would make another ID */
+        return;
+    }
+    const char *answer = import_row_answer(reading->answers->sharings, row->number);
+    if (reading->answers->shared == IMPORT_SHARED_TWO || g_strcmp0(answer, "two") == 0)
+        return;
+    if (reading->answers->shared == IMPORT_SHARED_ONE || g_strcmp0(answer, "one") == 0)
+        row->name = name;
+    else
+        import_list_ask(reading->list, row, "address-shared", "--shared-address one (or two)",
+                        import_say(reading->list, TEXT_SHARED,
+                                   {"name", import_short(reading->list, name, 200)}));
+}
+
+/* ---- endorsements ---- */
+
+/* Where one endorsement of a row is written. */
+struct source {
+    enum import_column category, endorsed, until;
+};
+
+static const char *read_option(const struct import_reading *reading, const char *text,
+                               const char *example)
+{
+    return import_say(reading->list, "--read \"{{text}}={{example}}", {"text", text},
+                      {"example", example});
+}
+
+/* If the cell seems to name several endorsements, all of them together are one of the choices. */
+static void ask_endorsement(const struct import_reading *reading, struct import_row *row,
+                            enum import_column column, const struct import_named *named)
+{
+    const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
+    g_autoptr(GString) all = g_string_new(NULL);
+    size_t count = 0;
+    import_ask_cell(reading, row, column, "endorsement-unknown",
+                    read_option(reading, text, "IFA\" (or IFS, IMHS, ...)"),
+                    *text ? import_say(reading->list, TEXT_WHICH_ENDORSEMENT, {"text", text})
+                          : TEXT_NO_ENDORSEMENT);
+    for (size_t i = 0; i < named->count; i++) {
+        for (int32_t ages = 1; ages < WF_AGE_LINES && named->all[i].category > 0; ages++) {
+            if (named->all[i].age_line & ages)
+                g_string_append_printf(all, "%s%s", count++ ? ", " : "",
+                                       wf_category_short(named->all[i].category, ages));
+        }
+    }
+    struct import_question *question = import_last_question(reading->list);
+    const char *both = g_string_chunk_insert_const(reading->list->texts, all->str);
+    question->about = *text ? text : NULL;
+    if (count > 1)
+        question->choices[0] =
+            (struct wf_value){both, import_say(reading->list, TEXT_ALL_OF, {"endorsements", both})};
+}
+
+/* Leaves `named` empty if the cell is in question. */
+static void read_endorsements(const struct import_reading *reading, struct import_row *row,
+                              enum import_column column, struct import_named *named)
+{
+    const char *text = import_cell(reading, row->place, column),
+               *heading = import_heading(reading, column);
+    const char *meant = import_meant(reading, import_short(reading->list, text, 200));
+    import_endorsements_read(text, named);
+    int32_t written = import_ages_read(text);
+    if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
+        import_leave_out(row, TEXT_OUT_ASKED);
+    if (meant)
+        import_endorsements_read(meant, named);
+    bool is_status = named->count <= 1 && import_is_status(named->rest, IMPORT_ENDORSEMENTS);
+    bool is_clear = named->count > 0 && !named->conflicts && (!*named->rest || is_status);
+    if (is_status)
+        import_status_judge(reading, row, heading, import_short(reading->list, named->rest, 200));
+    if (named->has_past)
+        import_remark(reading->list, row->number, TEXT_UNUSED_PAST);
+    for (size_t i = 0; i < named->count; i++) {
+        is_clear &= named->all[i].age_line != IMPORT_BOTH_AGES;
+        named->all[i].age_line = named->all[i].age_line ? named->all[i].age_line : written;
+    }
+    if (!is_clear)
+        ask_endorsement(reading, row, column, named);
+    named->count = is_clear ? named->count : 0;
+}
+
+/* The cell's own words come first, then the column for ages, the heading, the section, and the answer. */
+static void read_ages(const struct import_reading *reading, struct import_row *row,
+                      enum import_column column)
+{
+    const char *cell = import_cell(reading, row->place, IMPORT_AGE_LINE);
+    int32_t listed = import_ages_read(cell);
+    if (!listed && (*cell == '0' || *cell == '3'))
+        listed = *cell == '0' ? ENDORSE__V1__AGE_LINE__IMH : ENDORSE__V1__AGE_LINE__ECMH;
+    if (*cell && (!listed || (row->age_line && row->age_line != listed))) {
+        if (!row->age_line || listed)
+            import_ask_cell(reading, row, IMPORT_AGE_LINE, "ages-unclear", TEXT_CORRECT_CELL,
+                            import_say(reading->list, TEXT_WHICH_AGES,
+                                       {"text", import_short(reading->list, cell, 80)}));
+        return;
+    }
+    const int32_t others[] = {listed, import_ages_read(import_heading(reading, column)),
+                              reading->section_ages, reading->answers->age_line};
+    for (size_t i = 0; i < G_N_ELEMENTS(others) && !row->age_line; i++)
+        row->age_line = others[i];
+    if (!row->age_line && row->category > 0)
+        import_list_ask(
+            reading->list, row, "which-ages", "--ages infant (or early-childhood)",
+            import_say(reading->list, TEXT_WHICH_AGES,
+                       {"text", import_short(reading->list,
+                                             import_cell(reading, row->place, column), 200)}));
+}
+
+/* Each Mentor can be of another kind, so the question is about one row.  The answer must not replace the rest of a
+ * cell that says more. */
+static void ask_mentor(const struct import_reading *reading, struct import_row *row,
+                       enum import_column column, bool is_alone)
+{
+    const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
+    const char *said = import_say(reading->list, TEXT_WHICH_MENTOR, {"text", text});
+    if (is_alone) {
+        import_ask_cell(reading, row, column, "which-mentor",
+                        read_option(reading, text, "IMHM-C\" (or -P, -RF)"), said);
+        return;
+    }
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){.code = "which-mentor",
+                                  .about = import_say(reading->list, "row {{row}} mentor",
+                                                      {"row", wf_number(row->number)}),
+                                  .text = said,
+                                  .choices = {{"MHM_C", TEXT_CLINICAL},
+                                              {"MHM_P", TEXT_POLICY},
+                                              {"MHM_RF", TEXT_RESEARCH}}});
+    row->category = answer ? wf_category_find(answer) : row->category;
+}
+
+static void judge_days(const struct import_reading *reading, struct import_row *row,
+                       const struct source *source)
+{
+    char until[WF_DATE_TEXT];
+    const char *leave = import_correct_or_skip(reading, row);
+    bool has_passed = row->until < reading->answers->today && row->standing == IMPORT_ACTIVE;
+    wf_date_format(row->until, until);
+    if (row->questions)
+        return; /* the open questions come first */
+    if (row->endorsed > reading->answers->today || row->endorsed < 3653 /* 1980 */)
+        import_ask_cell(reading, row, source->endorsed, "day-implausible", leave,
+                        row->endorsed < 3653 ? TEXT_TOO_EARLY : TEXT_IN_FUTURE);
+    else if (row->until <= row->endorsed)
+        import_ask_cell(reading, row, source->until, "days-reversed", leave,
+                        import_say(reading->list, TEXT_REVERSED, {"date", until}));
+    else if (has_passed && reading->answers->passed == IMPORT_PASSED_LEAVE)
+        import_leave_out(row, TEXT_OUT_PASSED);
+    else if (has_passed && !reading->answers->passed)
+        import_list_ask(reading->list, row, "day-passed", "--passed import (or leave-out)",
+                        import_say(reading->list, TEXT_PASSED, {"date", until}));
+}
+
+/* Adds a row for each endorsement in the cell, all with the same number. */
+static void add_endorsements(struct import_reading *reading, struct import_row row,
+                             struct source source)
+{
+    struct import_named named;
+    read_endorsements(reading, &row, source.category, &named);
+    import_day_cell(reading, &row, source.endorsed, &row.endorsed);
+    import_day_cell(reading, &row, source.until, &row.until);
+    judge_days(reading, &row, &source);
+    if (named.count > 1)
+        import_remark(reading->list, row.number, TEXT_SAME_DATES);
+    for (size_t i = 0; i < (row.is_left_out ? 1 : MAX(named.count, 1)); i++) {
+        struct import_row one = row;
+        if (named.count) {
+            one.category = named.all[i].category;
+            one.age_line = named.all[i].age_line;
+            read_ages(reading, &one, source.category);
+        }
+        if (one.category < 0)
+            ask_mentor(reading, &one, source.category, named.count == 1 && !*named.rest);
+        if (!one.is_left_out && one.category > 0)
+            judge_twice(reading, &one);
+        const GArray *rows = reading->list->rows;
+        const struct import_row *before =
+            rows->len ? import_row_at(reading->list, rows->len - 1) : NULL;
+        one.sibling = before && before->number == one.number ? before->sibling + 1 : 0;
+        g_array_append_val(reading->list->rows, one);
+    }
+}
+
+void import_endorsed_read(struct import_reading *reading, struct import_row *row)
+{
+    bool has_second = import_filled(reading, row, IMPORT_CATEGORY_2)[0] != '\0';
+    import_status_read(reading, row);
+    judge_contact(reading, row);
+    judge_address(reading, row);
+    if (*import_filled(reading, row, IMPORT_MEMBER_UNTIL))
+        import_day_cell(reading, row, IMPORT_MEMBER_UNTIL, &row->member_until);
+    if (!has_second || *import_filled(reading, row, IMPORT_CATEGORY))
+        add_endorsements(reading, *row,
+                         (struct source){IMPORT_CATEGORY, IMPORT_ENDORSED, IMPORT_UNTIL});
+    if (!has_second)
+        return;
+    bool has_own_day = reading->list->columns[IMPORT_ENDORSED_2] >= 0;
+    if (!has_own_day && *import_filled(reading, row, IMPORT_CATEGORY))
+        import_remark(reading->list, row->number, TEXT_SAME_DATES);
+    add_endorsements(reading, *row,
+                     (struct source){IMPORT_CATEGORY_2,
+                                     has_own_day ? IMPORT_ENDORSED_2 : IMPORT_ENDORSED,
+                                     reading->list->columns[IMPORT_UNTIL_2] >= 0 ? IMPORT_UNTIL_2
+                                                                                 : IMPORT_UNTIL});
+}

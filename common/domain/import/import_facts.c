@@ -1,0 +1,94 @@
+/* A row of a list of memberships, payments, or hours. */
+#include "import_reading.h"
+
+#include "import_reading_texts.def"
+#include "import_row_texts.def"
+
+static void read_period(const struct import_reading *reading, struct import_row *row)
+{
+    unsigned before = row->questions;
+    import_day_cell(reading, row, IMPORT_DATE, &row->on);
+    row->until = row->on;
+    if (*import_cell(reading, row->place, IMPORT_UNTIL))
+        import_day_cell(reading, row, IMPORT_UNTIL, &row->until);
+    if (row->questions == before && row->until < row->on)
+        import_ask_cell(reading, row, IMPORT_UNTIL, "days-reversed", TEXT_CORRECT_CELL,
+                        TEXT_FACT_REVERSED);
+    if (row->questions == before && row->until > reading->answers->today)
+        import_ask_cell(reading, row,
+                        row->on > reading->answers->today ? IMPORT_DATE : IMPORT_UNTIL,
+                        "day-implausible", TEXT_CORRECT_CELL, TEXT_FACT_IN_FUTURE);
+}
+
+/* An attendance list has no column for the kind, so one answer is for all its rows. */
+static void read_topic(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text =
+        import_short(reading->list, import_cell(reading, row->place, IMPORT_TOPIC), 200);
+    const char *about = *text ? text : "kind of hours", *meant = import_meant(reading, about);
+    row->topic = import_topic_read(meant ? meant : text);
+    if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
+        import_leave_out(row, TEXT_OUT_ASKED);
+    if (!row->topic) {
+        import_ask_cell(reading, row, IMPORT_TOPIC, "topic-unknown",
+                        import_say(reading->list,
+                                   "--read \"{{about}}=Training\" (or RSC, DEI, leave-out, ...)",
+                                   {"about", about}),
+                        import_say(reading->list, TEXT_BAD_TOPIC, {"text", text}));
+        import_last_question(reading->list)->about = about;
+    }
+    if (row->topic >= IMPORT_SUPERVISION)
+        row->provider = import_cell(reading, row->place, IMPORT_PROVIDER);
+    else if (row->topic && *import_cell(reading, row->place, IMPORT_PROVIDER))
+        import_remark(reading->list, row->number, TEXT_UNUSED_PROVIDER);
+}
+
+static void read_hours(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_cell(reading, row->place, IMPORT_AMOUNT);
+    g_autofree char *heading = import_words(import_heading(reading, IMPORT_AMOUNT));
+    row->hundredths = import_duration(text, import_has_any(heading, "minutes|min|mins"));
+    if (!row->hundredths)
+        import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
+                        import_say(reading->list, TEXT_BAD_NUMBER,
+                                   {"text", import_short(reading->list, text, 200)}));
+    read_topic(reading, row);
+}
+
+/* A membership program exports its other contacts too. */
+static void read_membership(const struct import_reading *reading, struct import_row *row)
+{
+    if (!*import_cell(reading, row->place, IMPORT_UNTIL) && !reading->answers->until)
+        import_leave_out(row, TEXT_OUT_NO_MEMBER);
+    else
+        import_day_cell(reading, row, IMPORT_UNTIL, &row->until);
+}
+
+/* Two rows with the same facts both count if any cell differs, such as the title of a training. */
+static void judge_repeat(struct import_reading *reading, struct import_row *row)
+{
+    GString *cells = g_string_new(NULL);
+    for (size_t i = 0; i < wf_table_cells(reading->table, row->place); i++)
+        (void)g_string_append(g_string_append_c(cells, '\t'),
+                              wf_table_cell(reading->table, row->place, i));
+    if (!g_hash_table_insert(reading->persons, g_string_free(cells, FALSE), NULL))
+        import_leave_out(row, TEXT_OUT_REPEATED);
+}
+
+void import_fact_read(struct import_reading *reading, struct import_row *row)
+{
+    enum import_kind kind = reading->answers->kind;
+    row->title = import_cell(reading, row->place, IMPORT_TITLE);
+    if (kind == IMPORT_MEMBERSHIPS)
+        read_membership(reading, row);
+    else
+        read_period(reading, row);
+    if (kind == IMPORT_PAYMENTS)
+        import_payment_read(reading, row);
+    if (kind == IMPORT_HOURS)
+        read_hours(reading, row);
+    import_status_read(reading, row);
+    if (!row->is_left_out)
+        judge_repeat(reading, row);
+    g_array_append_val(reading->list->rows, *row);
+}

@@ -1,0 +1,159 @@
+/* Whether a row of payments is money that came in, stayed, and was meant for a fee. */
+#include "import_reading.h"
+
+#include <string.h>
+
+#include "import_reading_texts.def"
+#include "import_row_texts.def"
+
+static const char *currency_of(const struct import_reading *reading)
+{
+    const struct import_answers *answers = reading->answers;
+    return answers->policy ? wf_policy_edition(answers->policy, answers->today)->currency : "USD";
+}
+
+/* "-25.00", "$-25", and an accountant's "(25.00)". */
+static bool is_negative(const char *amount)
+{
+    const char *sign = amount + strspn(amount, "USAD$ ");
+    return (*sign == '-' || *sign == '(' || g_str_has_prefix(sign, "−")) &&
+           strpbrk(sign, "123456789");
+}
+
+static bool is_zero(const char *amount)
+{
+    return strchr(amount, '0') && !amount[strspn(amount, "0.,$ ")];
+}
+
+/* PayPal lists a refund as a row of its own, and may still call the payment completed. */
+void import_payments_survey(struct import_reading *reading)
+{
+    const struct wf_table *table = reading->table;
+    for (size_t row = reading->list->header + 1; row < wf_table_rows(table); row++) {
+        if (!is_negative(import_cell(reading, row, IMPORT_AMOUNT)))
+            continue;
+        for (size_t place = 0; place < wf_table_cells(table, row); place++)
+            (void)g_hash_table_insert(reading->returns,
+                                      g_ascii_strdown(wf_table_cell(table, row, place), -1),
+                                      GUINT_TO_POINTER(wf_table_row_number(table, row)));
+    }
+}
+
+static void judge_returns(const struct import_reading *reading, struct import_row *row)
+{
+    static const enum import_column columns[] = {IMPORT_TITLE, IMPORT_EMAIL, IMPORT_NAME,
+                                                 IMPORT_LAST};
+    unsigned back = 0;
+    for (size_t i = 0; !back && i < G_N_ELEMENTS(columns); i++) {
+        g_autofree char *text = g_ascii_strdown(import_cell(reading, row->place, columns[i]), -1);
+        back = *text ? GPOINTER_TO_UINT(g_hash_table_lookup(reading->returns, text)) : 0;
+    }
+    if (back)
+        (void)import_confirm(
+            reading, row, "payment-returned",
+            import_say(reading->list, "row {{row}} returned", {"row", wf_number(row->number)}),
+            import_say(reading->list, TEXT_RETURNED, {"row", wf_number(back)}));
+}
+
+static void read_refund(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_cell(reading, row->place, IMPORT_REFUND),
+               *heading = import_heading(reading, IMPORT_REFUND);
+    g_autofree char *words = import_words(text);
+    int32_t back = import_hundredths(text + (*text == '-'));
+    if (!*text || strcmp(text, "-") == 0 || is_zero(text) ||
+        import_rank(words, "no|n|false|none|na"))
+        return;
+    const char *seen = import_say(reading->list, TEXT_COLUMN_SAYS, {"column", heading},
+                                  {"text", import_short(reading->list, text, 200)});
+    if ((back && back >= row->hundredths) || import_rank(words, "yes|y|true|refunded"))
+        import_leave_out(row, seen);
+    else
+        (void)import_confirm(reading, row, "refund-unclear", import_form(reading, heading, text),
+                             seen);
+}
+
+static void read_currency(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_cell(reading, row->place, IMPORT_CURRENCY);
+    if (!*text || strcmp(text, "$") == 0 || g_ascii_strcasecmp(text, currency_of(reading)) == 0)
+        return;
+    const char *seen = import_say(reading->list, TEXT_OTHER_CURRENCY,
+                                  {"text", import_short(reading->list, text, 40)},
+                                  {"currency", currency_of(reading)});
+    if (strlen(text) == 3 && !strchr(text, '$'))
+        import_leave_out(row, seen);
+    else
+        (void)import_confirm(reading, row, "currency-unclear",
+                             import_form(reading, import_heading(reading, IMPORT_CURRENCY), text),
+                             seen);
+}
+
+/* A text is taken only if it names one fee and nothing else: "Membership renewal" is a question. */
+static void read_purpose(const struct import_reading *reading, struct import_row *row)
+{
+    static const char *const fees[] = {"", "renewal|renewals|renew|renewing", "late",
+                                       "reinstatement|reinstate|reactivation", "application"};
+    const char *text = import_cell(reading, row->place, IMPORT_PURPOSE),
+               *heading = import_heading(reading, IMPORT_PURPOSE);
+    g_autofree char *words = import_words(text);
+    if (!*text ||
+        import_rank(words,
+                    "payment|check|cheque|cash|card|creditcard|websitepayment|generalpayment|"
+                    "mobilepayment|expresscheckoutpayment|charge"))
+        return;
+    const struct import_question question = {
+        .code = "purpose-unclear",
+        .about = import_form(reading, heading, text),
+        .text = import_say(reading->list, TEXT_WHICH_FEE,
+                           {"text", import_short(reading->list, text, 200)}),
+        .choices = {{"renewal", TEXT_FOR_RENEWAL},
+                    {"late", TEXT_FOR_LATE},
+                    {"reinstatement", TEXT_FOR_REINSTATEMENT},
+                    {"application", TEXT_FOR_APPLICATION}}};
+    bool is_other =
+        import_has_any(words, "conference|ticket|tickets|donation|gift|workshop|training|webinar|"
+                              "sponsor|sponsorship|book|shirt|membership|dues");
+    unsigned named = 0;
+    for (unsigned fee = IMPORT_FOR_RENEWAL; fee < G_N_ELEMENTS(fees); fee++) {
+        named += import_has_any(words, fees[fee]);
+        row->purpose = import_has_any(words, fees[fee]) ? (enum import_purpose)fee : row->purpose;
+    }
+    bool is_answered = import_meant(reading, question.about) != NULL;
+    if (named == 1 && !is_other && !is_answered)
+        return;
+    if (named == 0 && is_other && !is_answered && !import_has_any(words, "endorsement")) {
+        import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE,
+                                         {"text", import_short(reading->list, text, 200)}));
+        return;
+    }
+    const char *answer = import_choose(reading, row, &question);
+    for (unsigned fee = IMPORT_FOR_RENEWAL; answer && fee < G_N_ELEMENTS(fees); fee++)
+        row->purpose = import_rank(answer, fees[fee]) ? (enum import_purpose)fee : row->purpose;
+}
+
+/* The association's own currency may stand beside the number, as "USD" or "US$".  Any other makes it no amount. */
+static int32_t amount_of(const struct import_reading *reading, const char *text)
+{
+    const char *currency = currency_of(reading);
+    g_autoptr(GString) rest = g_string_new(text);
+    (void)g_string_replace(rest, currency, "", 1);
+    (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
+    return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
+}
+
+void import_payment_read(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_cell(reading, row->place, IMPORT_AMOUNT);
+    row->hundredths = amount_of(reading, text);
+    if (is_negative(text) || is_zero(text))
+        import_leave_out(row, is_zero(text) ? TEXT_OUT_NOTHING_PAID : TEXT_OUT_NEGATIVE);
+    else if (!row->hundredths)
+        import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
+                        import_say(reading->list, TEXT_BAD_NUMBER,
+                                   {"text", import_short(reading->list, text, 200)}));
+    read_currency(reading, row);
+    read_refund(reading, row);
+    read_purpose(reading, row);
+    judge_returns(reading, row);
+}

@@ -1,0 +1,143 @@
+/* import_reading.h - what the files that read a list share. */
+#ifndef IMPORT_READING_H
+#define IMPORT_READING_H
+
+#include "import_list.h"
+
+/* What is known of the whole list while its rows are read. */
+struct import_reading {
+    const struct wf_table *table;
+    const struct import_answers *answers;
+    struct import_list *list;
+    GHashTable *meanings, *corrections; /* the answers `readings` and `cells`, in lower case */
+    GHashTable *left_out;               /* row numbers */
+    GHashTable *persons; /* key of a person and endorsement -> struct import_row's place + 1 */
+    GHashTable *emails;  /* -> first name seen with it */
+    GHashTable *ids;     /* -> struct import_holders */
+    GHashTable *returns; /* a text in a row with a negative amount -> that row's number */
+    int dates;           /* the order of month and day, as answered or as other rows show */
+    bool is_last_first;  /* the heading or most names say "Sample, Blake" */
+    uint8_t watches[WF_TABLE_COLUMNS_MAX]; /* how import_status.c looks at each column */
+    bool needs_mark[2];  /* by status and paid: an empty cell there is not good enough */
+    const char *section; /* the heading that the row stands under, or NULL */
+    bool is_title;       /* the section is the whole list's title, which may mean anything */
+    int32_t section_ages;
+    bool is_said_active;  /* the row's own status column says so */
+    const char *addition; /* what follows the row's name, such as "(deceased)", or NULL */
+};
+struct import_holders {
+    const char *names[2];
+};
+
+/* ---- import_list.c ---- */
+/* With the answer, if the cell was corrected.  "" if there is no such column. */
+const char *import_cell(const struct import_reading *reading, size_t row,
+                        enum import_column column);
+const char *import_heading(const struct import_reading *reading, enum import_column column);
+/* The answer about a text, or NULL. */
+const char *import_meant(const struct import_reading *reading, const char *about);
+bool import_is_left_out(const struct import_reading *reading, unsigned row);
+/* "Memo: Invoice #" for "Invoice 1204": cells that differ only in numbers share a question. */
+const char *import_form(const struct import_reading *reading, const char *heading,
+                        const char *cell);
+/* Returns the answer if it is one of the choices.  Otherwise it asks, or leaves the row out if that is the answer,
+ * and returns NULL. */
+const char *import_choose(const struct import_reading *reading, struct import_row *row,
+                          const struct import_question *question);
+void import_ask_cell(const struct import_reading *reading, struct import_row *row,
+                     enum import_column column, const char *code, const char *option,
+                     const char *text);
+struct import_question *import_last_question(const struct import_list *list);
+/* The terminal's answer to a question about one cell. */
+const char *import_correct_or_skip(const struct import_reading *reading,
+                                   const struct import_row *row);
+
+/* ---- import_remarks.c ---- */
+/* On one line, and cut to `most` bytes.  Lives as long as the list. */
+const char *import_short(struct import_list *list, const char *text, size_t most);
+/* Notes what was not used in a row.  Rows with the same text share a remark; 0 is the whole list. */
+void import_remark(struct import_list *list, unsigned row, const char *text);
+/* The heading, or words for a column without one. */
+const char *import_column_title(const struct wf_table *table, struct import_list *list,
+                                size_t place);
+void import_remark_sheets_and_columns(const struct wf_table *table, struct import_list *list);
+
+/* ---- import_columns.c ---- */
+/* Chooses the sheet, and finds the header and what its columns hold. */
+int import_columns_find(struct wf_table *table, const struct import_answers *answers,
+                        struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- import_names.c ---- */
+void import_names_survey(struct import_reading *reading);
+/* Sets the row's name, and returns what the cell adds to it, such as "(deceased)", or NULL. */
+const char *import_name_read(const struct import_reading *reading, struct import_row *row);
+void import_name_judge(const struct import_reading *reading, struct import_row *row);
+/* The email address, the ID, and where the list has them, the phone number and mailing address. */
+void import_contact_read(const struct import_reading *reading, struct import_row *row);
+/* The cell, or "" with a remark for what people write where they have nothing, such as "n/a". */
+const char *import_filled(const struct import_reading *reading, const struct import_row *row,
+                          enum import_column column);
+void import_ids_survey(struct import_reading *reading);
+void import_id_judge(const struct import_reading *reading, struct import_row *row);
+/* A new text that is the same however a list spells the name. */
+char *import_name_key(const char *name);
+
+/* ---- import_status.c ---- */
+void import_status_survey(struct import_reading *reading);
+/* Whether the text has a word that puts a row in doubt, such as "pending". */
+bool import_has_alarm(const char *text, enum import_kind kind);
+/* Whether the text is nothing but a status, such as "Lapsed members". */
+bool import_is_status(const char *text, enum import_kind kind);
+/* A row that names no one may be the heading of those below. */
+void import_section_begin(struct import_reading *reading, const char *text);
+/* Reads all that bears on whether the row counts: its marks, section, status, and other cells. */
+void import_status_read(struct import_reading *reading, struct import_row *row);
+/* Takes a text that is a known status, and asks about any other. */
+void import_status_judge(const struct import_reading *reading, struct import_row *row,
+                         const char *heading, const char *text);
+/* Asks whether to import the row, and returns true once that is the answer. */
+bool import_confirm(const struct import_reading *reading, struct import_row *row, const char *code,
+                    const char *about, const char *text);
+
+/* ---- import_payments.c ---- */
+void import_payments_survey(struct import_reading *reading);
+/* The amount, and whether it was received, kept, and meant for a fee. */
+void import_payment_read(const struct import_reading *reading, struct import_row *row);
+
+/* ---- import_categories.c ---- */
+enum { IMPORT_NAMED_MAX = 6, IMPORT_BOTH_AGES = 3 };
+struct import_named {
+    struct {
+        int32_t category, age_line; /* 0 where the text does not say; -1: a Mentor, but not which */
+    } all[IMPORT_NAMED_MAX];
+    size_t count;
+    int32_t ages;   /* all that the text names, as bits */
+    bool has_past;  /* it goes on with "formerly" */
+    bool conflicts; /* "IFS (ECMH-E)" */
+    char rest[200]; /* the words that are not understood */
+};
+void import_endorsements_read(const char *text, struct import_named *named);
+/* The one age line that a heading or a cell names, or 0. */
+int32_t import_ages_read(const char *text);
+
+/* ---- import_days.c ---- */
+void import_days_survey(struct import_reading *reading);
+/* Reads the day in a cell, or asks. */
+void import_day_cell(const struct import_reading *reading, struct import_row *row,
+                     enum import_column column, wf_date *day);
+
+/* ---- import_endorsed.c and import_facts.c: each adds the row to the list ---- */
+void import_endorsed_read(struct import_reading *reading, struct import_row *row);
+void import_fact_read(struct import_reading *reading, struct import_row *row);
+
+/* ---- import_words.c ---- */
+/* A new text of lower-case words, with a space on both sides of each: "E-mail (work)" -> " e mail work ". */
+char *import_words(const char *text);
+/* The place from 1 of the words, without their spaces, in "one|twowords|three", or 0. */
+unsigned import_rank(const char *words, const char *phrases);
+/* Whether any of "one|two words" is among the words. */
+bool import_has_any(const char *words, const char *phrases);
+/* "1.5", "1:30", "90 min", "2 hrs", and "1 1/2" in hundredths of an hour, or 0.  A bare number can be minutes. */
+int32_t import_duration(const char *text, bool is_minutes);
+
+#endif

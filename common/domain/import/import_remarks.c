@@ -1,0 +1,104 @@
+/* What a list has that the import does not use.  The trial shows all of it, so that nothing is ignored in silence. */
+#include "import_reading.h"
+
+#include <string.h>
+
+#include "import_reading_texts.def"
+
+const char *import_short(struct import_list *list, const char *text, size_t most)
+{
+    const char *end = text;
+    (void)g_utf8_validate_len(text, strnlen(text, most), &end);
+    g_autofree char *line = g_strdup_printf("%.*s%s", (int)(end - text), text, *end ? "…" : "");
+    return g_string_chunk_insert_const(list->texts, g_strdelimit(line, "\r\n\t", ' '));
+}
+
+void import_remark(struct import_list *list, unsigned row, const char *text)
+{
+    struct import_remark *remark = g_hash_table_lookup(list->remarked, text);
+    if (!remark) {
+        remark = g_new0(struct import_remark, 1);
+        remark->text = g_string_chunk_insert_const(list->texts, text);
+        remark->rows = g_array_new(FALSE, FALSE, sizeof row);
+        g_ptr_array_add(list->remarks, remark);
+        (void)g_hash_table_insert(list->remarked, (void *)(uintptr_t)remark->text, remark);
+    }
+    if (row &&
+        (!remark->rows->len || g_array_index(remark->rows, unsigned, remark->rows->len - 1) != row))
+        g_array_append_val(remark->rows, row);
+}
+
+char *import_rows_named(const GArray *numbers)
+{
+    const unsigned *rows = (const unsigned *)(void *)numbers->data;
+    GString *text = g_string_new(NULL);
+    for (guint first = 0, last = 0; first < numbers->len; first = ++last) {
+        while (last + 1 < numbers->len && rows[last + 1] == rows[last] + 1)
+            last++;
+        g_string_append_printf(text, "%s%u", first ? ", " : "", rows[first]);
+        if (last > first)
+            g_string_append_printf(text, "–%u", rows[last]);
+    }
+    return g_string_free(text, FALSE);
+}
+
+const char *import_remark_said(struct import_list *list, const struct import_remark *remark)
+{
+    g_autofree char *rows = import_rows_named(remark->rows);
+    if (!*rows)
+        return remark->text;
+    return import_say(list, remark->rows->len > 1 ? TEXT_ABOUT_ROWS : TEXT_ABOUT_ROW,
+                      {"rows", rows}, {"text", remark->text});
+}
+
+const char *import_column_title(const struct wf_table *table, struct import_list *list,
+                                size_t place)
+{
+    const char *heading = wf_table_cell(table, list->header, place);
+    const char letters[] = {(char)('A' + place / 26 - 1), (char)('A' + place % 26), '\0'};
+    return *heading ? import_short(list, heading, 80)
+                    : import_say(list, TEXT_NO_HEADING, {"letter", letters + (place < 26)});
+}
+
+static void remark_sheets(const struct wf_table *table, struct import_list *list)
+{
+    for (size_t i = 0; i < wf_table_sheets(table); i++) {
+        const struct wf_table_sheet *sheet = wf_table_sheet(table, i);
+        if (i == wf_table_chosen(table) && sheet->has_comments)
+            import_remark(list, 0, TEXT_UNUSED_COMMENTS);
+        if (i != wf_table_chosen(table) && sheet->fault)
+            import_remark(
+                list, 0,
+                import_say(list, TEXT_SHEET_FAULT, {"sheet", sheet->name}, {"why", sheet->fault}));
+        else if (i != wf_table_chosen(table) && sheet->rows)
+            import_remark(
+                list, 0,
+                import_say(list, sheet->is_hidden ? TEXT_UNUSED_HIDDEN_SHEET : TEXT_UNUSED_SHEET,
+                           {"sheet", sheet->name},
+                           {"rows", wf_counted(sheet->rows, "row", "rows")}));
+    }
+}
+
+void import_remark_sheets_and_columns(const struct wf_table *table, struct import_list *list)
+{
+    bool is_unused[WF_TABLE_COLUMNS_MAX + 1] = {false};
+    g_autoptr(GString) titles = g_string_new(NULL);
+    remark_sheets(table, list);
+    for (size_t row = list->header; row < wf_table_rows(table); row++) {
+        for (size_t place = 0; place < wf_table_cells(table, row); place++)
+            is_unused[place] |= *wf_table_cell(table, row, place) != '\0';
+    }
+    for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) {
+        if (list->columns[column] >= 0)
+            is_unused[list->columns[column]] = false;
+    }
+    for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++) {
+        if (is_unused[place])
+            g_string_append_printf(titles, "%s\"%s\"", titles->len ? ", " : "",
+                                   import_column_title(table, list, place));
+    }
+    if (titles->len)
+        import_remark(list, 0, import_say(list, TEXT_UNUSED_COLUMNS, {"columns", titles->str}));
+    for (size_t row = 0; row < list->header; row++)
+        import_remark(list, wf_table_row_number(table, row), TEXT_ABOVE_HEADINGS);
+}

@@ -1,0 +1,323 @@
+/* Whether a row counts.  A status in its own column, in the endorsement's cell, or in a section heading is taken if
+ * we know the words.  Any other status is a question, and so is a word like "deceased" anywhere else in the row. */
+#include "import_reading.h"
+
+#include <string.h>
+
+#include "import_reading_texts.def"
+
+enum verdict { FINE = IMPORT_ACTIVE, LAPSED, INACTIVE, EMERITUS, OUT, UNSURE };
+
+#define YES "yes|y|x|true|1|ok"
+#define NO "no|n|false|0|000|none|na"
+static const struct {
+    const char *verdicts[UNSURE]; /* whole cells, without spaces */
+    const char *alarms;           /* words in any cell */
+} kinds[IMPORT_KIND_COUNT] = {
+    [IMPORT_ENDORSEMENTS] =
+        {{YES
+          "|active|current|endorsed|goodstanding|ingoodstanding|renewed|valid|reinstated|uptodate",
+          "lapsed|expired", "inactive", "emeritus|emerita|emeritusstatus",
+          "deceased|died|passedaway|sanctioned|suspended|revoked|pending|applicant|applicants|"
+          "applied|"
+          "inprogress|inprocess|inreview|underreview|deferred|denied|withdrawn|resigned|"
+          "transferred|notendorsed"},
+         "inactive|lapsed|expired|emeritus|emerita|deceased|died|dead|death|passed "
+         "away|sanction|sanctioned|"
+         "suspended|revoked|pending|retired|resigned|withdrawn|withdrew|transferred|moved|former|"
+         "on leave|"
+         "on hold|applicant|applicants|in "
+         "progress|denied|deferred|archived|duplicate|canceled|cancelled|emerging|"
+         "provisional|not renew|not renewed|not renewing|not endorsed|not active|no longer|do not "
+         "import|remove"},
+    [IMPORT_MEMBERSHIPS] = {{YES "|active|activeinrenewalperiod|current|graced|member|paid|"
+                                 "goodstanding|ingoodstanding|renewed",
+                             "lapsed|lapsedinrenewalperiod|expired|inactive", "", "",
+                             NO "|deceased|suspended|canceled|cancelled|resigned|pending|"
+                                "pendingnew|prospect|nonmember|unpaid|notpaid"},
+                            "inactive|lapsed|expired|deceased|died|passed "
+                            "away|suspended|pending|resigned|former|archived|duplicate|"
+                            "canceled|cancelled|unpaid|not paid|refund|refunded|bounced|non "
+                            "member|no longer|do not import"},
+    [IMPORT_PAYMENTS] =
+        {{YES
+          "|paid|completed|complete|succeeded|success|successful|settled|cleared|received|captured|"
+          "approved|deposited|posted|processed|paidinfull|fullypaid",
+          "", "", "",
+          NO "|failed|denied|declined|refunded|reversed|canceled|cancelled|void|voided|unpaid|"
+             "notpaid|pending|"
+             "returned|bounced|expired|incomplete|uncaptured|blocked|disputed|chargeback|open|due|"
+             "overdue|pastdue"},
+         "refund|refunded|reversal|reversed|failed|declined|denied|void|voided|bounced|returned|"
+         "nsf|chargeback|"
+         "dispute|disputed|unpaid|not "
+         "paid|pending|canceled|cancelled|waived|owes|outstanding|balance due|"
+         "promised|update to|not received|withdrawal|donation|duplicate|deceased|do not import"},
+    [IMPORT_HOURS] =
+        {{YES "|attended|completed|complete|approved|verified|present|checkedin|passed", "", "", "",
+          NO "|noshow|absent|didnotattend|canceled|cancelled|waitlisted|denied|rejected"},
+         "no show|absent|not attend|left "
+         "early|canceled|cancelled|pending|waitlist|waitlisted|denied|rejected|"
+         "incomplete|not approved|duplicate|deceased|do not import"},
+};
+
+bool import_has_alarm(const char *text, enum import_kind kind)
+{
+    g_autofree char *words = import_words(text);
+    return import_has_any(words, kinds[kind].alarms);
+}
+
+static enum verdict verdict_of(const char *text, enum import_kind kind)
+{
+    static const char *const fillers[] = {" members ",      " people ",        " endorsees ",
+                                          " endorsements ", " professionals ", " payments ",
+                                          " list "};
+    g_autofree char *words = import_words(text);
+    g_autoptr(GString) rest = g_string_new(words);
+    enum verdict verdict = FINE;
+    if (strcmp(text, "✓") == 0 || strcmp(text, "✔") == 0)
+        return FINE;
+    for (size_t i = 0; i < G_N_ELEMENTS(fillers); i++)
+        (void)g_string_replace(rest, fillers[i], " ", 1);
+    while (verdict < UNSURE && !import_rank(rest->str, kinds[kind].verdicts[verdict]))
+        verdict++;
+    return strchr(text, '?') ? UNSURE : verdict;
+}
+
+bool import_is_status(const char *text, enum import_kind kind)
+{
+    return strlen(text) > 3 && verdict_of(text, kind) != UNSURE;
+}
+
+/* ---- the list as a whole ---- */
+
+enum watch { UNWATCHED, WORDS, STATUS, FLAG };
+static const enum import_column status_columns[] = {IMPORT_STATUS, IMPORT_PAID};
+
+/* Anything under "Deceased" or "Refunded on" matters, and so does what is not plainly good under "Dues status". */
+static enum watch watch_of(const char *heading, enum import_kind kind)
+{
+    g_autofree char *words = import_words(heading);
+    if (import_has_any(words, "name|email|address|card|cvc|avs|marital|employment"))
+        return WORDS;
+    if (import_has_any(words, kinds[kind].alarms))
+        return FLAG;
+    return import_has_any(words, "status|standing|paid|active|captured|renewed|attended|enabled")
+               ? STATUS
+               : WORDS;
+}
+
+static void choose_watches(struct import_reading *reading)
+{
+    static const enum import_column read_elsewhere[] = {
+        IMPORT_NAME, IMPORT_FIRST,  IMPORT_LAST, IMPORT_CATEGORY, IMPORT_CATEGORY_2, IMPORT_STATUS,
+        IMPORT_PAID, IMPORT_REFUND, IMPORT_DATE, IMPORT_ENDORSED, IMPORT_UNTIL};
+    const struct import_list *list = reading->list;
+    for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++)
+        reading->watches[place] = (uint8_t)watch_of(
+            wf_table_cell(reading->table, list->header, place), reading->answers->kind);
+    for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) {
+        if (list->columns[column] >= 0 && list->columns[column] < WF_TABLE_COLUMNS_MAX)
+            reading->watches[list->columns[column]] = WORDS;
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(read_elsewhere); i++) {
+        int32_t place = list->columns[read_elsewhere[i]];
+        if (place >= 0 && place < WF_TABLE_COLUMNS_MAX)
+            reading->watches[place] = UNWATCHED;
+    }
+}
+
+/* A status column may mark only the exceptions.  If it marks good rows too, an empty cell says neither. */
+void import_status_survey(struct import_reading *reading)
+{
+    enum import_kind kind = reading->answers->kind;
+    const struct wf_table *table = reading->table;
+    const char *sheet = wf_table_sheet(table, wf_table_chosen(table))->name;
+    choose_watches(reading);
+    reading->needs_mark[1] = true;
+    for (size_t row = reading->list->header + 1;
+         row < wf_table_rows(table) && !reading->needs_mark[0]; row++)
+        reading->needs_mark[0] = verdict_of(import_cell(reading, row, IMPORT_STATUS), kind) == FINE;
+    reading->section_ages = wf_table_sheets(table) > 1 ? import_ages_read(sheet) : 0;
+    reading->section = import_has_alarm(sheet, kind) ? sheet : NULL;
+    for (size_t row = 0; row < reading->list->header; row++) {
+        for (size_t place = 0; place < wf_table_cells(table, row); place++) {
+            if (!import_has_alarm(wf_table_cell(table, row, place), kind))
+                continue;
+            reading->section = wf_table_cell(table, row, place);
+            reading->is_title = true;
+        }
+    }
+}
+
+/* A footnote or a line of dashes begins nothing.  "Early Childhood" gives the ages, and leaves the status as it is. */
+void import_section_begin(struct import_reading *reading, const char *text)
+{
+    struct import_named named;
+    g_autofree char *words = import_words(text);
+    if (strchr("*#`", *text) || !words[1])
+        return;
+    import_endorsements_read(text, &named);
+    if (named.ages)
+        reading->section_ages = *named.rest ? 0 : import_ages_read(text);
+    if (reading->answers->kind == IMPORT_ENDORSEMENTS && !*named.rest && !named.has_past &&
+        !named.conflicts)
+        return;
+    reading->section = text;
+    reading->is_title = false;
+}
+
+/* ---- one row ---- */
+
+bool import_confirm(const struct import_reading *reading, struct import_row *row, const char *code,
+                    const char *about, const char *text)
+{
+    return import_choose(reading, row,
+                         &(struct import_question){.code = code,
+                                                   .about = about,
+                                                   .text = text,
+                                                   .choices = {{"import", TEXT_DO_IMPORT}}}) !=
+           NULL;
+}
+
+static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
+                const char *text)
+{
+    const struct import_question question = {.code = "status-unclear",
+                                             .about = about,
+                                             .text = text,
+                                             .choices = {{"active", TEXT_AS_ACTIVE},
+                                                         {"lapsed", TEXT_AS_LAPSED},
+                                                         {"inactive", TEXT_AS_INACTIVE},
+                                                         {"emeritus", TEXT_AS_EMERITUS}}};
+    if (reading->answers->kind != IMPORT_ENDORSEMENTS) {
+        (void)import_confirm(reading, row, question.code, about, text);
+        return;
+    }
+    const char *answer = import_choose(reading, row, &question);
+    if (answer && strcmp(answer, "active") != 0)
+        row->standing = (enum import_standing)verdict_of(answer, IMPORT_ENDORSEMENTS);
+}
+
+/* A membership that is called lapsed is right as it is, if its last day has passed. */
+static void judge(const struct import_reading *reading, struct import_row *row, const char *text,
+                  const char *about, const char *seen)
+{
+    enum import_kind kind = reading->answers->kind;
+    enum verdict verdict = import_meant(reading, about) && !strpbrk(text, "0123456789")
+                               ? UNSURE
+                               : verdict_of(text, kind);
+    bool contradicts =
+        reading->is_said_active || (row->standing && (int)row->standing != (int)verdict);
+    if (verdict == FINE ||
+        (verdict == LAPSED && kind == IMPORT_MEMBERSHIPS && row->until < reading->answers->today))
+        return;
+    if (verdict == OUT)
+        import_leave_out(row, seen);
+    else if (verdict != UNSURE && kind == IMPORT_ENDORSEMENTS && !contradicts)
+        row->standing = (enum import_standing)verdict;
+    else
+        ask(reading, row, about, seen);
+}
+
+static const char *says(const struct import_reading *reading, const char *heading, const char *text)
+{
+    return import_say(reading->list, *text ? TEXT_COLUMN_SAYS : TEXT_COLUMN_EMPTY,
+                      {"column", heading}, {"text", import_short(reading->list, text, 200)});
+}
+
+void import_status_judge(const struct import_reading *reading, struct import_row *row,
+                         const char *heading, const char *text)
+{
+    judge(reading, row, text, import_form(reading, heading, text), says(reading, heading, text));
+}
+
+/* "Paid" may hold a day, or the amount again. */
+static bool is_receipt(const struct import_reading *reading, const struct import_row *row,
+                       const char *text)
+{
+    wf_date day = 0, other = 0;
+    enum import_day read = import_day_read(text, reading->dates, &day, &other);
+    return read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER ||
+           (import_hundredths(text) > 0 && import_hundredths(text) >= row->hundredths);
+}
+
+static void read_columns(struct import_reading *reading, struct import_row *row)
+{
+    reading->is_said_active = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(status_columns); i++) {
+        enum import_column column = status_columns[i];
+        const char *text = import_cell(reading, row->place, column);
+        if (reading->list->columns[column] < 0 || (!*text && !reading->needs_mark[i]) ||
+            (column == IMPORT_PAID && is_receipt(reading, row, text)))
+            continue;
+        import_status_judge(reading, row, import_heading(reading, column), text);
+        reading->is_said_active |= verdict_of(text, reading->answers->kind) == FINE;
+    }
+}
+
+static bool is_good_anywhere(const char *text)
+{
+    for (enum import_kind kind = 0; kind < IMPORT_KIND_COUNT; kind++) {
+        if (verdict_of(text, kind) == FINE)
+            return true;
+    }
+    return false;
+}
+
+static bool is_alarming(const struct import_row *row, enum import_kind kind, enum watch watch,
+                        const char *text)
+{
+    if (!*text || watch == UNWATCHED || (strchr(text, '@') && !strchr(text, ' ')))
+        return false;
+    g_autofree char *words = import_words(text);
+    if (watch == FLAG)
+        return words[1] ? !import_rank(words, NO) : strcmp(text, "-") != 0;
+    if (import_has_any(words, kinds[kind].alarms))
+        return !row->standing || (int)verdict_of(text, kind) != (int)row->standing;
+    return watch == STATUS && !is_good_anywhere(text) && !strpbrk(text, "123456789");
+}
+
+/* One open question of these is enough for a row.  The next comes with its answer. */
+static void watch_cells(const struct import_reading *reading, struct import_row *row)
+{
+    unsigned before = row->questions;
+    for (size_t place = 0; place < wf_table_cells(reading->table, row->place) &&
+                           row->questions == before && !row->is_left_out;
+         place++) {
+        const char *text = wf_table_cell(reading->table, row->place, place);
+        if (!is_alarming(row, reading->answers->kind, reading->watches[place], text))
+            continue;
+        const char *heading = import_column_title(reading->table, reading->list, place);
+        ask(reading, row, import_form(reading, heading, text), says(reading, heading, text));
+    }
+}
+
+static void read_mark(const struct import_reading *reading, struct import_row *row,
+                      enum wf_table_mark mark)
+{
+    bool is_hidden = mark == WF_TABLE_HIDDEN;
+    if (is_hidden && wf_table_has_mark(reading->table, row->place, mark))
+        import_remark(reading->list, row->number, TEXT_REMARK_HIDDEN);
+    if (wf_table_has_mark(reading->table, row->place, mark))
+        (void)import_confirm(reading, row, is_hidden ? "row-hidden" : "row-struck",
+                             is_hidden ? "hidden rows" : "crossed-out rows",
+                             is_hidden ? TEXT_ROW_HIDDEN : TEXT_ROW_STRUCK);
+}
+
+void import_status_read(struct import_reading *reading, struct import_row *row)
+{
+    read_mark(reading, row, WF_TABLE_HIDDEN);
+    read_mark(reading, row, WF_TABLE_STRUCK);
+    read_columns(reading, row);
+    if (reading->addition)
+        import_status_judge(reading, row, TEXT_AFTER_NAME, reading->addition);
+    if (reading->section) {
+        const char *heading = import_short(reading->list, reading->section, 200);
+        /* A title such as "Lapsed, 2025" may be about some rows only. */
+        judge(reading, row, reading->is_title ? "" : heading,
+              import_say(reading->list, "under {{heading}}", {"heading", heading}),
+              import_say(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
+    }
+    watch_cells(reading, row);
+}

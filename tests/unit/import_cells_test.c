@@ -1,0 +1,259 @@
+/* links: wf_import */
+/* Exports, headings, and cells as they really come: what is read, what is asked, what the answer does, and what is
+ * named as not used.  The headings of exports are real, and their people are invented. */
+#include "import_reading.h"
+
+#include "wf_category_names.h"
+
+#include <check.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { TODAY = 20805 }; /* 2026-12-18 */
+
+static struct wf_policy_book book;
+
+static void add_day(GString *said, const char *before, wf_date day)
+{
+    char text[WF_DATE_TEXT];
+    wf_date_format(day, text);
+    if (day)
+        g_string_append_printf(said, " %s%s", before, text);
+}
+
+static void add_row(GString *said, const struct import_row *row, enum import_kind kind)
+{
+    static const char *const standings[] = {"", "lapsed", "inactive", "emeritus"};
+    static const char *const purposes[] = {"", "renewal", "late", "reinstatement", "application"};
+    const char *parts[] = {row->name,
+                           row->email,
+                           row->given_id,
+                           wf_category_short(row->category, row->age_line),
+                           standings[row->standing],
+                           purposes[row->purpose],
+                           import_topic_name(row->topic),
+                           row->title,
+                           row->phone,
+                           row->postal};
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
+        g_string_append_printf(said, "%s%s", *parts[i] ? " " : "", parts[i]);
+    add_day(said, "", row->endorsed);
+    add_day(said, "", kind >= IMPORT_PAYMENTS ? row->on : row->until);
+    add_day(said, "member ", row->member_until);
+    if (row->hundredths)
+        g_string_append_printf(said, " %d", row->hundredths);
+}
+
+/* "2 Blake IFS 2019-05-20 2026-12-31; 3 ? what the question is about; 4 - why it is left out # a remark" */
+static GString *read_list(enum import_kind kind, const char *csv, const char *reading)
+{
+    g_autoptr(GPtrArray) readings = g_ptr_array_new();
+    g_auto(GStrv) each = g_strsplit(reading ? reading : "", "|", 0);
+    struct import_answers answers = {.kind = kind,
+                                     .today = TODAY,
+                                     .book = &book,
+                                     .readings = readings,
+                                     .policy = wf_policy_association(&book, "MassAIMH")};
+    struct wf_table *table = NULL;
+    struct import_list list;
+    struct wf_error error = {0};
+    GString *said = g_string_new(NULL);
+    for (size_t i = 0; each[i]; i++)
+        g_ptr_array_add(readings, each[i]);
+    if (wf_table_read(wf_bytes_of(csv), &table, &error) ||
+        import_list_read(table, &answers, &list, &error)) {
+        wf_table_free(&table);
+        return g_string_append(said, error.text);
+    }
+    for (guint i = 0; i < list.rows->len; i++) {
+        const struct import_row *row = import_row_at(&list, i);
+        g_string_append_printf(said, "%s%u", i ? "; " : "", row->number);
+        if (row->is_left_out)
+            g_string_append_printf(said, " - %s", row->why);
+        else if (!row->questions)
+            add_row(said, row, kind);
+        for (guint q = 0; q < list.questions->len; q++) {
+            const struct import_question *question =
+                &g_array_index(list.questions, struct import_question, q);
+            if (import_question_row(&list, question) == row)
+                g_string_append_printf(said, " ? %s",
+                                       question->about ? question->about : question->code);
+        }
+    }
+    for (guint i = 0; i < list.remarks->len; i++)
+        g_string_append_printf(said, " # %s", import_remark_said(&list, list.remarks->pdata[i]));
+    import_list_free(&list);
+    wf_table_free(&table);
+    return said;
+}
+
+#define HEAD "Name,Endorsement,Since,Until"
+#define DAYS ",2019-05-20,2026-12-31"
+#define READ " 2019-05-20 2026-12-31"
+#define PAYMENTS "Name,Date,Amount"
+
+static const struct {
+    enum import_kind kind;
+    const char *csv, *reading;
+    const char *read; /* with * for any text */
+} cases[] = {
+    /* PayPal, Stripe, Wild Apricot, and MemberClicks */
+    {IMPORT_PAYMENTS,
+     "Date,Time,TimeZone,Name,Type,Status,Currency,Gross,Fee,Net,From Email Address,To Email "
+     "Address,Transaction ID,"
+     "Shipping Address,Address Status,Item Title,Reference Txn ID,Balance,Subject,Note\n"
+     "11/30/2026,22:15:00,PST,Ada Mock,Website "
+     "Payment,Completed,USD,25.00,-1.22,23.78,a@x.example,us@x.example,T1,,Non-Confirmed,Renewal,,"
+     "23.78,,\n"
+     "12/01/2026,09:00:00,PST,Ben Mock,Website "
+     "Payment,Completed,USD,25.00,-1.22,23.78,b@x.example,us@x.example,T2,,,,,47.56,,\n"
+     "12/02/2026,09:00:00,PST,Ben Mock,Payment "
+     "Refund,Completed,USD,-25.00,0,-25.00,us@x.example,b@x.example,T3,,,,T2,22.56,,\n",
+     NULL,
+     "2 Ada Mock a@x.example renewal T1 2026-12-01 2500; 3 ? row 3 returned; 4 - money that went "
+     "out* # *\"Fee\", \"Net\", \"To Email*"},
+    {IMPORT_PAYMENTS,
+     "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Converted Amount,Converted "
+     "Amount Refunded,Fee,Status,Customer ID,Customer Email\n"
+     "ch_1,2026-12-01 03:00:00,25.00,0.00,usd,true,25.00,0.00,1.03,Paid,cus_1,a@x.example\n"
+     "ch_2,2026-12-01 15:00:00,25.00,25.00,usd,true,25.00,25.00,1.03,Paid,cus_2,b@x.example\n"
+     "ch_3,2026-12-01 15:00:00,25.00,0.00,usd,false,25.00,0.00,0,Failed,cus_3,c@x.example\n",
+     NULL,
+     "2 a@x.example ch_1 2026-11-30 2500; 3 - Under \"Amount Refunded\"*; 4 - *\"Failed\". # *"},
+    {IMPORT_MEMBERSHIPS,
+     "User ID,First name,Last name,Email,Archived,Subscribed to emails,Created "
+     "on,Balance,Membership enabled,Membership level,"
+     "Membership status,Member since,Renewal due,Renewal date last changed,Member bundle ID or "
+     "email\n"
+     "1,Ada,Mock,a@x.example,no,yes,2019-07-02,0.00,yes,Member,Active,2019-08-16,2027-08-01,2026-"
+     "07-02,\n"
+     "2,Ben,Mock,b@x.example,no,yes,2019-07-02,0.00,yes,Member,Lapsed,2019-08-16,2025-08-01,2024-"
+     "07-02,\n"
+     "3,Cy,Mock,c@x.example,no,yes,2019-07-02,0.00,,,,,,,\n"
+     "4,Di,Mock,d@x.example,yes,yes,2019-07-02,0.00,yes,Member,Active,2019-08-16,2027-08-01,2026-"
+     "07-02,\n",
+     NULL,
+     "2 Ada Mock a@x.example 2027-08-01; 3 Ben Mock b@x.example 2025-08-01; 4 - no last day of "
+     "membership; 5 ? Archived: yes # *"},
+    {IMPORT_ENDORSEMENTS,
+     "[Profile ID],[Name | First],[Name | Last],[Email | Primary],[Member Type],[Member "
+     "Status],[Expiration Date],"
+     "[Address | Primary | Line 1],[Address | Primary | City],[Address | Primary | State],[Address "
+     "| Primary | Zip],"
+     "[Phone | Primary],Endorsement,Date Endorsed,Renewed through\n"
+     "7,Ada,Mock,a@x.example,Individual,Active,06/30/2027,1 Elm St,Salem,MA,1970,555-0100,IFS" DAYS
+     "\n",
+     NULL,
+     "2 Ada Mock a@x.example IFS 555-0100 1 Elm St, Salem, MA 01970" READ " member 2027-06-30 # *"},
+    /* Columns */
+    {0, "Name,Supervisor Email,Endorsement,Since,License expires\nB,s@x.example,IFS" DAYS, NULL,
+     "2 ? day-missing # We do not import these columns: \"Supervisor Email\", \"License "
+     "expires\"."},
+    {0,
+     "Name of Employer,Full Name,Last Name,Endorsement,Since,Until\nClinic,Ada Mock,Mock,IFS" DAYS,
+     NULL, "2 Ada Mock IFS*"},
+    {0, "Name,Surname,Endorsement,Since,Until\nAda,Mock,IFS" DAYS, NULL, "2 Ada Mock IFS" READ},
+    {0, HEAD "\nB,IFS" DAYS ",died", NULL, "2 ? column E: died # *\"column E\"."},
+    {IMPORT_PAYMENTS, "Name,Date,Amount,Amount\nB,2026-12-01,25,30", NULL,
+     "Two columns could hold the amount.*"},
+    {IMPORT_PAYMENTS, "Name,Date,Amount due\nB,2026-12-01,25", NULL,
+     "The list needs a column for the amount.*"},
+    {IMPORT_PAYMENTS, "Name,Date,Paid\nB,2026-12-01,25", NULL, "2 B 2026-12-01 2500"},
+    {IMPORT_PAYMENTS,
+     "Name,Date,Fee,Paid\nB,2026-12-01,25,x\nC,2026-12-01,25,\nD,2026-12-01,25,10\nE,2026-12-01,25,"
+     "No",
+     NULL, "2 B 2026-12-01 2500; 3 ? Paid: empty; 4 ? Paid: 10; 5 - *"},
+    {0,
+     "Name,IMH Category,IMH Date,ECMH Category,ECMH Date,Until\nB,Family "
+     "Specialist,2019-05-20,Family Associate,2021-01-02,2026-12-31\nC,,,FS,2021-01-02,2026-12-31",
+     NULL, "2 B IFS" READ "; 2 B ECFA 2021-01-02 2026-12-31; 3 C ECFS 2021-01-02 2026-12-31"},
+    /* Endorsements */
+    {0, HEAD "\nB,\"IMHM-C, IMHM-R/F\"" DAYS "\nC,IFS and ERS" DAYS, NULL,
+     "2 B IMHM-C" READ "; 2 B IMHM-R/F" READ "; 3 C IFS" READ "; 3 C ERS" READ
+     " # Rows 2–3: There are no separate dates*"},
+    {0, HEAD "\nB,Infant Family Specialist (formerly Infant Family Associate)" DAYS, NULL,
+     "2 B IFS" READ " # Row 2: *earlier endorsement*"},
+    {0,
+     HEAD "\nB,Infant/Early Childhood Family Specialist" DAYS "\nC,IFS working toward IMHS" DAYS
+          "\nD,IFS (ECMH-E)" DAYS,
+     NULL,
+     "2 ? Infant/Early Childhood Family Specialist; 3 ? IFS working toward IMHS; 4 ? IFS (ECMH-E)"},
+    {0, HEAD "\nB,I/ECMH-E FS" DAYS, "I/ECMH-E FS=IFS, ECFS",
+     "2 B IFS" READ "; 2 B ECFS" READ " # *"},
+    {0, HEAD "\nB,IFS; IMHM" DAYS, "row 2 mentor=MHM_P", "2 B IFS" READ "; 2 B IMHM-P" READ " # *"},
+    {0, HEAD "\nEarly Childhood\nB,Level II" DAYS "\nInfant\nC,3" DAYS, NULL,
+     "3 B ECFS" READ "; 5 C IMHS" READ " # *"},
+    /* Status */
+    {0,
+     HEAD ",Status\nB,IFS" DAYS ",Active\nC,IFS" DAYS ",\nD,IFS (lapsed)" DAYS ",Active\nE,IFS" DAYS
+          ",Retired\nF,IFS,2019-05-20,2022-12-31,Lapsed",
+     "Status: Retired=emeritus",
+     "2 B IFS" READ "; 3 ? Status: empty; 4 ? Endorsement: lapsed; 5 E IFS emeritus" READ
+     "; 6 F IFS lapsed 2019-05-20 2022-12-31"},
+    {0, HEAD "\nInactive members\nB,IFS" DAYS "\nRegion 2\nC,IFS" DAYS "\nActive\nD,IFS" DAYS, NULL,
+     "3 B IFS inactive" READ "; 5 ? under Region 2; 7 D IFS" READ
+     " # Row 2: \"Inactive members\" is a heading*"},
+    {0, "Lapsed in 2025\n" HEAD "\nB,IFS" DAYS, "under Lapsed in 2025=leave-out",
+     "3 - left out, as you said # Row 1: *"},
+    {0,
+     HEAD "\nAda Mock (deceased)"
+          ",IFS" DAYS "\nBen Mock*,IFS" DAYS "\nCy Mock,IFS" DAYS " (lapsed)",
+     NULL, "2 - *(deceased)*; 3 ? Name: *; 4 ? no-such-day"},
+    /* Names and IDs */
+    {0, HEAD "\n\"Van Mock, Ada\",IFS" DAYS "\n\"Ben Mock, LCSW\",IFS" DAYS, NULL,
+     "2 ? Van Mock, Ada; 3 Ben Mock, LCSW IFS" READ},
+    {0, HEAD "\n\"Van Mock, Ada\",IFS" DAYS, "Van Mock, Ada=last-first", "2 Ada Van Mock IFS" READ},
+    {0,
+     "ID," HEAD "\nM1,Ida,IFS" DAYS "\nM1,Otto,IFS" DAYS "\nM2,\"Pia Mock, MSW\",IFS" DAYS
+     "\nM2,Pia Mock,IFA" DAYS,
+     NULL, "2 ? ID M1; 3 ? ID M1; 4 Pia Mock, MSW M2 IFS*; 5 Pia Mock* M2 IFA*"},
+    {0, "ID," HEAD "\nM1,Ida,IFS" DAYS "\nM1,Otto,IFS" DAYS "\nn/a,Pia,IFS" DAYS, "ID M1=two",
+     "2 Ida IFS" READ "; 3 Otto IFS" READ "; 4 Pia IFS" READ
+     " # Row 4: \"n/a\" under \"ID\" counts as empty."},
+    /* Days, amounts, and hours */
+    {0, HEAD "\nB,IFS,2019,12/2026\nC,IFS,2020,Lifetime",
+     "Since: year=first-day|Until: month=last-day",
+     "2 B IFS 2019-01-01 2026-12-31; 3 ? Until: Lifetime"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS "\nB,2026-12-01T00:00:00Z,25 USD\nC,2026-12-01T02:00:00.000Z,25\nD,\"Dec 1, 2026 "
+              "11:30 PM PST\",25\nE,2026-12-01 10:00 IST,25\nF,2026-12-01,A$25",
+     NULL,
+     "2 B 2026-12-01 2500; 3 C 2026-11-30 2500; 4 D 2026-12-02 2500; 5 ? zone IST; 6 ? "
+     "number-invalid"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS
+     ",Memo\nB,2026-12-01,25,Invoice 104\nC,2026-12-01,25,Invoice 2055\nD,2026-12-01,25,Conference",
+     "Memo: Invoice #=late",
+     "2 B late 2026-12-01 2500; 3 C late 2026-12-01 2500; 4 - This payment is for \"Conference\"*"},
+    {IMPORT_HOURS,
+     "Attendee,Title,Date,Duration (minutes)\nB,Play,2026-12-01,90\nC,Play,2026-12-01,45",
+     "kind of hours=Training", "2 B Training Play 2026-12-01 150; 3 C Training Play 2026-12-01 75"},
+    {IMPORT_HOURS,
+     "Name,Kind,Date,Hours\nB,Clinical supervision,2026-12-01,1\nC,RSC,2026-12-01,1 "
+     "1/2\nD,RSC,2026-12-01,1:75\nE,RSC,2026-12-01,2 CEUs",
+     NULL,
+     "2 ? Clinical supervision; 3 C Reflective supervision 2026-12-01 150; 4 ? number-invalid; 5 ? "
+     "number-invalid"},
+};
+
+START_TEST(a_list_is_read_or_asks)
+{
+    g_autoptr(GString) said = read_list(cases[_i].kind, cases[_i].csv, cases[_i].reading);
+    ck_assert_msg(g_pattern_match_simple(cases[_i].read, said->str), "%s", said->str);
+}
+END_TEST
+
+int main(void)
+{
+    if (wf_policy_read(WF_SOURCE_DIR "/deploy/policy", &book, NULL))
+        return EXIT_FAILURE;
+    TCase *lists = tcase_create("lists");
+    tcase_add_loop_test(lists, a_list_is_read_or_asks, 0, G_N_ELEMENTS(cases));
+    Suite *suite = suite_create("import_cells");
+    suite_add_tcase(suite, lists);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
