@@ -17,6 +17,7 @@ enum list {
     LIST_TO_CONFIRM,
     LIST_AUDITED,
     LIST_SHORT,
+    LIST_FAILED,
     LIST_TO_DECIDE,
     LIST_INACTIVE_REGISTRY,
     LIST_UNINDEXED,
@@ -31,7 +32,7 @@ static const char *list_name(int list)
         [LIST_BOUNCED] = "bounced",       [LIST_TO_CONFIRM] = "to-confirm",
         [LIST_AUDITED] = "audited",       [LIST_SHORT] = "short",
         [LIST_TO_DECIDE] = "to-decide",   [LIST_INACTIVE_REGISTRY] = "inactive-registry",
-        [LIST_UNINDEXED] = "unindexed"};
+        [LIST_UNINDEXED] = "unindexed",   [LIST_FAILED] = "audit-failed"};
     return list < STANDING_STAGE_COUNT ? standing_stage_names[list] : names[list];
 }
 
@@ -54,6 +55,8 @@ static bool is_on(const struct standing_summary *summary, int list)
         return summary->is_audited;
     case LIST_SHORT:
         return summary->is_audit_short;
+    case LIST_FAILED:
+        return summary->is_audit_failed;
     case LIST_TO_DECIDE:
         return summary->doubted_since != 0;
     case LIST_INACTIVE_REGISTRY:
@@ -75,7 +78,8 @@ struct tally {
     wf_date in_time_until, listed_until, last_day; /* the earliest among those who owe */
     wf_time held_until;
     json_t *imports;
-    bool has_settled; /* also those that can be neither released nor undone */
+    wf_date undo_ended; /* the latest import whose time to undo ran out since the visit */
+    bool has_settled;   /* also those that can be neither released nor undone */
 };
 
 static int64_t earliest(int64_t one, int64_t other)
@@ -92,6 +96,8 @@ static void tally_import(struct tally *tally, const struct roster_import *import
 {
     wf_date undo_until = import->on + STANDING_UNDO_DAYS;
     bool is_undoable = tally->roster->at.today <= undo_until;
+    if (!is_undoable && undo_until >= tally->since)
+        tally->undo_ended = MAX(tally->undo_ended, import->on);
     if (!import->is_unreleased && !is_undoable && !tally->has_settled)
         return;
     json_t *row = json_object_get(tally->imports, import->id);
@@ -163,11 +169,11 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         wf_put_number(counts, list_name(list), tally.counts[list]);
-    return json_pack("{s:o s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts", counts, "imports",
-                     tally.imports, "auditUntil", tally.audit_until, "completed", tally.completed,
-                     "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
-                     "toDecideSince", tally.doubted_since, "heldUntil",
-                     (json_int_t)tally.held_until, "dates",
+    return json_pack("{s:o s:i s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts", counts, "undoEnded",
+                     tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
+                     "completed", tally.completed, "remindedOn", tally.reminded_on,
+                     "toConfirmSince", tally.waits_since, "toDecideSince", tally.doubted_since,
+                     "heldUntil", (json_int_t)tally.held_until, "dates",
                      tally.due != 0 ? dates_json(&tally) : NULL);
 }
 
@@ -196,12 +202,57 @@ static json_t *view_imports(void *context, const json_t *asked, struct wf_error 
     return answer;
 }
 
-/* ---- "ids" {list}, {import, onlyUnreleased}, or {year, isLapse, category, ageLine} ---- */
+/* ---- "deadlines" {firstDay, visit, lastDay}: {ended, ends}, each with {count, first, last, fresh} by kind, of the last days
+ * in that span.  `fresh` counts from `visit` on. ---- */
+
+static wf_date deadline_within(const wf_date *days, int kind, const json_t *asked)
+{
+    bool is_within = days[kind] != 0 && days[kind] >= wf_number_in(asked, "firstDay") &&
+                     days[kind] <= wf_number_in(asked, "lastDay");
+    return is_within ? days[kind] : 0;
+}
+
+static json_t *deadlines_json(const struct roster *roster, const json_t *asked, bool is_past)
+{
+    struct {
+        int count, fresh;
+        wf_date first, last;
+    } found[STANDING_DEADLINE_COUNT] = {0};
+    int64_t visit = wf_number_in(asked, "visit");
+    json_t *kinds = json_object();
+    GHashTableIter all;
+    void *item = NULL;
+    for (g_hash_table_iter_init(&all, roster->entries);
+         g_hash_table_iter_next(&all, NULL, &item);) {
+        const struct standing_summary *summary = &((const struct roster_entry *)item)->summary;
+        for (int kind = 0; kind < STANDING_DEADLINE_COUNT; kind++) {
+            wf_date day = deadline_within(is_past ? summary->ended : summary->ends, kind, asked);
+            found[kind].count += day != 0;
+            found[kind].fresh += day != 0 && day >= visit;
+            found[kind].first = (wf_date)earliest(found[kind].first, day);
+            found[kind].last = MAX(found[kind].last, day);
+        }
+    }
+    for (int kind = 0; kind < STANDING_DEADLINE_COUNT; kind++)
+        wf_put(kinds, standing_deadline_names[kind],
+               json_pack("{s:i s:i s:i s:i}", "count", found[kind].count, "fresh",
+                         found[kind].fresh, "first", found[kind].first, "last", found[kind].last));
+    return kinds;
+}
+
+static json_t *view_deadlines(void *roster, const json_t *asked, struct wf_error *error)
+{
+    (void)error;
+    return json_pack("{s:o s:o}", "ended", deadlines_json(roster, asked, true), "ends",
+                     deadlines_json(roster, asked, false));
+}
+
+/* ---- "ids" {list}, {import, onlyUnreleased}, {deadline, isPast, firstDay, lastDay}, or {figure, ...} ---- */
 
 struct choice {
     const json_t *asked;
     const char *import;
-    int list;
+    int list, deadline;
     GPtrArray *people;
 };
 
@@ -216,19 +267,11 @@ static void choose_entry(void *person, void *item, void *context)
         if (import->is_unreleased || !wf_flag_in(choice->asked, "onlyUnreleased"))
             is_chosen |= strcmp(import->id, choice->import) == 0;
     }
+    if (choice->deadline < STANDING_DEADLINE_COUNT)
+        is_chosen = deadline_within(wf_flag_in(choice->asked, "isPast") ? entry->summary.ended
+                                                                        : entry->summary.ends,
+                                    choice->deadline, choice->asked) != 0;
     if (is_chosen)
-        g_ptr_array_add(choice->people, g_strdup(person));
-}
-
-static void choose_milestone(void *context, const char *person,
-                             const struct standing_milestone *milestone)
-{
-    struct choice *choice = context;
-    int64_t category = wf_number_in(choice->asked, "category");
-    bool is_its_kind = category == milestone->category &&
-                       wf_number_in(choice->asked, "ageLine") == milestone->age_line;
-    if (milestone->is_lapse == wf_flag_in(choice->asked, "isLapse") &&
-        (category == 0 || is_its_kind))
         g_ptr_array_add(choice->people, g_strdup(person));
 }
 
@@ -238,18 +281,19 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     g_autoptr(GPtrArray) people = g_ptr_array_new_with_free_func(g_free);
     struct choice choice = {
         .asked = asked, .import = wf_text_in(asked, "import"), .people = people};
-    int32_t year = (int32_t)wf_number_in(asked, "year");
+    if (wf_text_in(asked, "figure")[0])
+        return figures_list(roster, asked, error);
+    while (choice.deadline < STANDING_DEADLINE_COUNT &&
+           strcmp(standing_deadline_names[choice.deadline], wf_text_in(asked, "deadline")) != 0)
+        choice.deadline++;
     while (choice.list < LIST_COUNT &&
            strcmp(list_name(choice.list), wf_text_in(asked, "list")) != 0)
         choice.list++;
-    if (year == 0)
-        g_hash_table_foreach(roster->entries, choose_entry, &choice);
-    else if (roster_milestones(roster, year, choose_milestone, &choice, error))
-        return NULL;
+    g_hash_table_foreach(roster->entries, choose_entry, &choice);
     return wf_view_ids(asked, (const char *const *)people->pdata, people->len);
 }
 
-/* ---- "rows" {ids}, "fees", and "figures" {year} ---- */
+/* ---- "rows" {ids} and "fees" ---- */
 
 static json_t *view_rows(void *context, const json_t *asked, struct wf_error *error)
 {
@@ -332,33 +376,14 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
     return json_pack("{s:o}", "rows", answers);
 }
 
-static void count_milestone(void *figures, const char *person,
-                            const struct standing_milestone *milestone)
-{
-    g_autofree char *name = g_strdup_printf("%s %d %d", milestone->is_lapse ? "lapsed" : "renewed",
-                                            (int)milestone->category, (int)milestone->age_line);
-    (void)person;
-    count_up(figures, name);
-}
-
-static json_t *view_figures(void *roster, const json_t *asked, struct wf_error *error)
-{
-    json_t *figures = json_object();
-    if (roster_milestones(roster, (int32_t)wf_number_in(asked, "year"), count_milestone, figures,
-                          error) == 0)
-        return figures;
-    json_decref(figures);
-    return NULL;
-}
-
 int standing_lists_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"summary", view_summary},   {"ids", view_ids},
-                                           {"rows", view_rows},         {"fees", view_fees},
-                                           {"payments", view_payments}, {"figures", view_figures},
-                                           {"imports", view_imports},   {0}};
+    static const struct wf_view views[] = {
+        {"summary", view_summary},     {"ids", view_ids},           {"rows", view_rows},
+        {"fees", view_fees},           {"payments", view_payments}, {"figures", figures_view},
+        {"deadlines", view_deadlines}, {"imports", view_imports},   {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;
     (void)id, (void)state;

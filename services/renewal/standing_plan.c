@@ -303,6 +303,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     }
     registry_change(before, standing, plan);
     roster_plan(plan, event, before, standing);
+    figures_plan(plan, event, before, &at);
     if (done->edition[0] != '\0')
         wf_plan_edition(plan, done->edition);
     return 0;

@@ -16,7 +16,9 @@ static void free_entry(void *item)
     struct roster_entry *entry = item;
     g_free(entry->person);
     wf_fields_fini(&entry->fields);
-    g_array_unref(entry->milestones);
+    g_free(entry->joined_to);
+    g_array_unref(entry->held);
+    g_array_unref(entry->payments);
     g_array_unref(entry->imports);
     g_free(entry);
 }
@@ -60,12 +62,9 @@ static GArray *imports_of(const struct standing *standing)
 
 static struct roster_entry *make_entry(const struct standing *standing)
 {
-    struct standing_milestone milestones[STANDING_MILESTONES_MAX];
     struct roster_entry *entry = g_new0(struct roster_entry, 1);
-    guint count = (guint)standing_milestones(standing, milestones);
     entry->person = g_strdup(standing->person);
-    entry->milestones =
-        g_array_append_vals(g_array_new(FALSE, FALSE, sizeof *milestones), milestones, count);
+    figures_note(entry, standing);
     entry->imports = imports_of(standing);
     standing_write(standing, &entry->fields);
     return entry;
@@ -142,25 +141,12 @@ void roster_forget(struct standing_service *service)
     service->rosters = NULL;
 }
 
-/* ---- what the state no longer shows: indexes of milestones and of imports ---- */
+/* ---- what the state no longer shows: indexes ---- */
 
 #define IMPORTS_INDEX "imports:"
 
-enum { PERSON, IS_LAPSE, CATEGORY, AGE_LINE, DATE, WORDS }; /* of a member */
-
-static char *year_index(const char *association, int32_t year)
-{
-    return g_strdup_printf("year:%s:%d", association, (int)year);
-}
-
-static char *member_of(const char *person, const struct standing_milestone *one)
-{
-    return g_strdup_printf("%s %d %d %d %d", person, one->is_lapse, (int)one->category,
-                           (int)one->age_line, (int)one->on);
-}
-
 /* The count tells a reader which partitions to look in. */
-static void put_member(struct wf_plan *plan, const char *name, const char *member, int64_t number)
+void roster_index_put(struct wf_plan *plan, const char *name, const char *member, int64_t number)
 {
     g_autofree char *value = g_strdup_printf("%lld", (long long)number);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
@@ -176,37 +162,25 @@ static void plan_import(struct wf_plan *plan, const struct standing_event *event
 {
     g_autofree char *name = g_strconcat(IMPORTS_INDEX, after->association, NULL);
     if (event->kind == STANDING_ON_IMPORTED)
-        put_member(plan, name, event->reference, wf_plan_now(plan));
+        roster_index_put(plan, name, event->reference, wf_plan_now(plan));
     for (int32_t i = 0;
          event->kind == STANDING_ON_IMPORT_WITHDRAWN && i < before->designation_count; i++) {
         g_autofree char *member =
             g_strdup_printf("%s %s %d", event->reference, after->person, (int)i);
         if (before->designations[i].imported_on != after->designations[i].imported_on)
-            put_member(plan, name, member, before->designations[i].imported_on);
+            roster_index_put(plan, name, member, before->designations[i].imported_on);
     }
 }
 
 void roster_plan(struct wf_plan *plan, const struct standing_event *event,
                  const struct standing *before, const struct standing *after)
 {
-    struct standing_milestone passed[STANDING_MILESTONES_MAX];
     g_autofree char *id = g_strdup_printf("%s~%s", after->association, after->person);
     wf_mirror_touch(plan, &source, id);
     plan_import(plan, event, before, after);
-    for (size_t i = standing_milestones_passed(before, after, passed); i-- > 0;) {
-        g_autofree char *name = year_index(after->association, wf_date_to_civil(passed[i].on).year);
-        g_autofree char *member = member_of(after->person, &passed[i]);
-        put_member(plan, name, member, 1);
-    }
 }
 
-static void take_member(void *members, struct wf_bytes member, struct wf_bytes value)
-{
-    (void)value;
-    (void)g_hash_table_add(members, g_strndup((const char *)member.data, member.length));
-}
-
-static int read_index(const struct roster *roster, const char *name,
+int roster_index_read(const struct roster *roster, const char *name,
                       void (*take)(void *, struct wf_bytes, struct wf_bytes), void *context,
                       struct wf_error *error)
 {
@@ -240,43 +214,5 @@ static void take_import(void *imports, struct wf_bytes member, struct wf_bytes v
 int roster_past_imports(const struct roster *roster, json_t *imports, struct wf_error *error)
 {
     g_autofree char *name = g_strconcat(IMPORTS_INDEX, roster->at.association->id, NULL);
-    return read_index(roster, name, take_import, imports, error);
-}
-
-static void report_member(const char *member, roster_milestone_f *each, void *context)
-{
-    g_auto(GStrv) words = g_strsplit(member, " ", WORDS);
-    int32_t numbers[WORDS] = {0};
-    if (g_strv_length(words) != WORDS)
-        return;
-    for (int i = IS_LAPSE; i < WORDS; i++)
-        numbers[i] = (int32_t)g_ascii_strtoll(words[i], NULL, 10);
-    each(context, words[PERSON],
-         &(struct standing_milestone){numbers[IS_LAPSE] != 0, numbers[CATEGORY], numbers[AGE_LINE],
-                                      numbers[DATE]});
-}
-
-/* After a withdrawn grant, a lapse is both in the index and in the state, so they meet in a set. */
-int roster_milestones(const struct roster *roster, int32_t year, roster_milestone_f *each,
-                      void *context, struct wf_error *error)
-{
-    g_autoptr(GHashTable) members = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    g_autofree char *name = year_index(roster->at.association->id, year);
-    GHashTableIter all;
-    void *item = NULL;
-    if (read_index(roster, name, take_member, members, error))
-        return -1;
-    for (g_hash_table_iter_init(&all, roster->entries);
-         g_hash_table_iter_next(&all, NULL, &item);) {
-        const struct roster_entry *entry = item;
-        for (guint i = 0; i < entry->milestones->len; i++) {
-            const struct standing_milestone *one =
-                &g_array_index(entry->milestones, struct standing_milestone, i);
-            if (wf_date_to_civil(one->on).year == year)
-                (void)g_hash_table_add(members, member_of(entry->person, one));
-        }
-    }
-    for (g_hash_table_iter_init(&all, members); g_hash_table_iter_next(&all, &item, NULL);)
-        report_member(item, each, context);
-    return 0;
+    return roster_index_read(roster, name, take_import, imports, error);
 }

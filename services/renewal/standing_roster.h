@@ -2,6 +2,7 @@
 #ifndef STANDING_ROSTER_H
 #define STANDING_ROSTER_H
 
+#include "standing_history.h"
 #include "standing_summary.h"
 
 #include <glib.h>
@@ -12,13 +13,27 @@ struct roster_import {
     bool is_unreleased;
 };
 
+/* What the figures need of a designation, and of a payment. */
+struct roster_held {
+    int32_t category, age_line;
+    struct standing_point point;
+    wf_date renewed_for, due;
+    wf_date known_on; /* it was imported or granted; 0: not known */
+};
+struct roster_payment {
+    wf_date on;
+    int64_t amount_minor; /* less its refunds */
+    uint32_t mark;
+};
+
 struct roster_entry {
-    char *person;
-    struct wf_fields fields; /* as stored */
+    char *person, *joined_to; /* the second may be NULL */
+    struct wf_fields fields;  /* as stored */
     struct standing_summary summary;
     wf_date summarized_on;
-    GArray *milestones; /* struct standing_milestone */
-    GArray *imports;    /* struct roster_import */
+    GArray *held;     /* struct roster_held, by place */
+    GArray *payments; /* struct roster_payment */
+    GArray *imports;  /* struct roster_import */
 };
 
 /* One association's part, valid during one answer. */
@@ -36,11 +51,12 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
                 struct wf_error *error) WF_MUST_CHECK;
 /* Reads the person's standing into roster->at.  False: there is none. */
 bool roster_open(const struct roster *roster, const char *person);
-/* Reports each renewal and lapse of a year. */
-typedef void roster_milestone_f(void *context, const char *person,
-                                const struct standing_milestone *milestone);
-int roster_milestones(const struct roster *roster, int32_t year, roster_milestone_f *each,
-                      void *context, struct wf_error *error) WF_MUST_CHECK;
+
+/* An index of what the state no longer shows. */
+void roster_index_put(struct wf_plan *plan, const char *name, const char *member, int64_t number);
+int roster_index_read(const struct roster *roster, const char *name,
+                      void (*take)(void *, struct wf_bytes, struct wf_bytes), void *context,
+                      struct wf_error *error) WF_MUST_CHECK;
 
 /* Adds to `imports`, by ID, what no standing shows: {at}, and of what was undone {on, undone, people: {ID: true}}. */
 int roster_past_imports(const struct roster *roster, json_t *imports,
@@ -50,6 +66,18 @@ void roster_plan(struct wf_plan *plan, const struct standing_event *event,
                  const struct standing *before, const struct standing *after);
 /* Frees all of it; the next question reads it anew. */
 void roster_forget(struct standing_service *service);
+
+/* standing_figures.c.  SPEC 4.4. */
+void figures_plan(struct wf_plan *plan, const struct standing_event *event,
+                  const struct standing *before, const struct standing_case *at);
+/* Fills what the figures read of an entry. */
+void figures_note(struct roster_entry *entry, const struct standing *standing);
+/* "figures" {year}: {years, knownSince}.  `years` goes back from that one, and has each figure's count, "paidMinor",
+ * and in the first also "<figure> <category> <age line>". */
+json_t *figures_view(void *roster, const json_t *asked, struct wf_error *error);
+/* "ids" {figure, year, category, ageLine, onlyPeople}: "<person> <category> <age line> <day> <status or minor units>"
+ * for each that the figure counts. */
+json_t *figures_list(const struct roster *roster, const json_t *asked, struct wf_error *error);
 
 /* standing_lists.c: the answers to RENEWALS_READ and RENEWAL_READ. */
 int standing_lists_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

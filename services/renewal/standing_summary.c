@@ -75,7 +75,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     bool is_inactive = false;
     for (int32_t i = 0; i < standing->designation_count; i++)
         is_inactive |= standing_is_inactive(standing, i);
-    return (struct standing_summary){
+    struct standing_summary summary = {
         .stage = stage_of(at, &needs),
         .due = owed != 0 ? owed : standing->cycle.due,
         .in_time_until = has_deadline ? needs.due : 0,
@@ -87,6 +87,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_to_confirm = form_on != 0 && missing != 0 &&
                          (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0,
         .is_audited = standing->audit >= STANDING_AUDIT_ASKED,
+        .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED,
         .is_audit_short = standing_audit_is_short(&view),
         .is_inactive = is_inactive,
         .is_unindexed = standing_is_unindexed(standing),
@@ -96,44 +97,6 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .form_on = form_on,
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
-}
-
-/* ---- renewals and lapses ---- */
-
-static struct standing_milestone milestone_of(const struct standing_designation *one, bool is_lapse)
-{
-    return (struct standing_milestone){is_lapse, one->category, one->age_line,
-                                       is_lapse ? one->since : one->last.due};
-}
-
-size_t standing_milestones(const struct standing *standing,
-                           struct standing_milestone found[static STANDING_MILESTONES_MAX])
-{
-    size_t count = 0;
-    for (int32_t i = 0; i < standing->designation_count; i++) {
-        const struct standing_designation *one = &standing->designations[i];
-        if (one->last.due != 0)
-            found[count++] = milestone_of(one, false);
-        if (one->status == STANDING_IS_LAPSED)
-            found[count++] = milestone_of(one, true);
-    }
-    return count;
-}
-
-/* A correction goes back to earlier dates, and so takes its milestone with it. */
-size_t standing_milestones_passed(const struct standing *before, const struct standing *after,
-                                  struct standing_milestone found[static STANDING_MILESTONES_MAX])
-{
-    size_t count = 0;
-    for (int32_t i = 0; i < before->designation_count; i++) {
-        const struct standing_designation *was = &before->designations[i];
-        const struct standing_designation *is = &after->designations[i];
-        bool went_on = is->term.due > was->last.due || is->status == STANDING_IS_ERASED;
-        if (was->last.due != 0 && is->last.due != was->last.due && went_on)
-            found[count++] = milestone_of(was, false);
-        if (was->status == STANDING_IS_LAPSED && is->status != STANDING_IS_LAPSED &&
-            is->since >= was->since)
-            found[count++] = milestone_of(was, true);
-    }
-    return count;
+    standing_note_deadlines(at, &summary);
+    return summary;
 }

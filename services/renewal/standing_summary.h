@@ -19,6 +19,21 @@ enum standing_stage {
 };
 extern const char *const standing_stage_names[STANDING_STAGE_COUNT];
 
+/* What each ends: being on time, by the rules or by one's own date; the place on the registry; a late renewal after
+ * that; a leave; the endorsements of someone who was audited; and the time to restore an archived one. */
+/* clang-format off */
+#define STANDING_DEADLINES(X)                                                                      \
+    X(DUE, "due") X(MORE_TIME, "more-time") X(LISTING, "listing") X(LATE, "late")                  \
+    X(LEAVE, "leave") X(AUDIT, "audit") X(ARCHIVE, "archive")
+/* clang-format on */
+enum standing_deadline {
+#define STANDING_X(symbol, name) STANDING_DEADLINE_##symbol,
+    STANDING_DEADLINES(STANDING_X)
+#undef STANDING_X
+        STANDING_DEADLINE_COUNT
+};
+extern const char *const standing_deadline_names[STANDING_DEADLINE_COUNT];
+
 /* What lists select by.  It holds for one day under one policy. */
 struct standing_summary {
     enum standing_stage stage;
@@ -26,26 +41,15 @@ struct standing_summary {
     wf_date in_time_until, listed_until, last_day; /* their own, if they owe it; else 0 */
     bool is_endorsed, is_owing, can_remind;
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
-    bool is_audited, is_audit_short;
+    bool is_audited, is_audit_short, is_audit_failed;
     bool is_inactive, is_unindexed; /* for the inactive registry */
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
     wf_date reminded_on, audit_until, form_on;
     wf_time reminds_at, bounced_at;
+    wf_date ends[STANDING_DEADLINE_COUNT], ended[STANDING_DEADLINE_COUNT]; /* last days; 0: none */
 };
 struct standing_summary standing_summarize(const struct standing_case *at);
-
-/* A renewal, dated by its due date, or a lapse: what the figures of a year count. */
-struct standing_milestone {
-    bool is_lapse;
-    int32_t category, age_line;
-    wf_date on;
-};
-enum { STANDING_MILESTONES_MAX = 2 * STANDING_DESIGNATIONS_MAX };
-/* Those that the state shows.  Both return the count. */
-size_t standing_milestones(const struct standing *standing,
-                           struct standing_milestone found[static STANDING_MILESTONES_MAX]);
-/* Those that a step removed from the state although they happened. */
-size_t standing_milestones_passed(const struct standing *before, const struct standing *after,
-                                  struct standing_milestone found[static STANDING_MILESTONES_MAX]);
+/* Fills `ends` and `ended` of a summary that has everything else. */
+void standing_note_deadlines(const struct standing_case *at, struct standing_summary *summary);
 
 #endif

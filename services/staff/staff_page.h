@@ -131,11 +131,12 @@ struct staff_todo {
         key; /* "decide/N": no names.  With another key or `since`, a line that was set aside is back */
     const char *title, *detail, *url;
     const char *button, *button_url;
-    wf_time since; /* waits since; 0: unknown */
-    wf_date due;   /* 0: no deadline */
+    wf_time since;  /* waits since; 0: unknown */
+    wf_date due;    /* 0: no deadline */
+    bool has_ended; /* it tells of what ended at `since`, and comes first */
 };
 void staff_todo(struct page *page, const struct staff_todo *todo);
-enum staff_side { STAFF_CHANGED, STAFF_OTHERS, STAFF_DATES };
+enum staff_side { STAFF_CHANGED, STAFF_OTHERS, STAFF_DATES, STAFF_FIRST_STEPS };
 struct staff_beside {
     enum staff_side side;
     const char *label, *url, *figure; /* "Raters", its list, "7 files"; the last two may be NULL */
@@ -143,6 +144,21 @@ struct staff_beside {
 };
 void staff_beside(struct page *page, const struct staff_beside *line);
 wf_time staff_last_visit(const struct page *page); /* STAFF_CHANGED counts from here */
+/* The last days of which Today tells.  Those from `visit` on passed after the last visit. */
+struct staff_span {
+    wf_date from, visit, until;
+};
+struct staff_span staff_deadline_span(const struct page *page);
+/* A kind of deadline that has passed, or is near. */
+struct staff_deadline {
+    const char *name;
+    bool is_past;
+    const char *one, *many; /* behind the number */
+    const char *detail;     /* NULL: it stands only beside the lines */
+};
+/* `found` is the owner's {count, first, last, fresh} for that span.  The list at `url` gets "from" and "until". */
+void staff_deadline(struct page *page, const struct staff_deadline *deadline, const char *url,
+                    const json_t *found);
 /* A line above the page; `more` and `url` may be NULL. */
 void staff_alarm(struct page *page, const char *headline, const char *more, const char *url);
 /* A question above the page, with a button that leads to its answer. */

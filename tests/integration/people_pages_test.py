@@ -6,7 +6,7 @@ import types
 import zipfile
 
 from portals import HttpPortal, cloud_event, registration
-from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, open_office, sees
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, figures_of, open_office, sees
 from system import wait_until
 from workspace import Member
 
@@ -36,6 +36,9 @@ def all_boxes(page):
 
 def check_import(office):
     sees(office.get("/renewals"), "No one is endorsed yet")
+    steps = sees(office.get("/today"), "First steps")
+    for step in "Set your name", "Check your rules", "Bring in your", "Import the people", "Enter a first":
+        sees(steps.follow(step))
     rows = [HEADINGS, office.row(MENTOR, "IMHM"), [CASEY, email_of(CASEY), "IFA", "2/30/2019", office.due],
             office.row(AVERY), office.row(BLAKE, "IFS"), office.row(JOSE), office.row(NO_EMAIL, email=""),
             office.row(BOUNCES), office.row(FORMULA), office.row("", email="lost@home.example"), office.row("x" * 200, email="")]
@@ -48,7 +51,7 @@ def check_import(office):
     imported = sees(trial.submit("Import 8 rows"), "8 rows imported")
     sees(trial.submit("Import 8 rows"), "Nothing new was imported", "already on record")
     sees(office.get("/renewals"), "8 people are endorsed")
-    sees(office.get("/today"), "An import waits for your release")
+    assert "First steps" not in sees(office.get("/today"), "An import waits for your release", "Last day to undo an import").text
     assert not office.letters(AVERY, "")
     sees(imported.follow("Release").submit("Release the import"), "started for 8 people")
     office.advance("1d")
@@ -329,6 +332,7 @@ def endings_and_corrections(office):
     ended = sees(page.follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY), "Moved to another association since")
     wait_until("the name to go", lambda: ben not in registry().text and office.letters(ben, "has ended"))
     assert {"death", "move"} <= {outcome["data"].get("endedBy") for outcome in portal.outcomes()}
+    sees(office.get("/figures/left"), "Deceased", "Moved to another association")
     office.advance("8d")
     assert len(office.letters(ada, "")) == before and len(office.letters("Ray Notreal", "")) == 2
 
@@ -336,6 +340,25 @@ def endings_and_corrections(office):
     sees(died.follow("Undo the record").submit("Undo", reason=WHY), "Active since May 20, 2019")
     wait_until("the rater to be asked again", lambda: len(office.letters("Ray Notreal", "Reference request")) == 3)
     wait_until("both names", lambda: ada in registry().text and ben in registry().text)
+
+
+def lapses_are_told_and_counted(office):
+    office.go_to(office.year + 1, 1, 25)
+    office.robin.sign_in()
+    warned = sees(office.get("/today"), "7 people are about to lapse", "The import of").follow("7 people are about")
+    sees(warned, "7 people", CASEY)
+    office.go_to(office.year + 1, 2, 3)
+    office.robin.sign_in()
+    today = office.get("/today")
+    assert today.text.count("7 people have lapsed") == 2 and "about to lapse" not in today.text, today.text
+    sees(today.follow("See who"), "7 people", CASEY, "Bring back")
+    missed, now = (figures_of(office.robin, f"{BASE}/figures?year={year}") for year in (office.year, office.year + 1))
+    assert (missed["Lapsed"], missed["Renewed"], now["Lapsed"]) == (8, 2, 0), (missed, now)
+    assert missed["End of the year"] == now["Start of the year"]
+    sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 16%", "Fees received $75")
+    assert office.get(f"/figures/lapsed?year={office.year}&format=csv").html.count("\n") == 1 + 8
+    sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY)
+    sees(office.get("/figures/applied"), status=404)
 
 
 def run_checks(office):
@@ -350,3 +373,4 @@ if __name__ == "__main__":
         run_checks(opened)
         endings_and_corrections(opened)  # it moves the clock too
         today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks
+        lapses_are_told_and_counted(opened)

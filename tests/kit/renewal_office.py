@@ -3,6 +3,7 @@ import contextlib
 import csv
 import datetime
 import io
+import re
 import zipfile
 
 from relay import Relay
@@ -42,6 +43,20 @@ def sees(page, *phrases, status=200):
     for phrase in phrases:
         assert phrase in page.text, f"{phrase!r} is not on {page}"
     return page
+
+
+def figures_of(member, path):
+    """The board's totals by their labels.  They add up, and each number on the page is the length of its list."""
+    page, totals = sees(member.get(path)), {}
+    for link in page.all("a"):
+        url = link.attributes["href"]
+        if "/figures/" in url or "?event=" in url:
+            assert sees(member.get(url)).html.count('<th scope="row">') == int(link.text.split()[0]), (url, link.text)
+    for row in re.findall(r"All endorsements</th>(.*?)</tr>", page.html, re.S):
+        totals |= {label: int(count) for label, count in re.findall(r'data-label="([^"]+)">(?:<a[^>]*>)?(\d+)', row)}
+    start, new, back, moved, lapsed, left, end = list(totals.values())[:7]
+    assert start + new + back + moved - lapsed - left == end, totals
+    return totals
 
 
 class Office:

@@ -4,6 +4,7 @@
  * state has a deadline that a tick moves, the registry shows exactly what is active, and rules that begin
  * later leave everything as it was decided before. */
 #include "standing_core.h"
+#include "standing_history.h"
 #include "standing_registry.h"
 
 #include "wf_ethics.h"
@@ -200,6 +201,53 @@ static void ending_goes_back(const struct standing *state, wf_time now)
     }
 }
 
+/* What the board's figures keep of each designation. */
+static struct {
+    struct standing_point points[64];
+    size_t count;
+} kept[STANDING_DESIGNATIONS_MAX];
+
+static void count_figure(void *counts, enum standing_figure figure,
+                         const struct standing_point *point)
+{
+    (void)point;
+    ((int *)counts)[figure]++;
+}
+
+/* Start, plus arrivals, less departures, is the end; the next year starts there; and the last end is the registry. */
+static void figures_agree(const struct standing *before, const struct standing_event *event,
+                          const struct standing *after, wf_date today)
+{
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_point passed[2], points[66];
+        size_t found = standing_points_passed(event, before, after, i, today, passed);
+        int end = 0;
+        if (i >= before->designation_count)
+            kept[i].count = 0;
+        else if (found == 0)
+            continue;
+        ck_assert_uint_lt(kept[i].count, 60);
+        for (size_t n = 0; n < found; n++)
+            kept[i].count = standing_history_add(kept[i].points, kept[i].count, passed[n]);
+        memcpy(points, kept[i].points, sizeof kept[i].points);
+        size_t count =
+            standing_history_add(points, kept[i].count, standing_point_of(&after->designations[i]));
+        int32_t last = wf_date_to_civil(count > 0 ? points[count - 1].on : today).year;
+        for (int32_t year = count > 0 ? wf_date_to_civil(points[0].on).year : last; year <= last;
+             year++) {
+            int is[STANDING_FIGURE_COUNT] = {0};
+            standing_history_count(points, count, year, count_figure, is);
+            bool starts_there = is[STANDING_FIGURE_START] == end;
+            end += is[STANDING_FIGURE_ENDORSED] + is[STANDING_FIGURE_REINSTATED] +
+                   is[STANDING_FIGURE_MOVED_IN] - is[STANDING_FIGURE_LAPSED] -
+                   is[STANDING_FIGURE_LEFT];
+            if (!starts_there || is[STANDING_FIGURE_END] != end)
+                ck_abort_msg("the figures of %d do not add up", (int)year);
+        }
+        ck_assert_int_eq(end, after->designations[i].status == STANDING_IS_ACTIVE);
+    }
+}
+
 static void walk_step(struct standing *state, struct history *history, wf_time now,
                       const struct standing_event *event)
 {
@@ -230,6 +278,7 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
     }
     if (after.died_on != 0)
         ck_assert(effects.mail_count == 0 && standing_has_ended(&after));
+    figures_agree(state, event, &after, (wf_date)(now / WF_DAY));
     *state = after;
     history->events[history->count] = *event;
     history->times[history->count++] = now;

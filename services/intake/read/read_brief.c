@@ -82,6 +82,44 @@ static void add_dates(struct read_brief *brief, const struct application_state *
     brief->essays_on = state->exam.essays_on;
 }
 
+/* Ratings matter only while the applicant can still name raters. */
+static void add_ends(struct read_brief *brief, const struct application_state *state)
+{
+    bool is_draft = application_is_draft(state->state);
+    if (state->state == APPLICATION_EXPIRED)
+        brief->ended[READ_END_FILE] = state->since;
+    else if ((is_draft && state->state != APPLICATION_EMERGING) ||
+             (state->state == APPLICATION_EXAM_ELIGIBLE && !brief->is_scored))
+        brief->ends[READ_END_FILE] = state->due;
+    if (state->emerging)
+        brief->ends[READ_END_EMERGING] = state->emerging_ends;
+    else if (state->state != APPLICATION_WITHDRAWN && state->state != APPLICATION_ENDORSED)
+        brief->emerging_ended_on = MAX(state->emerging_until, 0);
+    for (int32_t i = 0; is_draft && i < state->rater_count; i++) {
+        const struct application_rater *rater = &state->raters[i];
+        wf_time *next = &brief->ends[READ_END_RATING];
+        if (rater->replaced || rater->discounted)
+            continue;
+        if (rater->state == RATING_IS_COMPLETED && rater->valid_until &&
+            (!*next || rater->valid_until < *next))
+            *next = rater->valid_until;
+        if (rater->state == RATING_IS_EXPIRED)
+            brief->ended[READ_END_RATING] = MAX(brief->ended[READ_END_RATING], rater->at);
+        if (rater->state == RATING_IS_SILENT)
+            brief->ended[READ_END_RATER] = MAX(brief->ended[READ_END_RATER], rater->at);
+    }
+}
+
+static void add_payments(struct read_brief *brief, const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->fee_count; i++) {
+        const struct application_fee *fee = &state->fees[i];
+        brief->payments[i].on = fee->paid_on;
+        brief->payments[i].minor = (int32_t)MIN(fee->amount_minor - fee->refunded_minor, INT32_MAX);
+        (void)g_strlcpy(brief->payments[i].currency, fee->currency, sizeof fee->currency);
+    }
+}
+
 static size_t size_with(int32_t reviewers)
 {
     return sizeof(struct read_brief) + (size_t)reviewers * sizeof(struct read_reviewer);
@@ -108,7 +146,10 @@ struct read_brief *read_brief_new(const struct application_state *state)
     brief->has_ratings = state->rater_count > 0 && !state->ratings_removed_on;
     brief->is_removed = state->removed_on != 0;
     brief->tally = application_count_decisions(state);
+    brief->is_return = state->registration.returning;
     add_dates(brief, state);
+    add_ends(brief, state);
+    add_payments(brief, state);
     add_claim(brief, state);
     for (int32_t i = 0; i < state->rater_count; i++) {
         add_rater(brief, &state->raters[i]);
@@ -140,6 +181,19 @@ static wf_date last_day(const struct read_asked *asked, const struct read_brief 
     return brief->due ? wf_policy_local_date(asked->intake->policy.book, asked->association,
                                              brief->due - 1)
                       : 0;
+}
+
+/* Only reference knows a rater's own last day, so the warning goes by the usual time to answer. */
+wf_time read_end_of(const struct read_asked *asked, const struct read_brief *brief,
+                    enum read_end kind, bool is_past)
+{
+    if (is_past && kind == READ_END_EMERGING)
+        return brief->emerging_ended_on ? start_of(asked, brief->emerging_ended_on + 1) : 0;
+    if (!is_past && kind == READ_END_RATER && brief->awaited > 0 &&
+        application_is_draft(brief->state))
+        return brief->awaited_since +
+               wf_policy_edition(asked->association, asked->today)->rating_link_days * WF_DAY;
+    return is_past ? brief->ended[kind] : brief->ends[kind];
 }
 
 int32_t read_ratings_needed(const struct read_asked *asked, const struct read_brief *brief)

@@ -161,17 +161,75 @@ static bool allows(const struct listing *listing, const char *name, const char *
     return !argument(listing, name)[0] || strcmp(argument(listing, name), value) == 0;
 }
 
-static bool is_in_year(const struct listing *listing, const struct read_brief *brief,
-                       const char *event)
+static bool is_in_year(const struct listing *listing, wf_date day)
 {
     char text[WF_DATE_TEXT] = "";
-    wf_date day = strcmp(event, "endorsed") == 0   ? brief->endorsed_on
-                  : strcmp(event, "deferred") == 0 ? brief->deferred_on
-                                                   : brief->applied_on;
     if (day > 0)
         wf_date_format(day, text);
     text[strlen("YYYY")] = '\0';
     return text[0] && allows(listing, "year", text);
+}
+
+/* Minor units received in a year, or with 0 in any, in the association's currency. */
+static int64_t paid_in(const struct listing *listing, const struct read_brief *brief, int64_t year)
+{
+    const struct read_asked *asked = listing->asked;
+    const char *currency = wf_policy_edition(asked->association, asked->today)->currency;
+    int64_t sum = 0;
+    for (const struct read_payment *one = brief->payments; one < brief->payments + APPLICATION_FEES;
+         one++) {
+        if (one->minor > 0 && strcmp(one->currency, currency) == 0 &&
+            (year == 0 || wf_date_to_civil(one->on).year == year))
+            sum += one->minor;
+    }
+    return sum;
+}
+
+static int64_t number_argument(const struct listing *listing, const char *name)
+{
+    return g_ascii_strtoll(argument(listing, name), NULL, 10);
+}
+
+static const struct deadline {
+    const char *event;
+    enum read_end kind;
+    bool is_past;
+} deadlines[] = {
+    {"expiring", READ_END_FILE, false},          {"expired", READ_END_FILE, true},
+    {"emerging-ends", READ_END_EMERGING, false}, {"emerging-ended", READ_END_EMERGING, true},
+    {"rating-expires", READ_END_RATING, false},  {"rating-expired", READ_END_RATING, true},
+    {"rater-slow", READ_END_RATER, false},       {"rater-silent", READ_END_RATER, true}};
+
+/* The deadline's last day, if that is within the arguments `from` and `until`; else 0.  One's own file tells nothing. */
+static wf_date deadline_within(const struct listing *listing, const struct row *row,
+                               const struct deadline *deadline)
+{
+    const struct read_asked *asked = listing->asked;
+    wf_time at = read_end_of(asked, row->brief, deadline->kind, deadline->is_past);
+    if (at <= 0 || at == WF_NEVER || row->own != OWN_OTHER ||
+        deadline->is_past != (at <= asked->now))
+        return 0;
+    wf_date day = wf_policy_local_date(asked->intake->policy.book, asked->association, at - 1);
+    return day >= number_argument(listing, "from") && day <= number_argument(listing, "until") ? day
+                                                                                               : 0;
+}
+
+/* A figure and a line of Today count the files that have an event, and their lists are those files. */
+static bool has_event(const struct listing *listing, const struct row *row, const char *event)
+{
+    const struct read_brief *brief = row->brief;
+    for (size_t i = 0; i < G_N_ELEMENTS(deadlines); i++) {
+        if (strcmp(event, deadlines[i].event) == 0)
+            return deadline_within(listing, row, &deadlines[i]) != 0;
+    }
+    if (strcmp(event, "paid") == 0)
+        return paid_in(listing, brief, number_argument(listing, "year")) > 0;
+    if (strcmp(event, "endorsed") == 0)
+        return is_in_year(listing, brief->endorsed_on);
+    if (strcmp(event, "deferred") == 0)
+        return is_in_year(listing, brief->deferred_on);
+    return brief->is_return == (strcmp(event, "reapplied") == 0) &&
+           is_in_year(listing, brief->applied_on);
 }
 
 enum { ENDORSEMENT_CODE = 16 };
@@ -195,7 +253,7 @@ static bool passes_filters(const struct listing *listing, const struct row *row)
     return allows(listing, "person", row->brief->applicant) &&
            allows(listing, "waits", row->place.side) &&
            allows(listing, "endorsement", endorsement_code(row->brief, code)) &&
-           (!event[0] || is_in_year(listing, row->brief, event));
+           (!event[0] || has_event(listing, row, event));
 }
 
 /* Counts by stage.  Without a stage it picks the open ones. */
@@ -223,12 +281,31 @@ static void count_steps(struct listing *listing, const struct read_brief *brief,
         count(listing->counts, "endorsed", 1);
 }
 
-/* Counts by side, and what is new since the time `since`. */
+static void count_deadlines(struct listing *listing, const struct row *row)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(deadlines); i++) {
+        wf_date day = deadline_within(listing, row, &deadlines[i]);
+        json_t *found = json_object_get(listing->counts, deadlines[i].event);
+        if (day == 0)
+            continue;
+        if (!found) {
+            found = json_pack("{s:i}", "first", day);
+            wf_put(listing->counts, deadlines[i].event, found);
+        }
+        count(found, "count", 1);
+        count(found, "fresh", day >= number_argument(listing, "visit"));
+        wf_put_number(found, "first", MIN(wf_number_in(found, "first"), day));
+        wf_put_number(found, "last", MAX(wf_number_in(found, "last"), day));
+    }
+}
+
+/* Counts by side, what is new since the time `since`, and {count, first, last, fresh} for each kind of deadline. */
 static bool view_today(struct listing *listing, const struct row *row)
 {
     const struct read_brief *brief = row->brief;
     wf_time since = wf_number_in(listing->asked->arguments, "since");
     count(listing->counts, row->place.side, 1);
+    count_deadlines(listing, row);
     for (int32_t i = 0; i < brief->ratings; i++) {
         if (brief->rated_at[i] > since)
             count(listing->counts, "rated", 1);
@@ -266,7 +343,7 @@ static bool view_reviews(struct listing *listing, const struct row *row)
 
 static bool view_figures(struct listing *listing, const struct row *row)
 {
-    static const char *const events[] = {"applied", "endorsed", "deferred"};
+    static const char *const events[] = {"applied", "reapplied", "endorsed", "deferred", "paid"};
     char code[ENDORSEMENT_CODE];
     json_t *figures = json_object_get(listing->counts, endorsement_code(row->brief, code));
     if (!figures) {
@@ -275,7 +352,10 @@ static bool view_figures(struct listing *listing, const struct row *row)
         wf_put(listing->counts, code, figures);
     }
     for (size_t i = 0; i < G_N_ELEMENTS(events); i++)
-        count(figures, events[i], is_in_year(listing, row->brief, events[i]));
+        count(figures, events[i], has_event(listing, row, events[i]));
+    wf_put_number(figures, "paidMinor",
+                  wf_number_in(figures, "paidMinor") +
+                      paid_in(listing, row->brief, number_argument(listing, "year")));
     return false;
 }
 

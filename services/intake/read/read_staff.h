@@ -43,6 +43,9 @@ int read_asked_reply(struct read_asked *asked, json_t *answer,
 
 /* ---- read_brief.c: what lists need of an application.  It depends on neither the rules nor the day. ---- */
 
+/* The deadlines that end something of an application: the whole of it, emerging status, a rating, a rater's time. */
+enum read_end { READ_END_FILE, READ_END_EMERGING, READ_END_RATING, READ_END_RATER, READ_ENDS };
+
 struct read_brief {
     char association[32], applicant[WF_ID_MAX + 1];
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
@@ -62,6 +65,14 @@ struct read_brief {
     uint32_t
         decliners[APPLICATION_RATERS]; /* by request: the mark of who may have declined it, or 0 */
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
+    bool is_return;
+    wf_time ends[READ_ENDS], ended[READ_ENDS]; /* the next, and the last; 0: none */
+    wf_date emerging_ended_on;
+    struct read_payment {
+        wf_date on;
+        int32_t minor; /* less its refunds */
+        char currency[4];
+    } payments[APPLICATION_FEES];
     struct application_tally tally;
     struct read_reviewer {
         char id[WF_ID_MAX + 1];
@@ -76,6 +87,10 @@ struct read_brief *read_brief_new(const struct application_state *state);
 /* Takes less room than the ID, and is never 0. */
 uint32_t read_brief_mark(const char *person);
 bool read_brief_equal(const struct read_brief *one, const struct read_brief *other);
+
+/* When that deadline comes, or came last; 0: there is none. */
+wf_time read_end_of(const struct read_asked *asked, const struct read_brief *brief,
+                    enum read_end kind, bool is_past);
 
 /* Where a file stands today.  The texts are codes; services/staff/files has their words. */
 struct read_place {

@@ -8,7 +8,8 @@
 #include "files_texts.def"
 
 enum { FILTER_MOST = 254, FOUND_MOST = 150, LONG_WAIT_DAYS = 28 };
-static const char *const filters[] = {"endorsement", "waits", "year", "event", "person"};
+static const char *const filters[] = {"endorsement", "waits", "year", "event",
+                                      "person",      "from",  "until"};
 
 /* The list's address with its filters, and without the name that was searched for. */
 static const char *list_url(struct page *page, const char *stage)

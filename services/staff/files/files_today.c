@@ -26,6 +26,17 @@ static const struct line {
     {"own-name", TEXT_TODO_NAMESAKE, TEXT_TODO_NAMESAKE_MORE, TEXT_DO_ANSWER, NULL},
 };
 
+static const struct staff_deadline deadlines[] = {
+    {"expired", true, TEXT_EXPIRED_ONE, TEXT_EXPIRED_MANY, TEXT_EXPIRED_MORE},
+    {"emerging-ended", true, TEXT_EMERGED_ONE, TEXT_EMERGED_MANY, TEXT_EMERGED_MORE},
+    {"rating-expired", true, TEXT_STALE_ONE, TEXT_STALE_MANY, NULL},
+    {"rater-silent", true, TEXT_SILENT_ONE, TEXT_SILENT_MANY, NULL},
+    {"expiring", false, TEXT_EXPIRING_ONE, TEXT_EXPIRING_MANY, TEXT_EXPIRING_MORE},
+    {"emerging-ends", false, TEXT_EMERGING_ONE, TEXT_EMERGING_MANY, TEXT_EMERGING_MORE},
+    {"rating-expires", false, TEXT_AGING_ONE, TEXT_AGING_MANY, NULL},
+    {"rater-slow", false, TEXT_SLOW_ONE, TEXT_SLOW_MANY, NULL},
+};
+
 static const char *button_url(struct page *page, const struct line *line, const char *id)
 {
     if (line->path)
@@ -108,9 +119,13 @@ static void add_next_review(struct page *page)
 
 void files_today(struct page *page)
 {
-    const json_t *list = files_ask_list(page, json_pack("{s:s s:I s:i}", "view", "today", "since",
-                                                        (json_int_t)staff_last_visit(page), "limit",
-                                                        2 * STAFF_PAGE_ROWS));
+    struct staff_span span = staff_deadline_span(page);
+    const json_t *list = files_ask_list(
+        page, json_pack("{s:s s:I s:i s:s s:s s:s}", "view", "today", "since",
+                        (json_int_t)staff_last_visit(page), "limit", 2 * STAFF_PAGE_ROWS, "from",
+                        page_format(page, "%d", (int)span.from), "visit",
+                        page_format(page, "%d", (int)span.visit), "until",
+                        page_format(page, "%d", (int)span.until)));
     const json_t *rows = json_object_get(list, "rows");
     int64_t rest = wf_number_in(list, "total") - (int64_t)json_array_size(rows);
     const char *mine = staff_url(page, "/applications?waits=me");
@@ -128,6 +143,10 @@ void files_today(struct page *page)
                                         .url = mine,
                                         .button = TEXT_DO_SEE_ALL,
                                         .button_url = mine});
+    for (size_t i = 0; i < G_N_ELEMENTS(deadlines); i++)
+        staff_deadline(page, &deadlines[i],
+                       staff_url(page, "/applications?event=%s", deadlines[i].name),
+                       json_object_get(json_object_get(list, "counts"), deadlines[i].name));
     add_others(page, json_object_get(list, "counts"));
     add_changes(page, json_object_get(list, "counts"));
     add_next_review(page);

@@ -69,6 +69,12 @@ void people_download(struct page *page, const char *name, struct wf_sheet **shee
 /* people_lists.c: adds a row of our own cells, separated by "|". */
 void people_sheet_row(struct wf_sheet *sheet, const char *cells);
 
+/* ---- people_deadlines.c ---- */
+void people_deadlines_today(struct page *page, const json_t *summary);
+const char *people_deadline_title(const char *list); /* NULL: it is no list of a deadline */
+/* Adds what renewal needs to choose such a list. */
+void people_deadline_ask(struct page *page, const char *list, json_t *asked);
+
 /* ---- the pages ---- */
 page_f renewals_page, people_bulk_page;
 page_f people_page, person_page, person_act_page, person_join_page, people_today;
@@ -76,7 +82,7 @@ page_f inactive_page;
 void inactive_today(struct page *page, const json_t *summary);
 page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
     person_erasures_today;
-page_f lists_page, lists_download, figures_page;
+page_f lists_page, lists_download, figures_page, figures_list_page;
 page_f import_page, import_sample;
 
 /* ---- person_ends.c ---- */

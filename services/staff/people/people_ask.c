@@ -143,9 +143,11 @@ static GPtrArray *renewal_ids(struct page *page, const char *list)
     json_t *asked = json_pack("{s:s}", "list", list);
     if (strcmp(list, "renewed") == 0 || strcmp(list, "lapsed-in") == 0) {
         wf_put_number(asked, "year", people_year(page));
-        wf_put_flag(asked, "isLapse", strcmp(list, "lapsed-in") == 0);
+        wf_put_text(asked, "figure", strcmp(list, "renewed") == 0 ? "renewed" : "lapsed");
+        wf_put_flag(asked, "onlyPeople", true);
         (void)json_object_update(asked, people_kind_read(page, page_field(page, "endorsement")));
     }
+    people_deadline_ask(page, list, asked);
     if (strcmp(list, "imported") == 0 && wf_id_is_valid(page_field(page, "import")))
         wf_put_text(asked, "import", page_field(page, "import"));
     return people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);

@@ -129,7 +129,7 @@ const char *people_list_title(struct page *page, const char *list)
         {"lapsed-in", TEXT_LAPSED_IN},   {NULL, NULL}};
     const char *title = look_up(lists, list);
     return title ? page_say(page, title, {"year", page_format(page, "%d", (int)people_year(page))})
-                 : NULL;
+                 : people_deadline_title(list);
 }
 
 const char *people_unreachable(const json_t *person)

@@ -76,7 +76,7 @@ static void add_summary(struct page *page, json_t *model, const json_t *summary)
 /* What narrows a list, for the links that lead on from it. */
 static const char *filter_of(struct page *page)
 {
-    static const char *const names[] = {"year", "endorsement", "import"};
+    static const char *const names[] = {"year", "endorsement", "import", "from"};
     const char *filter = "";
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         if (wf_id_is_valid(page_field(page, names[i])))
@@ -129,7 +129,9 @@ void renewals_page(struct page *page)
     wf_put_flag(model, "is_owing", g_strv_contains(owing, list));
     wf_put_flag(model, "can_remind",
                 g_strv_contains(owing, list) && people_count(summary, "remindable") > 0);
-    wf_put_flag(model, "is_lapsed", strcmp(list, "lapsed") == 0);
+    wf_put_flag(model, "is_lapsed",
+                strcmp(list, "lapsed") == 0 || strcmp(list, "ended-listing") == 0 ||
+                    g_str_has_suffix(list, "-late"));
     wf_put_flag(model, "all_renewed",
                 g_strv_contains(owing, list) && people_count(summary, "owing") == 0);
     page_show(page, "people_renewals.html", TEXT_RENEWALS, model);
@@ -151,7 +153,8 @@ static void todo_list(struct page *page, const char *list, int64_t count, struct
 {
     if (count == 0)
         return;
-    todo.key = page_format(page, "%s/%d", list, todo.due ? (int)todo.due : (int)count);
+    todo.key = page_format(page, "%s/%d%s", list, todo.due ? (int)todo.due : (int)count,
+                           todo.key ? todo.key : "");
     todo.title = page_say(page, todo.title,
                           {"people", wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
     todo.url = list_url(page, list);
@@ -215,13 +218,16 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
                                   .detail = TEXT_TODO_SIGNATURE_DETAIL,
                                   .button = TEXT_DECIDE,
                                   .since = since_day(page, people_int(summary, "toDecideSince"))});
-    int64_t short_ones = people_count(summary, "short");
+    int64_t short_ones = people_count(summary, "short"),
+            failed = people_count(summary, "audit-failed");
     todo_list(
         page, "audited", people_count(summary, "audited"),
         (struct staff_todo){
+            .key = failed ? page_format(page, "/%d", (int)failed) : "", /* a failure is news */
             .title = TEXT_TODO_AUDIT,
             .detail = page_say(page, TEXT_TODO_AUDIT_DETAIL,
-                               {"people", short_ones ? people_counted(page, short_ones) : ""}),
+                               {"people", short_ones ? people_counted(page, short_ones) : ""},
+                               {"failed", failed ? people_counted(page, failed) : ""}),
             .button = TEXT_OPEN,
             .due = people_int(summary, "auditUntil")});
 }
@@ -297,5 +303,6 @@ void people_today(struct page *page)
     todo_imports(page, json_object_get(summary, "imports"));
     todo_doubles(page, json_object_get(doubles, "pairs"));
     inactive_today(page, summary);
+    people_deadlines_today(page, summary);
     add_beside(page, summary);
 }

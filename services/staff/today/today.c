@@ -8,8 +8,10 @@ static const wf_time visit_noted_every = 10 * WF_MINUTE;
 
 static void add_sides(struct page *page, json_t *model)
 {
-    static const char *const names[] = {
-        [STAFF_CHANGED] = "changed", [STAFF_OTHERS] = "others", [STAFF_DATES] = "dates"};
+    static const char *const names[] = {[STAFF_CHANGED] = "changed",
+                                        [STAFF_OTHERS] = "others",
+                                        [STAFF_DATES] = "dates",
+                                        [STAFF_FIRST_STEPS] = "first_steps"};
     const json_t *rows = staff_sorted(page, visit_of(page)->run.besides, "date");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);

@@ -29,9 +29,12 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
     wf_put_text(line, "button", todo->button);
     wf_put_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
     /* A date is a smaller number than any time, so near deadlines come before the longest wait. */
-    wf_put_number(line, "rank", is_soon ? todo->due : since);
-    wf_put_flag(line, "is_late", is_soon || page->web.now - since >= LONG_DAYS * WF_DAY);
-    if (is_soon || (has_due && !todo->since))
+    wf_put_number(line, "rank", todo->has_ended ? 0 : is_soon ? todo->due : since);
+    wf_put_flag(line, "is_late",
+                todo->has_ended || is_soon || page->web.now - since >= LONG_DAYS * WF_DAY);
+    if (todo->has_ended)
+        wf_put_text(line, "age", staff_day(page, staff_date_of(page, since)));
+    else if (is_soon || (has_due && !todo->since))
         wf_put_text(line, "age", time_left(page, todo->due));
     else
         wf_put_text(line, "age", todo->since ? staff_age(page, since) : "");
@@ -61,6 +64,49 @@ wf_time staff_last_visit(const struct page *page)
 {
     wf_time visit = today_visit_before(page);
     return visit ? visit : page->web.now - FIRST_VISIT_DAYS * WF_DAY;
+}
+
+/* A look at the page does not take a line away, so that it is still there for whoever has time for it. */
+struct staff_span staff_deadline_span(const struct page *page)
+{
+    wf_date visit = staff_date_of(page, staff_last_visit(page));
+    return (struct staff_span){MIN(visit, page->today - SOON_DAYS), visit, page->today + SOON_DAYS};
+}
+
+static const char *span_url(struct page *page, const char *url, wf_date from)
+{
+    return page_format(page, "%s&from=%d&until=%d", url, (int)from,
+                       (int)staff_deadline_span(page).until);
+}
+
+void staff_deadline(struct page *page, const struct staff_deadline *deadline, const char *url,
+                    const json_t *found)
+{
+    struct staff_span span = staff_deadline_span(page);
+    int64_t count = wf_number_in(found, "count"), fresh = wf_number_in(found, "fresh");
+    wf_date day = (wf_date)wf_number_in(found, deadline->is_past ? "last" : "first");
+    const char *title = page_format(page, "%s", wf_counted(count, deadline->one, deadline->many));
+    struct staff_todo todo = {.key = page_format(page, "%s/%d", deadline->name, (int)day),
+                              .title = title,
+                              .detail = deadline->detail,
+                              .url = span_url(page, url, span.from),
+                              .button = TEXT_SEE_WHO,
+                              .has_ended = deadline->is_past};
+    if (count == 0)
+        return;
+    if (deadline->is_past)
+        todo.since = wf_policy_midnight(page->book, page->policy, day + 1);
+    else
+        todo.due = day;
+    if (deadline->detail)
+        staff_todo(page, &todo);
+    else if (!deadline->is_past)
+        staff_beside(page, &(struct staff_beside){STAFF_DATES, title, todo.url, NULL, day});
+    if (deadline->is_past && fresh > 0)
+        staff_beside(
+            page, &(struct staff_beside){.side = STAFF_CHANGED,
+                                         .label = wf_counted(fresh, deadline->one, deadline->many),
+                                         .url = span_url(page, url, span.visit)});
 }
 
 /* An area that cannot be read does not take the others with it. */

@@ -14,10 +14,10 @@ def check_the_end_of_the_year(office):
     sees(office.person(CASEY).follow("Send a reminder").submit("Send 1 reminder now"), f"A reminder goes to {CASEY}")
     office.go_to(office.year + 1, 2, 12)
     sees(stranger(office).get(office.link(AVERY)), "has ended", status=410)
-    lapsed = sees(office.get("/figures").follow("6 lapsed"), CASEY, "5 people")
+    lapsed = sees(office.get(f"/figures?year={office.year}").follow("6 lapsed"), CASEY, "6 endorsements")
     back = lapsed.follow(CASEY).follow("Bring back").submit("Bring back", reason=WHY)
     sees(back, "Active since February 28, 2019", "More time")
-    assert CASEY not in office.get("/figures").follow("5 lapsed").text
+    assert CASEY not in office.get(f"/figures?year={office.year}").follow("5 lapsed").text
 
 
 def check_figures_outlive_the_next_renewal(office):

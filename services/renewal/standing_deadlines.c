@@ -1,0 +1,58 @@
+/* The deadlines that end something, for the coordinator's Today.  SPEC 4.3. */
+#include "standing_summary.h"
+
+#include "standing_rules.h"
+
+const char *const standing_deadline_names[STANDING_DEADLINE_COUNT] = {
+#define STANDING_X(symbol, name) name,
+    STANDING_DEADLINES(STANDING_X)
+#undef STANDING_X
+};
+
+/* Keeps the next one of its kind, and the last one that has passed. */
+static void note(struct standing_summary *summary, wf_date today, enum standing_deadline kind,
+                 wf_date last_day)
+{
+    if (last_day >= today && (summary->ends[kind] == 0 || last_day < summary->ends[kind]))
+        summary->ends[kind] = last_day;
+    if (last_day < today && last_day > summary->ended[kind])
+        summary->ended[kind] = last_day;
+}
+
+static enum standing_deadline cause_of_lapse(const struct standing_designation *one)
+{
+    if (one->leave_on != 0 && one->leave_until < one->since)
+        return STANDING_DEADLINE_LEAVE;
+    return one->term.due < one->since ? STANDING_DEADLINE_LISTING : STANDING_DEADLINE_AUDIT;
+}
+
+void standing_note_deadlines(const struct standing_case *at, struct standing_summary *summary)
+{
+    const struct standing *standing = at->standing;
+    struct standing_work view = standing_view(at->policy, standing, at->today);
+    bool runs = !standing_is_paused(at->policy, standing);
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->imported_on >= one->since && one->status != STANDING_IS_ACTIVE)
+            continue; /* it ended before it came here */
+        if (one->status == STANDING_IS_LAPSED)
+            note(summary, at->today, cause_of_lapse(one), one->since - 1);
+        if (one->overdue && standing_last_day(&view, one->term.due) >= one->since)
+            note(summary, at->today, STANDING_DEADLINE_LATE,
+                 standing_last_day(&view, one->term.due));
+        if (one->status == STANDING_IS_ARCHIVED && one->term.due >= one->since &&
+            one->ended.by == STANDING_ENDED_BY_NOTHING)
+            note(summary, at->today, STANDING_DEADLINE_ARCHIVE, one->term.due);
+    }
+    if (runs && standing->leave_until >= at->today)
+        note(summary, at->today, STANDING_DEADLINE_LEAVE, standing->leave_until);
+    /* The renewal that is owed may be one that has lapsed, beside another endorsement that is active. */
+    if (!runs || summary->listed_until < at->today || summary->due != standing->cycle.due)
+        return;
+    note(summary, at->today, STANDING_DEADLINE_LISTING, summary->listed_until);
+    if (summary->in_time_until < summary->listed_until)
+        note(summary, at->today,
+             summary->in_time_until > summary->due ? STANDING_DEADLINE_MORE_TIME
+                                                   : STANDING_DEADLINE_DUE,
+             summary->in_time_until);
+}

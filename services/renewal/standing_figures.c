@@ -1,0 +1,397 @@
+/* The board's figures.  One walk reports the rows of all their lists, and a figure counts its rows.  SPEC 4.4. */
+#include "standing_roster.h"
+
+#include "wf_member.h"
+#include "wf_views.h"
+
+#include <string.h>
+
+enum { YEARS_SHOWN = 5, FIRST_YEAR = 1970, NUMBERS_MAX = 8 };
+
+static const char *const figure_names[STANDING_FIGURE_COUNT] = {
+#define STANDING_X(symbol, name) name,
+    STANDING_FIGURES(STANDING_X)
+#undef STANDING_X
+};
+
+static int32_t year_of(wf_date date)
+{
+    return wf_date_to_civil(date).year;
+}
+
+/* ---- what the state no longer shows.  A member of these indexes is a person's ID and numbers. ---- */
+
+/* In "year:<association>:<year>".  Only earlier releases put lapses there. */
+enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
+/* In "history:<association>". */
+enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN };
+/* In "paid:<association>:<year>". */
+enum { PAID_ON, AMOUNT, MARK };
+
+static void keep(struct wf_plan *plan, const char *index, const char *person,
+                 const int64_t *numbers, size_t count)
+{
+    g_autoptr(GString) member = g_string_new(person);
+    for (size_t i = 0; i < count; i++)
+        g_string_append_printf(member, " %lld", (long long)numbers[i]);
+    roster_index_put(plan, index, member->str, 1);
+}
+#define KEEP(plan, index, person, ...)                                                             \
+    keep(plan, index, person, (const int64_t[]){__VA_ARGS__},                                      \
+         sizeof(const int64_t[]){__VA_ARGS__} / sizeof(int64_t))
+
+static char *yearly_index(const char *kind, const char *association, int32_t year)
+{
+    return g_strdup_printf("%s:%s:%d", kind, association, (int)year);
+}
+
+/* The mark tells two equal payments of one day apart, and keeps no reference to either. */
+static struct roster_payment payment_of(const struct standing_payment *payment)
+{
+    return (struct roster_payment){payment->paid_on,
+                                   payment->amount_minor - payment->refunded_minor,
+                                   g_str_hash(payment->id) % UINT16_MAX};
+}
+
+static void plan_payments(struct wf_plan *plan, const struct standing_event *event,
+                          const struct standing *before, const struct standing *after)
+{
+    bool may_drop = event->kind == STANDING_ON_ERASED || event->kind == STANDING_ON_FEE;
+    for (int32_t i = 0; may_drop && i < before->payment_count; i++) {
+        struct roster_payment one = payment_of(&before->payments[i]);
+        g_autofree char *index = yearly_index("paid", after->association, year_of(one.on));
+        bool stays = false;
+        for (int32_t n = 0; n < after->payment_count; n++)
+            stays |= strcmp(after->payments[n].id, before->payments[i].id) == 0;
+        if (!stays)
+            KEEP(plan, index, after->person, one.on, one.amount_minor, one.mark);
+    }
+}
+
+void figures_plan(struct wf_plan *plan, const struct standing_event *event,
+                  const struct standing *before, const struct standing_case *at)
+{
+    const struct standing *after = at->standing;
+    g_autofree char *history = g_strconcat("history:", after->association, NULL);
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        const struct standing_designation *one = &after->designations[i];
+        struct standing_point passed[2];
+        size_t count = standing_points_passed(event, before, after, i, at->today, passed);
+        wf_date due = standing_renewal_passed(before, after, i);
+        g_autofree char *index = yearly_index("year", after->association, year_of(due));
+        for (size_t n = 0; n < count; n++)
+            KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), (int64_t)n, i,
+                 passed[n].status, passed[n].since, passed[n].figure, passed[n].on,
+                 passed[n].began);
+        if (due != 0)
+            KEEP(plan, index, after->person, 0, one->category, one->age_line, due);
+    }
+    plan_payments(plan, event, before, after);
+}
+
+void figures_note(struct roster_entry *entry, const struct standing *standing)
+{
+    entry->joined_to = standing->joined_to[0] ? g_strdup(standing->joined_to) : NULL;
+    entry->held = g_array_new(FALSE, FALSE, sizeof(struct roster_held));
+    entry->payments = g_array_new(FALSE, FALSE, sizeof(struct roster_payment));
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        bool is_void = one->status == STANDING_IS_NOTHING && !entry->joined_to;
+        struct roster_held held = {.category = one->category,
+                                   .age_line = one->age_line,
+                                   .point = standing_point_of(one),
+                                   .renewed_for = is_void ? 0 : standing_renewed_for(standing, i),
+                                   .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
+                                   .known_on = one->imported_on != 0 ? one->imported_on
+                                               : one->edition[0]     ? one->active_since
+                                                                     : 0};
+        g_array_append_val(entry->held, held);
+    }
+    for (int32_t i = 0; i < standing->payment_count; i++) {
+        struct roster_payment one = payment_of(&standing->payments[i]);
+        g_array_append_val(entry->payments, one);
+    }
+}
+
+/* ---- the walk ---- */
+
+struct kept {
+    enum { KEPT_YEAR, KEPT_POINT, KEPT_PAYMENT } kind;
+    int64_t numbers[NUMBERS_MAX];
+};
+
+struct row {
+    int32_t year;
+    enum standing_figure figure;
+    const char *person;
+    int32_t category, age_line;
+    wf_date on;
+    int64_t detail; /* a status, or minor units */
+};
+
+struct walk {
+    const struct roster *roster;
+    int32_t first, last; /* years */
+    void (*each)(struct walk *walk, const struct row *row);
+    void *context;
+    GHashTable *kept; /* person -> struct kept, in the order of their steps */
+    GHashTable *seen; /* a fact can be in an index and in the state, or in two joined records */
+    struct kept reading;
+    struct row row;      /* the one being made */
+    wf_date known_since; /* the first import, or the first endorsement that was earned here */
+};
+
+static void take_kept(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    struct walk *walk = context;
+    g_autofree char *text = g_strndup((const char *)member.data, member.length);
+    char *rest = text, *person = strsep(&rest, " ");
+    struct kept one = {.kind = walk->reading.kind};
+    GArray *all = g_hash_table_lookup(walk->kept, person);
+    (void)value;
+    for (int i = 0; rest && i < NUMBERS_MAX; i++)
+        one.numbers[i] = g_ascii_strtoll(strsep(&rest, " "), NULL, 10);
+    if (all == NULL) {
+        all = g_array_new(FALSE, FALSE, sizeof one);
+        (void)g_hash_table_insert(walk->kept, g_strdup(person), all);
+    }
+    g_array_append_val(all, one);
+}
+
+/* A later lapse tells that someone was endorsed before it, so the later years are read too. */
+static int read_kept(struct walk *walk, struct wf_error *error)
+{
+    const char *association = walk->roster->at.association->id;
+    g_autofree char *history = g_strconcat("history:", association, NULL);
+    for (int32_t year = walk->first; year <= year_of(walk->roster->at.today) + 1; year++) {
+        g_autofree char *renewals = yearly_index("year", association, year),
+                        *payments = yearly_index("paid", association, year);
+        walk->reading.kind = KEPT_YEAR;
+        if (roster_index_read(walk->roster, renewals, take_kept, walk, error))
+            return -1;
+        walk->reading.kind = KEPT_PAYMENT;
+        if (year <= walk->last && roster_index_read(walk->roster, payments, take_kept, walk, error))
+            return -1;
+    }
+    walk->reading.kind = KEPT_POINT;
+    return roster_index_read(walk->roster, history, take_kept, walk, error);
+}
+
+static int by_step(const void *left, const void *right)
+{
+    const struct kept *one = left, *other = right;
+    if (one->kind != other->kind)
+        return one->kind < other->kind ? -1 : 1;
+    return one->numbers[VERSION] != other->numbers[VERSION]
+               ? (one->numbers[VERSION] < other->numbers[VERSION] ? -1 : 1)
+           : one->kind == KEPT_POINT ? (int)(one->numbers[ORDER] - other->numbers[ORDER])
+                                     : (int)(one->numbers[DATE] - other->numbers[DATE]);
+}
+
+static void report_once(struct walk *walk, enum standing_figure figure, wf_date on, int64_t detail,
+                        int64_t mark)
+{
+    struct row row = walk->row;
+    row.year = year_of(on);
+    row.figure = figure;
+    row.on = on;
+    row.detail = detail;
+    if (on != 0 && row.year >= walk->first && row.year <= walk->last &&
+        g_hash_table_add(walk->seen,
+                         g_strdup_printf("%s %d %d %d %d %lld %lld", row.person, (int)figure,
+                                         (int)row.category, (int)row.age_line, (int)on,
+                                         (long long)detail, (long long)mark)))
+        walk->each(walk, &row);
+}
+
+static void report_point(void *context, enum standing_figure figure,
+                         const struct standing_point *point)
+{
+    struct walk *walk = context;
+    walk->row.figure = figure;
+    walk->row.on = figure == STANDING_FIGURE_LAPSED ? point->since : point->on;
+    walk->row.detail = point->status;
+    if (figure < STANDING_FIGURE_COUNT)
+        walk->each(walk, &walk->row);
+}
+
+/* An earlier release kept only the first day of a lapse.  The due date that was missed is the one before it. */
+static struct standing_point old_lapse(const struct walk *walk, const struct roster_held *held,
+                                       wf_date since)
+{
+    wf_date due = standing_due_after(walk->roster->at.association, wf_date_add_months(since, -12));
+    return (struct standing_point){STANDING_IS_LAPSED, since, STANDING_FIGURE_LAPSED,
+                                   MIN(due, since - 1), held->point.began};
+}
+
+static void walk_history(struct walk *walk, const struct roster_held *held, guint place,
+                         const struct kept *kept, guint kept_count)
+{
+    g_autofree struct standing_point *history = g_new(struct standing_point, 2 * kept_count + 2);
+    size_t count = 0;
+    for (const struct kept *one = kept; one != kept + kept_count; one++) {
+        const int64_t *is = one->numbers;
+        if (one->kind == KEPT_YEAR && is[IS_LAPSE] && is[CATEGORY] == held->category &&
+            is[AGE_LINE] == held->age_line)
+            count = standing_history_add(history, count, old_lapse(walk, held, (wf_date)is[DATE]));
+        if (one->kind == KEPT_POINT && is[PLACE] == place)
+            count = standing_history_add(
+                history, count,
+                (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
+                                        (int32_t)is[FIGURE], (wf_date)is[ON], (wf_date)is[BEGAN]});
+    }
+    count = standing_history_add(history, count, held->point);
+    for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++)
+        standing_history_count(history, count, walk->row.year, report_point, walk);
+    if (count > 0 && held->known_on != 0)
+        walk->known_since = MIN(walk->known_since, MAX(held->known_on, history[0].on));
+}
+
+/* The record that goes on, after any number of joins. */
+static const struct roster_entry *continued(const struct walk *walk,
+                                            const struct roster_entry *entry)
+{
+    for (int joins = 0; joins < STANDING_DESIGNATIONS_MAX && entry->joined_to; joins++) {
+        const struct roster_entry *next =
+            g_hash_table_lookup(walk->roster->entries, entry->joined_to);
+        if (next == NULL)
+            break;
+        entry = next;
+    }
+    return entry;
+}
+
+static bool holds_too(const struct roster_entry *entry, const struct roster_held *held)
+{
+    for (guint i = 0; i < entry->held->len; i++) {
+        const struct roster_held *own = &g_array_index(entry->held, struct roster_held, i);
+        if (own->category == held->category && own->age_line == held->age_line &&
+            own->point.status != STANDING_IS_NOTHING)
+            return true;
+    }
+    return false;
+}
+
+static void report_payment(struct walk *walk, struct roster_payment payment)
+{
+    walk->row.category = walk->row.age_line = 0;
+    if (payment.amount_minor > 0)
+        report_once(walk, STANDING_FIGURE_PAID, payment.on, payment.amount_minor, payment.mark);
+}
+
+static void walk_entry(void *person, void *item, void *context)
+{
+    struct walk *walk = context;
+    const struct roster_entry *entry = item, *owner = continued(walk, entry);
+    GArray *all = g_hash_table_lookup(walk->kept, person);
+    static const struct kept none;
+    if (all)
+        g_array_sort(all, by_step);
+    const struct kept *kept = all ? &g_array_index(all, struct kept, 0) : &none;
+    guint kept_count = all ? all->len : 0;
+    walk->row.person = owner->joined_to ? owner->joined_to : owner->person;
+    for (guint i = 0; i < entry->held->len; i++) {
+        const struct roster_held *held = &g_array_index(entry->held, struct roster_held, i);
+        walk->row.category = held->category;
+        walk->row.age_line = held->age_line;
+        if (owner == entry || !holds_too(owner, held))
+            walk_history(walk, held, i, kept, kept_count);
+        report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_for, 0, 0);
+        if (held->due != 0 && held->due == entry->summary.due && entry->summary.is_owing)
+            report_once(walk, STANDING_FIGURE_OPEN, held->due, 0, 0);
+    }
+    for (const struct kept *one = kept; one != kept + kept_count; one++) {
+        const int64_t *is = one->numbers;
+        walk->row.category = (int32_t)is[CATEGORY];
+        walk->row.age_line = (int32_t)is[AGE_LINE];
+        if (one->kind == KEPT_YEAR && !is[IS_LAPSE])
+            report_once(walk, STANDING_FIGURE_RENEWED, (wf_date)is[DATE], 0, 0);
+        if (one->kind == KEPT_PAYMENT)
+            report_payment(walk, (struct roster_payment){(wf_date)is[PAID_ON], is[AMOUNT],
+                                                         (uint32_t)is[MARK]});
+    }
+    for (guint i = 0; i < entry->payments->len; i++)
+        report_payment(walk, g_array_index(entry->payments, struct roster_payment, i));
+}
+
+static void free_kept(void *kept)
+{
+    g_array_unref(kept);
+}
+
+static int walk_years(struct walk *walk, const json_t *asked, int32_t years, struct wf_error *error)
+{
+    g_autoptr(GHashTable) kept = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_kept);
+    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    walk->last = (int32_t)CLAMP(wf_number_in(asked, "year"), FIRST_YEAR + YEARS_SHOWN, 2199);
+    walk->first = walk->last - years + 1;
+    walk->known_since = walk->roster->at.today;
+    walk->kept = kept;
+    walk->seen = seen;
+    int result = read_kept(walk, error);
+    if (result == 0)
+        g_hash_table_foreach(walk->roster->entries, walk_entry, walk);
+    walk->kept = walk->seen = NULL;
+    return result;
+}
+
+/* ---- the views ---- */
+
+static void add_to(json_t *counts, const char *name, int64_t more)
+{
+    wf_put_number(counts, name, wf_number_in(counts, name) + more);
+}
+
+static void count_row(struct walk *walk, const struct row *row)
+{
+    char name[WF_ID_MAX];
+    json_t *counts = json_array_get(walk->context, (size_t)(walk->last - row->year));
+    add_to(counts, figure_names[row->figure], 1);
+    if (row->figure == STANDING_FIGURE_PAID)
+        add_to(counts, "paidMinor", row->detail);
+    (void)g_snprintf(name, sizeof name, "%s %d %d", figure_names[row->figure], (int)row->category,
+                     (int)row->age_line);
+    if (row->year == walk->last)
+        add_to(counts, name, 1);
+}
+
+json_t *figures_view(void *roster, const json_t *asked, struct wf_error *error)
+{
+    json_auto_t *years = json_array();
+    struct walk walk = {.roster = roster, .each = count_row, .context = years};
+    for (int i = 0; i < YEARS_SHOWN; i++)
+        (void)json_array_append_new(years, json_object());
+    if (walk_years(&walk, asked, YEARS_SHOWN, error))
+        return NULL;
+    return json_pack("{s:O s:i}", "years", years, "knownSince", walk.known_since);
+}
+
+struct listing {
+    const json_t *asked;
+    GPtrArray *lines;
+};
+
+static void list_row(struct walk *walk, const struct row *row)
+{
+    const struct listing *listing = walk->context;
+    int64_t category = wf_number_in(listing->asked, "category");
+    bool is_its_kind =
+        category == row->category && wf_number_in(listing->asked, "ageLine") == row->age_line;
+    if (strcmp(figure_names[row->figure], wf_text_in(listing->asked, "figure")) == 0 &&
+        (category == 0 || is_its_kind))
+        g_ptr_array_add(listing->lines,
+                        g_strdup_printf("%s %d %d %d %lld", row->person, (int)row->category,
+                                        (int)row->age_line, (int)row->on, (long long)row->detail));
+}
+
+json_t *figures_list(const struct roster *roster, const json_t *asked, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
+    struct listing listing = {asked, lines};
+    struct walk walk = {.roster = roster, .each = list_row, .context = &listing};
+    if (walk_years(&walk, asked, 1, error))
+        return NULL;
+    for (guint i = 0; wf_flag_in(asked, "onlyPeople") && i < lines->len; i++)
+        *strchr(lines->pdata[i], ' ') = '\0';
+    return wf_view_ids(asked, (const char *const *)lines->pdata, lines->len);
+}

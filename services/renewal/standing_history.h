@@ -1,0 +1,55 @@
+/* standing_history.h - when an endorsement came onto the registry and left it: what the board's figures count.
+ * Pure.  SPEC 4.4. */
+#ifndef STANDING_HISTORY_H
+#define STANDING_HISTORY_H
+
+#include "standing_core.h"
+
+/* The numbers are stored: add at the end. */
+#define STANDING_FIGURES(X)                                                                        \
+    X(START, "start")                                                                              \
+    X(ENDORSED, "endorsed")                                                                        \
+    X(REINSTATED, "reinstated")                                                                    \
+    X(MOVED_IN, "moved-in")                                                                        \
+    X(LAPSED, "lapsed")                                                                            \
+    X(LEFT, "left") X(END, "end") X(RENEWED, "renewed") X(OPEN, "open") X(PAID, "paid")
+enum standing_figure {
+#define STANDING_X(symbol, name) STANDING_FIGURE_##symbol,
+    STANDING_FIGURES(STANDING_X)
+#undef STANDING_X
+        STANDING_FIGURE_COUNT
+};
+
+/* A status that a designation had. */
+struct standing_point {
+    int32_t status; /* enum standing_status */
+    wf_date since;
+    int32_t figure; /* where it counts, if it put the designation on the registry or took it off */
+    wf_date on;     /* the day for which it counts */
+    wf_date began;  /* the endorsement, for a history that starts here; 0: it never counted */
+};
+struct standing_point standing_point_of(const struct standing_designation *one);
+
+/* What a step leaves to be kept of one designation, since its state will not show it.  Returns the count. */
+size_t standing_points_passed(const struct standing_event *event, const struct standing *before,
+                              const struct standing *after, int32_t place, wf_date today,
+                              struct standing_point found[static 2]);
+
+/* Adds the next point to a history, which needs room for two more, and returns the new count.  A correction takes
+ * out what it undid. */
+size_t standing_history_add(struct standing_point *history, size_t count,
+                            struct standing_point point);
+
+/* Reports each figure from START to END in which the history counts in a year. */
+typedef void standing_counted_f(void *context, enum standing_figure figure,
+                                const struct standing_point *point);
+void standing_history_count(const struct standing_point *history, size_t count, int32_t year,
+                            standing_counted_f *each, void *context);
+
+/* The due date of the designation's last renewal; 0 if that asked for no form, or there was none. */
+wf_date standing_renewed_for(const struct standing *standing, int32_t place);
+/* The same if a step removed that renewal from the state although it happened. */
+wf_date standing_renewal_passed(const struct standing *before, const struct standing *after,
+                                int32_t place);
+
+#endif

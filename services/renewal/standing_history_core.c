@@ -1,0 +1,117 @@
+/* Only "active or not" decides what counts, so a new way to leave needs no line here.  SPEC 4.4. */
+#include "standing_history.h"
+
+static bool is_active(const struct standing_point *point)
+{
+    return point->status == STANDING_IS_ACTIVE;
+}
+
+struct standing_point standing_point_of(const struct standing_designation *one)
+{
+    struct standing_point point = {.status = (int32_t)one->status,
+                                   .since = one->since,
+                                   .figure = STANDING_FIGURE_LEFT,
+                                   .on = one->since,
+                                   .began = one->endorsed_on};
+    if (is_active(&point)) {
+        point.figure =
+            one->since > one->endorsed_on ? STANDING_FIGURE_REINSTATED : STANDING_FIGURE_ENDORSED;
+        return point;
+    }
+    if (one->status == STANDING_IS_LAPSED && one->term.due != 0 && one->term.due < one->since) {
+        point.figure = STANDING_FIGURE_LAPSED;
+        point.on = one->term.due;
+    } else if (one->since == one->imported_on) {
+        point.began = 0; /* it came inactive, and no one knows since when */
+    }
+    return point;
+}
+
+size_t standing_points_passed(const struct standing_event *event, const struct standing *before,
+                              const struct standing *after, int32_t place, wf_date today,
+                              struct standing_point found[static 2])
+{
+    const struct standing_designation *was = &before->designations[place],
+                                      *is = &after->designations[place];
+    size_t count = 0;
+    if (place < before->designation_count && (was->status != is->status || was->since != is->since))
+        found[count++] = standing_point_of(was);
+    /* A transfer brings its original dates, so only this step knows when it arrived. */
+    if (event->is_transfer && was->status != STANDING_IS_ACTIVE && is->status == STANDING_IS_ACTIVE)
+        found[count++] = (struct standing_point){STANDING_IS_ACTIVE, is->since,
+                                                 STANDING_FIGURE_MOVED_IN, today, 0};
+    return count;
+}
+
+static size_t push(struct standing_point *history, size_t count, struct standing_point point)
+{
+    if (count > 0 && point.on < history[count - 1].on)
+        point.on = history[count - 1].on;
+    history[count] = point;
+    return count + 1;
+}
+
+size_t standing_history_add(struct standing_point *history, size_t count,
+                            struct standing_point point)
+{
+    if (point.status == STANDING_IS_NOTHING)
+        return 0;
+    /* A transfer that comes back soon was a mistake.  After longer, the person was really away. */
+    if (point.figure == STANDING_FIGURE_MOVED_IN && count > 0 &&
+        point.on - history[count - 1].on > STANDING_UNDO_DAYS)
+        return push(history, count, point);
+    for (size_t i = count; i-- > 0;) {
+        if (history[i].status == point.status && history[i].since == point.since)
+            return i + 1;
+    }
+    /* Nothing that has ended can lapse or go on leave, so the ending was undone. */
+    if (count > 0 && history[count - 1].status == STANDING_IS_ARCHIVED && !is_active(&point) &&
+        point.status != STANDING_IS_ERASED)
+        count--;
+    while (count > 0 && history[count - 1].since > point.since &&
+           (is_active(&point) || !is_active(&history[count - 1])))
+        count--;
+    if (count > 0 && history[count - 1].status == point.status)
+        count--; /* its date was corrected */
+    if (count == 0 && !is_active(&point) && point.began != 0)
+        history[count++] = (struct standing_point){STANDING_IS_ACTIVE, point.began,
+                                                   STANDING_FIGURE_ENDORSED, point.began, 0};
+    return push(history, count, point);
+}
+
+void standing_history_count(const struct standing_point *history, size_t count, int32_t year,
+                            standing_counted_f *each, void *context)
+{
+    wf_date first = wf_date_from_civil((struct wf_civil){year, 1, 1}),
+            next = wf_date_from_civil((struct wf_civil){year + 1, 1, 1});
+    size_t i = 0;
+    while (i < count && history[i].on < first)
+        i++;
+    if (i > 0 && is_active(&history[i - 1]))
+        each(context, STANDING_FIGURE_START, &history[i - 1]);
+    for (; i < count && history[i].on < next; i++) {
+        if (is_active(&history[i]) != (i > 0 && is_active(&history[i - 1])))
+            each(context, (enum standing_figure)history[i].figure, &history[i]);
+    }
+    if (i > 0 && is_active(&history[i - 1]))
+        each(context, STANDING_FIGURE_END, &history[i - 1]);
+}
+
+/* A first due date that asks only for membership passes by itself, and is no renewal. */
+wf_date standing_renewed_for(const struct standing *standing, int32_t place)
+{
+    const struct standing_term *last = &standing->designations[place].last;
+    return last->renewal_on != 0 || standing_waiver(standing, last->due, "submission") != NULL
+               ? last->due
+               : 0;
+}
+
+/* A correction goes back to earlier dates, and so takes its renewal with it. */
+wf_date standing_renewal_passed(const struct standing *before, const struct standing *after,
+                                int32_t place)
+{
+    const struct standing_designation *is = &after->designations[place];
+    wf_date due = standing_renewed_for(before, place);
+    bool went_on = is->term.due > due || (is->term.due == 0 && is->status != STANDING_IS_NOTHING);
+    return is->last.due != due && went_on ? due : 0;
+}

@@ -1,0 +1,169 @@
+/* links: standing_kit wf_renewal standing_core wf_policy wf_base */
+/* services/renewal/SPEC.md 4.3 and 4.4: what Today says of a life, and where the board's figures count it. */
+#include "standing_history.h"
+#include "standing_script.h"
+#include "standing_summary.h"
+
+#include <glib.h>
+
+#define OLD "2026-03-01 grant FA endorsed 2022-06-01"
+#define RENEWS                                                                                     \
+    "; 2026-11-01 member 2030-06-30; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; " \
+    "2026-11-01 ethics; 2026-11-01 attest; 2026-11-01 fee renewal 25; 2026-11-01 submit FA"
+#define IN_VIRGINIA "at VAIMH; " OLD
+
+enum { POINTS = 32 };
+
+static struct standing before;
+static struct standing_point history[POINTS];
+static size_t count;
+static wf_date renewal_kept;
+
+static void keep(const struct standing_event *event, wf_time now)
+{
+    struct standing_point passed[2];
+    size_t found =
+        standing_points_passed(event, &before, &state, 0, (wf_date)(now / WF_DAY), passed);
+    for (size_t i = 0; i < found; i++)
+        count = standing_history_add(history, count, passed[i]);
+    if (standing_renewal_passed(&before, &state, 0) != 0)
+        renewal_kept = standing_renewal_passed(&before, &state, 0);
+    before = state;
+}
+
+static void live(const char *life, const char *until)
+{
+    before = (struct standing){0};
+    count = 0;
+    renewal_kept = 0;
+    on_step = keep;
+    script_play(life);
+    ticks_until(until);
+    on_step = NULL;
+}
+
+static void say_figure(void *text, enum standing_figure figure, const struct standing_point *point)
+{
+    static const char *const names[] = {
+#define STANDING_X(symbol, name) name,
+        STANDING_FIGURES(STANDING_X)
+#undef STANDING_X
+    };
+    (void)point;
+    g_string_append_printf(text, " %s", names[figure]);
+}
+
+static const struct {
+    const char *life, *until, *figures;
+} lives[] = {
+    {"2026-03-01 grant FA", "2026-04-01", "2026: endorsed end 2027: start end"},
+    /* Its first due date asks for no form. */
+    {"at VAIMH; 2026-12-18 grant FA; 2026-12-18 member 2027-06-30", "2027-03-01",
+     "2026: endorsed end 2027: start end"},
+    {OLD RENEWS, "2027-03-01", "2026: start end renewed 2027: start end"},
+    {OLD RENEWS "; 2026-11-02 no-form FA", "2026-11-03", "2026: start end 2027: start end"},
+    {OLD RENEWS "; 2026-12-01 transfer VAIMH", "2027-03-01", "2026: start left renewed 2027:"},
+    {OLD RENEWS "; 2027-02-01 erase", "2027-03-01", "2026: start end renewed 2027: start left"},
+    {OLD, "2027-03-01", "2026: start lapsed 2027:"},
+    {OLD "; 2027-02-10 extend 2027-04-01", "2027-03-01", "2026: start end 2027: start end"},
+    {OLD "; 2027-03-01 grant FA app again back asked", "2027-03-02",
+     "2026: start lapsed 2027: reinstated end"},
+    {OLD "; 2027-03-01 grant FA app again back asked; 2027-03-02 no-grant FA on 2027-03-01",
+     "2027-03-03", "2026: start lapsed 2027:"},
+    {OLD "; 2026-05-01 no-grant FA on 2022-06-01", "2026-06-01", "2026: 2027:"},
+    {OLD "; 2026-05-01 sanction", "2027-03-01", "2026: start left 2027:"},
+    {OLD "; 2026-05-01 sanction; 2026-06-01 no-change sanction", "2026-07-01",
+     "2026: start end 2027: start end"},
+    {OLD "; 2026-05-01 archive FA; 2026-06-01 unarchive FA", "2026-07-01",
+     "2026: start left reinstated end 2027: start end"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2027-02-01", "2027-03-01", "2026: start left 2027:"},
+    {OLD "; 2026-05-01 end death on 2026-04-01", "2027-03-01", "2026: start left 2027:"},
+    {OLD "; 2027-03-01 end death on 2026-04-01; 2027-03-02 no-end death", "2027-03-03",
+     "2026: start lapsed 2027:"},
+    {OLD " transferred", "2026-04-01", "2026: moved-in end 2027: start end"},
+    {OLD "; 2026-05-01 transfer VAIMH; 2026-05-02 grant FA endorsed 2022-06-01 transferred",
+     "2026-06-01", "2026: start end 2027: start end"},
+    {OLD "; 2026-05-01 transfer VAIMH; 2027-05-02 grant FA endorsed 2022-06-01 transferred",
+     "2027-06-01", "2026: start left 2027: moved-in end"},
+    {"2026-03-01 import FA i1 endorsed 2019-05-20 until 2026-12-31; 2026-03-02 no-import i1",
+     "2026-04-01", "2026: 2027:"},
+};
+
+START_TEST(a_life_counts_in_its_years)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    live(lives[_i].life, lives[_i].until);
+    count = standing_history_add(history, count, standing_point_of(&state.designations[0]));
+    for (int32_t year = 2026; year <= 2027; year++) {
+        g_string_append_printf(text, " %d:", (int)year);
+        standing_history_count(history, count, year, say_figure, text);
+        if (wf_date_to_civil(MAX(renewal_kept, standing_renewed_for(&state, 0))).year == year)
+            g_string_append(text, " renewed");
+    }
+    ck_assert_str_eq(text->str + 1, lives[_i].figures);
+}
+END_TEST
+
+START_TEST(a_status_that_is_new_counts_as_leaving)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    struct standing_designation one = {.status = (enum standing_status)30,
+                                       .since = day("2026-05-01"),
+                                       .endorsed_on = day("2022-06-01")};
+    standing_history_count(history, standing_history_add(history, 0, standing_point_of(&one)), 2026,
+                           say_figure, text);
+    ck_assert_str_eq(text->str, " start left");
+}
+END_TEST
+
+static const struct {
+    const char *life, *today, *deadlines;
+} days[] = {
+    {OLD, "2026-12-20", " due ends 2026-12-31 listing ends 2027-01-31"},
+    {OLD RENEWS, "2026-12-20", ""},
+    {OLD, "2027-01-05", " due ended 2026-12-31 listing ends 2027-01-31"},
+    {OLD, "2027-02-05", " listing ended 2027-01-31"},
+    {OLD "; 2026-12-01 extend 2027-01-10", "2027-01-05",
+     " more-time ends 2027-01-10 listing ends 2027-01-31"},
+    {OLD "; 2026-12-01 extend 2027-01-10", "2027-01-15",
+     " more-time ended 2027-01-10 listing ends 2027-01-31"},
+    {OLD "; 2027-02-10 extend 2027-04-01", "2027-04-05", " listing ended 2027-04-01"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2027-02-01", "2027-01-25", " leave ends 2027-02-01"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2027-02-01", "2027-02-05", " leave ended 2027-02-01"},
+    {OLD "; 2026-05-01 end death on 2026-04-01", "2026-12-20", ""},
+    {OLD "; 2026-05-01 archive FA", "2027-01-05", " archive ended 2026-12-31"},
+    {"2026-03-01 import FA i1 endorsed 2019-05-20 until 2026-12-31", "2027-02-05", ""},
+};
+
+START_TEST(each_deadline_is_told_before_and_after)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    live(days[_i].life, days[_i].today);
+    struct standing_case at = standing_case_at(&policy, &state, noon(days[_i].today));
+    struct standing_summary summary = standing_summarize(&at);
+    for (int kind = 0; kind < STANDING_DEADLINE_COUNT; kind++) {
+        char last[WF_DATE_TEXT];
+        wf_date_format(MAX(summary.ends[kind], summary.ended[kind]), last);
+        if (summary.ends[kind] != 0 || summary.ended[kind] != 0)
+            g_string_append_printf(text, " %s %s %s", standing_deadline_names[kind],
+                                   summary.ends[kind] != 0 ? "ends" : "ended", last);
+    }
+    ck_assert_str_eq(text->str, days[_i].deadlines);
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("standing history");
+    TCase *cases = tcase_create("history");
+    add_tests_of_standing(cases);
+    tcase_add_loop_test(cases, a_life_counts_in_its_years, 0, G_N_ELEMENTS(lives));
+    tcase_add_test(cases, a_status_that_is_new_counts_as_leaving);
+    tcase_add_loop_test(cases, each_deadline_is_told_before_and_after, 0, G_N_ELEMENTS(days));
+    suite_add_tcase(suite, cases);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed != 0;
+}
