@@ -75,6 +75,7 @@ def answer(url, rater):
         page = read(send(url, begin, {}))
     form = max(page.forms, key=lambda f: len(f["choices"]))
     fields, unknown = {}, rater.not_enough_information
+    remarks = {name: rater.remark for name in form["texts"] if hasattr(rater, "remark")}
     for name, values in form["choices"].items():
         if any("recommend" in value for value in values):
             fields[name] = next(value for value in values if (value == "recommend") == rater.recommends)
@@ -84,4 +85,4 @@ def answer(url, rater):
         else:
             scores = [v for v in values if v != "0"]
             fields[name] = scores[-1 - (len(fields) % 2)] if rater.recommends else scores[len(fields) % 2]
-    return send(url, form, {**fields, **button(form, "submit", "send")})
+    return send(url, form, {**fields, **remarks, **button(form, "submit", "send")})

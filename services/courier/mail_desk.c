@@ -181,6 +181,24 @@ static int open_argument(struct courier *courier, const struct effect_mail *mail
     return 0;
 }
 
+/* Each reviewer's words are a paragraph. */
+static int open_words(struct courier *courier, const struct effect_mail *mail,
+                      struct wf_buffer *words, struct wf_error *error)
+{
+    static const char *const names[] = {"sealed-words", "sealed-words-2", "sealed-words-3",
+                                        "sealed-words-4"};
+    struct wf_buffer one = {0};
+    int result = 0;
+    for (size_t i = 0; result == 0 && i < G_N_ELEMENTS(names); i++) {
+        wf_buffer_clear(&one);
+        result = open_argument(courier, mail, names[i], "words", &one, error);
+        if (one.length > 0)
+            wf_buffer_format(words, "%s%s", words->length ? "\n\n" : "", wf_buffer_string(&one));
+    }
+    wf_buffer_fini(&one);
+    return result;
+}
+
 /* False if it cannot be written; that is then already reported. */
 static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
                          struct wf_buffer *message)
@@ -189,8 +207,7 @@ static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
     struct wf_error error = {0};
     struct wf_buffer words = {0};
     letter.look = mail_look_of(desk->courier, &effect->mail, &error);
-    bool is_read = letter.look && !open_argument(desk->courier, &effect->mail, "sealed-words",
-                                                 "words", &words, &error);
+    bool is_read = letter.look && !open_words(desk->courier, &effect->mail, &words, &error);
     letter.words = wf_buffer_string(&words);
     bool is_written = is_read && mail_letter_write(desk->courier, &letter, message);
     wf_buffer_fini(&words);

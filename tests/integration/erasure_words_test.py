@@ -152,7 +152,7 @@ def work_on_a_file(system, robin, case):
     assert system.told("application.submission.accepted", case), system.told("event.refused", case)[-1]["data"]["text"]
     url = f"/staff/{case.association}/applications/{case.id}"
     good(robin.post(url, note=word("file_act.why")))
-    check = good(robin.get(url + "/decision").submit("Continue", decision="more", words=word("file_act.words"), about="training-short",
+    check = good(robin.get(url + "/decision").submit("Continue", decision="more", words=word("file_act.words"), about="training-question",
                                                      reason=word("file_act.why"), until=cast.day(-9)))
     good(check.submit("Record it"))
     system.advance("31m")

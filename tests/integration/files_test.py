@@ -9,10 +9,12 @@ import zipfile
 
 from files_house import MASS, VIRGINIA, files_house
 from owners import Owners
+from renewal_office import figures_of
 from system import wait_until
 
 LIST = f"/staff/{MASS}/applications"
 WORDS = "Please name <b>one</b> more colleague, such as Zephyrine."
+REMARK = "Often late, and slow to call parents back."
 REASON = "Quillfeather raised a doubt."
 
 
@@ -54,13 +56,14 @@ def a_decision_is_held_undone_and_corrected(house, robin):
     house.pass_time()
     assert outside(house, case) == before
 
-    check = decide(robin, case, "more", words=WORDS, about="training-short", until=house.office.day(9))
+    check = decide(robin, case, "more", words=WORDS, about="training-question", until=house.office.day(9))
     sees(check.submit("Change something"), "Record a decision", WORDS)
     held = check.submit("Record it")
     house.pass_time()
     assert house.letter(case.email, WORDS) in check.text, (house.letter(case.email, WORDS), check.text)
+    sees(check, "Please answer by")
     told, = house.office.told(f"application/{case.id}", "application.information.requested")
-    assert (told["decidedBy"], told["reasons"], told["answerBy"]) == ("coordinator", ["training-short"], house.office.day(9))
+    assert (told["decidedBy"], told["reasons"], told["answerBy"]) == ("coordinator", ["training-question"], house.office.day(9))
     sees(held.submit("Undo"), "nothing to undo", status=422)
 
     correction = sees(robin.get(case.url).follow("Correct the decision"), "Please disregard")
@@ -103,7 +106,7 @@ def reviewers_decide_unless_they_differ(house):
     assert outside(house, case) == before
     form = sees(held.submit("Undo"), "Undone.", "Agreed.")
     assert outside(house, case) == before
-    sees(form.submit("Send my review", decision="defer", about="work-short").follow("Change it"), "Steady work.")
+    sees(form.submit("Send my review", decision="defer", about="work-question", words="Please add a year.").follow("Change it"), "Steady work.")
     today = sees(vale.get(f"/staff/{VIRGINIA}/today"), "Wren Instance waits for your decision", "The reviewers differ")
     sees(today.follow("Decide"), "Umber Specimen advises: Defer", "Continue")
 
@@ -119,6 +122,47 @@ def reviewers_decide_unless_they_differ(house):
     house.pass_time("12h")
     assert (house.read(case)["state"], house.read(case)["decidedOn"]) == ("endorsed", recorded_on)
     return case
+
+
+def a_request_has_the_reviewers_words(house):
+    case = house.submitted("Ira Placeholder", VIRGINIA, remark=REMARK)
+    vale = house.workspace.add("coordinator", VIRGINIA, name="Vera Sample")
+    kai, umber = (house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Lane Template", "Oak Specimen"))
+    vale.get(case.url + "/reviewers").submit("Assign", reviewer=[kai.person, umber.person])
+    form = sees(kai.get(case.review_url), "The applicant reads these words")
+    asks = {"decision": "more", "about": "training-question", "why": "Quillfeather, for staff."}
+    sees(form.submit("Send my review", **asks), "Write what the applicant should do", status=422)
+    sees(form.submit("Send my review", **asks, words=f"We hear: {REMARK.upper()}"), "repeats what a rater wrote", status=422)
+    sees(form.submit("Send my review", **asks, words="Please send the titles, Zephyrine."), "Your review is in")
+    umber.get(case.review_url).submit("Send my review", **asks, words="Words that were undone.").submit("Undo")
+    umber.get(case.review_url).submit("Send my review", **asks | {"about": "references-question"}, words="Please name one more rater.")
+    person = next(link for link in vale.get(case.url).all("a") if "/people/" in link.attributes["href"]).attributes["href"]
+    assert "the titles" not in sees(vale.get(person + "/download/file?format=json")).html
+    house.pass_time()
+    letter = house.letter(case.email, "Please send the titles, Zephyrine.")
+    assert "Please name one more rater." in letter and "questions about training" in letter, letter
+    assert not any(words in letter for words in ("not enough", "did not show", "Quillfeather", "undone", "Lane")), letter
+    copy = vale.get(person + "/download/file?format=json").html
+    assert "the titles" in copy and "one more rater" in copy and "undone" not in copy and "Quillfeather" not in copy, copy
+
+
+def what_is_missing_comes_first(robin, draft):
+    table, folded = robin.get(draft.url).html.partition('id="evidence"')[0].split('<details class="file-met">')
+    assert ">Missing<" in table and ">Met<" not in table and ">Met<" in folded and ">Missing<" not in folded
+    assert "Nothing yet" not in folded and "<td>0" not in folded, folded
+
+
+def an_expiry_is_told_before_and_after(house, robin):
+    case = house.draft("Tam Fixture")
+    house.system.wait_quiet()
+    figures_of(robin, f"/staff/{MASS}/figures")
+    for days, words in ((50, "a rater who is running"), (15, "a rater who never"), (295 - case.registered_ago, "about to expire"),
+                        (7, " expired")):
+        house.pass_time(f"{days}d")
+        robin.sign_in()
+        link = next(link for link in sees(robin.get(f"/staff/{MASS}/today"), words).all("a") if words in link.text)
+        listed = sees(robin.get(link.attributes["href"]), case.name)
+        assert listed.html.count('<th scope="row">') == int(link.text.split()[0]), link.text
 
 
 def lists_and_bulk_acts(house, robin, submitted):
@@ -271,13 +315,16 @@ def words_are_stored_sealed(house):
 def main():
     with files_house() as house:
         theirs = reviewers_decide_unless_they_differ(house)
+        a_request_has_the_reviewers_words(house)
         robin = house.workspace.add("coordinator", MASS)
         submitted = a_decision_is_held_undone_and_corrected(house, robin)
         draft = lists_and_bulk_acts(house, robin, submitted)
+        what_is_missing_comes_first(robin, draft)
         raters_and_exceptions(house, robin, draft, submitted)
         what_is_short_reads_as_short(house, draft)
         an_application_on_paper(house, robin)
         each_sees_only_their_own(house, robin, submitted, theirs)
+        an_expiry_is_told_before_and_after(house, robin)
         words_are_stored_sealed(house)
         assert not house.system.doors.ctl("dead", "list")
 

@@ -38,9 +38,11 @@ class House:
         self.office.tell(*case.opening())
         return case
 
-    def submitted(self, name, association=MASS, against=False):
+    def submitted(self, name, association=MASS, against=False, remark=None):
         case = self.draft(name, association)
         case.raters[2].recommends = not against
+        if remark:
+            case.raters[0].remark = remark
         for rater in case.raters:
             answer_form(self.link_of(rater.email), rater)
         self.system.wait_quiet()

@@ -183,6 +183,7 @@ static const struct record_member reviewer[] = {
     RECORD(15, INT, application_reviewer, due),
     RECORD(16, LONG, application_reviewer, remind_at),
     RECORD(17, LONG, application_reviewer, drafted_at),
+    RECORD(18, TEXT, application_reviewer, words),
 };
 static const struct record_member ruling[] = {
     RECORD(1, INT, application_ruling, decision),  RECORD(2, INT, application_ruling, on),

@@ -27,8 +27,10 @@ enum {
     APPLICATION_EXCEPTIONS = 24,
     APPLICATION_OPPOSED = 8,
     APPLICATION_SENTENCE = WF_SEALED_MAX(200), /* bytes in the reason for a correction */
-    APPLICATION_WORDS = 2880,                  /* bytes of a coordinator's sealed words */
-    APPLICATION_EFFECTS = 256                  /* worst case: a registration with 64 held events */
+    APPLICATION_WORDS = 2880,                  /* bytes of staff's sealed words */
+    APPLICATION_VOICES =
+        4, /* whose words one letter carries: the most reviewers that a policy asks for */
+    APPLICATION_EFFECTS = 256 /* worst case: a registration with 64 held events */
 };
 
 #define APPLICATION_HOLD (30 * WF_MINUTE) /* of a decision or a reminder from the workspace */
@@ -189,9 +191,10 @@ struct application_reviewer {
     int32_t decision; /* DECIDES_..., of this round */
     wf_date decided_on;
     char reasons[APPLICATION_REASONS][APPLICATION_CODE + 1];
-    bool by_staff;                 /* assigned in the workspace */
-    wf_date due;                   /* while it is their turn; 0: none */
-    wf_time remind_at, drafted_at; /* 0: never */
+    bool by_staff;                     /* assigned in the workspace */
+    wf_date due;                       /* while it is their turn; 0: none */
+    wf_time remind_at, drafted_at;     /* 0: never */
+    char words[APPLICATION_WORDS + 1]; /* for the applicant's letter, sealed */
 };
 
 /* A decision recorded in the workspace.  SPEC 2.18 */

@@ -187,6 +187,9 @@ struct wf_verdict application_rule_review(struct application_work *work)
     reviewer->decision = wish->decision;
     reviewer->decided_on = application_day_after(work, after->submitted_on);
     memcpy(reviewer->reasons, wish->reasons, sizeof wish->reasons);
+    memset(reviewer->words, 0, sizeof reviewer->words);
+    if (work->event->words)
+        memcpy(reviewer->words, work->event->words, strlen(work->event->words));
     application_resolve(work);
     return wf_applied();
 }
@@ -288,6 +291,7 @@ void application_release(struct application_work *work)
         reviewer->decision = pending->ruling.decision;
         reviewer->decided_on = pending->ruling.on;
         memcpy(reviewer->reasons, pending->ruling.reasons, sizeof reviewer->reasons);
+        memcpy(reviewer->words, pending->ruling.words, sizeof reviewer->words);
         application_resolve(work);
     }
 }

@@ -18,6 +18,9 @@ bool application_judge_approval(const struct intake_policy *policy,
                                 struct requirement_list *list);
 
 /* It is the applicant's turn to complete it and submit it. */
+/* The sealed words that go into a request for more information or a deferral.  Returns their count. */
+int32_t application_words_told(const struct application_state *state,
+                               const char *words[static APPLICATION_VOICES]);
 bool application_is_draft(enum application_state_id state);
 bool application_is_with_reviewers(enum application_state_id state);
 /* The last day of the applicant's next deadline; WF_NO_DATE: there is none. */

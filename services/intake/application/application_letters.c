@@ -137,6 +137,9 @@ static wf_date ratings_valid_through(const struct draft *draft)
 
 static void put_sent_back(struct draft *draft)
 {
+    static const char *const names[APPLICATION_VOICES] = {"sealed-words", "sealed-words-2",
+                                                          "sealed-words-3", "sealed-words-4"};
+    const char *words[APPLICATION_VOICES];
     if (put_reasons(draft)) {
         wf_buffer_text(&draft->text, TEXT_RATINGS_LOW);
         if (application_waived_any(draft->state))
@@ -146,8 +149,10 @@ static void put_sent_back(struct draft *draft)
     put_missing(draft);
     put_day(draft, "ratings-until", ratings_valid_through(draft));
     put(draft, "advisor", draft->state->advisor[0] ? TEXT_ASK_ADVISOR : "");
-    if (draft->state->ruling.words[0])
-        put(draft, "sealed-words", draft->state->ruling.words);
+    for (int32_t i = application_words_told(draft->state, words); i-- > 0;)
+        put(draft, names[i], words[i]);
+    if (!draft->state->portal[0])
+        put(draft, "by-hand", TEXT_SEND_TO_US);
 }
 
 /* The first due date that takes a renewal form: many associations ask only for membership at the very first one. */

@@ -72,6 +72,22 @@ static void put_letters(json_t *entry, const struct application_effects *effects
     json_decref(letters);
 }
 
+/* Only the step that sends a reviewer's words knows that they went out. */
+static void put_words_told(json_t *entry, const struct application_news *news)
+{
+    const struct application_state *after = news->after;
+    const char *words[APPLICATION_VOICES];
+    bool is_sent_back =
+        news->before->state == APPLICATION_UNDER_REVIEW &&
+        after->ruling.decision == DECIDES_NOTHING &&
+        (after->state == APPLICATION_MORE_INFORMATION || after->state == APPLICATION_DEFERRED);
+    int32_t count = is_sent_back ? application_words_told(after, words) : 0;
+    if (count > 0)
+        wf_put(entry, "told", json_array());
+    for (int32_t i = 0; i < count; i++)
+        (void)json_array_append_new(json_object_get(entry, "told"), json_string(words[i]));
+}
+
 static void keep(const struct application_news *news, const struct application_event *event,
                  json_t *entry)
 {
@@ -112,6 +128,7 @@ void application_log_plan(const struct application_news *news,
         wf_put_number(entry, "since", before->since);
     }
     put_letters(entry, news->effects, event);
+    put_words_told(entry, news);
     if (json_object_size(entry) > 0)
         keep(news, event, entry);
     json_decref(entry);

@@ -149,6 +149,7 @@ struct wf_verdict application_rule_decision(struct application_work *work)
     reviewer->decision = decision->decision;
     reviewer->decided_on = on;
     memcpy(reviewer->reasons, decision->reasons, sizeof decision->reasons);
+    memset(reviewer->words, 0, sizeof reviewer->words);
     application_resolve(work);
     return wf_applied();
 }
@@ -174,6 +175,26 @@ struct application_tally application_count_decisions(const struct application_st
     if (state->ruling.decision != DECIDES_NOTHING)
         tally.last = state->ruling.on;
     return tally;
+}
+
+/* A reviewer who was outvoted wrote for another letter. */
+int32_t application_words_told(const struct application_state *state,
+                               const char *words[static APPLICATION_VOICES])
+{
+    int32_t count = 0;
+    int32_t decision =
+        state->state == APPLICATION_DEFERRED ? DECIDES_DEFER : DECIDES_MORE_INFORMATION;
+    if (state->ruling.decision != DECIDES_NOTHING) {
+        words[0] = state->ruling.words;
+        return words[0][0] != '\0';
+    }
+    for (int32_t i = 0; i < state->reviewer_count && count < APPLICATION_VOICES; i++) {
+        const struct application_reviewer *reviewer = &state->reviewers[i];
+        if (application_decision_counts(reviewer) && reviewer->decision == decision &&
+            reviewer->words[0])
+            words[count++] = reviewer->words;
+    }
+    return count;
 }
 
 static void ask_for_more(struct application_work *work, wf_date on)

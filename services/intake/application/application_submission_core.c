@@ -143,6 +143,7 @@ void application_forget_reviews(struct application_state *state)
         state->reviewers[i].decided_on = WF_NO_DATE;
         state->reviewers[i].drafted_at = 0;
         memset(state->reviewers[i].reasons, 0, sizeof state->reviewers[i].reasons);
+        memset(state->reviewers[i].words, 0, sizeof state->reviewers[i].words);
     }
 }
 

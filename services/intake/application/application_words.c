@@ -58,6 +58,12 @@ void application_say_reason(const char *code, struct wf_buffer *out)
                                             {"work-short", TEXT_WHY_WORK},
                                             {"education-missing", TEXT_WHY_EDUCATION},
                                             {"transcript-missing", TEXT_WHY_TRANSCRIPT},
+                                            {"training-question", TEXT_ABOUT_TRAINING},
+                                            {"rsc-question", TEXT_ABOUT_RSC},
+                                            {"work-question", TEXT_ABOUT_WORK},
+                                            {"education-question", TEXT_ABOUT_EDUCATION},
+                                            {"transcript-question", TEXT_ABOUT_TRANSCRIPT},
+                                            {"references-question", TEXT_ABOUT_REFERENCES},
                                             {"another-reason", TEXT_WHY_OTHER},
                                             {REASON_RATING, TEXT_WHY_RATING}};
     for (size_t i = 0; i < G_N_ELEMENTS(usual); i++) {

@@ -71,6 +71,17 @@ static const char *open_text(SHOWING *at, const char *stored, const char *place)
 #define why_of(at, step) open_text(at, wf_text_in(step, "why"), APPLICATION_SEALED_WHY)
 #define words_of(at, step) open_text(at, wf_text_in(step, "words"), APPLICATION_SEALED_WORDS)
 
+static json_t *words_told(SHOWING *at, const json_t *step)
+{
+    const json_t *sealed = json_object_get(step, "told");
+    json_t *told = sealed ? json_array() : NULL;
+    for (size_t i = 0; i < json_array_size(sealed); i++)
+        (void)json_array_append_new(
+            told, json_string(open_text(at, json_string_value(json_array_get(sealed, i)),
+                                        APPLICATION_SEALED_WORDS)));
+    return told;
+}
+
 /* The newest step of that act with all the members that the format packs. */
 static const json_t *find_step(SHOWING *at, enum application_event_id did, const char *format, ...)
 {

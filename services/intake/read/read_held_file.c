@@ -34,6 +34,14 @@ static bool is_about_applicant(const json_t *entry)
     return is;
 }
 
+static void add_note(const struct application_showing *at, json_t *notes, const json_t *entry,
+                     const char *step, const char *text)
+{
+    if (text[0])
+        (void)json_array_append_new(notes, json_pack("{s:o s:s s:s}", "doneOn", day_of(at, entry),
+                                                     "step", step, "note", text));
+}
+
 /* The log is newest first.  No one outside may learn of a decision that is held or was undone. */
 json_t *read_held_notes(const struct application_showing *at)
 {
@@ -47,10 +55,11 @@ json_t *read_held_notes(const struct application_showing *at)
                            : is_ruling && !is_void   ? wf_text_in(entry, "words")
                                                      : "";
         is_void = did(entry, APPLICATION_EVENT_UNDO) || (is_void && !is_ruling);
-        if (text[0])
-            (void)json_array_append_new(notes,
-                                        json_pack("{s:o s:s s:s}", "doneOn", day_of(at, entry),
-                                                  "step", wf_text_in(entry, "did"), "note", text));
+        add_note(at, notes, entry, wf_text_in(entry, "did"), text);
+        const json_t *told = json_object_get(entry, "told");
+        for (size_t n = 0; n < json_array_size(told); n++)
+            add_note(at, notes, entry, application_event_name(APPLICATION_EVENT_REVIEW),
+                     json_string_value(json_array_get(told, n)));
     }
     return notes;
 }

@@ -60,6 +60,8 @@ const char *files_say_wait(struct page *page, const json_t *row);
 
 bool files_add_evidence(struct page *page, json_t *file); /* false: not yet */
 /* Reading them is recorded. */
+/* Whether the text repeats several words in a row of what a rater wrote. */
+bool files_quotes_rating(struct page *page, const json_t *file, const char *text);
 void files_add_ratings(struct page *page, json_t *file);
 void files_add_story(struct page *page, json_t *file);
 

@@ -29,11 +29,21 @@ static enum decision decision_sent(struct page *page)
     return NO_DECISION;
 }
 
+/* An earlier release had the same boxes under codes that claim a shortage. */
+static json_t *as_offered(const json_t *code)
+{
+    const char *text = json_is_string(code) ? json_string_value(code) : "";
+    if (!g_str_has_suffix(text, "-short") && !g_str_has_suffix(text, "-missing"))
+        return json_string(text);
+    return json_sprintf("%.*s-question", (int)(strrchr(text, '-') - text), text);
+}
+
 static json_t *reasons_among(const json_t *codes)
 {
     json_t *reasons = files_choices("about", "");
     for (size_t i = 0; i < json_array_size(codes); i++) {
-        json_t *reason = files_find(reasons, "value", json_array_get(codes, i));
+        json_auto_t *code = as_offered(json_array_get(codes, i));
+        json_t *reason = files_find(reasons, "value", code);
         if (reason)
             wf_put_flag(reason, "chosen", true);
     }

@@ -23,35 +23,81 @@ static const char *amount(struct page *page, const json_t *file, const char *uni
     return page_format(page, "%s", text);
 }
 
+/* What the file has of it: "12 hours of 30 hours" would not read, so the unit follows the last number. */
+static const char *state_of(struct page *page, const json_t *file, const json_t *requirement)
+{
+    const char *unit = wf_text_in(requirement, "unit"), *code = wf_text_in(requirement, "code");
+    int64_t have = wf_number_in(requirement, "have"), needed = wf_number_in(requirement, "needed");
+    const char *there = amount(page, file, unit, have), *asked = amount(page, file, unit, needed);
+    if (json_object_get(requirement, "through_day"))
+        return page_say(page, wf_flag_in(requirement, "met") ? TEXT_THROUGH : TEXT_ONLY_THROUGH,
+                        {"date", wf_text_in(requirement, "through_day")});
+    if (json_object_get(requirement, "signed_day"))
+        return page_say(page, TEXT_SIGNED, {"date", wf_text_in(requirement, "signed_day")});
+    if (json_object_get(requirement, "rater_name"))
+        return wf_text_in(requirement, "rater_name");
+    if (strcmp(unit, "yes") == 0 || strcmp(code, "education-or-work") == 0)
+        return have > 0 ? "" : wf_label("lacking", code, TEXT_NOTHING_YET);
+    if (strcmp(unit, "persons-at-most") == 0)
+        return page_say(page, TEXT_AT_MOST, {"have", there}, {"needed", asked});
+    if (have > needed)
+        return page_say(page, TEXT_MORE_THAN, {"have", there}, {"needed", asked});
+    if (strcmp(unit, "minor-units") != 0)
+        there = page_format(
+            page, "%s",
+            wf_hundredths(strcmp(unit, "hour-hundredths") == 0 ? have : 100 * have, "", ""));
+    return page_say(page, TEXT_SO_MANY, {"have", there}, {"needed", asked});
+}
+
 static void add_words(struct page *page, const json_t *file, json_t *requirement)
 {
-    const char *unit = wf_text_in(requirement, "unit");
-    int64_t have = wf_number_in(requirement, "have");
-    bool is_yes = strcmp(unit, "yes") == 0;
     json_t *waiver = files_find(json_object_get(file, "exceptions"), "exception",
                                 json_object_get(requirement, "exception"));
     wf_put_text(requirement, "label", label_of(requirement));
-    wf_put_text(requirement, "asked",
-                is_yes ? TEXT_REQUIRED
-                       : amount(page, file, unit, wf_number_in(requirement, "needed")));
-    wf_put_text(requirement, "there",
-                have == 0 ? TEXT_NOTHING_YET
-                : is_yes  ? TEXT_YES
-                          : amount(page, file, unit, have));
-    wf_put_flag(requirement, "is_limit", strcmp(unit, "persons-at-most") == 0);
+    wf_put_text(requirement, "there", state_of(page, file, requirement));
     wf_put_flag(requirement, "needs_reading",
                 (files_is(requirement, "code", "ratings") ||
                  files_is(requirement, "code", "new-ratings")) &&
                     wf_flag_in(file, "has_against"));
-    if (json_object_get(requirement, "through_day"))
-        wf_put_said(requirement, "there", TEXT_THROUGH,
-                    {"date", wf_text_in(requirement, "through_day")});
-    if (json_object_get(requirement, "signed_day"))
-        wf_put_said(requirement, "there", TEXT_SIGNED,
-                    {"date", wf_text_in(requirement, "signed_day")});
-    wf_put_optional(requirement, "there", wf_text_in(requirement, "rater_name"));
     if (waiver)
         wf_put(requirement, "waiver", json_incref(waiver));
+}
+
+/* Such as transcripts without a degree, a fee of nothing, or a limit on providers without any. */
+static bool asks_nothing(const json_t *requirement)
+{
+    return wf_flag_in(requirement, "met") && wf_number_in(requirement, "have") == 0 &&
+           !json_object_get(requirement, "exception") &&
+           (wf_number_in(requirement, "needed") == 0 ||
+            files_is(requirement, "unit", "persons-at-most"));
+}
+
+static const char *table_of(struct page *page, json_t *rows, const char *caption)
+{
+    json_t *model = page_keep(page, json_pack("{s:O s:s}", "rows", rows, "caption", caption));
+    return json_array_size(rows) > 0 ? page_render(page, "files_requirements.html", model) : "";
+}
+
+/* What is missing comes first, then what needs a look.  The rest is folded. */
+static void add_tables(struct page *page, json_t *file, const json_t *requirements)
+{
+    json_t *open = page_keep(page, json_array()), *folded = page_keep(page, json_array());
+    size_t missing = 0;
+    for (size_t i = 0; i < json_array_size(requirements); i++) {
+        json_t *one = json_array_get(requirements, i);
+        if (!wf_flag_in(one, "met"))
+            (void)json_array_insert(open, missing++, one);
+        else if (json_object_get(one, "waiver") || wf_flag_in(one, "needs_reading"))
+            (void)json_array_append(open, one);
+        else if (!asks_nothing(one))
+            (void)json_array_append(folded, one);
+    }
+    wf_put_flag(file, "has_missing", missing > 0);
+    wf_put_number(file, "missing_count", (int64_t)missing);
+    wf_put_text(file, "folded_count",
+                wf_counted(json_array_size(folded), TEXT_MET_ONE, TEXT_MET_MANY));
+    wf_put_text(file, "open_part", table_of(page, open, TEXT_TO_LOOK_AT));
+    wf_put_text(file, "folded_part", table_of(page, folded, TEXT_ALL_MET));
 }
 
 static void name_exception(json_t *file, json_t *exception)
@@ -71,7 +117,6 @@ bool files_add_evidence(struct page *page, json_t *file)
     json_t *requirements = json_object_get(evidence, "requirements"),
            *exceptions = json_object_get(file, "exceptions");
     json_t *missing = json_array();
-    int64_t met = 0;
     (void)json_object_update(file, evidence);
     for (size_t i = 0; i < json_array_size(exceptions); i++)
         name_exception(file, json_array_get(exceptions, i));
@@ -79,17 +124,14 @@ bool files_add_evidence(struct page *page, json_t *file)
         json_t *requirement = json_array_get(requirements, i),
                *code = json_object_get(requirement, "code");
         add_words(page, file, requirement);
-        met += wf_flag_in(requirement, "met");
         if (!wf_flag_in(requirement, "met") && !wf_flag_in(requirement, "is_binding") &&
             !files_find(missing, "value", code))
             files_append(missing,
                          json_pack("{s:O s:s}", "value", code, "label", label_of(requirement)));
     }
-    wf_put_flag(file, "has_missing", met < (int64_t)json_array_size(requirements));
+    add_tables(page, file, requirements);
     wf_put_flag(file, "can_waive", json_array_size(missing) > 0);
     wf_put(file, "missing", missing);
-    wf_put_number(file, "met_count", met);
-    wf_put_number(file, "requirement_count", (int64_t)json_array_size(requirements));
     wf_put_text(file, "sanction_part", page_render(page, "files_sanction.html", file));
     wf_put_text(file, "evidence_part", page_render(page, "files_evidence.html", file));
     return true;

@@ -7,7 +7,7 @@
 
 #include "files_texts.def"
 
-enum { DIFFERENCE = 2, BAR_STEPS = 5, ATTEMPTS = 3 };
+enum { DIFFERENCE = 2, BAR_STEPS = 5, ATTEMPTS = 3, QUOTE_WORDS = 6 };
 
 /* ---- reading (reference SPEC 5.1) ---- */
 
@@ -63,6 +63,51 @@ static bool read_ratings(struct page *page, json_t *ratings)
     for (unsigned attempt = 1; answer->reply == WF_REPLY_DENIED && attempt < ATTEMPTS; attempt++)
         answer = try_reading(page, attempt, ratings);
     return answer->is_ok;
+}
+
+/* ---- quotations ---- */
+
+/* Adds each run of words to the set, whatever its letter case and punctuation. */
+static void add_runs(GHashTable *runs, const char *text)
+{
+    g_autofree char *valid = g_utf8_make_valid(text, -1);
+    g_auto(GStrv) words = g_str_tokenize_and_fold(valid, NULL, NULL);
+    for (guint from = 0, count = g_strv_length(words); from + QUOTE_WORDS <= count; from++) {
+        char *run[QUOTE_WORDS + 1] = {NULL};
+        memcpy(run, words + from, QUOTE_WORDS * sizeof *run);
+        (void)g_hash_table_add(runs, g_strjoinv(" ", run));
+    }
+}
+
+static void add_remarks(GHashTable *runs, json_t *value)
+{
+    static const char *const written[] = {"remark", "remarks", "reason", NULL};
+    const char *key;
+    json_t *member;
+    for (size_t i = 0; i < json_array_size(value); i++)
+        add_remarks(runs, json_array_get(value, i));
+    json_object_foreach(value, key, member)
+    {
+        if (json_is_string(member) && g_strv_contains(written, key))
+            add_runs(runs, json_string_value(member));
+        add_remarks(runs, member);
+    }
+}
+
+bool files_quotes_rating(struct page *page, const json_t *file, const char *text)
+{
+    g_autoptr(GHashTable) own = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(GHashTable) theirs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    json_t *ratings = page_keep(page, json_array());
+    GHashTableIter runs;
+    void *run = NULL;
+    bool quotes = false;
+    add_runs(own, text);
+    if (g_hash_table_size(own) > 0 && has_answers(file) && read_ratings(page, ratings))
+        add_remarks(theirs, ratings);
+    for (g_hash_table_iter_init(&runs, own); g_hash_table_iter_next(&runs, &run, NULL);)
+        quotes |= g_hash_table_contains(theirs, run);
+    return quotes;
 }
 
 /* ---- the table ---- */

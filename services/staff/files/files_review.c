@@ -44,7 +44,7 @@ void files_review(struct page *page)
 
 /* The file of a form that was sent.  If it has left the reviewer meanwhile, they get their words back.  That page is
  * the same for a file that was never theirs. */
-static const json_t *open_for_form(struct page *page)
+static json_t *open_for_form(struct page *page)
 {
     const struct page_answer *answer =
         page_query(page, &(struct page_call){.message = WF_MESSAGE_FILE_ASKED,
@@ -56,7 +56,19 @@ static const json_t *open_for_form(struct page *page)
     return answer->has_come && answer->reply != WF_REPLY_NOT_FOUND ? files_open(page) : NULL;
 }
 
-static json_t *read_review(struct page *page, const json_t *file, bool is_draft)
+/* The form asks for words only where reviewers decide.  One that was drawn without that field promised the reviewer
+ * that the applicant reads nothing of it. */
+static const char *read_words(struct page *page, json_t *file, bool objects)
+{
+    bool is_asked = objects && json_array_size(page_fields(page, "words")) > 0;
+    const char *words =
+        files_prose(page, "words", FILES_WORDS_MOST, is_asked ? TEXT_WRITE_WORDS : NULL);
+    if (objects && words[0] && files_quotes_rating(page, file, words))
+        page_problem(page, "words", TEXT_QUOTES_RATING);
+    return words;
+}
+
+static json_t *read_review(struct page *page, json_t *file, bool is_draft)
 {
     json_t *act = files_read_verdict(page, file, is_draft ? "FILE_DRAFT" : "FILE_REVIEW");
     bool objects = !is_draft && json_object_get(act, "decision") &&
@@ -64,8 +76,11 @@ static json_t *read_review(struct page *page, const json_t *file, bool is_draft)
     if (objects && !wf_flag_in(file, "coordinator_decides") &&
         json_array_size(json_object_get(act, "reasons")) == 0)
         page_problem(page, "about", TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one */
-    wf_put_text(act, "why",
-                files_prose(page, "why", FILES_WHY_MOST, objects ? TEXT_WRITE_REASONS : NULL));
+    const char *words = objects || is_draft ? read_words(page, file, objects) : "";
+    wf_put_optional(act, "words", words);
+    wf_put_text(
+        act, "why",
+        files_prose(page, "why", FILES_WHY_MOST, objects && !words[0] ? TEXT_WRITE_REASONS : NULL));
     wf_put_text(act, "reviewerId", page->person);
     return json_incref(act);
 }
@@ -81,11 +96,15 @@ static void thank(struct page *page)
 
 void files_send_review(struct page *page)
 {
-    const json_t *file = open_for_form(page);
+    json_t *file = open_for_form(page);
     bool is_draft = page_field(page, "save")[0];
     if (!file)
         return;
     json_t *act = read_review(page, file, is_draft);
+    if (page_is_waiting(page)) {
+        json_decref(act);
+        return;
+    }
     if (!is_draft)
         files_log(page, (struct staff_record_entry){.what = TEXT_DID_REVIEW});
     bool is_done = files_act(page, act);
