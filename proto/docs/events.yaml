@@ -41,10 +41,10 @@ groups:
       does: Replaces the details that could identify the person in an essay. We use them to redact exam papers and to find readers' conflicts of interest.
       example: {formerNames: [Avery Sample], employers: [Example Family Center], places: [Exampleton]}
     membership.expired:
-      does: Ends a membership. Its last day is the day before `expiredOn`.
+      does: Ends a membership. Its last day is the day before `expiredOn`. It changes nothing if a verification with a later `time` is on record.
       example: {association: MassAIMH, expiredOn: 2026-01-01}
     membership.verified:
-      does: Records a membership. Send `untilOn`, or send `boughtOn` and the association's rule sets the end.
+      does: Records a membership. Send `untilOn`, or send `boughtOn` and the association's rule sets the end. It never shortens one; send `membership.expired` for that.
       example: {association: MassAIMH, untilOn: 2027-12-31}
     reviewer.enrolled:
       does: Lets the person review applications for the association. Until then, their decisions are kept but do not count.
@@ -65,7 +65,7 @@ groups:
       id: supervisor-1
       example: {association: MassAIMH, category: MHM_C, ageLine: IMH, fromOn: 2018-03-01, reason: Entered for the wrong person}
     person.joined:
-      does: Merges two records of one person. The subject continues and takes over the other record's active endorsements. A record that another association shares must be the subject.
+      does: Merges two records of one person. The subject continues and takes over the other record's endorsements, payments, and hours. A record that another association shares must be the subject.
       brings: [standing.changed]
       id: reviewer-1
       example: {otherPersonId: supervisor-1, reason: Signed up twice}

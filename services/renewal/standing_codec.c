@@ -417,6 +417,7 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
     read_sender(reader, from, event);
     event->kind = fact->kind;
     event->gives_back = from->gives_back;
+    event->hands_all = from->hands_all;
     event->activity.provider_categories = from->provider_categories;
     ProtobufCMessage *inner =
         wf_unpack(wf_message_row(fact->message)->descriptor, data, &service->arena);
@@ -451,6 +452,22 @@ static void read_granted(struct wf_payload_reader *reader,
         refuse(reader, "endorsed_on is empty");
 }
 
+static void read_handed(struct wf_payload_reader *reader, const Endorse__V1__PersonSaid *from,
+                        struct standing_event *event)
+{
+    struct wf_fields fields = {0};
+    event->kind = STANDING_ON_JOINED;
+    for (size_t i = 0; i < from->n_fields; i++) {
+        const Endorse__V1__StoredField *field = from->fields[i];
+        wf_fields_add(&fields, (struct wf_bytes){field->name.data, field->name.len},
+                      (struct wf_bytes){field->value.data, field->value.len});
+    }
+    wf_fields_sort(&fields);
+    reader->bad |= standing_read(&fields, &event->handed, reader->error) != 0;
+    check_self(reader, event, event->handed.association, NULL);
+    wf_fields_fini(&fields);
+}
+
 /* The courier's report that a letter is delayed, was sent, or failed.  SPEC 3.1. */
 static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailReported *from,
                       struct standing_event *event)
@@ -482,6 +499,8 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
         read_granted(&reader, (const Endorse__V1__EndorsementGranted *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_STANDING_FACT) {
         read_fact(service, &reader, (const Endorse__V1__StandingFact *)payload, standing);
+    } else if (standing->meta.message == WF_MESSAGE_STANDING_HANDED) {
+        read_handed(&reader, (const Endorse__V1__PersonSaid *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_MAIL_REPORTED_STANDING) {
         read_mail(&reader, (const Endorse__V1__MailReported *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_ADDRESS_REPLACED) {

@@ -348,6 +348,8 @@ struct standing_event {
     bool is_undone;                       /* CORRECTED */
     struct standing_activity activity;
     struct standing_exception exception;
+    bool hands_all;         /* JOINED: false in facts of earlier releases */
+    struct standing handed; /* JOINED: the record that ends in this one, if it has a person */
     /* Used to report a refusal.  The core does not read them. */
     char fact_type[STANDING_TYPE_MAX + 1];
     char fact_event[WF_ID_MAX + 1]; /* "": no report */
@@ -416,6 +418,7 @@ struct standing_effects {
     uint16_t moves; /* bits by index of designations that go to another standing; SPEC 2.14, 2.18 */
     uint16_t corrected; /* the bit of the designation that staff corrected */
     bool audit_changed; /* the portals are told; SPEC 4 */
+    bool hands_on;      /* everything goes to the person's other record; SPEC 2.18 */
     char recall[STANDING_END_COUNT][WF_ID_MAX + 1]; /* letters to withdraw */
     char edition[STANDING_EDITION_MAX + 1];         /* that decided; "" if none did */
 };

@@ -124,9 +124,14 @@ static bool make_room(struct standing *standing)
     return true;
 }
 
-static void insert(struct standing *standing, const struct standing_payment *payment)
+void standing_keep_payment(struct standing *standing, const struct standing_payment *payment)
 {
     struct standing_payment *payments = standing->payments;
+    if (standing->payment_count == STANDING_PAYMENTS_MAX) {
+        if (payment->paid_on < payments[0].paid_on)
+            return;
+        memmove(payments, payments + 1, (size_t)--standing->payment_count * sizeof *payments);
+    }
     int32_t place = standing->payment_count++;
     while (place > 0 && (payments[place - 1].paid_on > payment->paid_on ||
                          (payments[place - 1].paid_on == payment->paid_on &&
@@ -157,7 +162,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     if (!make_room(after))
         return standing_refuse(STANDING_BECAUSE_PAYMENTS_FULL);
-    insert(after, &payment);
+    standing_keep_payment(after, &payment);
     if (payment.kind != STANDING_FEE_REINSTATEMENT && payment.paid_on < after->cycle.paid_from &&
         !is_overdue_somewhere(after)) {
         work->effects->told = STANDING_BECAUSE_PAID_ALREADY;

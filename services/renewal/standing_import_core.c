@@ -167,10 +167,15 @@ void standing_hand_on(struct standing_work *work)
 struct wf_verdict standing_join(struct standing_work *work)
 {
     struct standing *after = work->after;
+    if (work->event->handed.person[0] != '\0')
+        return standing_take_over(work);
     if (strcmp(after->joined_to, work->event->reference) == 0)
         return wf_ignored();
     memcpy(after->joined_to, work->event->reference, sizeof after->joined_to);
-    standing_hand_on(work);
+    if (work->event->hands_all)
+        standing_give_up(work);
+    else
+        standing_hand_on(work);
     return wf_applied();
 }
 

@@ -1,4 +1,5 @@
 /* What the staff workspace, the terminal, and the renewal page ask of renewal.  SPEC 4.3. */
+#include "standing_log.h"
 #include "standing_roster.h"
 
 #include "wf_fees.h"
@@ -380,10 +381,16 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"summary", view_summary},     {"ids", view_ids},           {"rows", view_rows},
-        {"fees", view_fees},           {"payments", view_payments}, {"figures", figures_view},
-        {"deadlines", view_deadlines}, {"imports", view_imports},   {0}};
+    static const struct wf_view views[] = {{"summary", view_summary},
+                                           {"ids", view_ids},
+                                           {"rows", view_rows},
+                                           {"fees", view_fees},
+                                           {"payments", view_payments},
+                                           {"figures", figures_view},
+                                           {"deadlines", view_deadlines},
+                                           {"imports", view_imports},
+                                           {"joined", standing_view_joined},
+                                           {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;
     (void)id, (void)state;
@@ -405,7 +412,10 @@ int standing_detail_answer(void *service, struct wf_worker *worker, const Protob
         standing_case_at(&((struct standing_service *)service)->policy, state, now);
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
-    (void)id;
+    if (question->account[0] && strcmp(wf_text_in(asked, "view"), "log") == 0) {
+        json_t *log = standing_log_answer(wf_worker_store(worker), state, id, asked, error);
+        return log != NULL ? wf_view_reply(log, reply, error) : -1;
+    }
     if (at.association == NULL)
         return wf_view_reply(json_object(), reply, error);
     enum wf_audience audience = question->account[0] ? TO_COORDINATOR : TO_RENEWING;

@@ -1,4 +1,5 @@
 /* Decisions -> messages to intake and courier, and the registry's entries.  SPEC 4 to 6. */
+#include "standing_log.h"
 #include "standing_registry.h"
 #include "standing_roster.h"
 #include "standing_sanction.h"
@@ -200,6 +201,33 @@ static void move_away(const struct standing_case *at, const struct standing *bef
     }
 }
 
+/* Hours stay behind, because the person's record sends those.  SPEC 2.18. */
+static void hand_on(const struct standing *all, const struct standing *after, struct wf_plan *plan)
+{
+    g_autofree char *target = g_strdup_printf("%s~%s", after->association, after->joined_to);
+    g_autofree struct standing *handed = g_memdup2(all, sizeof *all);
+    Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
+    struct wf_fields fields = {0};
+    handed->activity_count = handed->replaced_count = 0;
+    standing_write(handed, &fields);
+    Endorse__V1__StoredField *rows = g_new(Endorse__V1__StoredField, fields.count + 1);
+    Endorse__V1__StoredField **list = g_new(Endorse__V1__StoredField *, fields.count + 1);
+    for (size_t i = 0; i < fields.count; i++) {
+        const struct wf_field *field = &fields.rows[i];
+        endorse__v1__stored_field__init(list[i] = &rows[i]);
+        rows[i].name = (ProtobufCBinaryData){field->name.length, (uint8_t *)field->name.data};
+        rows[i].value = (ProtobufCBinaryData){field->value.length, (uint8_t *)field->value.data};
+    }
+    message.person_id = handed->person;
+    message.fields = list;
+    message.n_fields = fields.count;
+    if (fields.count > 0)
+        wf_plan_send(plan, WF_MESSAGE_STANDING_HANDED, target, &message.base);
+    g_free(list);
+    g_free(rows);
+    wf_fields_fini(&fields);
+}
+
 /* ---- the registry (SPEC 5) ---- */
 
 /* Remembers for whoever has the link since when an entry is gone; true if that changed. */
@@ -289,6 +317,8 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     }
     report_all(before, standing, event, done, plan);
     move_away(&at, before, event, done->moves, plan);
+    if (done->hands_on)
+        hand_on(what->handed.person[0] != '\0' ? &what->handed : before, standing, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
     tell_reason(&at, event, done->told, done->told_unchanged, plan);
@@ -304,6 +334,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     registry_change(before, standing, plan);
     roster_plan(plan, event, before, standing);
     figures_plan(plan, event, before, &at);
+    standing_log_plan(&at, before, event, done, plan);
     if (done->edition[0] != '\0')
         wf_plan_edition(plan, done->edition);
     return 0;

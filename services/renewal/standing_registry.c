@@ -58,6 +58,10 @@ bool standing_registry_ending(const struct standing *before, const struct standi
     bool is_inactive = standing_is_inactive(after, designation);
     char since[WF_DATE_TEXT], ended[WF_DATE_TEXT];
     value[0] = '\0';
+    if (new->status == STANDING_IS_NOTHING && after->joined_to[0] != '\0') {
+        (void)snprintf(value, STANDING_VALUE_TEXT, "ended|||joined:%s", after->joined_to);
+        return designation < before->designation_count && old->status != STANDING_IS_NOTHING;
+    }
     if (new->status == STANDING_IS_ACTIVE || new->status == STANDING_IS_ERASED ||
         new->status == STANDING_IS_NOTHING)
         return designation < before->designation_count && old->status != new->status && !was_active;

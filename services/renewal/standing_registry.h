@@ -4,7 +4,7 @@
 
 #include "standing_core.h"
 
-enum { STANDING_MEMBER_TEXT = 128, STANDING_VALUE_TEXT = 48 };
+enum { STANDING_MEMBER_TEXT = 128, STANDING_VALUE_TEXT = 96 };
 
 /* "<association>~<person>~<CATEGORY>~<LINE>" */
 void standing_registry_member(const struct standing *standing, int32_t designation,

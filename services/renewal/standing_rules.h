@@ -86,6 +86,8 @@ struct wf_verdict standing_cycle_time(struct standing_work *work);
 /* ---- standing_facts_core.c: SPEC 2.4 to 2.6 ---- */
 struct wf_verdict standing_submit(struct standing_work *work);
 struct wf_verdict standing_pay(struct standing_work *work);
+/* Puts it in its place.  A full list loses its oldest. */
+void standing_keep_payment(struct standing *standing, const struct standing_payment *payment);
 struct wf_verdict standing_sign(struct standing_work *work);
 struct wf_verdict standing_attest(struct standing_work *work);
 struct wf_verdict standing_keep_member(struct standing_work *work);
@@ -247,6 +249,12 @@ struct wf_verdict standing_release(struct standing_work *work);
 struct wf_verdict standing_withdraw_import(struct standing_work *work);
 /* An import has no letters or deadlines until someone checks and releases it. */
 bool standing_is_unreleased(const struct standing *standing);
+
+/* ---- standing_join_core.c: SPEC 2.18 ---- */
+/* The standing that ends gives up its designations, payments, signatures, and exceptions. */
+void standing_give_up(struct standing_work *work);
+/* The one that continues adds them to its own. */
+struct wf_verdict standing_take_over(struct standing_work *work);
 
 /* ---- standing_remind_core.c: SPEC 2.19 ---- */
 /* The due date of the renewal that is open or can still be done late; 0: none. */

@@ -73,6 +73,7 @@ const struct wf_machine standing_machine = {
 const struct wf_handler standing_handlers[] = {
     {WF_MESSAGE_ENDORSEMENT_GRANTED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_STANDING_FACT, &standing_machine, NULL, standing_decode, NULL},
+    {WF_MESSAGE_STANDING_HANDED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_SANCTION_ASKED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_RENEWAL_LINK_WANTED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_ADDRESS_REPLACED, &standing_machine, NULL, standing_decode, NULL},

@@ -180,7 +180,8 @@ START_TEST(spec_4_grant_is_told_and_shown)
     ck_assert_str_eq(changed->since_on, "2025-03-01");
     ck_assert_str_eq(changed->renewal_due_on, "2025-12-31");
     ck_assert_str_eq(changed->application_id, "app-1");
-    ck_assert_uint_eq(plan.index_count, 4); /* the last two stamp it for the staff's lists */
+    ck_assert_uint_eq(plan.index_count,
+                      5); /* two stamp it for the staff's lists, and one is its log */
     ck_assert(index_is(0, WF_INDEX_HASH_PUT, "registry", "SCIMHA~p1~FS~IMH",
                        "active|2025-03-01|2025-12-31"));
     ck_assert(index_is(1, WF_INDEX_COUNT_UP, "registry-mark", "", ""));
@@ -242,7 +243,7 @@ START_TEST(spec_6_mails_say_what_is_missing)
     ck_assert_str_eq(mail->arguments[2]->value,
                      "the renewal form, a new signature on the Code of Ethics, a signed statement "
                      "on sanctions, the $25 renewal fee, and membership through December 31, 2025");
-    ck_assert_uint_eq(plan.index_count, 2); /* only the stamp: the entry did not change */
+    ck_assert_uint_eq(plan.index_count, 3); /* the stamp and the log: the entry did not change */
 }
 END_TEST
 

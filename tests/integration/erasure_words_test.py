@@ -175,6 +175,9 @@ def work_on_her_standing(system, robin, case):
     for people in [case.person], [case.person, other], [*crowd, case.person]:
         form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - min(len(people), 3)), reason=word("deed.reason")))
         assert "more time" in form.text.lower(), form
+    good(robin.post(f"{BASE}/people/{case.person}/note", note=word("person_noted.note")))
+    good(robin.post(f"{BASE}/people/{case.person}/address", phone=word("person_contact_changed.phone") + " 5",
+                    postal=word("person_contact_changed.postal")))
     entry, = wait_until("her entry", lambda: [
         entry for entry in fetch(f"{system.http}/v1/registry/{ASSOCIATION}").json["entries"] if "Ysolde" in entry["name"]])
     path = f"/registry/{ASSOCIATION}/entry/" + entry["credential"][-32:]

@@ -361,6 +361,43 @@ def lapses_are_told_and_counted(office):
     sees(office.get("/figures/applied"), status=404)
 
 
+def an_ended_record_leads_to_the_one_that_goes_on(office):
+    office.year, office.due = office.year + 1, f"{office.year + 1}-12-31"
+    office.go_to(office.year, 10, 10)
+    office.robin.sign_in()
+    old, new, public = "Odile Maiden", "Odile Wedded", stranger(office)
+    office.endorse(office.row(old, "ECFA"), office.row(new))
+    ended, stays = id_of(office, old), id_of(office, new)
+    entry = wait_until("the entry", lambda: public.get(f"/registry/{ASSOCIATION}?name=Maiden").html.partition("/entry/")[2][:32])
+    page = office.person(old).follow("Enter a payment").submit("Save").submit("Save the note", note="Called about a name change.")
+    page = sees(page.follow("Enter phone").submit("Save", phone="555-0142", postal="1 Elm St, Exampleton"), "555-0142")
+    page.follow("Send a renewal link").submit("Send the link")
+    link = office.link(old, "link")
+    office.person(new).follow("Enter a renewal").submit("Save", ethics="yes")
+    check = sees(office.get(f"/people/{stays}/join?other={ended}"), "After the join")
+    result = check.text.partition("After the join")[2]
+    assert "Early Childhood Family" in result and "$25 on" in result and "Missing: Code of Ethics" not in result, result
+    check.submit("Join", stays=stays, reason=WHY)
+    wait_until("the payment", lambda: "Remove the payment" in office.get(f"/people/{stays}").text)
+    page = sees(office.get(f"/people/{stays}"), f"Earlier record {old}", "555-0142", "Called about a name change.",
+                "Payment of $25 reported.", "Code of Ethics signed.", "Joined with another record", "Renewal link", "To the former address")
+    for words in old, email_of(old), ended:
+        sees(office.search(words), "1 person found", new)
+    sees(office.trial(["Name", "Email", "Amount", "Date"], [old, email_of(old), "5", f"{office.year}-10-09"], kind="payments"), "Import 1 row")
+    wait_until("the certificate", lambda: "an earlier credential number" in public.get(f"/registry/{ASSOCIATION}/entry/{entry}").text)
+    sees(public.get("/check").submit("Check", credential=entry[:12]), "is valid today.", "an earlier credential number", new, "Early Childhood")
+    assert "More than one person" not in public.get(f"/registry/{ASSOCIATION}/entry/{entry}").text
+    sees(public.get(link), status=410).submit("Email me")
+    assert office.link(new, "link")
+    copy = office.get(f"/people/{stays}/download/file").html
+    assert all(word in copy for word in (old, email_of(old), "555-0142", "1 Elm St", "Called about")), copy
+    assert "1 Elm St" in office.get("/lists/labels?format=csv").html
+    sees(office.get("/record"), new)
+    assert "Odile" not in office.workspace.add("operations").get("/staff/ops/record").text
+    page = page.follow("Enter phone").submit("Save", phone="").follow("Remove the note").submit("Remove", reason=WHY)
+    assert "555-0142" not in page.text and "1 Elm St" in page.text and "Called about" not in page.text, page
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -374,3 +411,4 @@ if __name__ == "__main__":
         endings_and_corrections(opened)  # it moves the clock too
         today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks
         lapses_are_told_and_counted(opened)
+        an_ended_record_leads_to_the_one_that_goes_on(opened)

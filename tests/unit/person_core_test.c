@@ -197,6 +197,114 @@ START_TEST(a_membership_that_ended_on_a_day_lasted_to_the_day_before)
 }
 END_TEST
 
+struct membership_told {
+    const char *actor;
+    bool is_expiry;
+    wf_date until; /* the last day */
+    int days_ago;
+};
+
+/* Follows the effects as a standing does, and checks that it ends with the record's date. */
+static void tell_membership(const struct membership_told *told, wf_date *at_standing)
+{
+    struct person_event event = event_of(told->is_expiry ? PERSON_EVENT_MEMBERSHIP_EXPIRED
+                                                         : PERSON_EVENT_MEMBERSHIP_VERIFIED,
+                                         told->actor);
+    strcpy(event.is.fact.association, "One");
+    event.is.fact.until = told->until + told->is_expiry;
+    event.meta.happened = rules.now - told->days_ago * WF_DAY;
+    event.sender.orders_memberships = true;
+    step(&event);
+    ck_assert_int_eq(verdict.step, WF_APPLIED);
+    for (int32_t i = 0; i < effects.count; i++) {
+        const struct person_effect *one = &effects.list[i];
+        if (one->kind == PERSON_PASS_MEMBERSHIP && (one->until < *at_standing) == (one->index != 0))
+            *at_standing = one->until;
+    }
+    ck_assert_int_eq(person_membership_at(state, "One")->until, *at_standing);
+}
+
+START_TEST(spec_3_4_a_portal_s_memberships_give_one_date_in_any_order)
+{
+    static const struct {
+        struct membership_told told[3];
+        wf_date until;
+    } lives[] = {
+        {{{"portal/A", false, 100, 9}, {"portal/A", false, 300, 8}, {"portal/A", false, 200, 7}},
+         300},
+        {{{"portal/A", false, 100, 9}, {"portal/A", true, 100, 8}, {"portal/A", false, 300, 7}},
+         300},
+        {{{"portal/A", false, 100, 9}, {"portal/A", false, 300, 8}, {"portal/A", true, 200, 7}},
+         200}};
+    static const int orders[][3] = {{0, 1, 2}, {0, 2, 1}, {1, 0, 2},
+                                    {1, 2, 0}, {2, 0, 1}, {2, 1, 0}};
+    for (int i = 0; i < 3 * 6; i++) {
+        wf_date at_standing = WF_NO_DATE;
+        memset(state, 0, sizeof *state);
+        for (int k = 0; k < 3; k++)
+            tell_membership(&lives[i / 6].told[orders[i % 6][k]], &at_standing);
+        ck_assert_msg(at_standing == lives[i / 6].until, "life %d, order %d", i / 6, i % 6);
+    }
+}
+END_TEST
+
+START_TEST(spec_3_4_a_correction_to_an_earlier_date_counts_everywhere)
+{
+    const struct membership_told mistyped = {"portal/A", false, 900, 9};
+    wf_date at_standing = WF_NO_DATE;
+    tell_membership(&mistyped, &at_standing);
+    tell_membership(&(struct membership_told){"staff/One/robin", false, 100, 0}, &at_standing);
+    ck_assert_int_eq(at_standing, 100);
+    tell_membership(&mistyped, &at_standing);
+    ck_assert(at_standing == 100 && count_effects(PERSON_TELL_UNCHANGED) == 1);
+}
+END_TEST
+
+static void say_contact(const char *actor, const char *phone, const char *postal, bool removes)
+{
+    struct person_event event = event_of(PERSON_EVENT_CONTACT, actor);
+    strcpy(event.is.contact.texts.association, "One");
+    (void)snprintf(event.is.contact.texts.phone, sizeof event.is.contact.texts.phone, "%s", phone);
+    (void)snprintf(event.is.contact.texts.postal, sizeof event.is.contact.texts.postal, "%s",
+                   postal);
+    event.is.contact.removes = removes;
+    event.sender.is_checked = true;
+    event.sender.serves = (struct person_associations){1, {"One"}};
+    step(&event);
+}
+
+START_TEST(spec_3_16_only_a_form_removes_a_phone_number_or_an_address)
+{
+    say_contact("staff/One/robin", "555", "", false);
+    say_contact("staff/One/robin", "", "Elm", false);
+    ck_assert_str_eq(person_contact_at(state, "One")->phone, "555");
+    say_contact("staff/Two/sam", "666", "", true);
+    assert_refused(PERSON_REASON_OTHER_ASSOCIATION);
+    say_contact("staff/One/robin", "", "Elm", true);
+    ck_assert(!state->contacts[0].phone[0] && strcmp(state->contacts[0].postal, "Elm") == 0);
+    say_contact("staff/One/robin", "", "", true);
+    ck_assert_int_eq(state->contact_count, 0);
+}
+END_TEST
+
+START_TEST(spec_3_8_hours_of_both_records_count_once_and_none_is_lost)
+{
+    const struct person_activity course = {"h1", 1, 600, .from = 100, .until = 100};
+    struct person_event said = event_of(PERSON_EVENT_SAID, "");
+    *state = (struct person_state){PERSON_KNOWN, .activity_count = 1, .activities = {course}};
+    said.keeps_clashes = true;
+    said.is.said = (struct person_state){
+        PERSON_JOINED, .joined = "p1", .activity_count = 3,
+        .activities = {{"h1", 1, 200, .from = 90, .until = 90}, course, course}};
+    strcpy(said.is.said.activities[1].id, "h2");
+    strcpy(said.is.said.activities[2].id, "h3");
+    step(&said);
+    ck_assert_int_eq(state->activity_count, 3);
+    ck_assert_str_eq(state->activities[1].id, "h1.002");
+    ck_assert_str_eq(state->activities[2].id, "h3");
+}
+END_TEST
+
 START_TEST(a_rater_s_new_address_reaches_each_of_her_ratings)
 {
     say_link("MA-1", LINKED_RATER, false);
@@ -623,6 +731,10 @@ int main(void)
     tcase_add_test(tests, an_operator_s_word_makes_nobody_the_keeper);
     tcase_add_test(tests, a_link_does_not_make_its_portal_the_keeper);
     tcase_add_test(tests, an_applicant_hears_of_her_membership);
+    tcase_add_test(tests, spec_3_4_a_portal_s_memberships_give_one_date_in_any_order);
+    tcase_add_test(tests, spec_3_4_a_correction_to_an_earlier_date_counts_everywhere);
+    tcase_add_test(tests, spec_3_16_only_a_form_removes_a_phone_number_or_an_address);
+    tcase_add_test(tests, spec_3_8_hours_of_both_records_count_once_and_none_is_lost);
     tcase_add_test(tests, a_membership_that_ended_on_a_day_lasted_to_the_day_before);
     tcase_add_test(tests, a_rater_s_new_address_reaches_each_of_her_ratings);
     tcase_add_test(tests, spec_3_2_what_is_said_again_changes_nothing);

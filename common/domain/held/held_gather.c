@@ -64,14 +64,35 @@ static void add_applications(struct gathering *gathering, const char *person)
     }
 }
 
+static json_t *day_json(const struct wf_held_source *source, wf_time time)
+{
+    char day[WF_DATE_TEXT];
+    wf_date_format(wf_policy_local_date(source->book, source->association, time), day);
+    return json_string(day);
+}
+
 static json_t *act_json(const struct wf_held_source *source, const json_t *entry)
 {
     const char *reason = json_string_value(json_object_get(entry, "reason"));
-    char day[WF_DATE_TEXT];
-    wf_date_format(
-        wf_policy_local_date(source->book, source->association, wf_number_in(entry, "time")), day);
-    return json_pack("{s:s s:O s:s*}", "doneOn", day, "what", json_object_get(entry, "what"),
-                     "reason", reason && reason[0] ? reason : NULL);
+    return json_pack("{s:o s:O s:s*}", "doneOn", day_json(source, wf_number_in(entry, "time")),
+                     "what", json_object_get(entry, "what"), "reason",
+                     reason && reason[0] ? reason : NULL);
+}
+
+static json_t *ask_notes(struct gathering *gathering)
+{
+    const struct wf_held_source *source = gathering->source;
+    json_auto_t *rows = ask_rows(gathering, WF_MESSAGE_PEOPLE_READ, "intake",
+                                 json_pack("{s:s s:s}", "view", "log", "person", source->person));
+    json_t *notes = json_array();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (wf_text_in(row, "note")[0])
+            (void)json_array_append_new(notes, json_pack("{s:o s:s}", "doneOn",
+                                                         day_json(source, wf_number_in(row, "at")),
+                                                         "note", wf_text_in(row, "note")));
+    }
+    return notes;
 }
 
 static void add_acts(struct gathering *gathering, const char *person)
@@ -128,10 +149,13 @@ json_t *wf_held_gather(const struct wf_held_source *source)
         add_applications(&gathering, id);
         add_acts(&gathering, id);
     }
+    json_auto_t *notes = head ? ask_notes(&gathering) : NULL;
     if (!gathering.is_whole)
         return NULL;
     json_t *held = json_deep_copy(head);
     (void)json_object_del(held, "records");
+    if (json_array_size(notes) > 0)
+        (void)json_object_set(json_object_get(held, "person"), "notes", notes);
     if (json_array_size(reasons) > 0)
         (void)json_object_set(json_object_get(held, "person"), "declineReasons", reasons);
     (void)json_object_update_new(

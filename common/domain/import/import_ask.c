@@ -68,7 +68,7 @@ static bool has_name(const struct import_row *row, const json_t *person)
     char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
     import_name_bare(if_clean(row->name, WF_NAME_MAX), listed, sizeof listed);
     import_name_bare(wf_text_in(person, "name"), kept, sizeof kept);
-    return wf_names_are_same(listed, kept);
+    return wf_names_are_same(listed, kept) || wf_flag_in(person, "hadName");
 }
 
 /* An endorsement needs both name and address, since a new person may share one of them.  Any other row is for someone

@@ -88,6 +88,7 @@ static void check(struct page *page, struct wf_bytes given, const char *if_unrea
     const struct registry_entry *entry = gateway_find_entry(page->gateway, digits);
     json_t *model = registry_about(page, entry);
     wf_put_flag(model, "unknown", !entry);
+    wf_put_flag(model, "is_earlier", entry && !registry_is_own_handle(entry, digits));
     wf_put_flag(model, "unsigned", entry && !is_signed);
     wf_put_flag(model, "done", entry && !is_signed);
     show(page, entry && is_signed ? ask_signer(page, model, entry, text) : 200, model);

@@ -50,6 +50,7 @@ void serve_entry(struct page *page)
     json_t *model = registry_about(page, entry);
     const char *title = page_format(page, "%s: %s", entry->name, wf_text_in(model, "status"));
     page->frame.script = "entry.js";
+    wf_put_flag(model, "is_earlier", !registry_is_own_handle(entry, page->web.params.values[1]));
     add_code(model, wf_text_in(model, "url"));
     if (registry_shown(entry) == WF_SHOWN_ACTIVE) {
         title = page_format(page, "%s, %s", entry->name, wf_text_in(model, "label"));

@@ -48,13 +48,15 @@ static bool read_member(const char *member, struct registry_row *row)
 
 bool registry_row_read(const char *member, const char *value, struct registry_row *row)
 {
-    char since[16], due[32];
+    char since[16], due[32 + WF_ID_MAX];
     *row = (struct registry_row){0};
     if (!read_member(member, row) || !part(&value, '|', row->status, sizeof row->status) ||
         !part(&value, '|', since, sizeof since) || !part(&value, '\0', due, sizeof due))
         return false;
     char *mark = strchr(due, '|');
     row->is_inactive = mark && strcmp(mark, "|inactive") == 0;
+    if (mark && g_str_has_prefix(mark, "|joined:"))
+        (void)g_strlcpy(row->joined, mark + strlen("|joined:"), sizeof row->joined);
     if (mark)
         *mark = '\0';
     row->since = date_of(since);

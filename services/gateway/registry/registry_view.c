@@ -603,10 +603,34 @@ void registry_list_gather(struct registry_list *list, const struct registry_quer
     (void)wf_names_search(list->names, query->name, gather, &search);
 }
 
+/* NULL while the other record's entry has not come or has no name. */
+static const struct registry_entry *continuation(struct registry_list *list,
+                                                 const struct registry_entry *entry)
+{
+    struct registry_entry wanted = {.row = entry->row};
+    memcpy(wanted.row.person, entry->row.joined, sizeof wanted.row.person);
+    const struct entries *entries = &slice_of(list, &wanted)->entries;
+    for (size_t i = 0; i < entries->count; i++) {
+        if (entries->rows[i]->name && compare_members(&entries->rows[i]->row, &wanted.row) == 0)
+            return entries->rows[i];
+    }
+    return NULL;
+}
+
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle)
 {
+    enum { JOINS_MOST = 16 };
     g_autofree char *digits = g_ascii_strdown(handle, -1);
-    return *digits ? g_hash_table_lookup(list->by_digits, digits) : NULL;
+    const struct registry_entry *entry =
+        *digits ? g_hash_table_lookup(list->by_digits, digits) : NULL;
+    for (int i = 0; entry && entry->row.joined[0]; i++)
+        entry = i < JOINS_MOST ? continuation(list, entry) : NULL;
+    return entry;
+}
+
+bool registry_is_own_handle(const struct registry_entry *entry, const char *handle)
+{
+    return g_ascii_strncasecmp(entry->handle, handle, strlen(handle)) == 0;
 }
 
 enum wf_shown registry_shown(const struct registry_entry *entry)
@@ -620,7 +644,7 @@ bool registry_has_namesake(const struct registry_entry *entry)
 {
     for (const struct registry_entry *other = entry->alike; other && other != entry;
          other = other->alike) {
-        if (strcmp(other->row.person, entry->row.person) != 0)
+        if (strcmp(other->row.person, entry->row.person) != 0 && !other->row.joined[0])
             return true;
     }
     return false;

@@ -32,6 +32,7 @@ struct registry_row {
     char status[REGISTRY_STATUS_MAX + 1]; /* "active", "inactive", or "ended" */
     wf_date since, due;                   /* ended: `due` is the first day off the registry */
     bool is_inactive;                     /* ended, and the inactive registry would name it */
+    char joined[WF_ID_MAX + 1]; /* ended, because it went to this record of the same person */
 };
 /* Member "<association>~<person>~<CATEGORY>~<LINE>" and value "<status>|<since>|<due>" of the
  * index; false if they are not shaped so. */
@@ -83,9 +84,12 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
 void registry_list_rename(struct registry_list *list, const bool homes[static WF_PARTITIONS]);
 
 /* ---- looking ---- */
-/* The named entry with this handle, or with these digits of a number, or NULL.  It may have ended.
+/* The named entry with this handle, or with these digits of a number, or NULL.  It may have ended.  For an entry of
+ * a record that was joined, it is the one that goes on.
  * Borrowed until the list changes. */
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle);
+/* False if the entry was found by the handle or number of a record that was joined. */
+bool registry_is_own_handle(const struct registry_entry *entry, const char *handle);
 /* `entry` may be NULL. */
 enum wf_shown registry_shown(const struct registry_entry *entry);
 /* Does someone else have the same name?  People whose endorsement has ended count too. */

@@ -159,6 +159,11 @@ static bool open_link(struct page *page, struct renewal *renewal)
     if (!renewal->association)
         return refuse_link(renewal, 404);
     const struct page_answer *person = ask_people(renewal, "one", "person", person_of(renewal));
+    if (person && json_object_get(person->json, "joinedTo")) {
+        (void)g_snprintf(renewal->link.id, sizeof renewal->link.id, "%s~%s",
+                         renewal->association->id, wf_text_in(person->json, "joinedTo"));
+        person = ask_people(renewal, "one", "person", person_of(renewal));
+    }
     if (!person)
         return false;
     renewal->person = person->json;
@@ -166,7 +171,7 @@ static bool open_link(struct page *page, struct renewal *renewal)
     if (!email[0])
         return refuse_link(renewal, 404);
     if (page->web.is_post && page_field(page, "again")[0]) {
-        mail_link(renewal, link.id);
+        mail_link(renewal, renewal->link.id);
         lead_to_sent(renewal);
         return false;
     }

@@ -1,11 +1,11 @@
-/* The log of a file: a hash index with a JSON object for each step that staff's pages tell of.  Its members are stored
- * data: never rename one.  SPEC 2.19. */
+/* The log of a file: the steps that staff's pages tell of (wf_steps.h).  SPEC 2.19. */
 #include "application_staff.h"
 
 #include "application_judge.h"
 #include "application_words.h"
-#include "wf_json.h"
+#include "wf_member.h"
 #include "wf_staff.h"
+#include "wf_steps.h"
 
 #include <glib.h>
 #include <string.h>
@@ -88,26 +88,14 @@ static void put_words_told(json_t *entry, const struct application_news *news)
         (void)json_array_append_new(json_object_get(entry, "told"), json_string(words[i]));
 }
 
+/* A draft replaces the reviewer's last one. */
 static void keep(const struct application_news *news, const struct application_event *event,
                  json_t *entry)
 {
-    struct wf_plan *plan = news->outcomes->plan;
-    struct wf_buffer value = {0};
-    char *name = g_strconcat("file:", event->meta.self.id, NULL);
-    /* A draft replaces the reviewer's last one. */
-    char *member = event->kind == APPLICATION_EVENT_DRAFT
-                       ? g_strconcat("draft:", event->is.act.decision.reviewer, NULL)
-                       : g_strdup_printf("%u", (unsigned)(wf_plan_version(plan) % LOG_STEPS));
-    wf_put_number(entry, "at", wf_plan_now(plan));
-    wf_put_number(entry, "version", (json_int_t)wf_plan_version(plan));
-    wf_json_dump(entry, &value);
-    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = wf_bytes_of(name),
-                                           .member = wf_bytes_of(member),
-                                           .value = wf_buffer_bytes(&value)});
-    wf_buffer_fini(&value);
-    g_free(member);
-    g_free(name);
+    g_autofree char *member = event->kind == APPLICATION_EVENT_DRAFT
+                                  ? g_strconcat("draft:", event->is.act.decision.reviewer, NULL)
+                                  : NULL;
+    wf_steps_put(news->outcomes->plan, "file", event->meta.self.id, member, LOG_STEPS, entry);
 }
 
 void application_log_plan(const struct application_news *news,
@@ -134,30 +122,8 @@ void application_log_plan(const struct application_news *news,
     json_decref(entry);
 }
 
-/* ---- reading ---- */
-
-static json_int_t version_of(const json_t *entry)
-{
-    return wf_number_in(entry, "version");
-}
-
-static void take_entry(void *entries, struct wf_bytes member, struct wf_bytes value)
-{
-    json_t *entry = json_loadb((const char *)value.data, value.length, 0, NULL);
-    size_t place = 0;
-    (void)member;
-    while (version_of(json_array_get(entries, place)) > version_of(entry))
-        place++;
-    if (version_of(json_array_get(entries, place)) != version_of(entry))
-        (void)json_array_insert(entries, place, entry);
-    json_decref(entry);
-}
-
 int application_log_read(struct wf_store *store, const char *id, json_t *entries,
                          struct wf_error *error)
 {
-    char *name = g_strconcat("file:", id, NULL);
-    int result = wf_store_hash(store, wf_partition(id), name, take_entry, entries, error);
-    g_free(name);
-    return result;
+    return wf_steps_read(store, "file", id, entries, error);
 }

@@ -9,7 +9,7 @@
 /* What an event needs of its sender.  One without a row needs the most. */
 enum need {
     NEEDS_RECORD,  /* it changes who the person is, for everyone who has them */
-    NEEDS_SAY,     /* it takes something away */
+    NEEDS_SAY,     /* it takes something away, or is only for those who have the person */
     NEEDS_CASE,    /* it adds to a case at an association, and may open one */
     NEEDS_NOTHING, /* it is an association's own word about anyone, or a report */
 };
@@ -17,6 +17,8 @@ static const enum need needs[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_ERASURE] = NEEDS_NOTHING, /* its rule judges each association */
     [PERSON_EVENT_SCHEDULED] = NEEDS_NOTHING,
     [PERSON_EVENT_ACTIVITY_WITHDRAWN] = NEEDS_SAY,
+    [PERSON_EVENT_CONTACT] = NEEDS_SAY,
+    [PERSON_EVENT_REMARK] = NEEDS_SAY,
     [PERSON_EVENT_MEMBERSHIP_VERIFIED] = NEEDS_CASE,
     [PERSON_EVENT_MEMBERSHIP_EXPIRED] = NEEDS_CASE,
     [PERSON_EVENT_STANDING_FACT] = NEEDS_CASE,
@@ -39,6 +41,10 @@ static const char *association_of(const struct person_event *event)
         return event->is.fact.association;
     case PERSON_EVENT_DEATH:
         return event->is.death.told.association;
+    case PERSON_EVENT_CONTACT:
+        return event->is.contact.texts.association;
+    case PERSON_EVENT_REMARK:
+        return event->is.remark.association;
     case PERSON_EVENT_ENROLLED:
         return event->is.enrolment.association;
     case PERSON_EVENT_VERIFIED:

@@ -351,6 +351,8 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
                           (struct wf_bytes){from->data.data, from->data.len}, arena);
         WF_ASSERT(event); /* its seal step has read it */
     }
+    checking->found.orders_memberships =
+        message == WF_MESSAGE_MEMBERSHIP_VERIFIED || message == WF_MESSAGE_MEMBERSHIP_EXPIRED;
     if (message == WF_MESSAGE_ACTIVITY_ADDED && check_provider(checking, actor, event, error))
         return -1;
     /* Whether a sender may say who the person is cannot be judged by a damaged record, so the sender must keep the event. */

@@ -44,8 +44,14 @@ static const struct record_member head[] = {
     RECORD(12, LONG, person_state, known.replaced_at),
 };
 static const struct record_member membership_rows[] = {
-    RECORD(1, TEXT, person_membership, association),
-    RECORD(2, DATE, person_membership, until),
+    RECORD(1, TEXT, person_membership, association), RECORD(2, DATE, person_membership, until),
+    RECORD(3, LONG, person_membership, verified_at), RECORD(4, LONG, person_membership, cut_at),
+    RECORD(5, INT, person_membership, cut_until),
+};
+static const struct record_member contact_rows[] = {
+    RECORD(1, TEXT, person_contact, association),
+    RECORD(2, TEXT, person_contact, phone),
+    RECORD(3, TEXT, person_contact, postal),
 };
 static const struct record_member enrolment_rows[] = {
     RECORD(1, TEXT, person_enrolment, association),
@@ -126,6 +132,8 @@ static const struct record_collection collections[] = {
     RECORD_COLLECTION("other", person_state, other_count, others, PERSON_OTHERS, other_rows, NULL),
     RECORD_COLLECTION("membership", person_state, membership_count, memberships, PERSON_MEMBERSHIPS,
                       membership_rows, NULL),
+    RECORD_COLLECTION("contact", person_state, contact_count, contacts, PERSON_CONTACTS,
+                      contact_rows, NULL),
     RECORD_COLLECTION("enrolment", person_state, enrolment_count, enrolments, PERSON_ENROLMENTS,
                       enrolment_rows, NULL),
     RECORD_COLLECTION("link", person_state, link_count, links, PERSON_LINKS, person_link_rows,
@@ -275,6 +283,26 @@ static void decode_residence(struct wf_payload_reader *reader, const ProtobufCMe
         (const Endorse__V1__PersonResidenceChanged *)payload;
     PAYLOAD_FIELD(reader, event->is.residence.region, person_residence_changed, from, region);
     PAYLOAD_FIELD(reader, event->is.residence.country, person_residence_changed, from, country);
+}
+
+static void decode_contact(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct person_event *event)
+{
+    const Endorse__V1__PersonContactChanged *from = (const void *)payload;
+    struct person_contact *texts = &event->is.contact.texts;
+    PAYLOAD_FIELD(reader, texts->association, person_contact_changed, from, association);
+    PAYLOAD_FIELD(reader, texts->phone, person_contact_changed, from, phone);
+    PAYLOAD_FIELD(reader, texts->postal, person_contact_changed, from, postal);
+    event->is.contact.removes = from->removes;
+}
+
+static void decode_remark(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                          struct person_event *event)
+{
+    const Endorse__V1__PersonNoted *from = (const void *)payload;
+    PAYLOAD_FIELD(reader, event->is.remark.association, person_noted, from, association);
+    PAYLOAD_FIELD(reader, event->is.remark.id, person_noted, from, note_id);
+    PAYLOAD_FIELD(reader, event->is.remark.text, person_noted, from, note);
 }
 
 static void decode_enrolled(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -634,6 +662,7 @@ static void decode_said(struct wf_payload_reader *reader, const ProtobufCMessage
                       (struct wf_bytes){.data = from->fields[i]->value.data,
                                         .length = from->fields[i]->value.len});
     wf_fields_sort(&fields);
+    event->keeps_clashes = from->keeps_clashes;
     if (person_read(&fields, &event->is.said, reader->error))
         reader->bad = true;
     wf_fields_fini(&fields);
@@ -685,6 +714,8 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_ADDRESS_CHANGED] = {decode_address, PERSON_EVENT_ADDRESS,
                                            .seal = person_seal_address},
     [WF_MESSAGE_PERSON_RESIDENCE_CHANGED] = {decode_residence, PERSON_EVENT_RESIDENCE},
+    [WF_MESSAGE_PERSON_CONTACT_CHANGED] = {decode_contact, PERSON_EVENT_CONTACT},
+    [WF_MESSAGE_PERSON_NOTED] = {decode_remark, PERSON_EVENT_REMARK},
     [WF_MESSAGE_MEMBERSHIP_VERIFIED] = {decode_membership_verified,
                                         PERSON_EVENT_MEMBERSHIP_VERIFIED},
     [WF_MESSAGE_MEMBERSHIP_EXPIRED] = {decode_membership_expired, PERSON_EVENT_MEMBERSHIP_EXPIRED},
@@ -847,6 +878,7 @@ static void decode_sender(const ProtobufCMessage *payload, enum wf_message messa
     sender->is_checked = !person_check_is_report(message);
     sender->passes_keeper = found->passes_keeper;
     sender->is_alike = found->is_alike;
+    sender->orders_memberships = found->orders_memberships;
     sender->names_different = found->is_different;
     for (size_t i = 0; i < found->n_serves; i++)
         person_associations_add(&sender->serves, found->serves[i]);

@@ -84,6 +84,7 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_ENROLLED] = SAID | SHARED,
     [PERSON_EVENT_VERIFIED] = SAID | SHARED,
     [PERSON_EVENT_DEATH] = SAID | SHARED,
+    [PERSON_EVENT_CONTACT] = SAID,
     [PERSON_EVENT_ACTIVITY] = SAID,
     [PERSON_EVENT_VERIFIED_WITHDRAWN] = SHARED,
     [PERSON_EVENT_STANDING_CHANGED] = SHARED,
@@ -201,9 +202,9 @@ bool person_holds(const void *state, const char **broken)
     const struct person_state *p = state;
     bool bounded = p->membership_count <= PERSON_MEMBERSHIPS &&
                    p->erasure_count <= PERSON_ERASURES && p->enrolment_count <= PERSON_ENROLMENTS &&
-                   p->link_count <= PERSON_LINKS && p->other_count <= PERSON_OTHERS &&
-                   p->portal_count <= PERSON_PORTALS && p->standing_count <= PERSON_STANDINGS &&
-                   p->known.claim_count <= PERSON_CLAIMS &&
+                   p->contact_count <= PERSON_CONTACTS && p->link_count <= PERSON_LINKS &&
+                   p->other_count <= PERSON_OTHERS && p->portal_count <= PERSON_PORTALS &&
+                   p->standing_count <= PERSON_STANDINGS && p->known.claim_count <= PERSON_CLAIMS &&
                    p->known.hold_count <= PERSON_ASSOCIATIONS &&
                    p->activity_count <= PERSON_ACTIVITIES && p->span_count <= PERSON_SPANS;
     bool blank = p->link_count == 0 && p->name.length == 0 && p->email.length == 0;

@@ -29,6 +29,7 @@ enum {
     PERSON_DEATHS = 16, /* associations that recorded it */
     PERSON_CLOSED = 16, /* applications that a death ended */
     PERSON_OTHERS = 8,  /* records that ended in this one */
+    PERSON_CONTACTS = 8,
     PERSON_STANDINGS = 64,
     PERSON_ACTIVITIES = 256,
     PERSON_SPANS = 24, /* as many as PersonFacts can carry */
@@ -73,7 +74,14 @@ struct person_profile {
 };
 struct person_membership {
     char association[32];
-    wf_date until; /* WF_NO_DATE: not a member anymore */
+    wf_date until;       /* WF_NO_DATE: not a member anymore */
+    wf_time verified_at; /* when that date was told; 0: not known */
+    wf_time cut_at;      /* when an expiration or a correction was last told; 0: never */
+    int32_t cut_until;   /* the last day that it left */
+};
+struct person_contact { /* as one association entered it, sealed; "": it has none */
+    char association[32];
+    char phone[WF_SEALED_MAX(40) + 1], postal[WF_SEALED_MAX(200) + 1];
 };
 struct person_enrolment {
     char association[32];
@@ -219,6 +227,8 @@ struct person_state {
     struct person_sanction sanctions[PERSON_STANDINGS];
     struct person_activity activities[PERSON_ACTIVITIES];
     struct person_span spans[PERSON_SPANS];
+    int32_t contact_count;
+    struct person_contact contacts[PERSON_CONTACTS];
     struct person_known known;
     int32_t erasure_count;
     struct person_erasure erasures[PERSON_ERASURES];
@@ -249,6 +259,7 @@ struct person_sender {
     bool is_alike;        /* the name or the address resembles the one on record */
     bool passes_keeper;   /* the event is about an association that the keeper does not serve */
     bool names_different; /* it means someone else by the ID of the hours' provider */
+    bool orders_memberships; /* false in journal lines of earlier releases */
     struct person_associations serves, keeper_serves;
 };
 
@@ -258,6 +269,7 @@ struct person_event {
     enum person_event_id kind;
     wf_date held_from;             /* STANDING_CHANGED of what was imported as ended; else 0 */
     struct person_mistake mistake; /* STANDING_CHANGED */
+    bool keeps_clashes;            /* SAID: false in journal lines of earlier releases */
     uint32_t raw_size;
     uint8_t raw[PERSON_PROFILE + 256]; /* an external event, packed for forwarding */
     union {
@@ -272,6 +284,14 @@ struct person_event {
             char region[12];
             char country[3];
         } residence;
+        struct {
+            struct person_contact texts;
+            bool removes;
+        } contact;
+        struct { /* REMARK: a note of staff */
+            char association[32], id[WF_ID_MAX + 1];
+            char text[WF_SEALED_MAX(2000) + 1]; /* "": it is removed */
+        } remark;
         struct person_enrolment enrolment;
         struct person_amendment amendment;
         wf_time sent_at; /* BOUNCED: of the letter */
@@ -369,7 +389,7 @@ enum person_effect_id {
     PERSON_TELL_REFUSED,    /* index: the reason; the record keeps only who sent the event */
     PERSON_TELL_STAFF_ACT,  /* portal */
     PERSON_TELL_NOTE,       /* the current note, portal */
-    PERSON_PASS_MEMBERSHIP, /* association, until */
+    PERSON_PASS_MEMBERSHIP, /* association, until; index: 1 if it cuts a longer one back */
     PERSON_PASS_ACTIVITY,   /* index of the activity, association; "": all with a
                              standing */
     PERSON_PASS_WITHDRAWN,  /* the current withdrawal of hours, to all with a
@@ -413,6 +433,12 @@ bool person_is_portal(const char *actor);
 bool person_is_imported(const struct person_state *state, const char *association);
 /* True if an exam reader's links and sessions end, because one of their addresses has changed. */
 bool person_ends_sign_ins(const struct person_state *before, const struct person_state *after);
+/* Returns what the association entered, or NULL. */
+const struct person_contact *person_contact_at(const struct person_state *state,
+                                               const char *association);
+/* The record as it will be once `said` has ended in it.  SPEC 3.8. */
+void person_try_join(const struct intake_policy *policy, const struct person_event *said,
+                     wf_time now, struct person_state *state, struct person_effects *effects);
 /* Returns the membership in an association, or NULL. */
 const struct person_membership *person_membership_at(const struct person_state *state,
                                                      const char *association);

@@ -18,13 +18,17 @@
 enum { PROFILE_ARENA = 128 * 1024 };
 /* An index for each person whose address was replaced.  Its members are the earlier addresses, sealed. */
 #define EARLIER_ADDRESSES "addresses:"
+/* An index for each record that ended in another, with the name and the address that it had then, sealed.  The record
+ * itself copies those of the one that continues. */
+#define ENDED_AS "ended-as:"
+enum { JOINED_MOST = 64 };
 
 struct person_directory {
     struct wf_mirror *mirror;
     GHashTable *entries;   /* by ID; owns them */
     GPtrArray *sorted;     /* empty when it is out of date */
     GHashTable *addresses; /* lower case -> list of entries */
-    struct wf_names *names, *former_names;
+    struct wf_names *names, *former_names, *ended_names;
     wf_time refresh_at;
     struct person_state state; /* room to read one record */
 };
@@ -224,6 +228,142 @@ const GSList *person_directory_ever_at(const struct intake *intake, const char *
     return g_hash_table_lookup(intake->directory->addresses, lower);
 }
 
+/* ---- records that ended in another ---- */
+
+static void keep_ended(struct wf_plan *plan, const char *id, const char *what,
+                       const struct person_sealed *text)
+{
+    g_autofree char *index = g_strconcat(ENDED_AS, id, NULL);
+    if (text->length)
+        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                               .name = wf_bytes_of(index),
+                                               .member = wf_bytes_of(what),
+                                               .value = {text->bytes, text->length}});
+}
+
+static void take_ended(void *texts, struct wf_bytes member, struct wf_bytes value)
+{
+    bool is_email = member.length == strlen("email");
+    wf_buffer_append(&((struct wf_buffer *)texts)[is_email], value.data, value.length);
+}
+
+static char *list_knowers(const struct intake *intake, const struct person_state *state)
+{
+    struct person_associations keeper_serves;
+    GString *words = g_string_new(NULL);
+    person_served_by(intake, state->keeper, &keeper_serves);
+    for (int i = 0; i < intake->policy.book->count; i++) {
+        const char *association = intake->policy.book->associations[i].id;
+        if (person_was_known_at(state, association, &keeper_serves) &&
+            !person_is_erased_at(state, association) && !person_is_held_at(state, association))
+            g_string_append_printf(words, "%s ", association);
+    }
+    return g_string_free(words, false);
+}
+
+static void free_ended(struct person_ended *ended)
+{
+    if (!ended)
+        return;
+    free_address(ended->name);
+    free_address(ended->email);
+    g_free(ended->known_at);
+    g_free(ended);
+}
+
+/* NULL: see the error. */
+static struct person_ended *read_ended(const struct intake *intake, const char *id,
+                                       struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    g_autofree char *index = g_strconcat(ENDED_AS, id, NULL);
+    struct person_ended *ended = g_new0(struct person_ended, 1);
+    struct wf_buffer sealed[2] = {0};
+    int result = wf_store_hash(store, wf_partition(id), index, take_ended, sealed, error);
+    for (size_t i = 0; i < G_N_ELEMENTS(sealed); i++) {
+        struct wf_buffer text = {0};
+        if (result == 0 && sealed[i].length)
+            result = wf_people_open(store, intake->person_key, id, i ? "email" : "name",
+                                    wf_buffer_bytes(&sealed[i]), &text, error);
+        *(i ? &ended->email : &ended->name) = g_strdup(wf_buffer_string(&text));
+        wf_buffer_fini(&text);
+        wf_buffer_fini(&sealed[i]);
+    }
+    ended->known_at = list_knowers(intake, &intake->directory->state);
+    if (result)
+        g_clear_pointer(&ended, free_ended);
+    return ended;
+}
+
+GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
+                                   const char *association)
+{
+    GPtrArray *all = g_ptr_array_new();
+    const struct person_entry *entry = person_directory_get(intake, id);
+    for (guint next = 0; entry; entry = next < all->len ? all->pdata[next++] : NULL) {
+        for (char **other = entry->others; other && *other && all->len < JOINED_MOST; other++)
+            g_ptr_array_add(all, (void *)person_directory_get(intake, *other));
+    }
+    for (guint i = all->len; i-- > 0;) {
+        entry = all->pdata[i];
+        if (!entry->ended || !has_word(entry->ended->known_at, association))
+            (void)g_ptr_array_remove_index(all, i);
+    }
+    return all;
+}
+
+bool person_directory_ended_as(const struct intake *intake, const struct person_entry *entry,
+                               const char *association, const char *text)
+{
+    if (!entry->others || !text[0])
+        return false;
+    g_autoptr(GPtrArray) records = person_directory_joined(intake, entry->id, association);
+    bool had = false;
+    for (guint i = 0; i < records->len; i++) {
+        const struct person_ended *ended = ((const struct person_entry *)records->pdata[i])->ended;
+        had |= strchr(text, '@') ? g_ascii_strcasecmp(text, ended->email) == 0
+                                 : wf_names_are_same(text, ended->name);
+    }
+    return had;
+}
+
+struct ended_search {
+    const struct intake *intake;
+    const char *association;
+    wf_names_found *found;
+    void *context;
+};
+
+static void follow_ended(void *context, void *found, enum wf_name_match match)
+{
+    const struct ended_search *search = context;
+    const struct person_entry *entry = found;
+    if (has_word(entry->ended->known_at, search->association))
+        search->found(
+            search->context,
+            (void *)person_directory_get(search->intake, own_continued(search->intake, entry->id)),
+            match);
+}
+
+void person_directory_search_ended(const struct intake *intake, const char *search,
+                                   const char *association, wf_names_found *found, void *context)
+{
+    struct ended_search following = {intake, association, found, context};
+    g_autofree char *typed = g_strstrip(g_strdup(search));
+    struct person_entry *numbered = g_hash_table_lookup(intake->directory->entries, typed);
+    if (numbered && numbered->ended)
+        follow_ended(&following, numbered, WF_NAME_MATCHES);
+    if (!strchr(typed, '@')) {
+        (void)wf_names_search(intake->directory->ended_names, typed, follow_ended, &following);
+        return;
+    }
+    for (const GSList *at = person_directory_ever_at(intake, typed); at; at = at->next) {
+        const struct person_ended *ended = ((const struct person_entry *)at->data)->ended;
+        if (ended && g_ascii_strcasecmp(ended->email, typed) == 0)
+            follow_ended(&following, at->data, WF_NAME_MATCHES);
+    }
+}
+
 /* ---- reading records ---- */
 
 static void free_entry(void *item)
@@ -240,6 +380,9 @@ static void free_entry(void *item)
     g_ptr_array_unref(entry->addresses);
     if (entry->former)
         g_array_unref(entry->former);
+    g_strfreev(entry->others);
+    g_strfreev(entry->postals);
+    free_ended(entry->ended);
     g_free(entry);
 }
 
@@ -280,8 +423,22 @@ static void read_profile(struct person_directory *directory, struct person_entry
     wf_arena_fini(&arena);
 }
 
+static void copy_lists(struct person_entry *entry, const struct person_state *state)
+{
+    if (state->other_count > 0)
+        entry->others = g_new0(char *, (size_t)state->other_count + 1);
+    for (int32_t i = 0; i < state->other_count; i++)
+        entry->others[i] = g_strdup(state->others[i].id);
+    if (state->contact_count > 0)
+        entry->postals = g_new0(char *, 2 * (size_t)state->contact_count + 1);
+    for (size_t i = 0; i < (size_t)state->contact_count; i++) {
+        entry->postals[2 * i] = g_strdup(state->contacts[i].association);
+        entry->postals[2 * i + 1] = g_strdup(state->contacts[i].postal);
+    }
+}
+
 static void put_entry(const struct intake *intake, const struct wf_person_card *card,
-                      struct wf_bytes profile, GPtrArray *addresses)
+                      struct wf_bytes profile, GPtrArray *addresses, struct person_ended *ended)
 {
     struct person_directory *directory = intake->directory;
     const struct person_entry *old = g_hash_table_lookup(directory->entries, card->id);
@@ -298,6 +455,12 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->joined = g_strdup(directory->state.joined);
     entry->addresses = g_ptr_array_ref(addresses);
     read_profile(directory, entry, profile);
+    copy_lists(entry, &directory->state);
+    entry->ended = ended;
+    if (ended)
+        ended->name_id = wf_names_add(directory->ended_names, ended->name, entry);
+    if (old && old->ended)
+        wf_names_remove(directory->ended_names, old->ended->name_id);
     if (old) {
         wf_names_remove(directory->names, old->name_id);
         for (guint i = 0; old->former && i < old->former->len; i++)
@@ -322,6 +485,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
     memset(state, 0, sizeof *state);
     if (person_read(&load->fields, state, &damage) < 0) {
         state->state = PERSON_NONE;
+        state->other_count = state->contact_count = 0;
         wf_mirror_doubt(intake->directory->mirror, load->id);
         if (strcmp(person_directory_get(intake, load->id)->name, card->name) == 0)
             return 0;
@@ -335,11 +499,15 @@ static int take_person(struct intake *intake, const struct wf_load *load,
         wf_people_open(wf_worker_store(intake->worker), intake->person_key, load->id, "profile",
                        sealed->value, &profile, error))
         return -1;
-    put_entry(intake, card, wf_buffer_bytes(&profile), addresses);
+    struct person_ended *ended = state->joined[0] ? read_ended(intake, load->id, error) : NULL;
+    if (ended)
+        add_address(addresses, ended->email);
+    if (ended || !state->joined[0])
+        put_entry(intake, card, wf_buffer_bytes(&profile), addresses, ended);
     if (profile.data)
         explicit_bzero(profile.data, profile.length);
     wf_buffer_fini(&profile);
-    return 0;
+    return ended || !state->joined[0] ? 0 : -1;
 }
 
 /* One key that does not open must not hide everyone else. */
@@ -385,6 +553,7 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error)
         directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
         directory->names = wf_names_create();
         directory->former_names = wf_names_create();
+        directory->ended_names = wf_names_create();
         intake->directory = directory;
     }
     return wf_mirror_refresh(intake->directory->mirror, wf_worker_store(intake->worker), error);
@@ -417,6 +586,7 @@ void person_directory_close(struct intake *intake)
     wf_mirror_destroy(&directory->mirror);
     wf_names_destroy(&directory->names);
     wf_names_destroy(&directory->former_names);
+    wf_names_destroy(&directory->ended_names);
     g_ptr_array_unref(directory->sorted);
     g_hash_table_foreach(directory->addresses, free_list, NULL);
     g_hash_table_destroy(directory->addresses);
@@ -434,9 +604,15 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         memcmp(&before->profile, &after->profile, sizeof after->profile) != 0 ||
         memcmp(before->erasures, after->erasures, sizeof after->erasures) != 0 || // NOLINT
         strcmp(before->joined, after->joined) != 0 || before->death_count != after->death_count ||
+        memcmp(before->contacts, after->contacts, sizeof after->contacts) != 0 ||
+        before->other_count != after->other_count ||
         strcmp(say_ties(before, &were), say_ties(after, &are)) != 0)
         wf_mirror_touch(plan, &person_directory_source, id);
     keep_earlier_address(plan, id, before, after);
+    if (after->joined[0] && !before->joined[0]) {
+        keep_ended(plan, id, "name", &before->name);
+        keep_ended(plan, id, "email", &before->email);
+    }
     own_names_plan(plan, id, before, after);
     wf_buffer_fini(&were);
     wf_buffer_fini(&are);
@@ -446,8 +622,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"",   "", "", "", "", "", "", "",   "",
-                                                NULL, 0,  0,  "", "", "", "", NULL, false};
+    static const struct person_entry unknown = {
+        "", "", "", "", "", "", "", "", "", NULL, 0, 0, "", "", "", "", .former = NULL};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }

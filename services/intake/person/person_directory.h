@@ -18,6 +18,12 @@ struct person_former { /* a former name, as a portal told it */
     uint32_t name_id;
 };
 
+struct person_ended { /* what a record was when it ended in another */
+    char *name, *email;
+    char *known_at; /* the associations that had it */
+    uint32_t name_id;
+};
+
 /* A text is "" if it is unknown. */
 struct person_entry {
     const char *id, *name, *email;
@@ -34,6 +40,9 @@ struct person_entry {
     const char *mistaken;         /* associations that mean someone else */
     GArray *former;               /* of struct person_former; NULL if the profile has none */
     bool has_died;                /* as any association recorded it */
+    char **others;                /* the IDs of the records that ended in this one; NULL: none */
+    char **postals; /* by turns an association and its sealed mailing address; NULL: none */
+    struct person_ended *ended; /* NULL unless this record ended in another */
 };
 
 /* Call it once in each answer, before any of the following. */
@@ -46,6 +55,15 @@ const char *person_directory_name(const struct intake *intake, const char *id,
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
                              void *context);
+/* The people whom the association had under this name, address, or ID, in a record that ended in theirs. */
+void person_directory_search_ended(const struct intake *intake, const char *search,
+                                   const char *association, wf_names_found *found, void *context);
+/* A new list of the entries that ended in this record, also by way of another, and that the association had. */
+GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
+                                   const char *association);
+/* Whether one of those had this name, or this email address. */
+bool person_directory_ended_as(const struct intake *intake, const struct person_entry *entry,
+                               const char *association, const char *text);
 /* By the former names of their profiles, which no other search finds. */
 void person_directory_search_former(const struct intake *intake, const char *search,
                                     wf_names_found *found, void *context);

@@ -105,7 +105,8 @@ struct wf_verdict person_erase_all(struct person_work *work)
     memset(after->enrolments, 0, sizeof after->enrolments);
     memset(after->spans, 0, sizeof after->spans);
     after->membership_count = after->enrolment_count = 0;
-    after->span_count = 0;
+    memset(after->contacts, 0, sizeof after->contacts);
+    after->span_count = after->contact_count = 0;
     memset(after->sanctions, 0, sizeof after->sanctions);
     memset(after->opposed, 0, sizeof after->opposed);
     after->sanction_count = after->opposed_count = 0;
@@ -198,6 +199,7 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
                sizeof erasure->association);
     hand_on_membership(work, association);
     DROP_AT(after->enrolments, after->enrolment_count, association);
+    DROP_AT(after->contacts, after->contact_count, association);
     DROP_AT(after->spans, after->span_count, association);
     DROP_AT(after->sanctions, after->sanction_count, association);
     person_drop_death(after, association);

@@ -2,6 +2,7 @@
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
+#include "wf_id_numbered.h"
 #include "wf_staff.h"
 
 #include <string.h>
@@ -203,30 +204,36 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     return wf_applied();
 }
 
-/* True if the entry is on record, under this ID or another. */
-static bool is_there(const struct person_state *state, const struct person_activity *activity)
+/* True if the entry is on record, under this ID or another.  Two alike on one record are two real ones. */
+static bool is_there(const struct person_work *work, const struct person_activity *activity)
 {
-    if (find_activity(state, activity->id) >= 0 || (activity->rsc > 0 && overlaps(state, activity)))
+    const struct person_state *state = work->after;
+    int32_t alike = 0;
+    if (activity->rsc > 0 && overlaps(state, activity))
         return true;
-    for (int32_t i = 0; i < state->activity_count; i++) {
-        if (is_same(&state->activities[i], activity))
-            return true;
-    }
-    return false;
+    for (int32_t i = 0; i < state->activity_count; i++)
+        alike += is_same(&state->activities[i], activity);
+    if (!work->event->keeps_clashes)
+        return alike > 0 || find_activity(state, activity->id) >= 0;
+    for (const struct person_activity *one = work->event->is.said.activities; one < activity; one++)
+        alike -= is_same(one, activity);
+    return alike > 0;
 }
 
 void person_take_activity(struct person_work *work, const struct person_activity *activity)
 {
     struct person_state *after = work->after;
-    if (is_there(after, activity) || strcmp(activity->provider, work->event->meta.self.id) == 0)
+    if (is_there(work, activity) || strcmp(activity->provider, work->event->meta.self.id) == 0)
         return;
     if (after->activity_count == PERSON_ACTIVITIES)
         drop_old_activities(work);
     if (after->activity_count == PERSON_ACTIVITIES)
         return; /* as many hours as any renewal needs */
-    int32_t place = after->activity_count++;
-    after->activities[place] = *activity;
-    ask_or_pass(work, place);
+    struct person_activity *taken = &after->activities[after->activity_count];
+    *taken = *activity;
+    for (unsigned number = 2; find_activity(after, taken->id) >= 0; number++)
+        wf_id_numbered(activity->id, number, taken->id);
+    ask_or_pass(work, after->activity_count++);
 }
 
 struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)

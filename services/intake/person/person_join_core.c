@@ -44,9 +44,8 @@ static void take_memberships(struct person_work *work, const struct person_state
         if (place == after->membership_count)
             after->membership_count++;
         after->memberships[place] = *theirs;
-        struct person_effect *effect = person_push(work, PERSON_PASS_MEMBERSHIP, 0);
-        memcpy(effect->association, theirs->association, sizeof effect->association);
-        effect->until = theirs->until;
+        if (theirs->until != WF_NO_DATE)
+            person_pass_memberships(work, theirs->association, false);
     }
 }
 
@@ -132,6 +131,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
         person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
     person_take_claims(after, said);
     take_sealed(after, said);
+    person_take_contacts(after, said);
     take_memberships(work, said);
     take_enrolments(after, said);
     take_spans(after, said);
@@ -144,6 +144,12 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
         person_take_activity(work, &said->activities[i]);
     tell_everybody(work);
     return wf_applied();
+}
+
+void person_try_join(const struct intake_policy *policy, const struct person_event *said,
+                     wf_time now, struct person_state *state, struct person_effects *effects)
+{
+    (void)person_rule_take_over(&(struct person_work){policy, said, now, state, effects});
 }
 
 /* ---- joining two records: the one that ends, and forwards from then on ---- */

@@ -40,12 +40,14 @@ wf_date person_member_until(const struct wf_policy_book *book, const struct pers
     return until;
 }
 
-static void pass(struct person_work *work, const char *association)
+/* A standing keeps the latest date that it was told, so an earlier one goes as an expiration. */
+static void pass(struct person_work *work, const char *association, bool cuts)
 {
-    struct person_effect *effect = person_push(work, PERSON_PASS_MEMBERSHIP, 0);
-    memcpy(effect->association, association, sizeof effect->association);
-    effect->until = person_member_until(work->policy->book, work->after, association,
+    wf_date until = person_member_until(work->policy->book, work->after, association,
                                         wf_time_to_utc_date(work->now));
+    struct person_effect *effect = person_push(work, PERSON_PASS_MEMBERSHIP, cuts);
+    memcpy(effect->association, association, sizeof effect->association);
+    effect->until = until;
 }
 
 void person_pass_membership(struct person_work *work, const char *association)
@@ -53,11 +55,11 @@ void person_pass_membership(struct person_work *work, const char *association)
     wf_date on = wf_time_to_utc_date(work->now);
     if (takes_others(work->policy->book, association, on) &&
         person_member_until(work->policy->book, work->after, association, on) != WF_NO_DATE)
-        pass(work, association);
+        pass(work, association, false);
 }
 
 /* Notifies standings at other associations that accept any membership. */
-static void pass_to_others(struct person_work *work, const char *association)
+static void pass_to_others(struct person_work *work, const char *association, bool cuts)
 {
     const struct person_state *after = work->after;
     wf_date on = wf_time_to_utc_date(work->now);
@@ -67,8 +69,14 @@ static void pass_to_others(struct person_work *work, const char *association)
         for (int32_t j = 0; j < i && !told; j++)
             told = strcmp(after->standings[j].association, other) == 0;
         if (!told)
-            pass(work, other);
+            pass(work, other, cuts);
     }
+}
+
+void person_pass_memberships(struct person_work *work, const char *association, bool cuts)
+{
+    pass(work, association, cuts);
+    pass_to_others(work, association, cuts);
 }
 
 static void tell_applications(struct person_work *work, const char *association)
@@ -98,6 +106,36 @@ static void drop_ended(struct person_work *work)
     memset(&after->memberships[after->membership_count], 0, sizeof after->memberships[0]);
 }
 
+/* Staff and imports correct the date.  A portal's events give what they would have given in the order of their times:
+ * a verification only lengthens, and an expiration only shortens. */
+static void order(struct person_work *work, struct person_membership *one, wf_date until)
+{
+    const struct wf_event_meta *meta = &work->event->meta;
+    bool is_expiry = work->event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED;
+    bool is_portal = person_is_portal(meta->actor);
+    wf_time at = is_portal && meta->happened ? meta->happened : work->now;
+    at = at < work->now ? at : work->now;
+    if (is_expiry && at < one->verified_at)
+        return;
+    if (!is_expiry && at < one->cut_at && until > one->cut_until)
+        until = one->cut_until;
+    /* Earlier releases could leave the standing with a later date than the record. */
+    bool corrects =
+        !is_portal && one->until != WF_NO_DATE && (until < one->until || one->verified_at == 0);
+    if (is_expiry ? until < one->until || until != one->cut_until : corrects) {
+        one->cut_at = at;
+        one->cut_until = until;
+    }
+    if (!is_expiry && (until > one->until || corrects))
+        one->verified_at = at;
+    if (is_expiry ? until < one->until : until > one->until || corrects)
+        one->until = until;
+    if (is_expiry || corrects)
+        person_pass_memberships(work, one->association, true);
+    if (!is_expiry)
+        person_pass_memberships(work, one->association, false);
+}
+
 static struct wf_verdict set_membership(struct person_work *work, wf_date until)
 {
     struct person_state *after = work->after;
@@ -111,17 +149,25 @@ static struct wf_verdict set_membership(struct person_work *work, wf_date until)
     if (place < 0 && after->membership_count == PERSON_MEMBERSHIPS)
         return person_refuse(PERSON_REASON_MEMBERSHIPS_FULL);
     person_meet(work);
-    if (place < 0)
+    if (place < 0) {
         place = after->membership_count++;
+        after->memberships[place].until = WF_NO_DATE;
+    }
     memcpy(after->memberships[place].association, association,
            sizeof after->memberships[place].association);
-    after->memberships[place].until = until;
     tell_applications(work, association);
+    if (work->event->sender.orders_memberships) {
+        order(work, &after->memberships[place], until);
+        return wf_applied();
+    }
+    /* In journals of earlier releases, the last to arrive counts. */
+    bool cuts = work->event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED;
+    after->memberships[place].until = until;
     if (takes_others(work->policy->book, association, wf_time_to_utc_date(work->now)))
-        pass(work, association);
+        pass(work, association, cuts);
     else
         person_push(work, PERSON_PASS_ON, 0);
-    pass_to_others(work, association);
+    pass_to_others(work, association, cuts);
     return wf_applied();
 }
 

@@ -10,6 +10,7 @@
 #include "person_codec.h"
 #include "person_death_plan.h"
 #include "person_directory.h"
+#include "person_log.h"
 #include "person_staff_core.h"
 #include "read.h"
 #include "wf_arena.h"
@@ -343,6 +344,7 @@ static void send(struct person_planning *person, const char *association, enum w
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     message.provider_categories = provider_categories;
     message.gives_back = true;
+    message.hands_all = as == WF_MESSAGE_PERSON_JOINED;
     message.event_id = (char *)(is_its_event ? person->event->meta.message_id : "");
     message.portal = (char *)(is_its_event ? person->event->meta.actor : "");
     standing_id(person, association, standing);
@@ -377,7 +379,10 @@ static void person_pass_member(struct person_planning *person, const struct pers
     const struct person_event *event = person->event;
     Endorse__V1__MembershipVerified verified = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
     Endorse__V1__MembershipExpired expired = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
-    bool ended = event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED;
+    bool ended = effect->index != 0;
+    bool is_its_event = (event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED ||
+                         event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED) &&
+                        strcmp(event->is.fact.association, effect->association) == 0;
     struct wf_buffer packed = {0};
     char day[WF_DATE_TEXT];
     wf_date first_without = effect->until == WF_NO_DATE ? event->is.fact.until : effect->until + 1;
@@ -387,7 +392,7 @@ static void person_pass_member(struct person_planning *person, const struct pers
     wf_pack(ended ? &expired.base : &verified.base, &packed);
     send(person, effect->association,
          ended ? WF_MESSAGE_MEMBERSHIP_EXPIRED : WF_MESSAGE_MEMBERSHIP_VERIFIED,
-         wf_buffer_bytes(&packed), false, 0);
+         wf_buffer_bytes(&packed), is_its_event, 0);
     wf_buffer_fini(&packed);
 }
 
@@ -559,6 +564,7 @@ static void person_send_said(struct person_planning *person, const struct person
     }
     message.person_id = (char *)person->id;
     message.fields = list;
+    message.keeps_clashes = true;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_SAID, to, &message.base);
     free(rows);
     free(list);
@@ -962,6 +968,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     tell_progress(&planning, list);
     person_registry_plan(before, after, told->meta.self.id, plan);
     person_directory_plan(plan, told->meta.self.id, before, after);
+    person_log_plan(plan, told, before, after, list);
     read_index_person(plan, told->meta.self.id, before, after);
     return 0;
 }

@@ -40,6 +40,12 @@ person_rule person_rule_address;
 person_rule person_rule_residence;
 person_rule person_rule_profile;
 
+/* ---- person_contact_core.c ---- */
+person_rule person_rule_contact;
+person_rule person_rule_remark;
+/* Fills what the continuing record lacks. */
+void person_take_contacts(struct person_state *after, const struct person_state *said);
+
 /* ---- person_address_core.c ---- */
 bool person_is_same_text(const struct person_sealed *one, const struct person_sealed *other);
 /* After every applied event: tells an address that was replaced, and ends its links. */
@@ -112,6 +118,8 @@ person_rule person_rule_linked;
 /* ---- person_membership_core.c ---- */
 /* Sends the membership to a new standing, if its association accepts memberships in others. */
 void person_pass_membership(struct person_work *work, const char *association);
+/* Sends the date that counts to each standing that a membership in this association concerns. */
+void person_pass_memberships(struct person_work *work, const char *association, bool cuts);
 person_rule person_rule_membership_verified;
 person_rule person_rule_membership_expired;
 person_rule person_rule_enrolled;
@@ -124,7 +132,7 @@ void person_forget_activities(struct person_work *work);
 /* Starts following the providers of hours stored by an earlier release, which asked only once. */
 void person_follow_providers(struct person_work *work);
 person_rule person_rule_activity;
-/* Adds hours from a joined record, skipping duplicates. */
+/* Adds hours from a joined record, skipping duplicates.  `activity` points into the event. */
 void person_take_activity(struct person_work *work, const struct person_activity *activity);
 person_rule person_rule_activity_withdrawn;
 person_rule person_rule_provider_asked;

@@ -1,12 +1,15 @@
 #include "person_views.h"
 
 #include "intake_service.h"
+#include "own_case.h"
 #include "person_belonging_core.h"
 #include "person_check.h"
 #include "person_codec.h"
 #include "person_directory.h"
 #include "person_entries.h"
+#include "person_log.h"
 #include "person_numbers.h"
+#include "person_opened.h"
 #include "read_view.h"
 #include "wf_people.h"
 #include "wf_views.h"
@@ -68,18 +71,23 @@ static const char *email_of(const struct viewing *viewing, const struct person_e
                : person_entry_withheld(entry, viewing->association);
 }
 
-/* TO_COORDINATOR needs the record in the viewing's state. */
+/* TO_COORDINATOR needs the record in the viewing's state.  NULL: see the error. */
 static json_t *shown(const struct viewing *viewing, const struct person_entry *entry,
-                     enum wf_audience audience)
+                     enum wf_audience audience, struct wf_error *error)
 {
-    return person_view(
-        (struct person_showing){.audience = audience,
-                                .id = entry->id,
-                                .state = audience == TO_COORDINATOR ? viewing->state : NULL,
-                                .intake = viewing->intake,
-                                .association = viewing->association,
-                                .entry = entry,
-                                .is_open = is_open(viewing, entry)});
+    const struct person_state *state = audience == TO_COORDINATOR ? viewing->state : NULL;
+    json_auto_t *opened = json_object();
+    if (viewing->is_staff &&
+        person_open(viewing->intake, viewing->association, entry, state, opened, error))
+        return NULL;
+    return person_view((struct person_showing){.audience = audience,
+                                               .id = entry->id,
+                                               .state = state,
+                                               .opened = opened,
+                                               .intake = viewing->intake,
+                                               .association = viewing->association,
+                                               .entry = entry,
+                                               .is_open = is_open(viewing, entry)});
 }
 
 /* ---- searching ---- */
@@ -101,6 +109,12 @@ static void take_found(void *context, void *entry, enum wf_name_match match)
         g_ptr_array_add(search->entries, entry);
 }
 
+static void take_once(void *context, void *entry, enum wf_name_match match)
+{
+    if (!g_ptr_array_find(((struct search *)context)->entries, entry, NULL))
+        take_found(context, entry, match);
+}
+
 static GPtrArray *find(const struct viewing *viewing, const char *association, const char *typed,
                        enum wf_name_match wanted)
 {
@@ -108,6 +122,9 @@ static GPtrArray *find(const struct viewing *viewing, const char *association, c
                             wanted, g_ptr_array_new()};
     if (typed[0])
         person_directory_search(viewing->intake, typed, take_found, &search);
+    if (typed[0])
+        person_directory_search_ended(viewing->intake, typed, viewing->association, take_once,
+                                      &search);
     g_ptr_array_sort(search.entries, person_entry_order);
     return search.entries;
 }
@@ -153,18 +170,19 @@ static bool has_namesake(const struct viewing *viewing, const struct person_entr
 static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *error)
 {
     g_auto(GStrv) ids = g_strsplit(wf_text_in(asked, "ids"), " ", 0);
-    json_t *rows = json_object();
-    (void)error;
+    json_auto_t *rows = json_object();
     for (char **id = ids; *id; id++) {
         const struct person_entry *entry = page_entry(viewing, *id);
         if (!entry)
             continue;
-        json_t *row = shown(viewing, entry, TO_COORDINATOR_LIST);
+        json_t *row = shown(viewing, entry, TO_COORDINATOR_LIST, error);
+        if (!row)
+            return NULL;
         if (entry->name[0] && has_namesake(viewing, entry))
             wf_put_flag(row, "hasNamesake", true);
         wf_put(rows, *id, row);
     }
-    return rows;
+    return json_incref(rows);
 }
 
 /* "doubles": pairs of records with one email address */
@@ -218,15 +236,81 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     const char *id = wf_text_in(asked, "person");
     const struct person_entry *entry = page_entry(viewing, id);
     bool is_known = person_directory_get(viewing->intake, id)->id[0] != '\0';
+    const char *continued = own_continued(viewing->intake, id);
     if (!entry && is_known && load_state(viewing, id, error) == 0 &&
-        page_entry(viewing, viewing->state->joined) &&
+        page_entry(viewing, continued) &&
         !person_is_erased_at(viewing->state, viewing->association))
-        return json_pack("{s:s}", "joinedTo", viewing->state->joined);
+        return json_pack("{s:s}", "joinedTo", continued);
     if (!entry) {
         (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
         return NULL;
     }
-    return load_state(viewing, id, error) ? NULL : shown(viewing, entry, TO_COORDINATOR);
+    return load_state(viewing, id, error) ? NULL : shown(viewing, entry, TO_COORDINATOR, error);
+}
+
+/* "log" {person}: a list of their notes and of what happened to their record */
+static json_t *view_log(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *id = wf_text_in(asked, "person");
+    if (page_entry(viewing, id))
+        return person_log_answer(viewing->intake, viewing->association, id, asked, error);
+    (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
+    return NULL;
+}
+
+/* The IDs of the ended record's hours that the join did not take, each with a space behind it. */
+static json_t *list_doubles(const struct person_state *said, const struct person_state *after,
+                            int32_t taken)
+{
+    g_autoptr(GString) ids = g_string_new(NULL);
+    for (int32_t i = 0; i < said->activity_count; i++) {
+        const struct person_activity *one = &said->activities[i], *next = &after->activities[taken];
+        if (taken < after->activity_count && next->from == one->from && next->until == one->until &&
+            next->training == one->training && next->rsc == one->rsc)
+            taken++;
+        else
+            g_string_append_printf(ids, "%s ", one->id);
+    }
+    return json_string(ids->str);
+}
+
+/* Leaves the result in the viewing's state, and returns the doubles.  NULL: see the error. */
+static json_t *try_join(const struct viewing *viewing, const char *id, const char *other,
+                        struct person_event *event, struct wf_error *error)
+{
+    if (load_state(viewing, other, error))
+        return NULL;
+    event->is.said = *viewing->state;
+    event->keeps_clashes = true;
+    event->meta.self = wf_address_make(WF_INTAKE, "person", id);
+    event->meta.from = wf_address_make(WF_INTAKE, "person", other);
+    (void)g_strlcpy(event->is.said.joined, id, sizeof event->is.said.joined);
+    if (load_state(viewing, id, error))
+        return NULL;
+    int32_t own = viewing->state->activity_count;
+    struct person_effects *effects = g_new0(struct person_effects, 1);
+    person_try_join(&viewing->intake->policy, event, wf_worker_now(viewing->intake->worker),
+                    viewing->state, effects);
+    g_free(effects);
+    return list_doubles(&event->is.said, viewing->state, own);
+}
+
+/* "joined" {person, other}: {person, doubles}, as if the other record had ended in theirs */
+static json_t *view_joined(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct person_entry *entry = page_entry(viewing, wf_text_in(asked, "person")),
+                              *other = page_entry(viewing, wf_text_in(asked, "other"));
+    if (!entry || !other) {
+        (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
+        return NULL;
+    }
+    struct person_event *event = g_new0(struct person_event, 1);
+    json_auto_t *doubles = try_join(viewing, entry->id, other->id, event, error);
+    g_free(event);
+    json_t *person = doubles ? shown(viewing, entry, TO_COORDINATOR, error) : NULL;
+    return person ? json_pack("{s:o s:O}", "person", person, "doubles", doubles) : NULL;
 }
 
 /* "held" {person}: the head of their copy */
@@ -296,14 +380,17 @@ static unsigned fit_of(const struct matching *matching, const struct person_entr
                        const char *search)
 {
     g_autofree char *bare = g_strndup(entry->name, strcspn(entry->name, ","));
-    unsigned fit = person_entry_is_at(entry, matching->viewing->association) ? FITS_LISTED : 0;
-    if (wf_names_are_same(matching->name, bare) || wf_names_are_same(matching->name, entry->name))
+    const struct viewing *viewing = matching->viewing;
+    unsigned fit = person_entry_is_at(entry, viewing->association) ? FITS_LISTED : 0;
+    if (wf_names_are_same(matching->name, bare) || wf_names_are_same(matching->name, entry->name) ||
+        person_directory_ended_as(viewing->intake, entry, viewing->association, matching->name))
         fit |= FITS_NAME | FITS_ALIKE;
     else if (wf_names_are_alike(matching->name, bare) ||
              wf_name_compare(search, entry->name) == WF_NAME_OTHER)
         fit |= FITS_ALIKE;
     if (matching->email[0] &&
-        g_ascii_strcasecmp(email_of(matching->viewing, entry), matching->email) == 0)
+        (g_ascii_strcasecmp(email_of(viewing, entry), matching->email) == 0 ||
+         person_directory_ended_as(viewing->intake, entry, viewing->association, matching->email)))
         fit |= FITS_EMAIL | FITS_ALIKE;
     return fit;
 }
@@ -354,6 +441,8 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row)
                          email_of(viewing, entry), "hasName", fit & FITS_NAME, "hasEmail",
                          fit & FITS_EMAIL, "isAlike", fit & FITS_ALIKE, "isListed",
                          fit & FITS_LISTED));
+        if (person_directory_ended_as(viewing->intake, entry, viewing->association, matching.name))
+            wf_put_flag(json_object_get(matches, entry->id), "hadName", true);
     }
     return matches;
 }
@@ -400,11 +489,11 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"ids", view_ids},           {"rows", view_rows},
-                                           {"doubles", view_doubles},   {"one", view_one},
-                                           {"held", view_held},         {"erasures", view_erasures},
-                                           {"provider", view_provider}, {"match", view_match},
-                                           {"entries", view_entries},   {0}};
+    static const struct wf_view views[] = {
+        {"ids", view_ids},           {"rows", view_rows},     {"doubles", view_doubles},
+        {"one", view_one},           {"held", view_held},     {"erasures", view_erasures},
+        {"provider", view_provider}, {"match", view_match},   {"entries", view_entries},
+        {"log", view_log},           {"joined", view_joined}, {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     (void)worker, (void)id, (void)state;
     if (person_directory_refresh(service, error))

@@ -131,6 +131,13 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
     case PERSON_EVENT_PROFILE:
         wf_buffer_text(out, TEXT_PROFILE);
         break;
+    case PERSON_EVENT_CONTACT:
+        wf_say(out, TEXT_CONTACT, {"association", told->is.contact.texts.association});
+        break;
+    case PERSON_EVENT_REMARK:
+        wf_say(out, told->is.remark.text[0] ? TEXT_REMARK : TEXT_REMARK_REMOVED,
+               {"association", told->is.remark.association});
+        break;
     case PERSON_EVENT_READER:
         wf_buffer_text(out, TEXT_READER);
         break;

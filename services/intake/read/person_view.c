@@ -36,6 +36,19 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
     return person_manages_hours(at->state, hours, at->association, &keeper_serves);
 }
 
+/* The one date that this association's rules go by. */
+static wf_date member_until(const SHOWING *at)
+{
+    return person_member_until(at->intake->policy.book, at->state, at->association,
+                               wf_time_to_utc_date(wf_worker_now(at->intake->worker)));
+}
+
+static bool is_member_elsewhere(const SHOWING *at)
+{
+    const struct person_membership *own = person_membership_at(at->state, at->association);
+    return member_until(at) > (own ? own->until : WF_NO_DATE);
+}
+
 static json_t *newest_first(SHOWING *at, wf_show_f *view)
 {
     json_t *hours = json_array();

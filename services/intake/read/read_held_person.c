@@ -6,6 +6,7 @@
 #include "person_check.h"
 #include "person_codec.h"
 #include "person_directory.h"
+#include "person_opened.h"
 #include "wf_arena.h"
 #include "wf_json.h"
 #include "wf_people.h"
@@ -42,6 +43,35 @@ static int add_profile(const struct person_showing *at, json_t *person, struct w
     wf_arena_clear(&arena);
     wf_arena_fini(&arena);
     wf_buffer_fini(&packed);
+    return 0;
+}
+
+static void add_once(json_t *person, const char *name, const char *text, const char *unless)
+{
+    bool is_there = !text[0] || strcmp(text, unless) == 0;
+    for (size_t i = 0; i < json_array_size(json_object_get(person, name)); i++)
+        is_there |=
+            strcmp(json_string_value(json_array_get(json_object_get(person, name), i)), text) == 0;
+    if (is_there)
+        return;
+    if (!json_object_get(person, name))
+        wf_put(person, name, json_array());
+    (void)json_array_append_new(json_object_get(person, name), json_string(text));
+}
+
+/* What staff entered, and what a joined record had, go into the lists of the profile. */
+static int add_opened(const struct person_showing *at, json_t *person, struct wf_error *error)
+{
+    if (person_open(at->intake, at->association, at->entry, at->state, person, error))
+        return -1;
+    const json_t *ended = json_object_get(person, "ended");
+    add_once(person, "phones", wf_text_in(person, "phone"), "");
+    add_once(person, "addresses", wf_text_in(person, "postal"), "");
+    for (size_t i = 0; i < json_array_size(ended); i++) {
+        const json_t *one = json_array_get(ended, i);
+        add_once(person, "formerNames", wf_text_in(one, "name"), at->entry->name);
+        add_once(person, "formerEmails", wf_text_in(one, "email"), at->entry->email);
+    }
     return 0;
 }
 
@@ -139,7 +169,7 @@ json_t *read_held_person(struct intake *intake, const char *association, const c
                                 .is_open = person_entry_is_open_to(entry, association),
                                 .edition = wf_policy_edition(here, today),
                                 .opened = opened};
-    if ((at.is_open && add_profile(&at, opened, error)) ||
+    if ((at.is_open && add_profile(&at, opened, error)) || add_opened(&at, opened, error) ||
         add_joined_ids(&at, json_object_get(opened, "ids"), error) ||
         add_choices(&at, opened, error) || add_records(&at, records, error))
         return NULL;

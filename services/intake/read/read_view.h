@@ -53,8 +53,9 @@ struct person_showing {
     const struct person_entry *entry;
     bool is_open;   /* false: nothing shows that the association means the person of this record */
     bool is_erased; /* as far as this reader may know */
-    const struct wf_edition *edition; /* this and the next: for the copy */
-    json_t *opened;                   /* {ids, registryChoices}, and the profile */
+    const struct wf_edition *edition; /* for the copy */
+    json_t
+        *opened; /* of person_opened.h; for the copy, also {ids, registryChoices} and the profile */
 };
 json_t *person_view(struct person_showing at);
 /* read_held_person.c: the head of a person's copy (wf_held.h).  It needs a fresh directory.  NULL: see the error. */

@@ -63,6 +63,8 @@ bool files_add_evidence(struct page *page, json_t *file); /* false: not yet */
 /* Whether the text repeats several words in a row of what a rater wrote. */
 bool files_quotes_rating(struct page *page, const json_t *file, const char *text);
 void files_add_ratings(struct page *page, json_t *file);
+/* Adds a line to a story, and returns it.  The newest is first; of two at the same time, the one that was added first. */
+json_t *files_add_line(struct page *page, json_t *lines, wf_time at, const char *text);
 void files_add_story(struct page *page, json_t *file);
 
 /* ---- what the forms of a decision and of a review share (files_decision.c) ---- */

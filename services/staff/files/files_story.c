@@ -3,8 +3,7 @@
 
 #include "files_texts.def"
 
-/* Keeps the newest first; of two at the same time, the one that was added first. */
-static json_t *add_line(struct page *page, json_t *lines, wf_time at, const char *text)
+json_t *files_add_line(struct page *page, json_t *lines, wf_time at, const char *text)
 {
     json_t *line = json_pack("{s:I s:s s:s}", "at", (json_int_t)at, "day",
                              staff_day(page, staff_date_of(page, at)), "text", text);
@@ -25,11 +24,11 @@ static void add_act(struct page *page, json_t *story, const json_t *entry)
     const char *person = wf_text_in(entry, "person");
     const char *text =
         files_name(wf_flag_in(entry, "undone") ? "undid" : "did", wf_text_in(entry, "did"));
-    json_t *line = add_line(page, story, wf_number_in(entry, "at"),
-                            page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
-                                     {"who", files_person(page, wf_text_in(entry, "by"))},
-                                     {"person", person[0] ? files_person(page, person) : ""},
-                                     {"decision", wf_text_in(entry, "verdict")}));
+    json_t *line = files_add_line(page, story, wf_number_in(entry, "at"),
+                                  page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
+                                           {"who", files_person(page, wf_text_in(entry, "by"))},
+                                           {"person", person[0] ? files_person(page, person) : ""},
+                                           {"decision", wf_text_in(entry, "verdict")}));
     wf_put_optional(line, "why", wf_text_in(entry, "why"));
     wf_put_optional(line, "words", wf_text_in(entry, "words"));
 }
@@ -37,7 +36,7 @@ static void add_act(struct page *page, json_t *story, const json_t *entry)
 static void add_state(struct page *page, json_t *story, wf_time at, const char *state)
 {
     if (files_name("entered", state)[0])
-        (void)add_line(page, story, at, files_name("entered", state));
+        (void)files_add_line(page, story, at, files_name("entered", state));
 }
 
 static void add_letters(struct page *page, json_t *emails, const json_t *entry)
@@ -45,22 +44,23 @@ static void add_letters(struct page *page, json_t *emails, const json_t *entry)
     const json_t *letters = json_object_get(entry, "letters");
     wf_time at = wf_number_in(entry, "at");
     for (size_t i = 0; i < json_array_size(letters); i++)
-        (void)add_line(page, emails, at,
-                       files_name("letter", json_string_value(json_array_get(letters, i))));
+        (void)files_add_line(page, emails, at,
+                             files_name("letter", json_string_value(json_array_get(letters, i))));
     if (json_object_get(entry, "failed"))
-        wf_put_flag(add_line(page, emails, at, files_name("letter", wf_text_in(entry, "failed"))),
-                    "failed", true);
+        wf_put_flag(
+            files_add_line(page, emails, at, files_name("letter", wf_text_in(entry, "failed"))),
+            "failed", true);
 }
 
 static void add_rater(struct page *page, json_t *story, json_t *emails, const json_t *rater)
 {
     const char *name = wf_text_in(rater, "rater_name");
     if (wf_flag_in(rater, "is_answered"))
-        (void)add_line(page, story, wf_number_in(rater, "changed_at"),
-                       page_say(page, TEXT_STORY_RATED, {"person", name}));
+        (void)files_add_line(page, story, wf_number_in(rater, "changed_at"),
+                             page_say(page, TEXT_STORY_RATED, {"person", name}));
     if (!wf_flag_in(rater, "elsewhere"))
-        wf_put_flag(add_line(page, emails, wf_number_in(rater, "named_at"),
-                             page_say(page, TEXT_LETTER_RATER, {"person", name})),
+        wf_put_flag(files_add_line(page, emails, wf_number_in(rater, "named_at"),
+                                   page_say(page, TEXT_LETTER_RATER, {"person", name})),
                     "failed", files_is(rater, "state", "RATING_BOUNCED"));
 }
 
@@ -82,11 +82,11 @@ void files_add_story(struct page *page, json_t *file)
         files_find(emails, "text",
                    page_keep(page, json_string(files_name("letter", "application-submitted"))));
     if (json_object_get(file, "submitted_on"))
-        (void)add_line(page, story, receipt ? wf_number_in(receipt, "at") : submitted,
-                       TEXT_STORY_SUBMITTED);
+        (void)files_add_line(page, story, receipt ? wf_number_in(receipt, "at") : submitted,
+                             TEXT_STORY_SUBMITTED);
     for (size_t i = 0; i < json_array_size(raters); i++)
         add_rater(page, story, emails, json_array_get(raters, i));
-    (void)add_line(
+    (void)files_add_line(
         page, story, start_of(page, file, "registered_on"),
         page_say(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));
     wf_put(file, "story", story);

@@ -39,11 +39,13 @@ static void add_subject(struct page *page, json_t *row, const json_t *entry)
 {
     const char *about = wf_text_in(entry, "about"), *url = "";
     const char *id = strchr(about, '/') ? strchr(about, '/') + 1 : about;
+    const char *name = wf_text_in(entry, "aboutName");
     if (g_str_has_prefix(about, "application/")) {
-        about = page_say(page, TEXT_FILE, {"number", id});
+        about = name[0] ? page_say(page, TEXT_NAMED_FILE, {"name", name}, {"number", id})
+                        : page_say(page, TEXT_FILE, {"number", id});
         url = staff_url(page, "/applications/%s", id);
     } else if (g_str_has_prefix(about, "person/")) {
-        about = page_say(page, TEXT_PERSON, {"number", id});
+        about = name[0] ? name : page_say(page, TEXT_PERSON, {"number", id});
         url = staff_url(page, "/people/%s", id);
     } else if (json_object_get(entry, "isAboutErased")) {
         about = TEXT_ERASED;

@@ -29,6 +29,8 @@ void people_split(struct page *page, const char *text, GPtrArray *ids);
 json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t most);
 /* Everything about one person, or {"joinedTo"}. */
 json_t *people_one(struct page *page, const char *id);
+/* The same, as it would be if the other record had ended in theirs. */
+json_t *people_joined(struct page *page, const char *id, const char *other);
 json_t *people_summary(struct page *page);
 int64_t people_count(const json_t *summary, const char *list);
 /* By last name.  "renewed" and "lapsed-in" read the fields "year" and "endorsement". */
@@ -74,6 +76,9 @@ void people_deadlines_today(struct page *page, const json_t *summary);
 const char *people_deadline_title(const char *list); /* NULL: it is no list of a deadline */
 /* Adds what renewal needs to choose such a list. */
 void people_deadline_ask(struct page *page, const char *list, json_t *asked);
+
+/* person_story.c: adds "notes", "emails", and "story". */
+void person_add_story(struct page *page, json_t *model, const json_t *person);
 
 /* ---- the pages ---- */
 page_f renewals_page, people_bulk_page;

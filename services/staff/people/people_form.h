@@ -15,4 +15,6 @@ extern const struct staff_field cause_field, association_field, offered_field, e
 
 const struct page_answer *people_send(struct staff_form *form, struct page_call call);
 
+extern const struct staff_field phone_field, postal_field, note_field; /* person_story.c */
+
 #endif

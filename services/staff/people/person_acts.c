@@ -81,18 +81,6 @@ static const struct staff_field kind_field = {.read = read_kind};
 
 /* ---- acts ---- */
 
-/* Renewal keeps the latest date that was ever verified, so an earlier one is sent as an expiration. */
-static bool send_membership(struct staff_form *form, struct page_call call)
-{
-    wf_date until = page_date_field(form->page, "until");
-    if (until < people_int(person_of(form), "memberUntil")) {
-        call.message = WF_MESSAGE_MEMBERSHIP_EXPIRED;
-        (void)json_object_clear(call.data);
-        wf_put_text(call.data, "expiredOn", people_iso(form->page, until + 1));
-    }
-    return staff_form_act(form, call)->is_ok;
-}
-
 static bool send_payment(struct staff_form *form, struct page_call call)
 {
     const struct page_answer *answer = staff_form_act(form, call);
@@ -247,6 +235,9 @@ static json_t *facts_of(struct page *page, json_t *person)
     wf_put_flag(facts, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
     wf_put_text(facts, "entry", page_field(page, "entry"));
     wf_put_text(facts, "member_until", people_day(page, person, "memberUntil"));
+    wf_put_flag(facts, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
+    wf_put_text(facts, "phone", wf_text_in(person, "phone"));
+    wf_put_text(facts, "own_postal", wf_text_in(person, "enteredPostal"));
     wf_put_text(facts, "own_name", wf_text_in(person, "name"));
     payment_add_facts(page, person, facts);
     wf_put_text(facts, "currency", wf_policy_edition(page->policy, page->today)->currency);

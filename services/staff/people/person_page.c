@@ -199,6 +199,34 @@ static void add_signature(struct page *page, json_t *model, const json_t *signat
                          page_format(page, "is_%s", wf_text_in(signature, "state")), true));
 }
 
+/* What the person's page and the result of a join both show. */
+static json_t *person_model(struct page *page, const json_t *person)
+{
+    json_t *model = people_row_model(page, person);
+    wf_put(model, "needs", needs_model(page, person));
+    wf_put_text(model, "waiting", waiting_for(page, person));
+    wf_put_text(model, "member_until", people_day(page, person, "memberUntil"));
+    add_items(page, model, person, "hours", hours_model);
+    add_items(page, model, person, "payments", payment_model);
+    add_offers(page, model, person);
+    return model;
+}
+
+/* An application keeps the number that it was made under. */
+static void add_ended(struct page *page, json_t *model, const json_t *person)
+{
+    json_t *ended = json_object_get(person, "endedRecords");
+    wf_put(model, "ended", ended ? json_incref(ended) : json_array());
+    for (size_t i = 0; i < json_array_size(ended); i++) {
+        json_t *files = files_by(page, "person", wf_text_in(json_array_get(ended, i), "id"));
+        for (size_t k = 0; k < json_array_size(files); k++) {
+            json_t *file = json_array_get(files, k);
+            if (!files_find(json_object_get(model, "files"), "id", json_object_get(file, "id")))
+                (void)json_array_append(json_object_get(model, "files"), file);
+        }
+    }
+}
+
 void person_page(struct page *page)
 {
     const json_t *person = people_one(page, page->id);
@@ -209,22 +237,20 @@ void person_page(struct page *page)
         page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "joinedTo")), NULL);
         return;
     }
-    json_t *model = people_row_model(page, person);
-    (void)json_object_update_new(
-        model, json_pack("{s:O s:o}", "files", files, "needs", needs_model(page, person)));
+    json_t *model = person_model(page, person);
+    wf_put(model, "files", json_copy(files));
+    add_ended(page, model, person);
     if (json_object_get(person, "erasesAt"))
         wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));
-    wf_put_text(model, "waiting", waiting_for(page, person));
+    wf_put_text(model, "phone", wf_text_in(person, "phone"));
     wf_put_text(model, "postal", wf_text_in(person, "postal"));
-    wf_put_text(model, "member_until", people_day(page, person, "memberUntil"));
+    wf_put_flag(model, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(model, "extended", people_day(page, person, "extendedUntil"));
-    add_items(page, model, person, "hours", hours_model);
-    add_items(page, model, person, "payments", payment_model);
     add_items(page, model, person, "exceptions", waiver_model);
     add_items(page, model, person, "sanctions", sanction_model);
     add_signature(page, model, json_object_get(person, "signature"));
-    add_offers(page, model, person);
     people_add_ends(page, model, person);
+    person_add_story(page, model, person);
     page_show(page, "people_person.html", people_name(page, person), model);
 }
 
@@ -267,9 +293,25 @@ static bool join(struct page *page, const char *other)
         ->is_ok;
 }
 
+static const char *count_twice(struct page *page, const json_t *const both[static 2],
+                               const json_t *joined, const char *name)
+{
+    size_t apart = json_array_size(json_object_get(both[0], name)) +
+                   json_array_size(json_object_get(both[1], name));
+    size_t together = json_array_size(json_object_get(joined, name));
+    return apart > together ? page_format(page, "%zu", apart - together) : "";
+}
+
+/* The owners try the join on copies.  Only the name and the address depend on which record stays. */
 static void compare(struct page *page, const json_t *person, const json_t *other)
 {
     const json_t *both[] = {person, other};
+    const json_t *joined = people_joined(page, page->id, wf_text_in(other, "id"));
+    if (!joined)
+        return;
+    json_t *result = person_model(page, joined);
+    wf_put_text(result, "payments_twice", count_twice(page, both, joined, "payments"));
+    wf_put_text(result, "hours_twice", count_twice(page, both, joined, "hours"));
     json_t *model = people_row_model(page, person), *records = json_array();
     for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
         json_t *record = people_row_model(page, both[i]);
@@ -277,8 +319,9 @@ static void compare(struct page *page, const json_t *person, const json_t *other
         add_items(page, record, both[i], "payments", payment_model);
         (void)json_array_append_new(records, record);
     }
-    (void)json_object_update_new(model, json_pack("{s:o s:s s:b}", "records", records, "other",
-                                                  wf_text_in(other, "id"), "narrow", true));
+    (void)json_object_update_new(model, json_pack("{s:o s:o s:s s:b}", "result", result, "records",
+                                                  records, "other", wf_text_in(other, "id"),
+                                                  "narrow", true));
     page_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
@@ -286,7 +329,9 @@ void person_join_page(struct page *page)
 {
     const char *other_id = page_field(page, "other");
     const json_t *person = people_one(page, page->id);
-    const json_t *other = wf_id_is_valid(other_id) ? people_one(page, other_id) : NULL;
+    const json_t *other = wf_id_is_valid(other_id) && strcmp(other_id, page->id) != 0
+                              ? people_one(page, other_id)
+                              : NULL;
     if (!person || page_is_waiting(page))
         return;
     if (json_object_get(person, "joinedTo") || json_object_get(other, "joinedTo"))

@@ -289,6 +289,19 @@ int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
                : 0;
 }
 
+void own_subject_person(const struct own *own, const char *subject,
+                        char person[static WF_ID_MAX + 1])
+{
+    const char *id = strchr(subject, '/') ? strchr(subject, '/') + 1 : "";
+    (void)g_strlcpy(person, g_str_has_prefix(subject, "person/") ? id : "", WF_ID_MAX + 1);
+    if (!g_str_has_prefix(subject, "application/") || !wf_id_is_valid(id))
+        return;
+    g_autofree struct application_state *state = g_new0(struct application_state, 1);
+    if (load_application(own, id, state, &(struct wf_error){0}) == 0 &&
+        strcmp(state->registration.association, own->place) == 0)
+        (void)g_strlcpy(person, state->registration.person, WF_ID_MAX + 1);
+}
+
 static bool names(const struct own *own, const struct application_state *state, const char *person)
 {
     bool does = strcmp(own_continued(own->intake, state->advisor), person) == 0;

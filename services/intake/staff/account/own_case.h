@@ -47,6 +47,9 @@ GPtrArray *own_closed_records(struct own *own);
 /* Of "person/N" or "application/N"; anything else is OWN_OTHER. */
 int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
                 struct wf_error *error) WF_MUST_CHECK;
+/* The person, or the applicant of an application at this place; "" for anything else, and if it cannot be read. */
+void own_subject_person(const struct own *own, const char *subject,
+                        char person[static WF_ID_MAX + 1]);
 /* Whether an open application that is closed to the member names, as rater, supervisor, or advisor, the person of
  * "person/N" or the applicant of "application/N". */
 int own_is_helped_by(struct own *own, const char *subject, bool *is,

@@ -61,6 +61,7 @@ static GPtrArray *subjects_of(const struct wf_staff_request *request, const json
         add(subjects, "person", text_field(request->payload, "person"));
     if (request->message != WF_MESSAGE_FILES_ASKED) {
         add(subjects, "person", wf_text_in(arguments, "person"));
+        add(subjects, "person", wf_text_in(arguments, "other"));
         add(subjects, "application", wf_text_in(arguments, "application"));
     }
     return subjects;
@@ -179,6 +180,8 @@ static bool is_bookkeeping(enum wf_message message)
                                           WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN,
                                           WF_MESSAGE_PERSON_PROFILE_CHANGED,
                                           WF_MESSAGE_PERSON_RESIDENCE_CHANGED,
+                                          WF_MESSAGE_PERSON_CONTACT_CHANGED,
+                                          WF_MESSAGE_PERSON_NOTED,
                                           WF_MESSAGE_REVIEWER_ENROLLED,
                                           WF_MESSAGE_IMPORT_RELEASED};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {

@@ -24,9 +24,10 @@ int staff_log_decode(void *service, const ProtobufCMessage *payload, void *event
 void staff_log_tag(const struct intake *intake, const char *place, int64_t number,
                    struct wf_bytes line, uint8_t tag[static STAFF_LOG_TAG]);
 account_answer_f staff_log_answer;
-/* Takes out of the rows of an answer what is about the asker's own case, and the accounts that were erased since. */
-int staff_log_screen(struct intake *intake, const char *account, const char *place, bool is_search,
-                     json_t *rows, struct wf_error *error) WF_MUST_CHECK;
+/* Takes out of the rows of an answer what is about the asker's own case, and the accounts that were erased since.
+ * An association's own staff get "aboutName" for the rest. */
+int staff_log_screen(struct intake *intake, const Endorse__V1__StaffQuestion *question,
+                     bool is_search, json_t *rows, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- staff_log_reason.c ---- */
 static inline bool staff_log_has_reason(const Endorse__V1__Deed *line)

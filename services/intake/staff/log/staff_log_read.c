@@ -209,8 +209,8 @@ int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMes
          i++)
         result = read_chunk(&reading, oldest, error);
     wf_arena_fini(&reading.arena);
-    if (result || staff_log_screen(service, question->account, id, reading.word[0] || reading.roles,
-                                   rows, error))
+    if (result ||
+        staff_log_screen(service, question, reading.word[0] || reading.roles, rows, error))
         return -1;
     json_auto_t *answer = json_pack("{s:O}", "rows", rows);
     if (reading.broken_at)

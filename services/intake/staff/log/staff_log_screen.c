@@ -3,6 +3,7 @@
 
 #include "outcome_plan.h"
 #include "own_case.h"
+#include "person_directory.h"
 #include "wf_views.h"
 
 /* An address that is invited again has the same ID, so the time decides. */
@@ -37,6 +38,22 @@ static int judge_subject(const struct own *own, json_t *known, const char *about
     return 0;
 }
 
+/* Only for those whom the association has.  What cannot be read stays a number. */
+static void add_name(const struct own *own, json_t *names, json_t *row)
+{
+    const char *about = wf_text_in(row, "about");
+    if (!json_object_get(names, about)) {
+        char person[WF_ID_MAX + 1];
+        own_subject_person(own, about, person);
+        const struct person_entry *entry =
+            person_directory_get(own->intake, own_continued(own->intake, person));
+        bool is_named = person_entry_is_known_at(entry, own->place) &&
+                        person_directory_name(own->intake, person, own->place)[0];
+        wf_put_text(names, about, is_named ? entry->name : "");
+    }
+    wf_put_optional(row, "aboutName", wf_text_in(names, about));
+}
+
 /* One reason for several people may speak of any of them. */
 static enum own_kind judge_people(const struct own *own, const json_t *people)
 {
@@ -46,10 +63,14 @@ static enum own_kind judge_people(const struct own *own, const json_t *people)
     return kind;
 }
 
-int staff_log_screen(struct intake *intake, const char *account, const char *place, bool is_search,
-                     json_t *rows, struct wf_error *error)
+int staff_log_screen(struct intake *intake, const Endorse__V1__StaffQuestion *question,
+                     bool is_search, json_t *rows, struct wf_error *error)
 {
+    const char *account = question->account, *place = question->association;
+    bool has_names = strcmp(place, STAFF_OPS) != 0 &&
+                     (question->role == STAFF_COORDINATOR || question->role == STAFF_AUDITOR);
     json_auto_t *known = json_object();
+    json_auto_t *names = json_object();
     struct own own;
     int result = own_open(&own, intake, account, place, error);
     for (size_t i = json_array_size(rows); result == 0 && i-- > 0;) {
@@ -64,6 +85,8 @@ int staff_log_screen(struct intake *intake, const char *account, const char *pla
         if (kind == OWN_OTHER)
             kind = judge_people(&own, json_object_get(row, "people"));
         (void)json_object_del(row, "people");
+        if (kind == OWN_OTHER && has_names)
+            add_name(&own, names, row);
         if (kind == OWN_OTHER || strcmp(actor, account) == 0)
             continue;
         if (is_search || kind == OWN_OUTSIDE) /* that it matches would tell what it says */

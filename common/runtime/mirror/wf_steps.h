@@ -1,0 +1,20 @@
+/* wf_steps.h - the log behind "What happened" on a page: a hash index "<kind>:<id>" with a JSON object for each step.
+ * It is written in the step's own commit.  Its members are stored data: never rename one. */
+#ifndef WF_STEPS_H
+#define WF_STEPS_H
+
+#include "wf_domain.h"
+
+#include <jansson.h>
+
+/* Adds "at" and "version".  Without a `member`, the entry is overwritten `most` steps later at the earliest.  With one,
+ * it stays until another has the same. */
+void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
+                  unsigned most, json_t *entry);
+/* Adds the entries to an array, newest first. */
+int wf_steps_read(struct wf_store *store, const char *kind, const char *id, json_t *entries,
+                  struct wf_error *error) WF_MUST_CHECK;
+/* A new answer with a slice of them (wf_slice.h). */
+json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t most);
+
+#endif

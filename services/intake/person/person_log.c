@@ -1,0 +1,139 @@
+#include "person_log.h"
+
+#include "intake_service.h"
+#include "person_directory.h"
+#include "person_rules.h"
+#include "wf_member.h"
+#include "wf_personal.h"
+#include "wf_staff.h"
+#include "wf_steps.h"
+
+#include <string.h>
+
+#define LOG "steps"
+enum { LOG_STEPS = 1000, SLICE_ROWS = 20 }; /* so many of the longest notes fit one answer */
+
+static bool is_replaced(const struct person_sealed *was, const struct person_sealed *is)
+{
+    return was->length > 0 && !person_is_same_text(was, is);
+}
+
+/* A standing logs all that concerns an endorsement. */
+static const char *step_of(const struct person_event *event, const struct person_state *before,
+                           const struct person_state *after)
+{
+    switch ((int)event->kind) {
+    case PERSON_EVENT_NAME:
+        return is_replaced(&before->name, &after->name) ? "name" : NULL;
+    case PERSON_EVENT_ADDRESS:
+        return is_replaced(&before->email, &after->email) ? "email" : NULL;
+    case PERSON_EVENT_CONTACT:
+        return memcmp(before->contacts, after->contacts, sizeof after->contacts) ? "contact" : NULL;
+    case PERSON_EVENT_REMARK:
+        return event->is.remark.text[0] ? "note" : "note-removed";
+    case PERSON_EVENT_SAID:
+        return after->other_count > before->other_count ? "joined" : NULL;
+    default:
+        return NULL;
+    }
+}
+
+void person_log_plan(struct wf_plan *plan, const struct person_event *event,
+                     const struct person_state *before, const struct person_state *after,
+                     const struct person_effects *effects)
+{
+    const char *did = after->state == PERSON_KNOWN ? step_of(event, before, after) : NULL;
+    if (!did)
+        return;
+    json_auto_t *entry = json_pack("{s:s}", "did", did);
+    g_autofree char *member = NULL;
+    wf_put_optional(entry, "actor", event->meta.actor);
+    if (event->kind == PERSON_EVENT_CONTACT)
+        wf_put_text(entry, "association", event->is.contact.texts.association);
+    if (event->kind == PERSON_EVENT_SAID)
+        wf_put_text(entry, "record", event->meta.from.id);
+    if (event->kind == PERSON_EVENT_REMARK) {
+        member = g_strconcat(event->is.remark.association, ":", event->is.remark.id, NULL);
+        wf_put_text(entry, "association", event->is.remark.association);
+        wf_put_text(entry, "id", event->is.remark.id);
+        wf_put_optional(entry, "note", event->is.remark.text);
+    }
+    for (int32_t i = 0; i < effects->count; i++) {
+        if (effects->list[i].kind == PERSON_TELL_FORMER)
+            wf_put_optional(entry, "writer", effects->list[i].association);
+    }
+    wf_steps_put(plan, LOG, event->meta.self.id, member, LOG_STEPS, entry);
+}
+
+/* ---- reading ---- */
+
+struct reading {
+    const struct person_entry *entry;
+    const char *association;
+    GPtrArray *records;
+    json_t *seen, *rows;
+};
+
+static bool has_record(const struct reading *reading, const char *id)
+{
+    bool has = false;
+    for (guint i = 0; i < reading->records->len; i++)
+        has |= strcmp(((const struct person_entry *)reading->records->pdata[i])->id, id) == 0;
+    return has;
+}
+
+/* Who changed a name for another association, or through which portal, is not this one's to know. */
+static void add_row(struct reading *reading, json_t *step)
+{
+    const char *association = wf_text_in(step, "association"), *actor = wf_text_in(step, "actor");
+    const char *id = wf_text_in(step, "id"), *record = wf_text_in(step, "record");
+    if (association[0] ? strcmp(association, reading->association) != 0
+        : record[0]    ? !has_record(reading, record)
+                       : !person_entry_is_open_to(reading->entry, reading->association))
+        return;
+    if (id[0] && json_object_get(reading->seen, id)) /* it was removed after a join */
+        return;
+    wf_put_flag(reading->seen, id, true);
+    if (strcmp(wf_text_in(step, "writer"), reading->association) == 0)
+        wf_put(step, "letters", json_pack("[s]", "address-changed"));
+    if (!wf_is_staff_of(actor, reading->association))
+        (void)json_object_del(step, "actor");
+    (void)json_object_del(step, "writer");
+    (void)json_array_append(reading->rows, step);
+}
+
+static int open_notes(const struct intake *intake, const json_t *rows, struct wf_error *error)
+{
+    int result = 0;
+    for (size_t i = 0; result == 0 && i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        struct wf_buffer text = {0};
+        if (!json_object_get(row, "note"))
+            continue;
+        result = wf_personal_open(wf_worker_store(intake->worker), intake->person_key,
+                                  wf_text_in(row, "note"), &text, error);
+        wf_put_text(row, "note", wf_buffer_string(&text));
+        wf_buffer_fini(&text);
+    }
+    return result;
+}
+
+json_t *person_log_answer(const struct intake *intake, const char *association, const char *id,
+                          const json_t *asked, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) records = person_directory_joined(intake, id, association);
+    json_auto_t *seen = json_object();
+    json_auto_t *rows = json_array();
+    struct reading reading = {person_directory_get(intake, id), association, records, seen, rows};
+    g_ptr_array_insert(records, 0, (void *)reading.entry);
+    for (guint i = 0; i < records->len; i++) {
+        json_auto_t *steps = json_array();
+        if (wf_steps_read(wf_worker_store(intake->worker), LOG,
+                          ((const struct person_entry *)records->pdata[i])->id, steps, error))
+            return NULL;
+        for (size_t k = 0; k < json_array_size(steps); k++)
+            add_row(&reading, json_array_get(steps, k));
+    }
+    json_auto_t *answer = wf_steps_slice(asked, rows, SLICE_ROWS);
+    return open_notes(intake, json_object_get(answer, "rows"), error) ? NULL : json_incref(answer);
+}

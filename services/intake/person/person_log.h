@@ -1,0 +1,20 @@
+/* person_log.h - notes, and the changes of a record that a person's page tells of (wf_steps.h).  SPEC 3.16. */
+#ifndef PERSON_LOG_H
+#define PERSON_LOG_H
+
+#include "person_core.h"
+#include "wf_domain.h"
+
+#include <jansson.h>
+
+struct intake;
+
+void person_log_plan(struct wf_plan *plan, const struct person_event *event,
+                     const struct person_state *before, const struct person_state *after,
+                     const struct person_effects *effects);
+/* A slice of what the association may read of the person and of the records that ended in theirs, with the notes
+ * opened.  It needs a fresh directory.  NULL: see the error. */
+json_t *person_log_answer(const struct intake *intake, const char *association, const char *id,
+                          const json_t *asked, struct wf_error *error);
+
+#endif

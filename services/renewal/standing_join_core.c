@@ -1,0 +1,291 @@
+/* Two records of one person become one, in one step, so that no letter tells of half of it.  SPEC 2.18. */
+#include "standing_rules.h"
+
+#include "wf_id_numbered.h"
+
+#include <string.h>
+
+static wf_date later(wf_date a, wf_date b)
+{
+    return a > b ? a : b;
+}
+
+/* Of those that are there. */
+static wf_date earlier(wf_date a, wf_date b)
+{
+    return a == 0 || (b != 0 && b < a) ? b : a;
+}
+
+/* Intake lets no record with a sanction or a leave end, but one can begin while the join is on its way. */
+static bool moves(const struct standing_designation *one)
+{
+    return one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_ON_LEAVE &&
+           one->status != STANDING_IS_SANCTIONED;
+}
+
+void standing_give_up(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (!moves(one))
+            continue;
+        *one = (struct standing_designation){
+            .category = one->category, .age_line = one->age_line, .since = one->since};
+        standing_report(work, one);
+    }
+    standing_rest_again(work);
+    memset(after->payments, 0, sizeof after->payments);
+    memset(after->exceptions, 0, sizeof after->exceptions);
+    memset(&after->cycle, 0, sizeof after->cycle);
+    memset(&after->last, 0, sizeof after->last);
+    after->payment_count = after->exception_count = 0;
+    after->asks_at = after->reminds_at = 0;
+    after->audit = STANDING_AUDIT_NONE;
+    work->effects->hands_on = true;
+}
+
+/* ---- designations ---- */
+
+static void take_form(struct standing_term *own, const struct standing_term *theirs)
+{
+    if (own->due != theirs->due || theirs->renewal_on == 0)
+        return;
+    own->renewal_on = earlier(own->renewal_on, theirs->renewal_on);
+    own->gives_rsc |= theirs->gives_rsc;
+}
+
+/* Both hold it: the earlier start and the later due date stay. */
+static void unite(struct standing_designation *own, const struct standing_designation *theirs)
+{
+    if (theirs->endorsed_on < own->endorsed_on) {
+        own->endorsed_on = theirs->endorsed_on;
+        own->applied_on = theirs->applied_on;
+        own->since = own->active_since = theirs->since;
+    }
+    if (theirs->term.due > own->term.due) {
+        own->term = theirs->term;
+        own->last = theirs->last;
+        own->is_due_given = theirs->is_due_given;
+    } else if (theirs->term.due == own->term.due && own->last.due == 0) {
+        own->last = theirs->last;
+    }
+    take_form(&own->term, &theirs->term);
+}
+
+/* The import that brought it names the ended record, so it can be neither released nor undone here. */
+static void arrive(struct standing_work *work, struct standing_designation *own,
+                   const struct standing_designation *theirs)
+{
+    bool was_sanctioned = own->status == STANDING_IS_SANCTIONED;
+    *own = *theirs;
+    if (own->imported_on != 0)
+        memset(own->application, 0, sizeof own->application);
+    own->imported_on = 0;
+    own->unreleased = false;
+    if (own->status != STANDING_IS_ACTIVE || work->after->phase != STANDING_SANCTIONED)
+        return;
+    own->sanctioned_on = own->since;
+    standing_arrive_sanctioned(work, own);
+    if (!was_sanctioned)
+        standing_tell_sanctioned(work, own);
+}
+
+static void take_designation(struct standing_work *work, const struct standing_designation *theirs)
+{
+    struct standing *after = work->after;
+    struct standing_designation *own = standing_find(after, theirs->category, theirs->age_line);
+    bool is_active = theirs->status == STANDING_IS_ACTIVE;
+    if (own == NULL)
+        own = &after->designations[after->designation_count++];
+    if (is_active && own->status == STANDING_IS_ACTIVE)
+        unite(own, theirs);
+    else if (is_active || own->status == STANDING_IS_NOTHING ||
+             (own->status != STANDING_IS_ACTIVE && moves(own) && theirs->since > own->since))
+        arrive(work, own, theirs);
+    else
+        return;
+    standing_report(work, own);
+}
+
+/* ---- cycles ---- */
+
+static void add_facts(struct standing_cycle *sum, const struct standing_cycle *one)
+{
+    wf_date (*keep)(wf_date, wf_date) = sum->due != 0 ? earlier : later; /* SPEC 2.5, 2.10 */
+    if (one->ethics_on != 0 ? sum->ethics_on == 0 : sum->ethics_on == 0 && sum->doubted.on == 0)
+        sum->doubted = one->doubted;
+    sum->ethics_on = keep(sum->ethics_on, one->ethics_on);
+    sum->no_sanction_on = keep(sum->no_sanction_on, one->no_sanction_on);
+    if (one->extended_until > sum->extended_until) {
+        sum->extended_until = one->extended_until;
+        sum->extended_late = one->extended_late;
+        sum->undo = one->undo;
+    }
+    sum->paid_from = later(sum->paid_from, one->paid_from);
+    sum->paid_until = later(sum->paid_until, one->paid_until);
+    sum->reminders = later(sum->reminders, one->reminders);
+    sum->given = later(sum->given, one->given);
+}
+
+enum { CYCLES = 4 };
+
+/* What both records know of one cycle.  Money that either of them used before it does not pay again. */
+static void gather(const struct standing_cycle *const all[static CYCLES], wf_date due,
+                   struct standing_cycle *sum)
+{
+    memset(sum, 0, sizeof *sum);
+    sum->due = due;
+    for (int i = 0; i < CYCLES; i++) {
+        const struct standing_cycle *one = all[i];
+        if (one->due == due)
+            add_facts(sum, one);
+        else if (one->due != 0 && (one->due < due || due == 0))
+            sum->paid_from =
+                later(sum->paid_from, one->paid_until != 0 ? one->paid_until + 1 : one->paid_from);
+    }
+}
+
+static void take_cycles(struct standing_work *work, const struct standing *theirs)
+{
+    struct standing *after = work->after;
+    const struct standing *own = work->before;
+    const struct standing_cycle *const all[CYCLES] = {&own->cycle, &own->last, &theirs->cycle,
+                                                      &theirs->last};
+    wf_date due = after->cycle.due, last_due = 0;
+    for (int i = 0; i < CYCLES; i++) {
+        if (all[i]->due < due || due == 0)
+            last_due = later(last_due, all[i]->due);
+    }
+    gather(all, due, &after->cycle);
+    if (last_due != 0)
+        gather(all, last_due, &after->last);
+    if (due != 0 && due == theirs->cycle.due &&
+        (due != own->cycle.due || after->phase == STANDING_CURRENT ||
+         theirs->cycle.extended_until > own->cycle.extended_until)) {
+        after->phase = theirs->phase;
+        after->phase_since = theirs->phase_since;
+    }
+}
+
+/* ---- payments and exceptions ---- */
+
+static bool is_alike(const struct standing_payment *a, const struct standing_payment *b)
+{
+    return a->paid_on == b->paid_on && a->amount_minor == b->amount_minor &&
+           (a->kind == STANDING_FEE_REINSTATEMENT) == (b->kind == STANDING_FEE_REINSTATEMENT);
+}
+
+static bool has_payment(const struct standing *standing, const char *id)
+{
+    bool has = false;
+    for (int32_t i = 0; i < standing->payment_count; i++)
+        has |= strcmp(standing->payments[i].id, id) == 0;
+    return has;
+}
+
+/* One amount on one day on both records was entered twice.  Two alike on one record are two real ones. */
+static void take_payments(struct standing *after, const struct standing *theirs)
+{
+    for (int32_t i = 0; i < theirs->payment_count; i++) {
+        struct standing_payment payment = theirs->payments[i];
+        struct standing_payment *twin = NULL;
+        int32_t alike = 0;
+        for (int32_t k = 0; k < i; k++)
+            alike -= is_alike(&theirs->payments[k], &payment);
+        for (int32_t k = 0; k < after->payment_count && twin == NULL; k++) {
+            if (is_alike(&after->payments[k], &payment) && ++alike > 0)
+                twin = &after->payments[k];
+        }
+        if (twin != NULL && payment.refunded_minor > twin->refunded_minor) {
+            twin->refunded_minor = payment.refunded_minor;
+            twin->lost_minor = payment.lost_minor;
+        }
+        for (unsigned number = 2; has_payment(after, payment.id); number++)
+            wf_id_numbered(theirs->payments[i].id, number, payment.id);
+        if (twin == NULL)
+            standing_keep_payment(after, &payment);
+    }
+}
+
+static void take_exceptions(struct standing *after, const struct standing *theirs)
+{
+    for (int32_t i = theirs->exception_count;
+         i-- > 0 && after->exception_count < STANDING_EXCEPTIONS_MAX;) {
+        const struct standing_exception *one = &theirs->exceptions[i];
+        struct standing_exception *taken = &after->exceptions[after->exception_count];
+        bool is_taken = false;
+        if (one->requirement[0] != '\0' && standing_waiver(after, one->due, one->requirement))
+            continue;
+        *taken = *one;
+        for (int32_t k = 0; k < after->exception_count; k++)
+            is_taken |= strcmp(after->exceptions[k].id, one->id) == 0;
+        if (is_taken)
+            wf_id_numbered(one->id, (unsigned)after->exception_count + 2, taken->id);
+        after->exception_count++;
+    }
+}
+
+/* ---- the rest ---- */
+
+static void take_audit(struct standing *after, const struct standing *theirs)
+{
+    after->audited_due = later(after->audited_due, theirs->audited_due);
+    if (theirs->audit <= after->audit)
+        return;
+    after->audit = theirs->audit;
+    after->audit_until = theirs->audit_until;
+    after->ordered = theirs->ordered;
+    after->audit_seed = theirs->audit_seed;
+    after->is_audit_short = theirs->is_audit_short;
+    if (after->cycle.due == 0)
+        standing_audit_put_off(after);
+}
+
+/* Without anything active, a request to return goes on, whichever record it was made for. */
+static void take_state(struct standing_work *work, const struct standing *theirs)
+{
+    struct standing *after = work->after;
+    if (after->phase == STANDING_SANCTIONED)
+        return;
+    if (standing_earliest_due(after) != 0) {
+        after->leave_until = after->return_on = 0;
+        standing_cycle_settle(work);
+    } else if (after->phase != STANDING_RETURNING && after->phase != STANDING_LEAVE) {
+        standing_rest(work);
+        if (after->phase == STANDING_LAPSED && theirs->return_on != 0) {
+            after->phase = STANDING_RETURNING;
+            after->return_on = theirs->return_on;
+        }
+    }
+}
+
+struct wf_verdict standing_take_over(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    const struct standing *theirs = &work->event->handed;
+    /* If two records were joined into each other at the same time, the one with the lower ID continues. */
+    if (strcmp(after->joined_to, theirs->person) == 0 && strcmp(after->person, theirs->person) < 0)
+        memset(after->joined_to, 0, sizeof after->joined_to);
+    if (after->joined_to[0] != '\0') {
+        work->effects->hands_on = true;
+        return wf_applied();
+    }
+    for (int32_t i = 0; i < theirs->designation_count; i++) {
+        if (moves(&theirs->designations[i]))
+            take_designation(work, &theirs->designations[i]);
+    }
+    take_state(work, theirs);
+    take_cycles(work, theirs);
+    take_payments(after, theirs);
+    take_exceptions(after, theirs);
+    take_audit(after, theirs);
+    after->gives_rsc |= theirs->gives_rsc;
+    after->member_until = later(after->member_until, theirs->member_until);
+    after->reminded_on = later(after->reminded_on, theirs->reminded_on);
+    after->reminded_by_hand_on = later(after->reminded_by_hand_on, theirs->reminded_by_hand_on);
+    if (standing_is_unreleased(theirs))
+        standing_give_time(work, work->today);
+    standing_try(work);
+    return wf_applied();
+}

@@ -1,0 +1,151 @@
+#include "standing_log.h"
+
+#include "standing_roster.h"
+#include "wf_category_names.h"
+#include "wf_locale.h"
+#include "wf_say.h"
+#include "wf_steps.h"
+
+#include <string.h>
+
+#include "standing_texts.def"
+
+#define LOG "steps"
+enum { LOG_STEPS = 300, SLICE_ROWS = 40 };
+
+static void add_sentence(json_t *sentences, struct wf_buffer *text)
+{
+    if (text->length > 0)
+        (void)json_array_append_new(sentences, json_string(wf_buffer_string(text)));
+    wf_buffer_fini(text);
+}
+
+/* What programs tell each other is left out, and so is what the person's record tells. */
+static void say_fact(const struct standing_case *at, const struct standing *before,
+                     const struct standing_event *event, struct wf_buffer *out)
+{
+    const char *locale = at->association->locale;
+    const struct standing_activity *hours = &event->activity;
+    wf_date until = at->standing->member_until;
+    switch ((int)event->kind) {
+    case STANDING_ON_TICK:
+    case STANDING_ON_MAIL:
+    case STANDING_ON_INDEXED:
+    case STANDING_ON_JOINED:
+    case STANDING_ON_SANCTION_ASKED:
+    case STANDING_ON_ADDRESS_REPLACED:
+        break;
+    case STANDING_ON_MEMBER:
+    case STANDING_ON_MEMBER_ENDED:
+        wf_say(out, TEXT_LOG_MEMBER, {"until", wf_day(locale, until != 0 ? until : WF_NO_DATE)});
+        break;
+    case STANDING_ON_ACTIVITY:
+        if (at->standing->activity_count != before->activity_count)
+            wf_say(out, TEXT_LOG_HOURS, {"from", wf_day(locale, hours->from)},
+                   {"hours",
+                    wf_hundredths(hours->training_hundredths + hours->rsc_hundredths, "", "")});
+        break;
+    default:
+        standing_say_event(event, locale, out);
+    }
+}
+
+/* Renewals and lapses follow from other facts, so no event says them. */
+static void say_change(const struct standing_case *at, const struct standing_designation *was,
+                       const struct standing_designation *is, struct wf_buffer *out)
+{
+    bool is_active = is->status == STANDING_IS_ACTIVE;
+    const char *text = "";
+    if (was->status == STANDING_IS_ACTIVE && is->status == STANDING_IS_LAPSED)
+        text = TEXT_LOG_LAPSED;
+    else if (is_active && is->last.due == was->term.due && is->term.due > was->term.due)
+        text = TEXT_LOG_RENEWED;
+    else if (is_active && was->status != STANDING_IS_ACTIVE && was->status != STANDING_IS_NOTHING)
+        text = TEXT_LOG_ACTIVE;
+    if (text[0])
+        wf_say(out, text, {"category", wf_category_name(is->category, is->age_line)},
+               {"until", wf_day(at->association->locale, is->term.due)});
+}
+
+void standing_log_plan(const struct standing_case *at, const struct standing *before,
+                       const struct standing_event *event, const struct standing_effects *effects,
+                       struct wf_plan *plan)
+{
+    static const char *const templates[STANDING_MAIL_COUNT] = {
+#define STANDING_X(symbol, name) name,
+        STANDING_TEMPLATES(STANDING_X)
+#undef STANDING_X
+    };
+    if (at->association == NULL || at->standing->phase == STANDING_ERASED ||
+        effects->told == STANDING_BECAUSE_UNCHANGED)
+        return;
+    json_auto_t *sentences = json_array();
+    json_auto_t *letters = json_array();
+    struct wf_buffer text = {0};
+    say_fact(at, before, event, &text);
+    add_sentence(sentences, &text);
+    for (int32_t i = 0; i < before->designation_count; i++) {
+        struct wf_buffer change = {0};
+        say_change(at, &before->designations[i], &at->standing->designations[i], &change);
+        add_sentence(sentences, &change);
+    }
+    for (int32_t i = 0; i < effects->mail_count; i++)
+        (void)json_array_append_new(letters, json_string(templates[effects->mails[i].template]));
+    if (json_array_size(sentences) + json_array_size(letters) == 0 && !event->is_bounced)
+        return;
+    json_auto_t *entry = json_pack("{s:O s:O}", "said", sentences, "letters", letters);
+    wf_put_optional(entry, "actor",
+                    event->fact_portal[0] != '\0' ? event->fact_portal : event->meta.actor);
+    if (event->is_bounced)
+        wf_put_text(entry, "failed", templates[event->letter]);
+    wf_steps_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, entry);
+}
+
+json_t *standing_log_answer(struct wf_store *store, const struct standing *standing, const char *id,
+                            const json_t *asked, struct wf_error *error)
+{
+    json_auto_t *steps = json_array();
+    if (standing->phase != STANDING_ERASED && wf_steps_read(store, LOG, id, steps, error))
+        return NULL;
+    return wf_steps_slice(asked, steps, SLICE_ROWS);
+}
+
+/* ---- the trial of a join ---- */
+
+/* The two IDs may be the same, and only the hours matter here. */
+static void add_hours(struct standing *sum, const struct standing *theirs, const char *doubles)
+{
+    g_auto(GStrv) ids = g_strsplit(doubles, " ", 0);
+    for (int32_t i = 0; i < theirs->activity_count && sum->activity_count < STANDING_ACTIVITIES_MAX;
+         i++) {
+        if (!g_strv_contains((const char *const *)ids, theirs->activities[i].id))
+            sum->activities[sum->activity_count++] = theirs->activities[i];
+    }
+}
+
+json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    const char *person = wf_text_in(asked, "person");
+    struct standing_event *event = g_new0(struct standing_event, 1);
+    struct standing_effects *effects = g_new0(struct standing_effects, 1);
+    struct standing *sum = g_new0(struct standing, 1);
+    (void)error;
+    event->kind = STANDING_ON_JOINED;
+    (void)g_strlcpy(event->person, person, sizeof event->person);
+    memcpy(event->association, roster->at.association->id, sizeof event->association);
+    if (roster_open(roster, wf_text_in(asked, "other")))
+        event->handed = *roster->at.standing;
+    if (roster_open(roster, person))
+        *sum = *roster->at.standing;
+    add_hours(sum, &event->handed, wf_text_in(asked, "doubles"));
+    if (event->handed.person[0] != '\0')
+        (void)standing_step(roster->at.policy, sum, event, roster->now, sum, effects);
+    struct standing_case at = standing_case_at(roster->at.policy, sum, roster->now);
+    json_t *shown =
+        at.association != NULL ? standing_shown(&at, TO_COORDINATOR, roster->now) : json_object();
+    g_free(sum);
+    g_free(effects);
+    g_free(event);
+    return shown;
+}

@@ -1,0 +1,142 @@
+/* links: standing_kit standing_core wf_policy wf_base */
+/* Two standings of one person become one: nothing is lost, and nothing counts twice.  services/renewal/SPEC.md 2.18. */
+#include "standing_script.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FA "2026-03-01 grant FA endorsed 2022-06-01"
+#define ECFA "2026-03-01 grant FA ECMH endorsed 2021-06-01 app app-2"
+#define MEMBER "; 2026-11-01 member 2030-06-30"
+#define HOURS "; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01"
+#define SIGNED "; 2026-11-01 ethics; 2026-11-01 attest"
+#define PAID "; 2026-11-01 fee renewal 25 pay-1"
+#define FORM "; 2026-11-01 submit FA"
+#define RENEWED FA MEMBER HOURS SIGNED PAID FORM
+#define LAPSED "2025-03-01 grant FS endorsed 2020-06-01"
+
+static const struct {
+    const char *what, *one, *other, *today, *state;
+    int payments, fee_missing;
+} cases[] = {
+    {"each has a part of the renewal", FA MEMBER HOURS SIGNED, FA HOURS PAID FORM, "2026-11-02",
+     "current due 2027-12-31: FA-IMH active", 1, 25},
+    {"only the payment", FA, FA PAID, "2026-11-02", "open due 2026-12-31: FA-IMH active", 1, 0},
+    {"one payment on both", FA PAID, FA "; 2026-11-01 fee renewal 25 sheet-7", "2026-11-02",
+     "open due 2026-12-31: FA-IMH active", 1, 0},
+    {"two real ones on one day", FA "; 2026-11-01 fee renewal 10 a",
+     FA "; 2026-11-01 fee renewal 10 b; 2026-11-01 fee renewal 10 c", "2026-11-02",
+     "open due 2026-12-31: FA-IMH active", 2, 5},
+    {"two payments under one ID", FA "; 2026-11-01 fee renewal 10 a",
+     FA "; 2026-10-20 fee renewal 15 a", "2026-11-02", "open due 2026-12-31: FA-IMH active", 2, 0},
+    {"last year's payment does not pay again", RENEWED,
+     "2027-03-01 import FA i1 endorsed 2022-06-01 until 2027-12-31; 2027-03-01 release i1",
+     "2027-11-02", "open due 2027-12-31: FA-IMH active", 1, 25},
+    {"one has renewed", RENEWED, FA, "2026-11-02", "current due 2027-12-31: FA-IMH active", 1, 25},
+    {"one has nothing", FA PAID, "2026-11-01 member 2030-06-30", "2026-11-02",
+     "open due 2026-12-31: FA-IMH active", 1, 0},
+    {"a waiver", FA MEMBER HOURS SIGNED FORM, FA HOURS "; 2026-11-01 except x1 waive renewal-fee",
+     "2026-11-02", "current due 2027-12-31: FA-IMH active", 0, 25},
+    {"more time", FA "; 2026-12-20 extend 2027-03-31", FA, "2027-01-10",
+     "open due 2026-12-31: FA-IMH active", 0, 25},
+    {"a lapsed one stays on record", LAPSED, "2026-11-01 member 2030-06-30", "2026-11-02",
+     "lapsed: FS-IMH lapsed", 0, -1},
+    {"an active one beats a lapsed one", LAPSED, "2026-03-01 grant FS endorsed 2022-06-01",
+     "2026-11-02", "open due 2026-12-31: FS-IMH active", 0, -1},
+};
+
+static struct standing live(const char *life, const char *today)
+{
+    memset(&state, 0, sizeof state);
+    script_play(life);
+    ticks_until(today);
+    return state;
+}
+
+/* Leaves the standing that continues in `state`, and returns what is left of the other. */
+static struct standing join(const struct standing *stays, const struct standing *ends,
+                            const char *today)
+{
+    struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
+    state = *ends;
+    strcpy(event.reference, "p2");
+    event.hands_all = true;
+    ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
+    ck_assert(effects.hands_on && effects.mail_count == 0);
+    struct standing left = state;
+    event = event_of(STANDING_ON_JOINED, NULL);
+    event.handed = *ends;
+    state = *stays;
+    ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
+    return left;
+}
+
+START_TEST(whichever_record_stays_has_all_of_both_once)
+{
+    const char *what = cases[_i / 2].what, *today = cases[_i / 2].today;
+    struct standing both[] = {live(cases[_i / 2].one, today), live(cases[_i / 2].other, today)};
+    char told[200];
+    struct standing left = join(&both[_i % 2], &both[1 - _i % 2], today);
+    script_tell_state(told, sizeof told);
+    ck_assert_msg(strcmp(told, cases[_i / 2].state) == 0, "%s: %s", what, told);
+    ck_assert_msg(state.payment_count == cases[_i / 2].payments, "%s: payments", what);
+    ck_assert_msg(cases[_i / 2].fee_missing < 0 ||
+                      fee_missing(today) == cases[_i / 2].fee_missing * INT64_C(100),
+                  "%s: the fee lacks %d", what, (int)fee_missing(today));
+    ck_assert(state.payment_count < 2 || strcmp(state.payments[0].id, state.payments[1].id) != 0);
+    ck_assert(left.phase == STANDING_NONE && left.payment_count == 0 &&
+              left.designations[0].last.due == 0);
+}
+END_TEST
+
+START_TEST(the_earlier_start_stays_and_both_categories_renew_with_one_fee)
+{
+    struct standing one = live(FA MEMBER HOURS SIGNED FORM, "2026-11-02");
+    struct standing other =
+        live(ECFA "; 2026-03-01 grant FA endorsed 2019-06-01" PAID "; 2026-11-01 submit FA ECMH",
+             "2026-11-02");
+    (void)join(&one, &other, "2026-11-02");
+    ck_assert(state.designation_count == 2 && state.cycle.due == day("2027-12-31"));
+    ck_assert_int_eq(state.designations[0].since, day("2019-06-01"));
+    ck_assert_int_eq(effects.mail_count, 1);
+}
+END_TEST
+
+/* Each step checks the invariants. */
+START_TEST(any_two_states_can_be_joined)
+{
+    enum standing_phase phases[] = {_i / STANDING_STATE_COUNT, _i % STANDING_STATE_COUNT};
+    struct standing both[2];
+    for (int i = 0; i < 2; i++) {
+        memset(&state, 0, sizeof state);
+        association = "SCIMHA";
+        bring_to(phases[i]);
+        both[i] = state;
+    }
+    if (phases[0] == STANDING_ERASED || phases[1] == STANDING_ERASED || !both[1].person[0])
+        return; /* nothing is handed on */
+    (void)join(&both[0], &both[1], "2026-02-20");
+    if (phases[0] == STANDING_SANCTIONED)
+        ck_assert(state.phase == STANDING_SANCTIONED && state.cycle.due == 0);
+    ticks_until("2029-01-01");
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("joining standings");
+    TCase *tests = tcase_create("cases");
+    add_tests_of_standing(tests);
+    tcase_add_loop_test(tests, whichever_record_stays_has_all_of_both_once, 0,
+                        2 * sizeof cases / sizeof cases[0]);
+    tcase_add_test(tests, the_earlier_start_stays_and_both_categories_renew_with_one_fee);
+    tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
+                        STANDING_STATE_COUNT * STANDING_STATE_COUNT);
+    suite_add_tcase(suite, tests);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
