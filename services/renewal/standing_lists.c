@@ -309,8 +309,8 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     return rows;
 }
 
-/* "payments" {rows: [{person, amount, on, until}]}: {rows}, with the {last} payment, and those of that amount from
- * those days as {alike}. */
+/* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {payable}, the {last} payment, and those of
+ * that amount from those days as {alike}. */
 static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -330,8 +330,9 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
                 wf_number_in(payment, "on") <= wf_number_in(row, "until"))
                 (void)json_array_append(alike, payment);
         }
-        (void)json_array_append_new(
-            answers, json_pack("{s:o s:O*}", "alike", alike, "last", json_array_get(all, 0)));
+        (void)json_array_append_new(answers, json_pack("{s:o s:O* s:O*}", "alike", alike, "last",
+                                                       json_array_get(all, 0), "payable",
+                                                       json_object_get(shown, "payable")));
     }
     return json_pack("{s:o}", "rows", answers);
 }

@@ -191,7 +191,7 @@ static void judge(SHOWING *at)
 json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now)
 {
     SHOWING at = {.audience = audience, .of = of, .standing = of->standing, .now = now};
-    if (audience & (TO_COORDINATORS | TO_RENEWING | TO_OPERATOR_LIST)) {
+    if (audience & (TO_COORDINATORS | TO_RENEWING)) {
         at.summary = standing_summarize(of);
         at.work = standing_view(of->policy, of->standing, of->today);
     }

@@ -23,7 +23,7 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define ANA_AT "'p1':{'name':'Ana Sample','email':'ana@home.example','hasEmail':true}"
 #define DANA "'p2':{'name':'Dana Sample','email':'','isAlike':true}"
 #define HOLDS(more) "{'endorsements':[{'category':1,'ageLine':1," more "}]}"
-#define LAPSED HOLDS("'status':2,'isInactive':true")
+#define RETURNS(more) "{'payable':[{'kind':3,'until':20500},{'kind':5" more "}]}"
 #define OWES                                                                                       \
     "{'fees':[{'application':'A1','kind':1,'owed':1500},{'application':'A1','kind':2,'owed':2500}" \
     "]}"
@@ -109,8 +109,11 @@ static const struct test {
      .row.purpose = IMPORT_FOR_RENEWAL},
     {"for an application that is not there", PAYMENT,
      "- has no open application here that asks for a fee", .row.purpose = IMPORT_FOR_APPLICATION},
-    {"someone lapsed pays", PAYMENT, "? which-fee reinstatement skip", .standing = LAPSED},
-    {"for a reinstatement", PAYMENT, "p1 renewal.fee.paid 5", .standing = LAPSED,
+    {"someone lapsed pays", PAYMENT, "? which-fee reinstatement skip", .payments = RETURNS("")},
+    {"whose way back is an application", PAYMENT,
+     "- not active, and a reinstatement takes an application, so please enter that first",
+     .payments = RETURNS(",'isByApplication':true")},
+    {"for a reinstatement", PAYMENT, "p1 renewal.fee.paid 5", .payments = RETURNS(""),
      .row.purpose = IMPORT_FOR_REINSTATEMENT},
 };
 

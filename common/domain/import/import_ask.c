@@ -250,9 +250,6 @@ static void note_standing(const struct import_source *source, const struct impor
         const json_t *one = json_array_get(held, i);
         const char *title = import_title(source, answers, one);
         bool is_active = wf_number_in(one, "status") == STATUS(ACTIVE);
-        row->whose.can_renew |= is_active || (wf_flag_in(one, "isOverdue") &&
-                                              row->on <= wf_number_in(standing, "lastDay"));
-        row->whose.can_return |= wf_flag_in(one, "isInactive");
         g_string_append_printf(
             titles, "%s%s", i ? ", " : "",
             is_active ? title : import_say(list, TEXT_HAS_ENDED, {"endorsement", title}));

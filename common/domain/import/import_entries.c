@@ -244,26 +244,40 @@ static const char *fee_label(const struct comparing *at, const json_t *fee)
                       {"endorsement", import_title(at->source, at->answers, fee)});
 }
 
-/* A new array of the fees that the row may be for. */
-static json_t *fees_of(const struct import_row *row, const json_t *open)
+/* What the standing can take of that kind on the row's day, or NULL. */
+static const json_t *payable(const struct import_row *row, const json_t *standing, bool is_return)
+{
+    const json_t *all = json_object_get(standing, "payable");
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        int64_t until = wf_number_in(one, "until");
+        if ((wf_number_in(one, "kind") == FEE(REINSTATEMENT)) == is_return &&
+            (until == 0 || row->on <= until))
+            return one;
+    }
+    return NULL;
+}
+
+/* A new array of the fees that the row may be for.  Where a reinstatement takes an application, its fee counts only
+ * there, and *lacks_application says that this is all that the row could have been for. */
+static json_t *fees_of(const struct import_row *row, const json_t *open, const json_t *standing,
+                       bool *lacks_application)
 {
     json_t *fees = json_array();
-    bool is_unsaid = row->purpose == IMPORT_FOR_UNSAID, has_return = false;
+    const json_t *way_back = payable(row, standing, true);
+    bool is_unsaid = row->purpose == IMPORT_FOR_UNSAID, can_renew = payable(row, standing, false);
     for (size_t i = 0; i < json_array_size(open); i++) {
         json_t *fee = json_array_get(open, i);
-        bool is_return = wf_flag_in(fee, "isReturn");
-        has_return |= is_return;
         if (row->purpose == IMPORT_FOR_APPLICATION ||
-            (row->purpose == IMPORT_FOR_REINSTATEMENT && is_return) ||
-            (is_unsaid && (wf_number_in(fee, "owed") > 0 || !row->whose.can_renew)))
+            (row->purpose == IMPORT_FOR_REINSTATEMENT && wf_flag_in(fee, "isReturn")) ||
+            (is_unsaid && (wf_number_in(fee, "owed") > 0 || !can_renew)))
             (void)json_array_append(fees, fee);
     }
     int kind = row->purpose == IMPORT_FOR_LATE ? FEE(LATE) : FEE(RENEWAL);
-    if (row->purpose == IMPORT_FOR_REINSTATEMENT ||
-        (is_unsaid && row->whose.can_return && !row->whose.can_renew))
+    if (row->purpose == IMPORT_FOR_REINSTATEMENT || (is_unsaid && way_back && !can_renew))
         kind = FEE(REINSTATEMENT);
-    if (row->is_endorsed && row->purpose != IMPORT_FOR_APPLICATION &&
-        !(kind == FEE(REINSTATEMENT) && has_return))
+    *lacks_application = kind == FEE(REINSTATEMENT) && wf_flag_in(way_back, "isByApplication");
+    if (row->is_endorsed && row->purpose != IMPORT_FOR_APPLICATION && !*lacks_application)
         (void)json_array_append_new(fees, json_pack("{s:i}", "kind", kind));
     return fees;
 }
@@ -311,12 +325,16 @@ static void ask_fee(const struct comparing *at, struct import_row *row, const js
                                {"amount", amount(at, row->hundredths)}));
 }
 
-static void choose_fee(const struct comparing *at, struct import_row *row, const json_t *open)
+static void choose_fee(const struct comparing *at, struct import_row *row, const json_t *open,
+                       const json_t *standing)
 {
     const char *answer = import_row_answer(at->answers->fees, row->number);
-    json_auto_t *fees = fees_of(row, open);
+    bool lacks_application = false;
+    json_auto_t *fees = fees_of(row, open, standing, &lacks_application);
     const json_t *fee = fee_meant(at, row, fees, answer);
-    if (json_array_size(fees) == 0) {
+    if (json_array_size(fees) == 0 && lacks_application) {
+        import_leave_out(row, TEXT_OUT_RETURN_APPLICATION);
+    } else if (json_array_size(fees) == 0) {
         import_leave_out(row, row->purpose == IMPORT_FOR_APPLICATION ? TEXT_OUT_NO_APPLICATION
                                                                      : TEXT_OUT_NOT_ENDORSED);
     } else if (g_strcmp0(answer, "skip") == 0) {
@@ -347,7 +365,7 @@ static void compare_payment(const struct comparing *at, struct import_row *row, 
                                     {"amount", amount(at, wf_number_in(last, "amount"))},
                                     {"date", day(at, wf_number_in(last, "on"))});
     if (compare_entry(at, row, alike))
-        choose_fee(at, row, json_object_get(found, "fees"));
+        choose_fee(at, row, json_object_get(found, "fees"), standing);
 }
 
 /* ---- the steps ---- */

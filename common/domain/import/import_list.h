@@ -115,9 +115,8 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     const char *application;  /* that a payment is for */
     int32_t fee_kind;
     char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
-    bool can_renew, can_return;
-    bool takes_address;    /* someone said that the row's is the right one */
-    bool takes_membership; /* of a row in a list of endorsed people */
+    bool takes_address;        /* someone said that the row's is the right one */
+    bool takes_membership;     /* of a row in a list of endorsed people */
     bool shortens_membership;
 };
 
