@@ -206,6 +206,16 @@ def check_whose_rows(system):
     assert terminal("memberships", members.replace("2072", "2032"), "--on-record", "2=take")["imported"]
     sees(page_of("Rob Whose"), "June 30, 2032")
 
+    assert terminal("payments", f"Email,Amount,Date\nrob@whose.example,25,{day}\n")["imported"]
+
+    lapsed = head.replace("\n", ",Status,Member through,Phone\n") + "{} Gone,,IFA,2015-02-03,2021-12-31,Lapsed,2032-06-30,555-0142\n"
+    sees(trial("endorsed", lapsed.format("Lou")).submit("Import"), "1 row imported", "comes in as lapsed")
+    sees(trial("endorsed", lapsed.format("Lou")), "nothing to import", "already on record")
+    assert terminal("endorsed", lapsed.format("Quinn"))["imported"]
+    for name in "Lou Gone", "Quinn Gone":
+        sees(page_of(name), "Lapsed", "June 30, 2032", "555-0142")
+        assert name not in entries(system)
+
     file = cora.get(base + "/paper").submit("Open the file", name="Pia Paper", email="pia@whose.example", category="FS-IMH")
     paid = f"Name,Amount,Date\nPia Paper,1.23,{day}\n"
     sees(answered(sees(trial("payments", paid), "Which fee is that for?"), "Registration fee"), "1 row imported")

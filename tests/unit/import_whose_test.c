@@ -48,6 +48,8 @@ static const struct test {
      .matches = "'p3':{'name':'Aña SAMPLE, MSW, IMH-E®'}"},
     {"letters in the row", PAYMENTS("Ana Sample LCSW,,25,2026-12-10"), "p1 renewal.fee.paid 3",
      .matches = ANA},
+    {"the name of a joined record", PAYMENT, "p3 renewal.fee.paid 3",
+     .matches = "'p3':{'name':'Ana Married','hadName':true}"},
     {"a junior", PAYMENT, "? person-known p3 new", .matches = "'p3':{'name':'Ana Sample, Jr.'}"},
     {"an address alone", PAYMENTS("Ana Sample,ana@home.example,25,2026-12-10"),
      "p1 renewal.fee.paid 3", .matches = ANA_AT, .row.name = ""},
@@ -64,6 +66,11 @@ static const struct test {
     {"lapsed, with a membership", ENDORSED("ana@home.example"),
      "p1 membership.verified standing.imported 1", .matches = ANA_AT, .standing = "{}",
      .row = {.standing = IMPORT_INACTIVE, .member_until = 21183}},
+    {"a new phone number", ENDORSED("ana@home.example"),
+     "p1 person.contact.changed standing.imported", .matches = ANA_AT, .standing = "{}",
+     .entries = "{'phone':'555-0100'}", .row.phone = "555-0101"},
+    {"the one on record", ENDORSED("ana@home.example"), "p1 standing.imported", .matches = ANA_AT,
+     .standing = "{}", .entries = "{'phone':'555-0100'}", .row.phone = "555-0100"},
     {"such a list shortens no membership", ENDORSED("ana@home.example"), "p1 standing.imported",
      .matches = ANA_AT, .standing = "{}", .entries = "{'memberUntil':21184}",
      .row.member_until = 21183},
@@ -169,7 +176,8 @@ static void say_row(GString *said, const struct import_list *list, const struct 
         if (!import_has_part(row, part))
             continue;
         import_act_fill(&act, row, part, &(struct import_terms){kind, "A", "i1", "USD"});
-        const char *type = wf_message_row(act.message)->type + strlen("org.endorse.");
+        const char *type =
+            strstr(wf_message_row(act.message)->type, "endorse.") + strlen("endorse.");
         g_string_append_printf(said, " %.*s", (int)(strlen(type) - strlen(".v1")), type);
         if (kind == IMPORT_PAYMENTS && part == IMPORT_PART_FACT)
             g_string_append_printf(said, " %d", act.payload.fee.kind);
@@ -204,6 +212,7 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
     struct import_row *first = import_row_at(&list, 0);
     first->name = test->row.name ? test->row.name : first->name;
     first->title = test->row.title ? test->row.title : first->title;
+    first->phone = test->row.phone ? test->row.phone : "";
     first->standing = test->row.standing;
     first->member_until = test->row.member_until;
     first->purpose = test->row.purpose;

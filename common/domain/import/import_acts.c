@@ -280,12 +280,14 @@ bool import_has_part(const struct import_row *row, enum import_part part)
         return !row->is_known;
     if (part == IMPORT_PART_ADDRESS)
         return row->whose.takes_address || (!row->is_known && *row->email);
+    if (part == IMPORT_PART_CONTACT)
+        return row->whose.takes_contact;
     return part == IMPORT_PART_FACT || row->whose.takes_membership;
 }
 
 bool import_brings_more(const struct import_row *row)
 {
-    return row->whose.takes_address || row->whose.takes_membership;
+    return row->whose.takes_address || row->whose.takes_contact || row->whose.takes_membership;
 }
 
 static void fill_standing(struct import_act *act, const struct import_row *row,
@@ -393,6 +395,12 @@ void import_act_fill(struct import_act *act, const struct import_row *row, enum 
         endorse__v1__person_address_changed__init(&act->payload.address);
         act->message = WF_MESSAGE_PERSON_ADDRESS_CHANGED;
         act->payload.address.email = (char *)row->email;
+    } else if (part == IMPORT_PART_CONTACT) {
+        endorse__v1__person_contact_changed__init(&act->payload.contact);
+        act->message = WF_MESSAGE_PERSON_CONTACT_CHANGED;
+        act->payload.contact.association = (char *)terms->association;
+        act->payload.contact.phone = (char *)row->phone;
+        act->payload.contact.postal = (char *)row->postal;
     } else if (part == IMPORT_PART_MEMBERSHIP) {
         wf_date_format(row->member_until, act->until);
         fill_membership(act, row, terms);

@@ -7,6 +7,7 @@
 #include "wf_policy.h"
 
 #include "endorse/v1/events.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
 
 #include <jansson.h>
 
@@ -72,6 +73,7 @@ void import_hours_read(struct import_hours *typed, struct import_row *row);
 enum import_part {
     IMPORT_PART_NAME,
     IMPORT_PART_ADDRESS,
+    IMPORT_PART_CONTACT,
     IMPORT_PART_MEMBERSHIP,
     IMPORT_PART_FACT,
     IMPORT_PARTS
@@ -93,6 +95,7 @@ struct import_act {
         ProtobufCMessage base;
         Endorse__V1__PersonNameChanged name;
         Endorse__V1__PersonAddressChanged address;
+        Endorse__V1__PersonContactChanged contact;
         Endorse__V1__StandingImported standing;
         Endorse__V1__MembershipVerified membership;
         Endorse__V1__MembershipExpired expiration;

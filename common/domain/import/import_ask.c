@@ -6,8 +6,6 @@
 #include "wf_people.h"
 #include "wf_validate.h"
 
-#include "endorse/v1/internal.pb-c.h"
-
 #include <string.h>
 
 #include "import_row_texts.def"
@@ -308,7 +306,5 @@ void import_add_notes(struct import_list *list)
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         import_add_note(list, row, row->is_held ? TEXT_ENDORSEMENT_HERE : standings[row->standing]);
-        if (row->phone[0] || row->postal[0])
-            import_add_note(list, row, TEXT_CONTACT_NOT_TAKEN);
     }
 }

@@ -5,6 +5,7 @@
 #include "wf_labels.h"
 #include "wf_locale.h"
 #include "wf_member.h"
+#include "wf_validate.h"
 
 #include <string.h>
 
@@ -14,7 +15,7 @@
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
 enum { NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
-enum { MARK_DIGITS = 12 };
+enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200 };
 
 struct comparing {
     const struct import_source *source;
@@ -120,12 +121,54 @@ static void compare_memberships(const struct comparing *at)
     }
     for (guint i = 0; i < at->rows->len; i++) {
         struct import_row *row = at->rows->pdata[i], *best = g_hash_table_lookup(latest, row->id);
-        if (row == best)
+        if (row == best && membership_of(at, row))
             compare_membership(at, row,
                                (wf_date)wf_number_in(json_array_get(at->people, i), "memberUntil"));
         else if (at->answers->kind == IMPORT_MEMBERSHIPS)
             import_leave_out(
                 row, import_say(at->list, TEXT_OUT_LATER_ROW, {"row", wf_number(best->number)}));
+    }
+}
+
+/* ---- phone numbers and mailing addresses ---- */
+
+/* Returns the text if it is to be sent, or else "", which keeps what is on record. */
+static const char *compare_contact(const struct comparing *at, struct import_row *row,
+                                   const char *what, const char *text, size_t most,
+                                   const char *kept)
+{
+    g_autofree char *key = g_strconcat(row->id, " ", what, NULL);
+    const char *earlier = wf_text_in(at->own, key);
+    if (!text[0] || strcmp(text, earlier) == 0)
+        return "";
+    if (earlier[0] || !wf_text_is_clean(text, strlen(text), most)) {
+        import_add_note(at->list, row,
+                        import_say(at->list,
+                                   earlier[0] ? TEXT_CONTACT_OTHER_ROW : TEXT_CONTACT_UNFIT,
+                                   {"what", what}));
+        return "";
+    }
+    wf_put_text(at->own, key, text);
+    if (strcmp(text, kept) == 0)
+        return "";
+    row->whose.takes_contact = true;
+    import_add_note(at->list, row,
+                    import_say(at->list, kept[0] ? TEXT_CONTACT_REPLACED : TEXT_CONTACT_TAKEN,
+                               {"what", what}, {"text", text}, {"old", kept}));
+    return text;
+}
+
+static void compare_contacts(const struct comparing *at)
+{
+    for (guint i = 0; i < at->rows->len; i++) {
+        struct import_row *row = at->rows->pdata[i];
+        const json_t *kept = json_array_get(at->people, i);
+        if (!import_has_part(row, IMPORT_PART_FACT))
+            continue;
+        row->phone =
+            compare_contact(at, row, TEXT_PHONE, row->phone, PHONE_MAX, wf_text_in(kept, "phone"));
+        row->postal = compare_contact(at, row, TEXT_POSTAL, row->postal, POSTAL_MAX,
+                                      wf_text_in(kept, "postal"));
     }
 }
 
@@ -390,7 +433,8 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     bool is_payments = answers->kind == IMPORT_PAYMENTS, is_hours = answers->kind == IMPORT_HOURS;
     g_autoptr(GPtrArray) rows = import_ready_rows(list);
     for (guint i = rows->len; answers->kind == IMPORT_ENDORSEMENTS && i-- > 0;) {
-        if (!((struct import_row *)rows->pdata[i])->member_until)
+        const struct import_row *row = rows->pdata[i];
+        if (!row->member_until && !row->phone[0] && !row->postal[0])
             (void)g_ptr_array_remove_index(rows, i);
     }
     json_auto_t *own = json_object(), *paid = json_object();
@@ -414,6 +458,7 @@ bool import_judge_entries(const struct import_source *source, const struct impor
         return false;
     if (!is_payments && !is_hours) {
         compare_memberships(&at);
+        compare_contacts(&at);
         return true;
     }
     name_entries(&at);

@@ -117,6 +117,7 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
     bool takes_address;        /* someone said that the row's is the right one */
     bool takes_membership;     /* of a row in a list of endorsed people */
+    bool takes_contact;        /* its phone number and mailing address */
     bool shortens_membership;
 };
 

@@ -6,6 +6,7 @@
 #include "person_belonging_core.h"
 #include "person_check.h"
 #include "person_directory.h"
+#include "person_opened.h"
 #include "wf_member.h"
 
 #include <glib.h>
@@ -125,12 +126,17 @@ static int answer_row(struct looking *at, const struct own *own, const char *of,
         return -1;
     if (strcmp(of, "payments") == 0)
         return put_payments(at, answer, error);
-    const struct person_membership *membership = person_membership_at(&at->person, at->association);
-    if (strcmp(of, "hours") == 0)
+    if (strcmp(of, "hours") == 0) {
         put_hours(at, answer);
-    else if (membership && membership->until != WF_NO_DATE)
+        return 0;
+    }
+    const struct person_membership *membership = person_membership_at(&at->person, at->association);
+    if (membership && membership->until != WF_NO_DATE)
         wf_put_number(answer, "memberUntil", membership->until);
-    return 0;
+    int result = person_open(at->intake, at->association, person_directory_get(at->intake, id),
+                             &at->person, answer, error);
+    (void)json_object_del(answer, "ended");
+    return result;
 }
 
 json_t *person_entries(struct intake *intake, const char *association, const char *account,

@@ -7,7 +7,7 @@
 #include <jansson.h>
 
 /* Answers {of, rows: [{person, on, until, amount, provider}]} with {rows}, each empty for a stranger.  `of` is
- *   "memberships": {memberUntil}
+ *   "memberships": {memberUntil, phone, postal}
  *   "hours": {count, last, alike: [{id, on, amount, isSameProvider}]}, those that share a day with the row
  *   "payments": {alike: [{id, on, amount}], fees: [{application, kind, owed, isReturn}]}, of applications
  * The directory must be fresh (person_directory.h). */
