@@ -67,6 +67,11 @@ for _, key in ipairs(redis.call('KEYS', '{*}:a:*')) do
     all[key] = kept[1] and redis.sha1hex(table.concat(kept))
   end
 end
+for _, key in ipairs(redis.call('KEYS', '{intake:*}:x:h:steps:*')) do -- Only this log keeps a note on a person.
+  local steps = redis.call('HVALS', key)
+  table.sort(steps)
+  all[key:gsub(':x:h:', ':a:')] = redis.sha1hex(table.concat(steps))
+end
 return cjson.encode(all)"""
 
 Row = collections.namedtuple("Row", "line what who how")

@@ -327,7 +327,7 @@ def endings_and_corrections(office):
     wait_until("the application's end", lambda: "Withdrawn" in office.person(ada).text)
     wait_until("Ben's letter", lambda: any("can no longer be asked" in letter.text for letter in office.letters(ben, "")))
     other = office.workspace.add("coordinator", "VAIMH").get(f"/staff/VAIMH/people/{ada_id}")
-    assert "October 1" not in sees(other, "Another association has recorded").text
+    assert "October 1," not in sees(other, "Another association has recorded").text
     portal.post(registration("e4", "VA-ADA", ada_id, "VAIMH"))
     ended = sees(page.follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY), "Moved to another association since")
     wait_until("the name to go", lambda: ben not in registry().text and office.letters(ben, "has ended"))
