@@ -114,6 +114,19 @@ static void fill_accepted(struct letter *letter)
               standing_paid(at->policy, &renewed, place));
 }
 
+/* The hours of the last renewal.  An imported person made theirs elsewhere, in the year before their term. */
+static wf_date audited_from(const struct standing_designation *one, wf_date today)
+{
+    if (one->last.due != 0)
+        return one->last.hours_from;
+    if (one->imported_on == 0 && one->term.hours_from <= today)
+        return one->term.hours_from;
+    wf_date from = wf_date_add_months(one->term.hours_from, -12);
+    while (from > today)
+        from = wf_date_add_months(from, -12);
+    return from > one->endorsed_on ? from : one->endorsed_on;
+}
+
 /* The audit's deadline is the association's.  The last third of the time is left for it to read the records. */
 static void fill_audit(struct letter *letter)
 {
@@ -123,8 +136,7 @@ static void fill_audit(struct letter *letter)
     put_date(letter, "records-by", until - (until - at->today) / 3);
     if (at->standing->is_audit_short)
         put_text(letter, "cause", TEXT_CAUSE_SHORT);
-    const struct standing_designation *first = letter->first;
-    put_date(letter, "hours-from", (first->last.due != 0 ? first->last : first->term).hours_from);
+    put_date(letter, "hours-from", audited_from(letter->first, at->today));
     put_text(letter, "consequence",
              wf_policy_edition(at->association, until + 1)->audit_lapses ? TEXT_AUDIT_LAPSES
                                                                          : TEXT_AUDIT_HOLDS);
