@@ -291,6 +291,7 @@ def endings_and_corrections(office):
     page = office.person(ben).follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY)
     page = sees(page.follow("Correct the date").submit("Save", on="2018-03-04", reason=WHY), "Active since March 4, 2018")
     shows("Infant Family Specialist", "March 4, 2018")
+    sees(office.trial(HEADINGS, office.row(ben)), "this endorsement was corrected here")
     page = page.follow("Undo the correction").submit("Undo", reason=WHY)
     shows("Infant Family Associate", "May 20, 2019")
     page = sees(page.follow("Start an audit").submit("Start", reason=WHY), "An audit is open")

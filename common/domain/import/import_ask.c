@@ -216,7 +216,11 @@ static void judge_endorsement(struct import_row *row, const json_t *held,
                               const struct wf_association *policy, wf_date today)
 {
     for (size_t i = 0; i < json_array_size(held); i++) {
-        const json_t *one = json_array_get(held, i);
+        const json_t *one = json_array_get(held, i), *was = json_object_get(one, "granted");
+        if (wf_number_in(was, "category") == row->category &&
+            wf_number_in(was, "ageLine") == row->age_line &&
+            wf_number_in(was, "endorsedOn") == row->endorsed)
+            import_leave_out(row, TEXT_OUT_CORRECTED);
         if (wf_number_in(one, "category") != row->category ||
             wf_number_in(one, "ageLine") != row->age_line)
             continue;

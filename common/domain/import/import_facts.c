@@ -20,12 +20,17 @@ static void read_period(const struct import_reading *reading, struct import_row 
                         "day-implausible", TEXT_CORRECT_CELL, TEXT_FACT_IN_FUTURE);
 }
 
-/* An attendance list has no column for the kind, so one answer is for all its rows. */
+/* An attendance list has no column for the kind, so one answer is for all rows with the same title.  An answer for
+ * the whole list never makes supervision of a row with a title. */
 static void read_topic(const struct import_reading *reading, struct import_row *row)
 {
     const char *text =
         import_short(reading->list, import_cell(reading, row->place, IMPORT_TOPIC), 200);
-    const char *about = *text ? text : "kind of hours", *meant = import_meant(reading, about);
+    const char *shown = *text ? text : import_short(reading->list, row->title, 200);
+    const char *about = *shown ? shown : "kind of hours", *meant = import_meant(reading, about),
+               *for_all = *text ? NULL : import_meant(reading, "kind of hours");
+    if (!meant && for_all && import_topic_read(for_all) < IMPORT_SUPERVISION)
+        meant = for_all;
     row->topic = import_topic_read(meant ? meant : text);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
@@ -34,7 +39,7 @@ static void read_topic(const struct import_reading *reading, struct import_row *
                         import_say(reading->list,
                                    "--read \"{{about}}=Training\" (or RSC, DEI, leave-out, ...)",
                                    {"about", about}),
-                        import_say(reading->list, TEXT_BAD_TOPIC, {"text", text}));
+                        import_say(reading->list, TEXT_BAD_TOPIC, {"text", shown}));
         import_last_question(reading->list)->about = about;
     }
     if (row->topic >= IMPORT_SUPERVISION)

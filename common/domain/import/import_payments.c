@@ -156,4 +156,6 @@ void import_payment_read(const struct import_reading *reading, struct import_row
     read_refund(reading, row);
     read_purpose(reading, row);
     judge_returns(reading, row);
+    if (is_negative(text) || import_hundredths(import_cell(reading, row->place, IMPORT_REFUND)) > 0)
+        import_remark(reading->list, row->number, TEXT_REMARK_REFUND);
 }

@@ -2,6 +2,8 @@
  * we know the words.  Any other status is a question, and so is a word like "deceased" anywhere else in the row. */
 #include "import_reading.h"
 
+#include "import_acts.h"
+
 #include <string.h>
 
 #include "import_reading_texts.def"
@@ -29,7 +31,7 @@ static const struct {
          "on hold|applicant|applicants|in "
          "progress|denied|deferred|archived|duplicate|canceled|cancelled|emerging|"
          "provisional|not renew|not renewed|not renewing|not endorsed|not active|no longer|do not "
-         "import|remove"},
+         "import|remove|rip|dec d|fallecida|fallecido|do not list|gave up|dropped|not yet"},
     [IMPORT_MEMBERSHIPS] = {{YES "|active|activeinrenewalperiod|current|graced|member|paid|"
                                  "goodstanding|ingoodstanding|renewed",
                              "lapsed|lapsedinrenewalperiod|expired|inactive", "", "",
@@ -265,6 +267,17 @@ static bool is_good_anywhere(const char *text)
     return false;
 }
 
+/* The column of the purpose has a question of its own. */
+static bool names_other_purpose(const struct import_reading *reading, size_t place,
+                                const char *text)
+{
+    if (reading->answers->kind != IMPORT_PAYMENTS || reading->watches[place] == UNWATCHED ||
+        (int32_t)place == reading->list->columns[IMPORT_PURPOSE] || strchr(text, '@'))
+        return false;
+    g_autofree char *words = import_words(text);
+    return import_has_any(words, "conference|ticket|tickets|workshop|webinar|sponsorship");
+}
+
 static bool is_alarming(const struct import_row *row, enum import_kind kind, enum watch watch,
                         const char *text)
 {
@@ -286,10 +299,24 @@ static void watch_cells(const struct import_reading *reading, struct import_row 
                            row->questions == before && !row->is_left_out;
          place++) {
         const char *text = wf_table_cell(reading->table, row->place, place);
-        if (!is_alarming(row, reading->answers->kind, reading->watches[place], text))
+        if (!is_alarming(row, reading->answers->kind, reading->watches[place], text) &&
+            !names_other_purpose(reading, place, text) && !strstr(text, "†"))
             continue;
         const char *heading = import_column_title(reading->table, reading->list, place);
         ask(reading, row, import_form(reading, heading, text), says(reading, heading, text));
+    }
+}
+
+/* No list of words catches all that a note can mean, so the person who imports gets to read it. */
+static void show_notes(const struct import_reading *reading, struct import_row *row)
+{
+    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+        const char *text = wf_table_cell(reading->table, row->place, place),
+                   *heading = wf_table_cell(reading->table, reading->list->header, place);
+        g_autofree char *words = *text ? import_words(heading) : NULL;
+        if (words &&
+            import_has_any(words, "note|notes|comment|comments|remark|remarks|description|memo"))
+            import_add_note(reading->list, row, says(reading, heading, text));
     }
 }
 
@@ -320,4 +347,5 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
               import_say(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
     }
     watch_cells(reading, row);
+    show_notes(reading, row);
 }
