@@ -13,8 +13,17 @@ enum { DAY = 20500, FILES = 2500, FA = 1, FS = 2 }; /* the renewal fee of the fi
 
 static struct fees_state state, after;
 static struct wf_fees fees;
-static const char *actor = "staff/SCIMHA/x";
-static wf_time before_midnight = WF_HOUR;
+static const char *actor;
+static wf_time before_midnight;
+
+/* Under a sanitizer, the tests share one process. */
+static void begin(void)
+{
+    state = (struct fees_state){0};
+    fees.count = 0;
+    actor = "staff/SCIMHA/x";
+    before_midnight = WF_HOUR;
+}
 
 static const struct wf_association *association(void)
 {
@@ -138,6 +147,7 @@ int main(void)
 {
     (void)shipped_policies();
     TCase *tests = tcase_create("fees");
+    tcase_add_checked_fixture(tests, begin, NULL);
     tcase_add_test(tests, the_latest_change_that_names_a_fee_wins);
     tcase_add_test(tests, a_withdrawn_change_asks_no_one_for_more);
     tcase_add_test(tests, what_cannot_be_is_refused);
