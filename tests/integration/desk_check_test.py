@@ -190,7 +190,8 @@ def access(exams, person):
 
 
 def check_last_redactor(exams, person, desk):
-    used = exams.links(person)[0]
+    used, path = exams.links(person)[0], f"/check/{waiting(exams)[0]}"
+    assert fetch(desk, path)[0] == 200 and "Papers to check" in fetch(desk, "/")[1]
     exams.doors.ctl("operators", "revoke", "rob", "--reason", "Left", "--as", "ann")
     assert access(exams, person) == "ok" and "desk-no-redactor" not in exams.conditions()
     exams.publish(exams.cases[1].event("membership.verified", {"association": ASSOCIATION, "untilOn": "2099-12-31"}, "person/joined"))
@@ -198,8 +199,12 @@ def check_last_redactor(exams, person, desk):
     said = exams.said("people", "erase", "joined", "--association", ASSOCIATION, "--yes", "--reason", "Asked")
     assert f"is the redactor {person.key}" in said, said
     exams.advance("31m")
-    assert access(exams, person) == "erased" and fetch(desk, "/")[0] == 403
+    # Intake refuses the session at once, and ends it at its next look. From then on, "/" is the page to sign in.
+    assert access(exams, person) == "erased" and fetch(desk, path)[0] == 403
+    assert "Papers to check" not in fetch(desk, "/")[1]
     wait_until("the lack in the status", lambda: "desk-no-redactor" in exams.conditions())
+    wait_until("the session's end", lambda: fetch(desk, "/")[0] == 200)
+    assert fetch(desk, path)[0] == 403 and "Papers to check" not in fetch(desk, "/")[1]
     reader.ask_again(used)
     exams.wait_quiet()
     assert not exams.redis("KEYS", "*watch:desk-mails-failed"), "a letter to someone erased"
