@@ -1,5 +1,6 @@
 /* What the staff workspace, the terminal, and the renewal page ask of renewal.  SPEC 4.3. */
 #include "standing_log.h"
+#include "standing_payable.h"
 #include "standing_roster.h"
 
 #include "wf_fees.h"
@@ -310,7 +311,7 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
 }
 
 /* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {payable}, the {last} payment, and those of
- * that amount from those days as {alike}. */
+ * that amount, or without one of any, from those days as {alike}. */
 static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -325,7 +326,8 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         json_t *all = json_object_get(shown, "payments"), *alike = json_array();
         for (size_t k = 0; k < json_array_size(all); k++) {
             json_t *payment = json_array_get(all, k);
-            if (wf_number_in(payment, "amount") == wf_number_in(row, "amount") &&
+            int64_t amount = wf_number_in(row, "amount");
+            if ((!amount || wf_number_in(payment, "amount") == amount) &&
                 wf_number_in(payment, "on") >= wf_number_in(row, "on") &&
                 wf_number_in(payment, "on") <= wf_number_in(row, "until"))
                 (void)json_array_append(alike, payment);
@@ -337,8 +339,21 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
     return json_pack("{s:o}", "rows", answers);
 }
 
-/* "fees" {rows: [{person, id, kind, amount, on}]}: {rows}, with {isTaken, text} for each fee, as renewal
- * would answer it.  A dry run cannot tell, since it ends at the person's record. */
+/* The renewal that a new fee pays, after the fees before it. */
+static void put_renewal(json_t *answer, const struct roster *roster, const struct standing *before,
+                        const struct standing_event *fee)
+{
+    json_auto_t *shown = standing_shown(&roster->at, roster->audience, roster->now);
+    struct standing_case at = roster->at;
+    at.standing = before;
+    wf_put_number(answer, "due",
+                  standing_payment_due(
+                      &at, &(struct standing_payment){.paid_on = fee->on, .kind = fee->fee_kind}));
+    wf_put(answer, "endorsements", json_incref(json_object_get(shown, "endorsements")));
+}
+
+/* "fees" {rows: [{person, id, kind, amount, on}]}: {rows}, with {isTaken, text, due, endorsements} for each fee, as
+ * renewal would answer it.  A dry run cannot tell, since it ends at the person's record. */
 static json_t *view_fees(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -351,6 +366,7 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         const char *person = wf_text_in(row, "person");
+        json_t *answer = json_object();
         struct wf_verdict verdict = wf_applied();
         struct standing_event fee = {
             .kind = STANDING_ON_FEE,
@@ -363,15 +379,16 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
             /* A person's fees are neighbors, and each is judged after those before it. */
             if (g_strcmp0(paid_by, person) != 0)
                 *after = *roster->at.standing;
+            put_renewal(answer, roster, after, &fee);
             verdict = standing_step(roster->at.policy, after, &fee, roster->now, after, effects);
             if (verdict.step == WF_APPLIED && effects->told == STANDING_BECAUSE_PAID_ALREADY)
                 verdict.reason = STANDING_BECAUSE_PAID_ALREADY;
             paid_by = person;
         }
-        (void)json_array_append_new(
-            answers,
-            json_pack("{s:b s:s}", "isTaken", verdict.step == WF_APPLIED, "text",
-                      verdict.reason ? standing_machine.reasons[verdict.reason].text : ""));
+        wf_put_flag(answer, "isTaken", verdict.step == WF_APPLIED);
+        wf_put_text(answer, "text",
+                    verdict.reason ? standing_machine.reasons[verdict.reason].text : "");
+        (void)json_array_append_new(answers, answer);
     }
     g_free(effects);
     g_free(after);

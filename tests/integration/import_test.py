@@ -175,6 +175,9 @@ def check_whose_rows(system):
     def answered(page, label):
         return page.submit("Import what", **{page.all("select")[0].attributes["name"]: page.named("option", label).attributes["value"]})
 
+    def as_another(page):
+        return page.submit("Save", another=[box.attributes["value"] for box in page.all("input") if box.attributes["name"] == "another"])
+
     def page_of(name):
         system.wait_quiet()
         return cora.send(base + "/people", {"find": name}).follow(name)
@@ -189,17 +192,25 @@ def check_whose_rows(system):
 
     names = "Ana Beth Whose", "Bob Whose", "Rob Lee Whose", "Dana Beth Whose"
     paid = "Name,Amount,Date\n" + "".join(f"{name},25,{day}\n" for name in names)
-    sees(trial("payments", paid), "1 ready", "3 with a question", "Rob Whose (rob@whose.example)", "For the record of Dana Beth Whose, MSW")
+    sees(trial("payments", paid), "1 ready", "3 with a question", "Rob Whose (rob@whose.example)", "For the record of Dana Beth Whose, MSW",
+         "counts for the renewal due December 31, 2027: Infant Family Associate")
     told = terminal("payments", paid, "--without-unclear")
     assert [row["row"] for row in told["questions"]] == [2, 3, 4] and told["imported"], dump(told)
     sees(trial("payments", paid), "Row 5, Dana Beth Whose: already on record")
+    refund = f"Name,Amount,Date\nDana Beth Whose,-25,{day}\n"
+    sees(trial("payments", refund), "That payment still counts").follow("Take the payment back").submit("Remove", reason="It was refunded by check.")
+    sees(trial("payments", refund), "We found no such payment")
 
     page_of("Rob Whose").follow("Enter hours").submit("Save", topic="Training", amount="3", on=str(day))
     hours = f"Name,Kind,Hours,Date\nRob Whose,Training,3,{day}\n"
     assert [row["question"] for row in terminal("hours", hours)["questions"]] == ["on-record"]
     assert terminal("hours", hours, "--on-record", "2=take")["imported"]
     sees(answered(sees(trial("hours", hours + "\n,,,x"), "has 3 hours from"), "both count"), "1 row imported")
-    assert page_of("Rob Whose").text.count("Remove the hours") == 3
+    typed = page_of("Rob Whose").follow("Enter hours").submit("Save", topic="Training", amount="3", on=str(day))
+    assert sees(typed, "may be on record already", status=422).text.count("Training, 3 hours") == 3
+    for _ in range(2):
+        sees(as_another(typed))
+    assert page_of("Rob Whose").text.count("Remove the hours") == 4
 
     members = "Name,Member through\nRob Whose,2072-06-30\nRob Whose,2020-06-30\n"
     assert [row["until"] for row in terminal("memberships", members)["people"]] == ["2072-06-30"]
@@ -223,6 +234,14 @@ def check_whose_rows(system):
     option = terminal("payments", paid)["questions"][0]["answer"].split()
     assert terminal("payments", paid, *option[:2])["imported"]
     sees(cora.get(file.path), "$1.23 for the registration fee", "$4.56 for the registration fee")
+    sees(trial("payments", paid.replace("4.56", "-4.56")), "still counts").follow("Take the payment back").named("button", "Take it out")
+    sees(cora.get(file.path.replace("/enter", "/do/payment")).submit("Save", kind="FEE_PROCESSING", amountMinor="4.56"), "$4.56, paid on", status=422)
+    for form, typed in (("Training", {"topic": "TRAINING_IMH", "completedOn": str(day)}),
+                        ("Reflective supervision", {"name": "Rob Whose", "fromOn": "2025-01-06", "untilOn": str(day)})):
+        sees(cora.get(file.path).follow(form).submit("Save", hoursHundredths="6.25", **typed))
+        asked = sees(cora.get(file.path).follow(form).submit("Save", hoursHundredths="6.25", **typed), f"{form}, 6.25 hours", status=422)
+        sees(as_another(asked))
+    assert cora.get(file.path).text.count("6.25 hours") >= 4
 
 
 def check_many(system):

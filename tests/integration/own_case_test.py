@@ -305,8 +305,7 @@ def a_sole_coordinator_renews_like_anyone(office):
     sees(office.robin.post(f"{path}/link"), OWN, status=403)
     page = Member(types.SimpleNamespace(port=office.system.port)).get(office.link(name))
     days = {"from": f"{office.year}-02-01", "until": f"{office.year}-09-01"}
-    for topic, amount in ("Training", "14"), ("diversity", "1"):
-        page.follow("Add hours").submit("Save", topic=topic, amount=amount, **days)
+    page.follow("Add hours").submit("Save", topic="diversity", amount="15", **days)
     boxes = {box.attributes["name"]: box.attributes["value"] for box in page.all("input") if box.attributes["name"] != "supervises"}
     sees(page.submit("Send my renewal", **boxes), "nothing more to fill in")
     office.system.wait_quiet()
@@ -315,6 +314,8 @@ def a_sole_coordinator_renews_like_anyone(office):
     assert "stand-in" not in office.get("/today").text
     page = sees(val.get(f"/staff/{ASSOCIATION}/today"), f"The renewal of {name} waits for you").follow("The renewal of")
     page.follow("Enter a membership").submit("Save", until=office.due)
+    for status in 200, 422:  # the second may be the first again
+        sees(val.get(path).follow("Enter a payment").submit("Save", amount="5"), "$5", status=status)
     sees(val.get(path).follow("Waive: Fee").submit("Waive it", reason="Hardship"), "Up to date", "Hardship")
 
 

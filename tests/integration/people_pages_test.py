@@ -132,7 +132,8 @@ def check_renewal_by_hand(office):
     payment, old_tab = page.follow("Enter a payment"), page.follow("Enter a payment")
     for _ in range(2):
         sees(payment.submit("Save"), "$25 paid")
-    sees(old_tab.submit("Save"), "Entered a payment", status=422)
+    sees(old_tab.submit("Save", amount="10"), "Entered a payment", status=422)
+    sees(office.person(AVERY).follow("Enter a payment").submit("Save", amount="25"), "may be on record already", "$25, paid on", status=422)
     sees(page.follow("Enter a membership").submit("Save", until=office.due), "Through December 31")
     sees(page.follow("Enter a renewal").submit("Save", ethics="yes", statement="yes"), "Something missing", "0 of 15 hours")
     page.follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{office.year}-03-02")
@@ -155,8 +156,13 @@ def check_own_renewal(office):
         kept = sees(hours.submit("Save", **supervision | wrong), said, status=422).fields("Save")
         assert all(kept[name] == [value] for name, value in (supervision | wrong).items()), kept
     sees(sees(hours.submit("Save", topic="Training", amount="2", **days), "2 of 15").submit("Remove"), "removed")
-    for topic, amount in ("Training", "14"), ("Training", "14"), ("diversity", "1"):
-        sees(hours.submit("Save", topic=topic, amount=amount, **days))
+    for _ in range(2):
+        sees(hours.submit("Save", topic="Training", amount="7", **days), "7 of 15")
+    for topic, amount in ("Training", "7"), ("diversity", "1"):
+        asked = sees(page.follow("Add hours").submit("Save", topic=topic, amount=amount, **days), "already have hours", "Training, 7 hours", status=422)
+        for _ in range(2):
+            counted = sees(asked.submit("Save", topic=topic, another=all_boxes(asked)["another"]))
+    assert counted.text.count("Remove") == 3, counted.text
     hours.submit("Save", **supervision, supervisor="placeholder rowan")
     office.system.wait_quiet()
     page = sees(page.member.get(link), "15 of 15", "12 of 12", MENTOR)

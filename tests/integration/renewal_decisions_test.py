@@ -170,7 +170,8 @@ def check_late_check(office):
     sees(form.submit("Save"), f"must be dated by January 31, {office.year + 1}", status=422)
     sees(form.submit("Save", fee="reinstatement"), "cannot be paid here", status=422)
     page = sees(form.submit("Save", amount="25", on=f"{office.year + 1}-01-20"), f"$25 Renewal due December 31, {office.year}")
-    page = page.follow("Enter a payment").submit("Save", on=f"{office.year + 1}-01-21")
+    page = sees(page.follow("Enter a payment").submit("Save", on=f"{office.year + 1}-01-21"), "$25, paid on January 20", status=422)
+    page = page.submit("Save", another=[box.attributes["value"] for box in page.all("input") if box.attributes["name"] == "another"])
     sees(page, f"$25 Late fee for the renewal due December 31, {office.year}")
 
 

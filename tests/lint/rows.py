@@ -24,8 +24,8 @@ JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "era
 ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_revoke", "fees_set", "fees_withdrawn", "paying_set"}
 # Names that the pages of applications read of a form, not of a view.
 OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", "is_reason", "is_text", "is_words"}
-# Names that the pages of people read of a search, of a joined record's pointer, and of their own list of acts.
-NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "joinedTo", "data", "message"}
+# Names that the pages of people read of a search, of a joined record's pointer, of import_ask_alike, and of their own list of acts.
+NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "joinedTo", "data", "message", "alike", "answer"}
 # The name in a call that reads a member.
 READING = r'\b(?:wf_\w+_in|json_object_get|files_is|files_find|people_int)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'
 # Views whose members become sentences before they are in a person's copy.

@@ -1,7 +1,7 @@
 /* links: wf_import */
 /* Random lists of every kind, in the forms that people and programs give them.  Each row is made from facts.  A row
  * that is ready must have exactly those facts, one that does not count is never ready, and one in a form that we
- * promise to read needs no question.  ENDORSE_SEED gives other lists. */
+ * promise to read needs no question.  A row with a note is ready only after one answer for its column.  ENDORSE_SEED gives other lists. */
 #include "import_list.h"
 
 #include <check.h>
@@ -44,7 +44,7 @@ struct line {
     enum import_standing standing;
     enum import_purpose purpose;
     enum import_topic topic;
-    bool is_void, is_unclear;
+    bool is_void, is_unclear, has_note;
     const char *cells[COLUMNS_MAX];
     size_t width;
 };
@@ -85,6 +85,19 @@ static const char *day_cell(const struct style *style, struct line *line, wf_dat
     }
 }
 
+/* No list of words could tell which of these matter. */
+static const char *any_note(struct line *line)
+{
+    line->has_note = true;
+    return SAY("%s %s", PICK("prefers", "went to", "bank sent back", "keep off", "ask"),
+               PICK("mornings", "Ohio", "no. 1204", "the website", "Robin"));
+}
+
+static const char *noted(struct line *line, const char *cell)
+{
+    return roll(25) ? cell : SAY("%s (%s)", cell, any_note(line));
+}
+
 static void put_person(const struct style *style, struct line *line, int place)
 {
     const char *first = PICK("Avery", "Mary Ann", "José", "Ed", "JoAnn", "MJ");
@@ -94,9 +107,9 @@ static void put_person(const struct style *style, struct line *line, int place)
     line->email = SAY("p%d@home.example", place);
     if (style->names == 2)
         put(line, first);
-    put(line, style->names == 0   ? line->name
-              : style->names == 1 ? SAY("%s, %s%s", last, first, letters)
-                                  : SAY("%s%s", last, letters));
+    put(line, noted(line, style->names == 0   ? line->name
+                          : style->names == 1 ? SAY("%s, %s%s", last, first, letters)
+                                              : SAY("%s%s", last, letters)));
     put(line, roll(5) ? line->email : SAY("%s <%s>", first, line->email));
 }
 
@@ -170,22 +183,28 @@ static void put_membership(const struct style *style, struct line *line)
 /* 3:30 in UTC is the evening before in Massachusetts, in summer and in winter. */
 static void put_payment(const struct style *style, struct line *line)
 {
-    static const char *const purposes[] = {"", "2026 Endorsement Renewal", "Late fee",
-                                           "Reinstatement", "Application fee"};
+    static const char *const purposes[] = {"",
+                                           "2026 Endorsement Renewal",
+                                           "Late fee",
+                                           "Reinstatement",
+                                           "Application fee",
+                                           "Registration fee",
+                                           "Processing fee"};
     int flaw = roll(14);
     line->on = line->until = TODAY - 2 - roll(300);
     line->hundredths = 100 * (10 + roll(90)) + 50 * roll(2);
-    line->purpose = (enum import_purpose)roll(5);
+    line->purpose = (enum import_purpose)roll(7);
     line->is_void = flaw < 4 || (flaw == 4 && style->has_status);
     put(line, style->has_zone ? SAY("%s %s", day_cell(style, line, line->on + 1),
                                     PICK("03:30:00", "3:30 AM", "11:30 +08:00"))
                               : day_cell(style, line, line->on));
     line->is_unclear |= style->has_zone && style->days < 2;
-    put(line, SAY("%s%s%d.%02d", flaw == 0 ? "-" : "", PICK("", "$", "USD "),
-                  line->hundredths / 100, line->hundredths % 100));
+    put(line, noted(line, SAY("%s%s%d.%02d", flaw == 0 ? "-" : "", PICK("", "$", "USD "),
+                              line->hundredths / 100, line->hundredths % 100)));
     put(line, flaw == 1 ? PICK("5.00", "yes", "100") : PICK("", "0.00"));
     put(line, flaw == 2 ? PICK("MXN", "eur", "€") : PICK("USD", "usd"));
-    put(line, flaw == 3 ? PICK("Conference ticket", "Membership renewal", "Thanks!")
+    put(line, flaw == 3 ? PICK("Conference ticket", "Membership renewal", "Thanks!",
+                               "Renewal for Kim Other")
                         : purposes[line->purpose]);
     if (style->has_status)
         put(line, flaw == 4 ? PICK("Failed", "Denied", "Pending", "Held", "No")
@@ -221,7 +240,8 @@ static void put_others(struct line *line)
     put(line, "1984-03-22");
     put(line, "Bright Start Clinic");
     put(line, is_flagged ? PICK("Duplicate of above", "canceled by phone")
-                         : PICK("", "", "prefers mornings"));
+              : roll(3)  ? ""
+                         : any_note(line));
 }
 
 static void put_headings(struct style *style)
@@ -312,12 +332,28 @@ static bool is_right(const struct import_row *row, const struct line *line, enum
            row->topic == line->topic;
 }
 
-/* Returns how many rows are ready. */
-static unsigned check_list(const struct style *style, const struct line *lines, const GString *file)
+/* Says of the first note in each column that none there matters. */
+static void answer_notes(const struct import_list *list, GPtrArray *readings)
 {
+    g_autoptr(GHashTable) columns = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < list->questions->len; i++) {
+        const struct import_question *one =
+            &g_array_index(list->questions, struct import_question, i);
+        if (strcmp(one->code, "note-unclear") == 0 &&
+            g_hash_table_add(columns, g_strndup(one->about, strcspn(one->about, ":"))))
+            g_ptr_array_add(readings, g_strconcat(one->about, "=import-all", NULL));
+    }
+}
+
+/* Returns how many rows are ready, and adds the answers about notes if there are none yet. */
+static unsigned check_list(const struct style *style, const struct line *lines, const GString *file,
+                           GPtrArray *readings)
+{
+    bool is_answered = readings->len > 0;
     struct import_answers answers = {.kind = style->kind,
                                      .today = TODAY,
                                      .book = book,
+                                     .readings = readings,
                                      .policy = wf_policy_association(book, "MassAIMH")};
     struct wf_table *table = NULL;
     struct import_list list;
@@ -334,8 +370,9 @@ static unsigned check_list(const struct style *style, const struct line *lines, 
             const struct import_row *row = import_row_at(&list, at);
             bool is_ready = !row->questions && !row->is_left_out;
             taken += is_ready;
-            if (is_ready ? !is_right(row, line, style->kind, place)
-                         : !line->is_void && (row->is_left_out || !line->is_unclear))
+            bool waits = line->has_note && !is_answered;
+            if (is_ready ? waits || !is_right(row, line, style->kind, place)
+                         : !line->is_void && (row->is_left_out || !(line->is_unclear || waits)))
                 ck_abort_msg("row %u, %s, is %s %s\n%s", line->number, row->name,
                              is_ready ? "wrong" : "not ready", row->why, file->str);
         }
@@ -349,6 +386,8 @@ static unsigned check_list(const struct style *style, const struct line *lines, 
     for (size_t i = style->headings.width - 4; i < style->headings.width; i++)
         ck_assert_msg(strstr(remarks->str, style->headings.cells[i]), "%s is not named",
                       style->headings.cells[i]);
+    if (!is_answered)
+        answer_notes(&list, readings);
     import_list_free(&list);
     wf_table_free(&table);
     return ready;
@@ -371,7 +410,9 @@ START_TEST(each_row_is_right_or_asked_about)
         style.has_status = roll(2);
         style.has_zone = roll(2);
         g_autoptr(GString) file = make_list(&style, lines);
-        ready += check_list(&style, lines, file);
+        g_autoptr(GPtrArray) readings = g_ptr_array_new_with_free_func(g_free);
+        unsigned unasked = check_list(&style, lines, file, readings);
+        ready += readings->len ? check_list(&style, lines, file, readings) : unasked;
         g_string_chunk_clear(texts);
     }
     ck_assert_uint_gt(ready, LISTS * ROWS / 2);

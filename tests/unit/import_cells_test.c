@@ -24,7 +24,8 @@ static void add_day(GString *said, const char *before, wf_date day)
 static void add_row(GString *said, const struct import_row *row, enum import_kind kind)
 {
     static const char *const standings[] = {"", "lapsed", "inactive", "emeritus"};
-    static const char *const purposes[] = {"", "renewal", "late", "reinstatement", "application"};
+    static const char *const purposes[] = {
+        "", "renewal", "late", "reinstatement", "application", "registration", "processing"};
     const char *parts[] = {row->name,
                            row->email,
                            row->given_id,
@@ -91,6 +92,8 @@ static GString *read_list(enum import_kind kind, const char *csv, const char *re
 #define DAYS ",2019-05-20,2026-12-31"
 #define READ " 2019-05-20 2026-12-31"
 #define PAYMENTS "Name,Date,Amount"
+#define PAID ",2026-12-01,25"
+#define TAKEN " 2026-12-01 2500"
 
 static const struct {
     enum import_kind kind;
@@ -229,8 +232,50 @@ static const struct {
      "2 - This payment is for \"Fall conference\"*"},
     {IMPORT_PAYMENTS, PAYMENTS ",Memo,Notes\nB,2026-12-01,25,Renewal,conference ticket", NULL,
      "2 ? Notes: conference ticket*"},
-    {IMPORT_PAYMENTS, PAYMENTS "\nB,2026-12-01,-25", NULL,
-     "2 - * # Row 2: A refund takes back no payment*"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",For\nB" PAID ",Processing fee\nC" PAID ",Application registration fee\nD" PAID
+              ",Conference registration\nE" PAID ",Renewal processing fee",
+     NULL,
+     "2 B processing" TAKEN "; 3 C registration" TAKEN
+     "; 4 - This payment is for*; 5 ? For: Renewal processing fee"},
+    {IMPORT_PAYMENTS, PAYMENTS ",For\nB" PAID ",pending",
+     "For: pending=late|status For: pending=import", "2 B late" TAKEN},
+    /* Whose payment it is */
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",For,Note\nAda Mock" PAID ",Renewal for Ben Mock,\nAda Mock" PAID
+              ",,cy sample's renewal\nAda Mock" PAID ",Renewal - Di Sample,\nAda Mock" PAID
+              ",MassAIMH IFS renewal 2027 for Ada Mock,Renewal\nAda Mock" PAID ",Renewal,for Eve",
+     "Note=import-all|For=import-all",
+     "2 ? whose For: Renewal for Ben Mock; 3 ? whose Note: cy sample's renewal; 4 ? whose For: "
+     "Renewal - Di Sample; 5 Ada Mock renewal" TAKEN "; 6 ? whose Note: for Eve # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",For,Email\nAda Mock" PAID ",Renewal for Ben Mock,a@x.example\nAda Mock" PAID
+              ",Late fee for Cy,a@x.example\n" PAID ",Renewal for Di Mock,a@x.example",
+     "whose For: Renewal for Ben Mock=named|whose For: Late fee for Cy=payer",
+     "2 Ben Mock renewal" TAKEN "; 3 Ada Mock a@x.example late" TAKEN
+     "; 4 Di Mock a@x.example renewal" TAKEN},
+    /* Notes */
+    {0,
+     HEAD ",Notes\nB,IFS" DAYS ",went to Ohio\nC (on sabbatical),IFS" DAYS
+          "\nAda (Addie) Mock,IFS" DAYS ",n/a\nE,IFS" DAYS ",,ask Robin\nF - call first,IFS" DAYS,
+     NULL,
+     "2 ? Notes: went to Ohio; 3 ? Name: (on sabbatical); 4 Ada (Addie) Mock IFS" READ
+     "; 5 ? column F: ask Robin; 6 ? Name: call first # *"},
+    {0,
+     HEAD ",Notes\nB,IFS" DAYS ",likes tea\nC,IFS" DAYS ",went to Ohio\nD,IFS" DAYS
+          ",RIP\nE,IFS" DAYS ",in Iowa\n\"Mock (she/her), Fay\",IFS" DAYS,
+     "Notes: likes tea=import-all|Notes: went to Ohio=lapsed|Name: (she/her)=import",
+     "2 B IFS" READ "; 3 C IFS lapsed" READ "; 4 ? Notes: RIP; 5 E IFS" READ "; 6 Fay Mock IFS" READ
+     " # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",For\nB" PAID " (cash),\nC" PAID " (rest to come),\nD" PAID " (bounced),\nE" PAID
+              ",Renewal first half",
+     "Amount: (cash)=import",
+     "2 B" TAKEN
+     "; 3 ? Amount: (rest to come); 4 ? Amount: # (bounced); 5 ? For: Renewal first half"},
+    {IMPORT_HOURS,
+     "Name,Kind,Date,Hours\nB,Training (slept),2026-12-01,1\nC,RSC (group),2026-12-01,1 (of 3)",
+     NULL, "2 ? Kind: (slept); 3 ? Hours: (of #)"},
     {0, HEAD ",Notes\nB,IFS" DAYS ",RIP\nC,IFS" DAYS ",DO NOT LIST on website", NULL,
      "2 ? Notes: RIP; 3 ? Notes: DO NOT LIST*"},
     {IMPORT_HOURS,

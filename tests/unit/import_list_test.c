@@ -295,10 +295,12 @@ START_TEST(every_way_of_saving_gives_the_same_people)
         "Noël Exemplar 1 1 2014-05-03 2026-12-31; Blake Sample 2 1 2019-11-20 2027-12-31; "
         "Casey Mockup 5 1 2016-01-15 2026-12-31; ";
     DIR *folder = opendir(WF_SOURCE_DIR "/tests/unit/lists");
+    g_autoptr(GPtrArray) readings = g_ptr_array_new_with_free_func(g_free);
     int read = 0;
+    g_ptr_array_add(readings, g_strdup("Remarks=import-all")); /* extra-column has notes */
     ck_assert_ptr_nonnull(folder);
     for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
-        struct import_answers answers = {.today = TODAY};
+        struct import_answers answers = {.today = TODAY, .readings = readings};
         struct import_list list;
         struct wf_table *table = NULL;
         struct wf_error error = {0};

@@ -1,8 +1,6 @@
 /* links: wf_import */
 /* Whose a row is and what it brings, given what the owners answer.  Only an exact match goes through unasked. */
-#include "import_ask.h"
-
-#include "wf_member.h"
+#include "import_entries.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -116,6 +114,8 @@ static const struct test {
      .row.purpose = IMPORT_FOR_RENEWAL},
     {"for an application that is not there", PAYMENT,
      "- has no open application here that asks for a fee", .row.purpose = IMPORT_FOR_APPLICATION},
+    {"a fee of an application by its name, whatever the amount", PAYMENT,
+     "A1 application.fee.paid 1", .entries = OWES, .row.purpose = IMPORT_FOR_REGISTRATION},
     {"someone lapsed pays", PAYMENT, "? which-fee reinstatement skip", .payments = RETURNS("")},
     {"whose way back is an application", PAYMENT,
      "- not active, and a reinstatement takes an application, so please enter that first",
@@ -161,6 +161,8 @@ static void say_row(GString *said, const struct import_list *list, const struct 
 {
     if (row->is_left_out) {
         g_string_append_printf(said, "- %s", row->why);
+        if (row->whose.way_back)
+            g_string_append_printf(said, " %s", row->whose.way_back);
     } else if (row->questions) {
         g_auto(GStrv) choices = g_strsplit(row->whose.choices ? row->whose.choices : "", "\n", 0);
         g_string_append_printf(
@@ -263,12 +265,76 @@ START_TEST(only_the_same_file_or_the_same_title_is_surely_on_record)
 }
 END_TEST
 
+/* The first file is imported, and a later one says that money went back. */
+START_TEST(a_refund_names_the_payment_that_still_counts)
+{
+#define HEAD "Name,Amount,Date,Transaction ID,Status,Reference Txn ID\n"
+#define SURE                                                                                       \
+    "*The payment of $25 from December 10, 2026 is on record for Ana Sample, and it still "        \
+    "counts.*"
+#define LIKELY "*This may be about the payment of $25 from December 10, 2026 *still counts.*"
+    static const struct {
+        const char *row, *more, *outcome;
+    } later[] = {{"Ana Sample,-25,2026-12-15,T2,Completed,T1", "",
+                  SURE "their page. /people/p1/undo-payment?entry=list-*"},
+                 {"Ana Sample,25,2026-12-10,T1,Refunded,", "", SURE},
+                 {"Ana Sample,25,2026-12-10,T1,Failed,", "", SURE},
+                 {"Ana Sample,25,2026-12-10,T2,Failed,", "", "*\"Failed\"."},
+                 {"Ana Sample,25,2026-12-11,,Bounced,", "", LIKELY},
+                 {"Ana Sample,(10.00),2026-12-15,,Paid,", "", LIKELY "only a part*"},
+                 {"Ana Sample,-25,2026-12-15,,Paid,", ",'application':'A1'",
+                  LIKELY "/applications/A1/do/drop-fee?item=list-*"},
+                 {"Ana Sample,-25,2026-12-15,,Paid,", ",'refunded':2500", "*and so is its refund."},
+                 {"Ana Sample,-25,2026-12-01,,Paid,", "", "*We found no such payment*"},
+                 {"Anna Sample,-25,2026-12-15,,Paid,", "", "*We found no such payment*"}};
+    char entry[WF_ID_MAX + 1], other[WF_ID_MAX + 1];
+    g_free(
+        judged(&(struct test){"", IMPORT_PAYMENTS, .csv = HEAD "Ana Sample,25,2026-12-10,T1,Paid,"},
+               entry));
+    for (size_t i = 0; i < G_N_ELEMENTS(later); i++) {
+        g_autofree char *csv = g_strconcat(HEAD, later[i].row, NULL);
+        g_autofree char *payments = g_strdup_printf(
+            "{'alike':[{'id':'%s','on':20797,'amount':2500%s}]}", entry, later[i].more);
+        g_autofree char *said =
+            judged(&(struct test){"", IMPORT_PAYMENTS, csv, .payments = payments}, other);
+        ck_assert_msg(g_pattern_match_simple(later[i].outcome, said), "%zu: %s", i, said);
+    }
+}
+END_TEST
+
+/* Returns the answer that a form's payment of December 10 needs, or "". */
+static char *answer_needed(const char *payments, const char *id)
+{
+    struct test test = {.payments = payments};
+    struct import_row row = {.id = "p1", .on = 20797, .until = 20797, .hundredths = 2500};
+    (void)g_strlcpy(row.whose.entry, id, sizeof row.whose.entry);
+    lent = json_array();
+    json_auto_t *found = import_ask_alike(&(struct import_source){.ask = ask, .context = &test},
+                                          IMPORT_PAYMENTS, &row);
+    json_decref(lent);
+    ck_assert(found && import_is_another(found, wf_text_in(found, "answer")));
+    return g_strdup(import_is_another(found, "") ? "" : wf_text_in(found, "answer"));
+}
+
+START_TEST(a_form_is_asked_about_unless_it_is_the_one_on_record)
+{
+#define ONE "{'id':'x','on':20790}"
+    g_autofree char *one = answer_needed("{'alike':[" ONE "]}", "f"),
+                    *two = answer_needed("{'alike':[" ONE ",{'id':'y','on':20797}]}", "f"),
+                    *resent = answer_needed("{'alike':[" ONE ",{'id':'y','on':20797}]}", "y"),
+                    *old = answer_needed("{'alike':[{'id':'x','on':20400}]}", "f");
+    ck_assert(*one && *two && strcmp(one, two) != 0 && !*resent && !*old);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("import_whose");
     TCase *tcase = tcase_create("all");
     tcase_add_loop_test(tcase, a_row_is_right_or_asked_about, 0, G_N_ELEMENTS(tests));
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
+    tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
+    tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);
     suite_add_tcase(suite, tcase);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -77,7 +77,7 @@ static void judge_address(struct import_reading *reading, struct import_row *row
                         : row->name; /* other letters would make another ID */
         return;
     }
-    const char *answer = import_row_answer(reading->answers->sharings, row->number);
+    const char *answer = import_indexed_answer(reading->sharings, row->number);
     if (reading->answers->shared == IMPORT_SHARED_TWO || g_strcmp0(answer, "two") == 0)
         return;
     if (reading->answers->shared == IMPORT_SHARED_ONE || g_strcmp0(answer, "one") == 0)

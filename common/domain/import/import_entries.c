@@ -1,5 +1,5 @@
 /* Memberships, payments, and hours, compared with what their person has on record. */
-#include "import_ask.h"
+#include "import_entries.h"
 
 #include "wf_category_names.h"
 #include "wf_labels.h"
@@ -14,23 +14,23 @@
 
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
-enum { NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
 enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200 };
 
 struct comparing {
     const struct import_source *source;
     const struct import_answers *answers;
     struct import_list *list;
-    GPtrArray *rows; /* those that are compared */
-    json_t *people;  /* intake's answer for each */
-    json_t *own;     /* "<person> <ID>" of every entry that this list makes */
-    json_t *paid;    /* the fees of applications that an earlier row pays */
+    GPtrArray *rows;              /* those that are compared */
+    json_t *people;               /* intake's answer for each */
+    json_t *own;                  /* "<person> <ID>" of every entry that this list makes */
+    json_t *paid;                 /* the fees of applications that an earlier row pays */
+    GHashTable *on_record, *fees; /* those answers */
     bool skips_all;
 };
 
 /* ---- words ---- */
 
-static const char *locale_of(const struct import_source *source)
+const char *import_locale(const struct import_source *source)
 {
     return source->policy ? source->policy->locale : "en-US";
 }
@@ -38,15 +38,16 @@ static const char *locale_of(const struct import_source *source)
 static const char *day(const struct comparing *at, int64_t date)
 {
     return g_string_chunk_insert_const(at->list->texts,
-                                       wf_day(locale_of(at->source), (wf_date)date));
+                                       wf_day(import_locale(at->source), (wf_date)date));
 }
 
 static const char *amount(const struct comparing *at, int64_t hundredths)
 {
     return g_string_chunk_insert_const(
-        at->list->texts, at->answers->kind == IMPORT_HOURS
-                             ? wf_hundredths(hundredths, "hour", "hours")
-                             : wf_money(locale_of(at->source), at->source->currency, hundredths));
+        at->list->texts,
+        at->answers->kind == IMPORT_HOURS
+            ? wf_hundredths(hundredths, "hour", "hours")
+            : wf_money(import_locale(at->source), at->source->currency, hundredths));
 }
 
 /* ---- a row that may be on record ---- */
@@ -54,7 +55,7 @@ static const char *amount(const struct comparing *at, int64_t hundredths)
 /* True if the row is to come in.  Otherwise it is left out, or has the question. */
 static bool is_said_to_count(const struct comparing *at, struct import_row *row, const char *text)
 {
-    const char *answer = import_row_answer(at->answers->on_record, row->number);
+    const char *answer = import_indexed_answer(at->on_record, row->number);
     bool is_membership = at->answers->kind == IMPORT_MEMBERSHIPS;
     if (g_strcmp0(answer, "take") == 0)
         return true;
@@ -186,6 +187,24 @@ static char *digest_of(const struct wf_table *table)
     return g_strdup(g_checksum_get_string(sum));
 }
 
+static char *facts_of(const struct import_row *row)
+{
+    g_autofree char *title = g_utf8_casefold(row->title, -1);
+    return g_strdup_printf("%d %d %d %d %s", (int)row->on, (int)row->until, (int)row->topic,
+                           (int)row->hundredths, title);
+}
+
+void import_name_entry(struct import_row *row, const char *file, int place)
+{
+    char on[WF_DATE_TEXT];
+    g_autofree char *facts = facts_of(row),
+                    *text = g_strdup_printf("%s\n%s %d", facts, file, place),
+                    *mark = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
+    wf_date_format(row->on, on);
+    (void)g_snprintf(row->whose.entry, sizeof row->whose.entry, "list-%s-%.*s", on, MARK_DIGITS,
+                     mark);
+}
+
 /* A title or a reference makes a row the same in whichever file it comes.  Without one, only its place in this very
  * file does, and the same facts in another file are a question.  Sets `same_as` where a row before says the same. */
 static void name_entries(const struct comparing *at)
@@ -194,25 +213,80 @@ static void name_entries(const struct comparing *at)
     json_auto_t *seen = json_object(), *first = json_object();
     for (guint i = 0; i < at->rows->len; i++) {
         struct import_row *row = at->rows->pdata[i];
-        char on[WF_DATE_TEXT];
-        g_autofree char *title = g_utf8_casefold(row->title, -1);
-        g_autofree char *facts = g_strdup_printf("%d %d %d %d %s", (int)row->on, (int)row->until,
-                                                 (int)row->topic, (int)row->hundredths, title);
-        g_autofree char *key = g_strconcat(row->id, " ", facts, NULL);
+        g_autofree char *facts = facts_of(row), *key = g_strconcat(row->id, " ", facts, NULL);
         int64_t before = wf_number_in(seen, key);
         wf_put_number(seen, key, before + 1);
         row->same_as = (unsigned)wf_number_in(first, key);
         if (!before)
             wf_put_number(first, key, row->number);
-        g_autofree char *text = g_strdup_printf("%s\n%s %d", facts, title[0] ? "" : file,
-                                                title[0] ? (int)before : (int)row->place);
-        g_autofree char *mark = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
-        wf_date_format(row->on, on);
-        (void)g_snprintf(row->whose.entry, sizeof row->whose.entry, "list-%s-%.*s", on, MARK_DIGITS,
-                         mark);
+        import_name_entry(row, row->title[0] ? "" : file,
+                          row->title[0] ? (int)before : (int)row->place);
         g_autofree char *own = g_strconcat(row->id, " ", row->whose.entry, NULL);
         wf_put_flag(at->own, own, true);
     }
+}
+
+/* ---- what is alike: one rule for the rows of lists and for forms ---- */
+
+static json_t *entry_asked(enum import_kind kind, const struct import_row *row)
+{
+    int32_t days = kind == IMPORT_PAYMENTS ? IMPORT_NEAR_DAYS : 0;
+    return json_pack("{s:s s:i s:i s:i s:s s:b s:s*}", "person", row->id, "on", row->on - days,
+                     "until", row->until + days, "amount", row->hundredths, "provider",
+                     row->provider_id, "isSupervision", row->topic >= IMPORT_SUPERVISION,
+                     "application", row->whose.application);
+}
+
+bool import_ask_entries(const struct import_source *source, enum import_kind kind, json_t *asked,
+                        json_t **people, json_t **standings)
+{
+    const char *of = kind == IMPORT_PAYMENTS ? "payments"
+                     : kind == IMPORT_HOURS  ? "hours"
+                                             : "memberships";
+    *people = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
+                              json_pack("{s:O s:s}", "rows", asked, "of", of));
+    *standings =
+        import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "payments",
+                        json_pack("{s:O*}", "rows", kind == IMPORT_PAYMENTS ? asked : NULL));
+    return *people && *standings;
+}
+
+json_t *import_both_alike(const json_t *found, const json_t *standing)
+{
+    json_t *alike = json_array();
+    (void)json_array_extend(alike, json_object_get(found, "alike"));
+    (void)json_array_extend(alike, json_object_get(standing, "alike"));
+    return alike;
+}
+
+/* The owners have compared the amount of a payment, and the days of hours. */
+static bool is_near(enum import_kind kind, const struct import_row *row, const json_t *one)
+{
+    return kind == IMPORT_HOURS || ABS(wf_number_in(one, "on") - row->on) <= IMPORT_NEAR_DAYS;
+}
+
+json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
+                         const struct import_row *row)
+{
+    json_auto_t *asked = json_pack("[o]", entry_asked(kind, row)), *people = NULL,
+                *standings = NULL, *near = json_array();
+    if (!import_ask_entries(source, kind, asked, &people, &standings))
+        return NULL;
+    json_auto_t *alike = import_both_alike(json_array_get(people, 0), json_array_get(standings, 0));
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    for (size_t i = 0; i < json_array_size(alike); i++) {
+        json_t *one = json_array_get(alike, i);
+        const char *id = wf_text_in(one, "id");
+        if (strcmp(id, row->whose.entry) == 0 || wf_flag_in(one, "isSameProvider"))
+            return json_object();
+        if (!is_near(kind, row, one))
+            continue;
+        (void)json_array_append(near, one);
+        g_checksum_update(sum, (const guchar *)id, (gssize)strlen(id) + 1);
+    }
+    return json_array_size(near) == 0 ? json_object()
+                                      : json_pack("{s:O s:s#}", "alike", near, "answer",
+                                                  g_checksum_get_string(sum), (int)MARK_DIGITS);
 }
 
 /* What another row of this list stands for is no reason to ask.  True if the row is to come in. */
@@ -222,13 +296,11 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
     for (size_t i = 0; i < json_array_size(alike); i++) {
         const json_t *one = json_array_get(alike, i);
         g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
-        int64_t on = wf_number_in(one, "on");
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
             import_leave_out(row, TEXT_OUT_HERE);
         else if (wf_flag_in(one, "isSameProvider"))
             import_leave_out(row, TEXT_OUT_SUPERVISED);
-        else if (!json_object_get(at->own, key) &&
-                 (at->answers->kind == IMPORT_HOURS || ABS(on - row->on) <= NEAR_DAYS))
+        else if (!json_object_get(at->own, key) && is_near(at->answers->kind, row, one))
             other = one;
     }
     if (row->is_left_out || (!other && !row->same_as))
@@ -301,6 +373,15 @@ static const json_t *payable(const struct import_row *row, const json_t *standin
     return NULL;
 }
 
+/* The fee of an application that the row's purpose names, or 0. */
+static int named_fee(const struct import_row *row)
+{
+    static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
+                                [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
+                                [IMPORT_FOR_PROCESSING] = FEE(PROCESSING)};
+    return kinds[row->purpose];
+}
+
 /* A new array of the fees that the row may be for.  Where a reinstatement takes an application, its fee counts only
  * there, and *lacks_application says that this is all that the row could have been for. */
 static json_t *fees_of(const struct import_row *row, const json_t *open, const json_t *standing,
@@ -311,7 +392,7 @@ static json_t *fees_of(const struct import_row *row, const json_t *open, const j
     bool is_unsaid = row->purpose == IMPORT_FOR_UNSAID, can_renew = payable(row, standing, false);
     for (size_t i = 0; i < json_array_size(open); i++) {
         json_t *fee = json_array_get(open, i);
-        if (row->purpose == IMPORT_FOR_APPLICATION ||
+        if (row->purpose == IMPORT_FOR_APPLICATION || wf_number_in(fee, "kind") == named_fee(row) ||
             (row->purpose == IMPORT_FOR_REINSTATEMENT && wf_flag_in(fee, "isReturn")) ||
             (is_unsaid && (wf_number_in(fee, "owed") > 0 || !can_renew)))
             (void)json_array_append(fees, fee);
@@ -320,12 +401,13 @@ static json_t *fees_of(const struct import_row *row, const json_t *open, const j
     if (row->purpose == IMPORT_FOR_REINSTATEMENT || (is_unsaid && way_back && !can_renew))
         kind = FEE(REINSTATEMENT);
     *lacks_application = kind == FEE(REINSTATEMENT) && wf_flag_in(way_back, "isByApplication");
-    if (row->is_endorsed && row->purpose != IMPORT_FOR_APPLICATION && !*lacks_application)
+    if (row->is_endorsed && row->purpose < IMPORT_FOR_APPLICATION && !*lacks_application)
         (void)json_array_append_new(fees, json_pack("{s:i}", "kind", kind));
     return fees;
 }
 
-/* The answer, or else the only fee that the row can mean.  An application's is known by the amount that it owes. */
+/* The answer, or else the only fee that the row can mean.  An application's is known by its name, or by the amount
+ * that it owes. */
 static const json_t *fee_meant(const struct comparing *at, const struct import_row *row,
                                const json_t *fees, const char *answer)
 {
@@ -339,7 +421,9 @@ static const json_t *fee_meant(const struct comparing *at, const struct import_r
             return fee;
         if (is_standings && (is_guess || json_array_size(fees) > 1))
             count += 2;
-        if (is_standings || (wf_number_in(fee, "owed") == row->hundredths &&
+        bool is_named =
+            wf_number_in(fee, "kind") == named_fee(row) && wf_number_in(fee, "owed") > 0;
+        if (is_standings || ((is_named || wf_number_in(fee, "owed") == row->hundredths) &&
                              !json_object_get(at->paid, fee_value(at, fee)))) {
             meant = fee;
             count++;
@@ -371,14 +455,14 @@ static void ask_fee(const struct comparing *at, struct import_row *row, const js
 static void choose_fee(const struct comparing *at, struct import_row *row, const json_t *open,
                        const json_t *standing)
 {
-    const char *answer = import_row_answer(at->answers->fees, row->number);
+    const char *answer = import_indexed_answer(at->fees, row->number);
     bool lacks_application = false;
     json_auto_t *fees = fees_of(row, open, standing, &lacks_application);
     const json_t *fee = fee_meant(at, row, fees, answer);
     if (json_array_size(fees) == 0 && lacks_application) {
         import_leave_out(row, TEXT_OUT_RETURN_APPLICATION);
     } else if (json_array_size(fees) == 0) {
-        import_leave_out(row, row->purpose == IMPORT_FOR_APPLICATION ? TEXT_OUT_NO_APPLICATION
+        import_leave_out(row, row->purpose >= IMPORT_FOR_APPLICATION ? TEXT_OUT_NO_APPLICATION
                                                                      : TEXT_OUT_NOT_ENDORSED);
     } else if (g_strcmp0(answer, "skip") == 0) {
         import_leave_out(row, TEXT_OUT_ASKED);
@@ -400,9 +484,7 @@ static void compare_payment(const struct comparing *at, struct import_row *row, 
                             const json_t *standing)
 {
     const json_t *last = json_object_get(standing, "last");
-    json_auto_t *alike = json_array();
-    (void)json_array_extend(alike, json_object_get(found, "alike"));
-    (void)json_array_extend(alike, json_object_get(standing, "alike"));
+    json_auto_t *alike = import_both_alike(found, standing);
     if (last)
         row->whose.has = import_say(at->list, TEXT_HAS_PAYMENT,
                                     {"amount", amount(at, wf_number_in(last, "amount"))},
@@ -413,49 +495,28 @@ static void compare_payment(const struct comparing *at, struct import_row *row, 
 
 /* ---- the steps ---- */
 
-static json_t *entries_asked(const struct comparing *at)
-{
-    json_t *rows = json_array();
-    int32_t days = at->answers->kind == IMPORT_PAYMENTS ? NEAR_DAYS : 0;
-    for (guint i = 0; i < at->rows->len; i++) {
-        const struct import_row *row = at->rows->pdata[i];
-        (void)json_array_append_new(
-            rows, json_pack("{s:s s:i s:i s:i s:s s:b}", "person", row->id, "on", row->on - days,
-                            "until", row->until + days, "amount", row->hundredths, "provider",
-                            row->provider_id, "isSupervision", row->topic >= IMPORT_SUPERVISION));
-    }
-    return rows;
-}
-
 bool import_judge_entries(const struct import_source *source, const struct import_answers *answers,
                           struct import_list *list)
 {
     bool is_payments = answers->kind == IMPORT_PAYMENTS, is_hours = answers->kind == IMPORT_HOURS;
-    g_autoptr(GPtrArray) rows = import_ready_rows(list);
-    for (guint i = rows->len; answers->kind == IMPORT_ENDORSEMENTS && i-- > 0;) {
-        const struct import_row *row = rows->pdata[i];
-        if (!row->member_until && !row->phone[0] && !row->postal[0])
-            (void)g_ptr_array_remove_index(rows, i);
+    g_autoptr(GPtrArray) ready = import_ready_rows(list), rows = g_ptr_array_new();
+    json_auto_t *asked = json_array(), *people = NULL, *standings = NULL;
+    for (guint i = 0; i < ready->len; i++) {
+        struct import_row *row = ready->pdata[i];
+        if (answers->kind == IMPORT_ENDORSEMENTS && !row->member_until && !row->phone[0] &&
+            !row->postal[0])
+            continue;
+        g_ptr_array_add(rows, row);
+        (void)json_array_append_new(asked, entry_asked(answers->kind, row));
     }
-    json_auto_t *own = json_object(), *paid = json_object();
-    struct comparing at = {source,
-                           answers,
-                           list,
-                           rows,
-                           .own = own,
-                           .paid = paid,
-                           .skips_all = skips_all(answers->on_record)};
-    json_auto_t *asked = entries_asked(&at);
-    json_auto_t *people = at.people = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
-                                                      json_pack("{s:O s:s}", "rows", asked, "of",
-                                                                is_payments ? "payments"
-                                                                : is_hours  ? "hours"
-                                                                            : "memberships"));
-    json_auto_t *standings =
-        import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "payments",
-                        json_pack("{s:O*}", "rows", is_payments ? asked : NULL));
-    if (!people || !standings)
+    if (!import_ask_entries(source, answers->kind, asked, &people, &standings) ||
+        !import_judge_returns(source, list))
         return false;
+    json_auto_t *own = json_object(), *paid = json_object();
+    g_autoptr(GHashTable) on_record = import_answers_index(answers->on_record),
+                          fees = import_answers_index(answers->fees);
+    struct comparing at = {source, answers, list,      rows, people,
+                           own,    paid,    on_record, fees, skips_all(answers->on_record)};
     if (!is_payments && !is_hours) {
         compare_memberships(&at);
         compare_contacts(&at);
@@ -476,6 +537,26 @@ static int by_person(const void *left, const void *right)
 {
     const struct import_row *one = *(void *const *)left, *other = *(void *const *)right;
     return strcmp(one->id, other->id); /* GLib's sort is stable */
+}
+
+static void note_renewal(const struct import_source *source, const struct import_answers *answers,
+                         struct import_list *list, struct import_row *row, const json_t *found)
+{
+    const json_t *all = json_object_get(found, "endorsements");
+    wf_date due = (wf_date)wf_number_in(found, "due");
+    if (!due)
+        return;
+    g_autoptr(GString) renewal = g_string_new(wf_day(import_locale(source), due));
+    for (size_t i = 0, named = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        if (wf_number_in(one, "heldUntil") == due)
+            g_string_append_printf(renewal, "%s%s", named++ ? ", " : ": ",
+                                   import_title(source, answers, one));
+    }
+    import_add_note(
+        list, row,
+        import_say(list, row->whose.fee_kind == FEE(LATE) ? TEXT_PAYS_LATE : TEXT_PAYS_RENEWAL,
+                   {"renewal", renewal->str}));
 }
 
 bool import_judge_fees(const struct import_source *source, const struct import_answers *answers,
@@ -499,10 +580,12 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
     for (guint i = 0; all && i < paying->len; i++) {
         const char *text =
             g_string_chunk_insert_const(list->texts, wf_text_in(json_array_get(all, i), "text"));
-        if (wf_flag_in(json_array_get(all, i), "isTaken"))
-            import_add_note(list, paying->pdata[i], text);
-        else
+        if (!wf_flag_in(json_array_get(all, i), "isTaken")) {
             import_leave_out(paying->pdata[i], text[0] ? text : TEXT_OUT_HERE);
+            continue;
+        }
+        note_renewal(source, answers, list, paying->pdata[i], json_array_get(all, i));
+        import_add_note(list, paying->pdata[i], text);
     }
     return all != NULL;
 }

@@ -50,7 +50,7 @@ static void read_topic(const struct import_reading *reading, struct import_row *
 
 static void read_hours(const struct import_reading *reading, struct import_row *row)
 {
-    const char *text = import_cell(reading, row->place, IMPORT_AMOUNT);
+    const char *text = import_amount_cell(reading, row);
     g_autofree char *heading = import_words(import_heading(reading, IMPORT_AMOUNT));
     row->hundredths = import_duration(text, import_has_any(heading, "minutes|min|mins"));
     if (!row->hundredths)
@@ -88,11 +88,12 @@ void import_fact_read(struct import_reading *reading, struct import_row *row)
         read_membership(reading, row);
     else
         read_period(reading, row);
-    if (kind == IMPORT_PAYMENTS)
-        import_payment_read(reading, row);
     if (kind == IMPORT_HOURS)
         read_hours(reading, row);
-    import_status_read(reading, row);
+    if (kind == IMPORT_PAYMENTS)
+        import_payment_read(reading, row);
+    else
+        import_status_read(reading, row);
     if (!row->is_left_out)
         judge_repeat(reading, row);
     g_array_append_val(reading->list->rows, *row);

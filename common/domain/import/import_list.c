@@ -233,7 +233,7 @@ static void read_row(struct import_reading *reading, size_t at)
                              .title = "",
                              .provider = "",
                              .why = ""};
-    const char *addition = import_name_read(reading, &row);
+    reading->addition = import_name_read(reading, &row);
     if (take_other_row(reading, &row))
         return;
     import_contact_read(reading, &row);
@@ -245,7 +245,6 @@ static void read_row(struct import_reading *reading, size_t at)
         g_array_append_val(reading->list->rows, row);
         return;
     }
-    reading->addition = addition;
     import_name_judge(reading, &row);
     import_id_judge(reading, &row);
     if (is_endorsed)
@@ -265,8 +264,8 @@ static GHashTable *new_table(GDestroyNotify free_value)
     return g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_value);
 }
 
-/* Each cell looks for its answer, so the answers are indexed.  The first about a thing counts. */
-static GHashTable *index_answers(const GPtrArray *answers)
+/* The first answer about a thing counts. */
+GHashTable *import_answers_index(const GPtrArray *answers)
 {
     GHashTable *index = new_table(NULL);
     for (guint i = answers ? answers->len : 0; i-- > 0;) {
@@ -275,6 +274,13 @@ static GHashTable *index_answers(const GPtrArray *answers)
             (void)g_hash_table_insert(index, g_ascii_strdown(answer, equals - answer), equals + 1);
     }
     return index;
+}
+
+const char *import_indexed_answer(GHashTable *index, unsigned row)
+{
+    char number[24];
+    (void)snprintf(number, sizeof number, "%u", row);
+    return g_hash_table_lookup(index, number);
 }
 
 static GHashTable *index_rows(const char *rows)
@@ -299,18 +305,21 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
         import_list_free(list);
         return -1;
     }
-    g_autoptr(GHashTable) meanings = index_answers(answers->readings),
-                          corrections = index_answers(answers->cells),
+    g_autoptr(GHashTable) meanings = import_answers_index(answers->readings),
+                          corrections = import_answers_index(answers->cells),
                           left_out = index_rows(answers->left_out), persons = new_table(NULL),
                           emails = new_table(NULL), ids = new_table(g_free),
-                          returns = new_table(NULL);
-    struct import_reading reading = {table,    answers, list,   meanings, corrections,
-                                     left_out, persons, emails, ids,      .returns = returns};
+                          returns = new_table(NULL), harmless = new_table(NULL),
+                          sharings = import_answers_index(answers->sharings);
+    struct import_reading reading = {
+        table,   answers, list, meanings,           corrections,          left_out,
+        persons, emails,  ids,  .returns = returns, .sharings = sharings, .harmless = harmless};
     import_remark_sheets_and_columns(table, list);
     import_days_survey(&reading);
     import_names_survey(&reading);
     import_ids_survey(&reading);
     import_status_survey(&reading);
+    import_notes_survey(&reading);
     if (answers->kind == IMPORT_PAYMENTS)
         import_payments_survey(&reading);
     for (size_t row = list->header + 1; row < wf_table_rows(table); row++)

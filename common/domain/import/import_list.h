@@ -40,7 +40,9 @@ enum import_purpose {
     IMPORT_FOR_RENEWAL,
     IMPORT_FOR_LATE,
     IMPORT_FOR_REINSTATEMENT,
-    IMPORT_FOR_APPLICATION
+    IMPORT_FOR_APPLICATION,
+    IMPORT_FOR_REGISTRATION, /* these two are fees of an application */
+    IMPORT_FOR_PROCESSING
 };
 
 /* What a column holds.  meaning: as --column names it. */
@@ -113,6 +115,8 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     const char *has;          /* what the record has already, as a sentence */
     const char *choices;      /* the answers to the row's question: lines of "value\tlabel" */
     const char *application;  /* that a payment is for */
+    const char
+        *way_back; /* of a payment that went back: the page that removes it, under /staff/A */
     int32_t fee_kind;
     char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
     bool takes_address;        /* someone said that the row's is the right one */
@@ -136,6 +140,13 @@ struct import_row { /* texts live as long as the list and its table */
     const char *phone, *postal; /* "" where there is none */
     const char *title; /* of a training, or a payment's reference; "" where there is none */
     enum import_purpose purpose;
+    /* A payment that does not count, or not in full, may have come in with an earlier list. */
+    enum {
+        IMPORT_KEPT = 0,
+        IMPORT_UNPAID,
+        IMPORT_RETURNED,
+        IMPORT_PAID_BACK /* a row of its own */
+    } fate;
     wf_date on;         /* of a payment, or the first day of hours */
     int32_t hundredths; /* of hours, or of the currency */
     enum import_topic topic;
@@ -151,7 +162,7 @@ struct import_row { /* texts live as long as the list and its table */
     const char *note; /* about a row that comes in, or NULL */
     unsigned questions;
 };
-enum { IMPORT_CHOICES_MAX = 4 };
+enum { IMPORT_CHOICES_MAX = 5 };
 #define IMPORT_LEAVE_OUT "leave-out"
 struct import_question {
     unsigned row;
@@ -210,6 +221,9 @@ void import_list_free(struct import_list *list);
 /* For `about` "18" and the answer "18=p-0100", returns "p-0100".  NULL if there is no answer. */
 const char *import_answer(const GPtrArray *answers, const char *about);
 const char *import_row_answer(const GPtrArray *answers, unsigned row);
+/* For a loop over the rows: a new table that borrows the answers, and the answer about a row from it. */
+GHashTable *import_answers_index(const GPtrArray *answers);
+const char *import_indexed_answer(GHashTable *index, unsigned row);
 
 /* import_remarks.c */
 /* A new text for ascending row numbers: "3, 7–9". */

@@ -119,10 +119,12 @@ char *import_name_key(const char *name)
 
 /* ---- a row's name ---- */
 
-/* Where "Jane Dorrow (deceased)", "Jane Dorrow - lapsed", or "Jane Dorrow*" stops being a name, or NULL. */
+/* Where "Jane Dorrow, deceased", "Jane Dorrow - ask Robin", or "Jane Dorrow*" stops being a name, or NULL. */
 static const char *find_addition(const char *name, enum import_kind kind)
 {
-    const char *found = NULL;
+    const char *found = NULL, *dash = strstr(name, " - ");
+    if (dash && dash > name && g_ascii_islower(dash[3]) && !import_has_alarm(name, kind))
+        return dash;
     if (strlen(name) > NAME_MAX_READ || !import_has_alarm(name, kind))
         return *name && g_str_has_suffix(name + 1, "*") ? name + 1 + strcspn(name + 1, "*") : NULL;
     for (const char *at = name + 1; *at; at++) {
@@ -133,6 +135,23 @@ static const char *find_addition(const char *name, enum import_kind kind)
             found = at;
     }
     return found;
+}
+
+/* Cuts "(on sabbatical)" out of a name, and returns it as a new text, or NULL.  "Ana (Annie) Sample" keeps hers. */
+static char *cut_note(char *name, enum import_kind kind)
+{
+    char *start = *name && strlen(name) <= NAME_MAX_READ ? strpbrk(name + 1, "([") : NULL;
+    for (; start; start = strpbrk(start + 1, "([")) {
+        char *end = start + strcspn(start, ")]");
+        end += *end != '\0';
+        g_autofree char *note = g_strndup(start, (size_t)(end - start));
+        if (*end == ' ' && g_unichar_isupper(g_utf8_get_char(note + 1)) && !strchr(note, ' ') &&
+            !import_has_alarm(note, kind))
+            continue;
+        memmove(start - (start[-1] == ' '), end, strlen(end) + 1);
+        return g_steal_pointer(&note);
+    }
+    return NULL;
 }
 
 /* The comma of "Sample, Blake", but not that of "Blake Sample, Jr." or "Blake Sample, MSW".  NULL if there is none. */
@@ -195,9 +214,12 @@ static char *join_name(const struct import_reading *reading, size_t row)
 const char *import_name_read(const struct import_reading *reading, struct import_row *row)
 {
     g_autofree char *name = join_name(reading, row->place);
-    const char *found = find_addition(name, reading->answers->kind), *addition = NULL;
+    g_autoptr(GString) addition = g_string_new(NULL);
+    for (char *note; (note = cut_note(name, reading->answers->kind)); g_free(note))
+        g_string_append_printf(addition, " %s", note);
+    const char *found = find_addition(name, reading->answers->kind);
     if (found) {
-        addition = import_short(reading->list, found + strspn(found, " ,-"), 200);
+        g_string_append_printf(addition, " %s", found + strspn(found, " ,-"));
         name[found - name] = '\0';
         (void)g_strchomp(name);
     }
@@ -206,7 +228,7 @@ const char *import_name_read(const struct import_reading *reading, struct import
                            g_strcmp0(import_meant(reading, name), "last-first") == 0);
     g_autofree char *turned = turns ? turn(name, comma) : NULL;
     row->name = g_string_chunk_insert_const(reading->list->texts, turns ? turned : name);
-    return addition;
+    return addition->len ? import_short(reading->list, addition->str + 1, 200) : NULL;
 }
 
 void import_name_judge(const struct import_reading *reading, struct import_row *row)

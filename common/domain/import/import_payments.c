@@ -1,4 +1,4 @@
-/* Whether a row of payments is money that came in, stayed, and was meant for a fee. */
+/* Whether a row of payments is money that came in and stayed. */
 #include "import_reading.h"
 
 #include <string.h>
@@ -55,7 +55,8 @@ static void judge_returns(const struct import_reading *reading, struct import_ro
             import_say(reading->list, TEXT_RETURNED, {"row", wf_number(back)}));
 }
 
-static void read_refund(const struct import_reading *reading, struct import_row *row)
+/* True if the row says that some of it went back. */
+static bool read_refund(const struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_cell(reading, row->place, IMPORT_REFUND),
                *heading = import_heading(reading, IMPORT_REFUND);
@@ -63,7 +64,7 @@ static void read_refund(const struct import_reading *reading, struct import_row 
     int32_t back = import_hundredths(text + (*text == '-'));
     if (!*text || strcmp(text, "-") == 0 || is_zero(text) ||
         import_rank(words, "no|n|false|none|na"))
-        return;
+        return false;
     const char *seen = import_say(reading->list, TEXT_COLUMN_SAYS, {"column", heading},
                                   {"text", import_short(reading->list, text, 200)});
     if ((back && back >= row->hundredths) || import_rank(words, "yes|y|true|refunded"))
@@ -71,6 +72,7 @@ static void read_refund(const struct import_reading *reading, struct import_row 
     else
         (void)import_confirm(reading, row, "refund-unclear", import_form(reading, heading, text),
                              seen);
+    return true;
 }
 
 static void read_currency(const struct import_reading *reading, struct import_row *row)
@@ -89,49 +91,6 @@ static void read_currency(const struct import_reading *reading, struct import_ro
                              seen);
 }
 
-/* A text is taken only if it names one fee and nothing else: "Membership renewal" is a question. */
-static void read_purpose(const struct import_reading *reading, struct import_row *row)
-{
-    static const char *const fees[] = {"", "renewal|renewals|renew|renewing", "late",
-                                       "reinstatement|reinstate|reactivation", "application"};
-    const char *text = import_cell(reading, row->place, IMPORT_PURPOSE),
-               *heading = import_heading(reading, IMPORT_PURPOSE);
-    g_autofree char *words = import_words(text);
-    if (!*text ||
-        import_rank(words,
-                    "payment|check|cheque|cash|card|creditcard|websitepayment|generalpayment|"
-                    "mobilepayment|expresscheckoutpayment|charge"))
-        return;
-    const struct import_question question = {
-        .code = "purpose-unclear",
-        .about = import_form(reading, heading, text),
-        .text = import_say(reading->list, TEXT_WHICH_FEE,
-                           {"text", import_short(reading->list, text, 200)}),
-        .choices = {{"renewal", TEXT_FOR_RENEWAL},
-                    {"late", TEXT_FOR_LATE},
-                    {"reinstatement", TEXT_FOR_REINSTATEMENT},
-                    {"application", TEXT_FOR_APPLICATION}}};
-    bool is_other =
-        import_has_any(words, "conference|ticket|tickets|donation|gift|workshop|training|webinar|"
-                              "sponsor|sponsorship|book|shirt|membership|dues");
-    unsigned named = 0;
-    for (unsigned fee = IMPORT_FOR_RENEWAL; fee < G_N_ELEMENTS(fees); fee++) {
-        named += import_has_any(words, fees[fee]);
-        row->purpose = import_has_any(words, fees[fee]) ? (enum import_purpose)fee : row->purpose;
-    }
-    bool is_answered = import_meant(reading, question.about) != NULL;
-    if (named == 1 && !is_other && !is_answered)
-        return;
-    if (named == 0 && is_other && !is_answered && !import_has_any(words, "endorsement")) {
-        import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE,
-                                         {"text", import_short(reading->list, text, 200)}));
-        return;
-    }
-    const char *answer = import_choose(reading, row, &question);
-    for (unsigned fee = IMPORT_FOR_RENEWAL; answer && fee < G_N_ELEMENTS(fees); fee++)
-        row->purpose = import_rank(answer, fees[fee]) ? (enum import_purpose)fee : row->purpose;
-}
-
 /* The association's own currency may stand beside the number, as "USD" or "US$".  Any other makes it no amount. */
 static int32_t amount_of(const struct import_reading *reading, const char *text)
 {
@@ -142,10 +101,42 @@ static int32_t amount_of(const struct import_reading *reading, const char *text)
     return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
 }
 
-void import_payment_read(const struct import_reading *reading, struct import_row *row)
+/* "-25.00" and "(25.00)" without their signs. */
+static int32_t size_of(const struct import_reading *reading, const char *text)
 {
-    const char *text = import_cell(reading, row->place, IMPORT_AMOUNT);
-    row->hundredths = amount_of(reading, text);
+    g_autoptr(GString) rest = g_string_new(text);
+    for (const char *const *sign = (const char *const[]){"-", "−", "(", ")", NULL}; *sign; sign++)
+        (void)g_string_replace(rest, *sign, "", 1);
+    return amount_of(reading, rest->str);
+}
+
+/* In PayPal's row of a refund, the sender is the association. */
+static void read_receiver(const struct import_reading *reading, struct import_row *row)
+{
+    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+        g_autofree char *heading =
+            import_words(wf_table_cell(reading->table, reading->list->header, place));
+        if (import_rank(heading, "toemailaddress|toemail"))
+            row->email = wf_table_cell(reading->table, row->place, place);
+    }
+}
+
+/* A failed attempt is not among these, since it often comes just before a payment that is good. */
+static bool says_returned(const struct import_reading *reading, const struct import_row *row)
+{
+    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+        g_autofree char *words = import_words(wf_table_cell(reading->table, row->place, place));
+        if (import_has_any(words, "refund|refunded|reversal|reversed|returned|bounced|nsf|"
+                                  "chargeback|dispute|disputed|void|voided"))
+            return true;
+    }
+    return false;
+}
+
+void import_payment_read(struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_amount_cell(reading, row);
+    row->hundredths = is_negative(text) ? size_of(reading, text) : amount_of(reading, text);
     if (is_negative(text) || is_zero(text))
         import_leave_out(row, is_zero(text) ? TEXT_OUT_NOTHING_PAID : TEXT_OUT_NEGATIVE);
     else if (!row->hundredths)
@@ -153,9 +144,16 @@ void import_payment_read(const struct import_reading *reading, struct import_row
                         import_say(reading->list, TEXT_BAD_NUMBER,
                                    {"text", import_short(reading->list, text, 200)}));
     read_currency(reading, row);
-    read_refund(reading, row);
-    read_purpose(reading, row);
+    bool is_refunded = read_refund(reading, row), is_fee = import_purpose_read(reading, row);
     judge_returns(reading, row);
-    if (is_negative(text) || import_hundredths(import_cell(reading, row->place, IMPORT_REFUND)) > 0)
-        import_remark(reading->list, row->number, TEXT_REMARK_REFUND);
+    import_status_read(reading, row);
+    if (row->is_left_out && row->title[0])
+        row->fate = IMPORT_UNPAID;
+    if (is_fee && is_negative(text)) {
+        row->fate = IMPORT_PAID_BACK;
+        read_receiver(reading, row);
+    } else if (is_fee && (row->is_left_out || row->questions) &&
+               (is_refunded || says_returned(reading, row))) {
+        row->fate = IMPORT_RETURNED;
+    }
 }

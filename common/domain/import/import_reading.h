@@ -11,13 +11,17 @@ struct import_reading {
     struct import_list *list;
     GHashTable *meanings, *corrections; /* the answers `readings` and `cells`, in lower case */
     GHashTable *left_out;               /* row numbers */
-    GHashTable *persons; /* key of a person and endorsement -> struct import_row's place + 1 */
-    GHashTable *emails;  /* -> first name seen with it */
-    GHashTable *ids;     /* -> struct import_holders */
-    GHashTable *returns; /* a text in a row with a negative amount -> that row's number */
-    int dates;           /* the order of month and day, as answered or as other rows show */
-    bool is_last_first;  /* the heading or most names say "Sample, Blake" */
+    GHashTable *persons;  /* key of a person and endorsement -> struct import_row's place + 1 */
+    GHashTable *emails;   /* -> first name seen with it */
+    GHashTable *ids;      /* -> struct import_holders */
+    GHashTable *returns;  /* a text in a row with a negative amount -> that row's number */
+    GHashTable *sharings; /* those answers */
+    int dates;            /* the order of month and day, as answered or as other rows show */
+    bool is_last_first;   /* the heading or most names say "Sample, Blake" */
     uint8_t watches[WF_TABLE_COLUMNS_MAX]; /* how import_status.c looks at each column */
+    bool has_notes[WF_TABLE_COLUMNS_MAX];
+    GHashTable
+        *harmless; /* the headings, in lower case, of which someone said that no note matters */
     bool needs_mark[2];  /* by status and paid: an empty cell there is not good enough */
     const char *section; /* the heading that the row stands under, or NULL */
     bool is_title;       /* the section is the whole list's title, which may mean anything */
@@ -99,10 +103,33 @@ void import_status_judge(const struct import_reading *reading, struct import_row
 bool import_confirm(const struct import_reading *reading, struct import_row *row, const char *code,
                     const char *about, const char *text);
 
+/* "Under "Notes", the list says ..." */
+const char *import_column_says(const struct import_reading *reading, const char *heading,
+                               const char *text);
+/* Whether the text is a status that says no more than the row does already. */
+bool import_status_agrees(const char *text, const struct import_row *row, enum import_kind kind);
+
+/* ---- import_notes.c ---- */
+void import_notes_survey(struct import_reading *reading);
+/* Asks about the cells of columns for notes, and about what an amount or a kind of hours has in parentheses. */
+void import_notes_read(const struct import_reading *reading, struct import_row *row);
+/* Asks about a text that we do not understand, unless an answer says that it does not matter. */
+void import_note_judge(const struct import_reading *reading, struct import_row *row,
+                       const char *heading, const char *text);
+/* The cell of an amount, without a note in parentheses after it. */
+const char *import_amount_cell(const struct import_reading *reading, const struct import_row *row);
+
+/* ---- import_purposes.c ---- */
+/* Which fee a payment is for, and whose.  False: it is for something else. */
+bool import_purpose_read(const struct import_reading *reading, struct import_row *row);
+/* True if a payment's note needs no question as a note: it only repeats the row, or is asked about as whose it is. */
+bool import_purpose_takes_note(const struct import_reading *reading, struct import_row *row,
+                               const char *heading, const char *text);
+
 /* ---- import_payments.c ---- */
 void import_payments_survey(struct import_reading *reading);
-/* The amount, and whether it was received, kept, and meant for a fee. */
-void import_payment_read(const struct import_reading *reading, struct import_row *row);
+/* The amount, and whether it was received, kept, and meant for a fee.  It reads the row's status too. */
+void import_payment_read(struct import_reading *reading, struct import_row *row);
 
 /* ---- import_categories.c ---- */
 enum { IMPORT_NAMED_MAX = 6, IMPORT_BOTH_AGES = 3 };

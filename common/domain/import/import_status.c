@@ -2,8 +2,6 @@
  * we know the words.  Any other status is a question, and so is a word like "deceased" anywhere else in the row. */
 #include "import_reading.h"
 
-#include "import_acts.h"
-
 #include <string.h>
 
 #include "import_reading_texts.def"
@@ -89,6 +87,11 @@ static enum verdict verdict_of(const char *text, enum import_kind kind)
 bool import_is_status(const char *text, enum import_kind kind)
 {
     return strlen(text) > 3 && verdict_of(text, kind) != UNSURE;
+}
+
+bool import_status_agrees(const char *text, const struct import_row *row, enum import_kind kind)
+{
+    return strlen(text) > 3 && (int)verdict_of(text, kind) == (int)row->standing;
 }
 
 /* ---- the list as a whole ---- */
@@ -222,7 +225,8 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
         ask(reading, row, about, seen);
 }
 
-static const char *says(const struct import_reading *reading, const char *heading, const char *text)
+const char *import_column_says(const struct import_reading *reading, const char *heading,
+                               const char *text)
 {
     return import_say(reading->list, *text ? TEXT_COLUMN_SAYS : TEXT_COLUMN_EMPTY,
                       {"column", heading}, {"text", import_short(reading->list, text, 200)});
@@ -231,7 +235,8 @@ static const char *says(const struct import_reading *reading, const char *headin
 void import_status_judge(const struct import_reading *reading, struct import_row *row,
                          const char *heading, const char *text)
 {
-    judge(reading, row, text, import_form(reading, heading, text), says(reading, heading, text));
+    judge(reading, row, text, import_form(reading, heading, text),
+          import_column_says(reading, heading, text));
 }
 
 /* "Paid" may hold a day, or the amount again. */
@@ -303,21 +308,18 @@ static void watch_cells(const struct import_reading *reading, struct import_row 
             !names_other_purpose(reading, place, text) && !strstr(text, "†"))
             continue;
         const char *heading = import_column_title(reading->table, reading->list, place);
-        ask(reading, row, import_form(reading, heading, text), says(reading, heading, text));
+        const char *about = import_form(reading, heading, text);
+        if ((int32_t)place ==
+            reading->list->columns[IMPORT_PURPOSE]) /* its fee is another question */
+            about = import_say(reading->list, "status {{form}}", {"form", about});
+        ask(reading, row, about, import_column_says(reading, heading, text));
     }
 }
 
-/* No list of words catches all that a note can mean, so the person who imports gets to read it. */
-static void show_notes(const struct import_reading *reading, struct import_row *row)
+/* A star or a dagger after a name is a mark, and may well be a status. */
+static bool is_note(const char *text, enum import_kind kind)
 {
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
-        const char *text = wf_table_cell(reading->table, row->place, place),
-                   *heading = wf_table_cell(reading->table, reading->list->header, place);
-        g_autofree char *words = *text ? import_words(heading) : NULL;
-        if (words &&
-            import_has_any(words, "note|notes|comment|comments|remark|remarks|description|memo"))
-            import_add_note(reading->list, row, says(reading, heading, text));
-    }
+    return !import_has_alarm(text, kind) && !strchr(text, '*') && !strstr(text, "†");
 }
 
 static void read_mark(const struct import_reading *reading, struct import_row *row,
@@ -337,7 +339,9 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
     read_mark(reading, row, WF_TABLE_HIDDEN);
     read_mark(reading, row, WF_TABLE_STRUCK);
     read_columns(reading, row);
-    if (reading->addition)
+    if (reading->addition && is_note(reading->addition, reading->answers->kind))
+        import_note_judge(reading, row, TEXT_AFTER_NAME, reading->addition);
+    else if (reading->addition)
         import_status_judge(reading, row, TEXT_AFTER_NAME, reading->addition);
     if (reading->section) {
         const char *heading = import_short(reading->list, reading->section, 200);
@@ -347,5 +351,5 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
               import_say(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
     }
     watch_cells(reading, row);
-    show_notes(reading, row);
+    import_notes_read(reading, row);
 }

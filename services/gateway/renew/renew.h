@@ -16,6 +16,7 @@ struct renewal {
     const struct wf_association *association; /* may be NULL */
     wf_date today;
     const json_t *person, *standing; /* as intake and renewal tell them */
+    const json_t *again;             /* of hours that were typed: import_ask_alike() */
     unsigned status;                 /* of the page, if not the usual one */
 };
 

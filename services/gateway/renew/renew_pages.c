@@ -226,6 +226,27 @@ void renew_show_overview(struct renewal *renewal)
 
 /* ---- the other forms, which need no owner to be drawn ---- */
 
+static void put_alike(const struct renewal *renewal, json_t *model)
+{
+    const json_t *hours = json_object_get(renewal->person, "hours"),
+                 *alike = json_object_get(renewal->again, "alike");
+    if (!alike)
+        return;
+    json_t *entries = json_array();
+    for (size_t i = 0; i < json_array_size(hours); i++) {
+        for (size_t k = 0; k < json_array_size(alike); k++) {
+            if (json_equal(json_object_get(json_array_get(hours, i), "id"),
+                           json_object_get(json_array_get(alike, k), "id")))
+                (void)json_array_append_new(entries,
+                                            entry_model(renewal, json_array_get(hours, i)));
+        }
+    }
+    const char *answer = wf_text_in(renewal->again, "answer");
+    wf_put(model, "again",
+           json_pack("{s:o s:s s:b}", "entries", entries, "answer", answer, "is_answered",
+                     strcmp(answer, page_field(renewal->page, "another")) == 0));
+}
+
 void renew_show_hours(struct renewal *renewal)
 {
     g_autofree char *fresh = g_uuid_string_random();
@@ -242,6 +263,7 @@ void renew_show_hours(struct renewal *renewal)
         json_pack("{s:o s:s}", "topics", topics, "form",
                   renewal->page->web.is_post ? page_field(renewal->page, "form") : fresh);
     put_dates(renewal, model);
+    put_alike(renewal, model);
     show(renewal, "renew_hours.html", model);
 }
 

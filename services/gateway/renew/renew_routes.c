@@ -1,6 +1,7 @@
 /* /renew: endorsed people renew through a mailed link.  services/renewal/SPEC.md 8. */
 #include "renew.h"
 
+#include "import_entries.h"
 #include "wf_json.h"
 #include "wf_people.h"
 
@@ -181,8 +182,35 @@ static bool open_link(struct page *page, struct renewal *renewal)
 
 /* ---- hours ---- */
 
+static json_t *ask_owner(void *renewal, enum wf_message owner, const char *view, json_t *arguments)
+{
+    wf_put_text(arguments, "view", view);
+    const struct page_answer *answer = settled(
+        renewal,
+        page_query(((struct renewal *)renewal)->page,
+                   &(struct page_call){
+                       .message = owner, .to = "intake", .data = arguments, .is_optional = true}));
+    return answer ? answer->json : NULL;
+}
+
+/* True if nothing like these hours is on record, or the person has said that they are others. */
+static bool are_new(struct renewal *renewal, struct import_row *hours, const char *id)
+{
+    struct page *page = renewal->page;
+    (void)g_strlcpy(hours->id, person_of(renewal), sizeof hours->id);
+    (void)g_strlcpy(hours->whose.entry, id, sizeof hours->whose.entry);
+    renewal->again = page_keep(
+        page, import_ask_alike(&(struct import_source){.ask = ask_owner, .context = renewal},
+                               IMPORT_HOURS, hours));
+    if (!renewal->again && !page_is_waiting(page) && !page_has_problems(page))
+        page_problem(page, "send", TEXT_RENEW_REFUSED);
+    if (!import_is_another(renewal->again, page_field(page, "another")))
+        page_problem(page, "another", TEXT_RENEW_AGAIN);
+    return renewal->again && !page_has_problems(page);
+}
+
 /* The same form with the same entries has the same ID, so it counts once. */
-static void save_hours(struct renewal *renewal, const struct import_row *hours)
+static void save_hours(struct renewal *renewal, struct import_row *hours)
 {
     static const struct {
         const char *code, *field, *sentence;
@@ -197,6 +225,8 @@ static void save_hours(struct renewal *renewal, const struct import_row *hours)
         g_strconcat(page_field(renewal->page, "form"), event.id, hours->provider_id, NULL);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, entries, -1);
     (void)g_snprintf(event.id, sizeof event.id, RENEW_OWN "%.24s", digest);
+    if (!are_new(renewal, hours, event.id))
+        return;
     const struct page_answer *answer = act(
         renewal, person_of(renewal),
         (struct page_call){.message = WF_MESSAGE_OWN_HOURS_ADDED, .payload = &event.payload.base});

@@ -23,26 +23,47 @@ struct looking {
     struct requirement_list judged;
 };
 
+/* Returns the entry if it shares a day with the row, and was added to those that are alike. */
+static json_t *add_hours(const struct looking *at, json_t *answer, const char *id, wf_date from,
+                         wf_date until, int32_t amount)
+{
+    json_t *alike = json_object_get(answer, "alike");
+    if (amount <= 0 || from > wf_number_in(at->row, "until") ||
+        until < wf_number_in(at->row, "on") || json_array_size(alike) == ALIKE_MAX)
+        return NULL;
+    json_t *entry =
+        json_pack("{s:s s:i s:i s:i}", "id", id, "on", from, "until", until, "amount", amount);
+    (void)json_array_append_new(alike, entry);
+    return entry;
+}
+
 static void put_hours(const struct looking *at, json_t *answer)
 {
-    json_t *alike = json_array();
     bool is_supervision = wf_flag_in(at->row, "isSupervision");
     wf_date last = 0;
     for (int32_t i = 0; i < at->person.activity_count; i++) {
         const struct person_activity *one = &at->person.activities[i];
-        int32_t amount = is_supervision ? one->rsc : one->training;
+        json_t *entry = add_hours(at, answer, one->id, one->from, one->until,
+                                  is_supervision ? one->rsc : one->training);
         last = MAX(last, one->until);
-        if (amount > 0 && one->from <= wf_number_in(at->row, "until") &&
-            wf_number_in(at->row, "on") <= one->until && json_array_size(alike) < ALIKE_MAX)
-            (void)json_array_append_new(
-                alike, json_pack("{s:s s:i s:i s:b}", "id", one->id, "on", one->from, "amount",
-                                 amount, "isSameProvider",
-                                 one->provider[0] &&
-                                     strcmp(one->provider, wf_text_in(at->row, "provider")) == 0));
+        if (entry && one->provider[0] &&
+            strcmp(one->provider, wf_text_in(at->row, "provider")) == 0)
+            wf_put_flag(entry, "isSameProvider", true);
     }
     wf_put_number(answer, "count", at->person.activity_count);
     wf_put_number(answer, "last", last);
-    wf_put(answer, "alike", alike);
+}
+
+static void put_filed_hours(const struct looking *at, json_t *answer)
+{
+    int kind = wf_flag_in(at->row, "isSupervision") ? ENTRY_RSC : ENTRY_TRAINING;
+    for (int32_t i = 0; i < at->file.entry_count; i++) {
+        const struct application_entry *one = &at->file.entries[i];
+        wf_date from = kind == ENTRY_RSC ? one->from : one->until;
+        if (one->kind == kind && !one->withdrawn)
+            (void)add_hours(at, answer, one->id, from, MAX(from, one->until),
+                            one->hours_hundredths);
+    }
 }
 
 static void add_fees(struct looking *at, const char *id, json_t *fees)
@@ -69,7 +90,7 @@ static void add_fees(struct looking *at, const char *id, json_t *fees)
 }
 
 /* A damaged application is left out. */
-static int add_application(struct looking *at, const char *id, json_t *answer,
+static int add_application(struct looking *at, const char *id, bool is_hours, json_t *answer,
                            struct wf_error *error)
 {
     struct wf_load load = {.kind = "application", .id = id};
@@ -79,27 +100,33 @@ static int add_application(struct looking *at, const char *id, json_t *answer,
     bool is_read = !result && !application_read(&load.fields, &at->file, &(struct wf_error){0}) &&
                    strcmp(at->file.registration.association, at->association) == 0;
     wf_fields_fini(&load.fields);
-    for (int32_t i = 0; is_read && i < at->file.fee_count; i++) {
-        const struct application_fee *fee = &at->file.fees[i];
-        if (fee->amount_minor == wf_number_in(at->row, "amount") &&
-            json_array_size(alike) < ALIKE_MAX)
-            (void)json_array_append_new(alike,
-                                        json_pack("{s:s s:i s:I}", "id", fee->payment, "on",
-                                                  fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on,
-                                                  "amount", (json_int_t)fee->amount_minor));
+    if (!is_read)
+        return result;
+    if (is_hours) {
+        put_filed_hours(at, answer);
+        return 0;
     }
-    if (is_read)
-        add_fees(at, id, json_object_get(answer, "fees"));
-    return result;
+    int64_t amount = wf_number_in(at->row, "amount");
+    for (int32_t i = 0; i < at->file.fee_count; i++) {
+        const struct application_fee *fee = &at->file.fees[i];
+        if ((!amount || fee->amount_minor == amount) && json_array_size(alike) < ALIKE_MAX)
+            (void)json_array_append_new(
+                alike, json_pack("{s:s s:i s:I s:I s:s}", "id", fee->payment, "on",
+                                 fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on, "amount",
+                                 (json_int_t)fee->amount_minor, "refunded",
+                                 (json_int_t)fee->refunded_minor, "application", id));
+    }
+    add_fees(at, id, json_object_get(answer, "fees"));
+    return 0;
 }
 
 /* An application that granted an endorsement is closed, but a later list may still have its payments. */
-static int put_payments(struct looking *at, json_t *answer, struct wf_error *error)
+static int put_applications(struct looking *at, bool is_hours, json_t *answer,
+                            struct wf_error *error)
 {
     json_auto_t *ids = json_object();
     const char *id = NULL;
     const json_t *mark = NULL;
-    wf_put(answer, "alike", json_array());
     wf_put(answer, "fees", json_array());
     for (int32_t i = 0; i < at->person.link_count; i++) {
         if (at->person.links[i].role == LINKED_APPLICANT)
@@ -109,7 +136,8 @@ static int put_payments(struct looking *at, json_t *answer, struct wf_error *err
         wf_put_flag(ids, at->person.standings[i].application, true);
     json_object_foreach(ids, id, mark)
     {
-        if (id[0] && add_application(at, id, answer, error))
+        bool is_meant = !is_hours || strcmp(id, wf_text_in(at->row, "application")) == 0;
+        if (id[0] && is_meant && add_application(at, id, is_hours, answer, error))
             return -1;
     }
     return 0;
@@ -124,9 +152,12 @@ static int answer_row(struct looking *at, const struct own *own, const char *of,
         return 0;
     if (person_check_read(at->intake, id, &at->person, error))
         return -1;
-    if (strcmp(of, "payments") == 0)
-        return put_payments(at, answer, error);
-    if (strcmp(of, "hours") == 0) {
+    bool is_hours = strcmp(of, "hours") == 0, is_payments = strcmp(of, "payments") == 0;
+    if (is_hours || is_payments)
+        wf_put(answer, "alike", json_array());
+    if (is_payments || (is_hours && json_object_get(at->row, "application")))
+        return put_applications(at, is_hours, answer, error);
+    if (is_hours) {
         put_hours(at, answer);
         return 0;
     }

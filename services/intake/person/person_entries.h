@@ -6,10 +6,13 @@
 
 #include <jansson.h>
 
-/* Answers {of, rows: [{person, on, until, amount, provider}]} with {rows}, each empty for a stranger.  `of` is
+/* Answers {of, rows: [{person, on, until, amount, provider, application}]} with {rows}, each empty for a
+ * stranger.  `of` is
  *   "memberships": {memberUntil, phone, postal}
- *   "hours": {count, last, alike: [{id, on, amount, isSameProvider}]}, those that share a day with the row
- *   "payments": {alike: [{id, on, amount}], fees: [{application, kind, owed, isReturn}]}, of applications
+ *   "hours": {count, last, alike: [{id, on, until, amount, isSameProvider}]}, those that share a day with the row.
+ *            They are the application's if the row names one.
+ *   "payments": {alike: [{id, on, amount, refunded, application}], fees: [{application, kind, owed, isReturn}]}, of
+ *            applications.  A row without an amount is like any.
  * The directory must be fresh (person_directory.h). */
 json_t *person_entries(struct intake *intake, const char *association, const char *account,
                        const json_t *asked, struct wf_error *error);

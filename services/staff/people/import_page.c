@@ -203,8 +203,8 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model)
         without_email += !row->is_left_out && !row->is_known && !row->email[0];
         (void)json_array_append_new(
             row->is_left_out ? out : ready,
-            json_pack("{s:i s:s s:s s:s* s:s s:b}", "row", (int)row->number, "name",
-                      row->name[0] ? row->name : row->email, "record",
+            json_pack("{s:i s:s* s:s s:s s:s* s:s s:b}", "row", (int)row->number, "way_back",
+                      row->whose.way_back, "name", row->name[0] ? row->name : row->email, "record",
                       row->is_left_out ? "" : import_row_record(&trial->list, row), "note",
                       note[0] ? note : NULL, "text",
                       row->is_left_out ? row->why : row_reading(page, row, trial->answers.kind),

@@ -15,6 +15,13 @@ extern const struct staff_field cause_field, association_field, offered_field, e
 
 const struct page_answer *people_send(struct staff_form *form, struct page_call call);
 
+/* person_again.c: the last row of an act that enters a payment or hours.  Its member is the entry's ID, and its source
+ * is the fact that names the person. */
+extern const struct staff_field again_field;
+struct import_row;
+/* The same for an act that reads its own fields. */
+void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row);
+
 extern const struct staff_field phone_field, postal_field, note_field; /* person_story.c */
 
 #endif

@@ -118,8 +118,10 @@ static bool send_hours(struct staff_form *form, struct page_call call)
     if (page_has_problems(page) || page_is_waiting(page))
         return false;
     (void)g_strlcpy(row.provider_id, id ? id : "", sizeof row.provider_id);
+    (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
+    (void)g_strlcpy(row.whose.entry, page->web.form_id, sizeof row.whose.entry);
+    people_ask_again(form, false, &row);
     import_act_fill(&event, &row, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
-    event.payload.hours.activity_id = (char *)page->web.form_id;
     return staff_form_act(
                form, (struct page_call){.message = call.message, .payload = &event.payload.base})
         ->is_ok;

@@ -79,6 +79,15 @@ static bool are_all_served(const struct own *own, const char *ids)
     return true;
 }
 
+static bool are_rows_served(const struct own *own, const json_t *rows)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (own_person(own, wf_text_in(json_array_get(rows, i), "person")) == OWN_OUTSIDE)
+            return false;
+    }
+    return true;
+}
+
 static bool has_own_case(const struct person_state *person)
 {
     bool has = person->standing_count || person->membership_count;
@@ -119,6 +128,7 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
                            const json_t *arguments)
 {
     const char *view = wf_text_in(arguments, "view");
+    const json_t *rows = json_object_get(arguments, "rows");
     switch ((int)request->message) {
     case WF_MESSAGE_FILES_ASKED:
     case WF_MESSAGE_ACCOUNT_ASKED:
@@ -130,7 +140,10 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
         return wf_text_in(arguments, "about")[0];
     case WF_MESSAGE_PEOPLE_READ:
         return strcmp(view, "provider") == 0 ||
-               (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids")));
+               (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids"))) ||
+               (strcmp(view, "entries") == 0 && are_rows_served(own, rows));
+    case WF_MESSAGE_RENEWALS_READ:
+        return strcmp(view, "payments") == 0 && are_rows_served(own, rows);
     case WF_MESSAGE_PERSON_NAME_CHANGED:
     case WF_MESSAGE_PERSON_ADDRESS_CHANGED:
         return helps_served_case(own, request->to.id);

@@ -1,0 +1,38 @@
+/* import_entries.h - the payments and hours on record that a row of a list, or a form, may repeat or take back. */
+#ifndef IMPORT_ENTRIES_H
+#define IMPORT_ENTRIES_H
+
+#include "import_ask.h"
+
+#include "wf_member.h"
+
+#include <string.h>
+
+enum { IMPORT_NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
+
+/* For a form's row, with its person's `id`, its own `whose.entry`, and for an application's hours `whose.application`.
+ * Returns a new {alike: [{id, on, until, amount, application}], answer}.  The answer stands for just these entries, so
+ * it settles no other question.  The object is empty if nothing is alike, if this very form is on record, or if the
+ * owner will refuse it anyway.  NULL: an owner's answer has not come. */
+json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
+                         const struct import_row *row);
+/* False while import_ask_alike() has a question that the form's field does not answer. */
+static inline bool import_is_another(const json_t *found, const char *field)
+{
+    return !json_object_get(found, "alike") || strcmp(wf_text_in(found, "answer"), field) == 0;
+}
+
+/* ---- shared by import_entries.c and import_returns.c ---- */
+
+const char *import_locale(const struct import_source *source);
+/* Sets `whose.entry` from the row's facts and its title. */
+void import_name_entry(struct import_row *row, const char *file, int place);
+/* Sets two new arrays, or NULL, with intake's and renewal's answer for each of `asked`. */
+bool import_ask_entries(const struct import_source *source, enum import_kind kind, json_t *asked,
+                        json_t **people, json_t **standings);
+/* A new array of what two of those answers call alike. */
+json_t *import_both_alike(const json_t *found, const json_t *standing);
+/* Tells each row of money that went back which payment on record still counts.  As import_judge_f. */
+bool import_judge_returns(const struct import_source *source, struct import_list *list);
+
+#endif

@@ -1,0 +1,199 @@
+/* What a payment is for, and for whom. */
+#include "import_reading.h"
+
+#include <string.h>
+
+#include "import_reading_texts.def"
+
+static const char *const fees[] = {[IMPORT_FOR_RENEWAL] = "renewal|renewals|renew|renewing",
+                                   [IMPORT_FOR_LATE] = "late",
+                                   [IMPORT_FOR_REINSTATEMENT] =
+                                       "reinstatement|reinstate|reactivation",
+                                   [IMPORT_FOR_APPLICATION] = "application",
+                                   [IMPORT_FOR_REGISTRATION] = "registration",
+                                   [IMPORT_FOR_PROCESSING] = "processing"};
+static const char others[] = "conference|ticket|tickets|donation|gift|workshop|training|webinar|"
+                             "sponsor|sponsorship|book|shirt|membership|dues";
+/* These say nothing about whether a fee counts, or for whom. */
+static const char fillers[] =
+    "fee|fees|payment|paid|check|cheque|cash|card|credit|online|website|invoice|order|annual|"
+    "yearly|"
+    "year|this|my|the|a|of|on|by|and|for|behalf|s|e|thanks|thank|you|endorsement|endorsements|"
+    "endorsed|imh|ecmh|iecmh|infant|early|childhood|mental|health|family|associate|specialist|"
+    "mentor|reflective|supervisor|clinical|policy|research|faculty|ifa|ifs|ifrs|imhs|imhm|ecfa|"
+    "ecfs|"
+    "ecfrs|ecmhs|ecmhm|ers|c|p|r|f|rf";
+
+/* How many fees the words name.  A conference has a registration too, and an application has both of its fees. */
+static unsigned fees_in(const char *words, enum import_purpose *purpose)
+{
+    unsigned count = 0;
+    for (unsigned fee = IMPORT_FOR_RENEWAL; fee < G_N_ELEMENTS(fees); fee++) {
+        bool is_part = fee > IMPORT_FOR_APPLICATION;
+        if (!import_has_any(words, fees[fee]) || (is_part && import_has_any(words, others)))
+            continue;
+        count += !(is_part && count && *purpose == IMPORT_FOR_APPLICATION);
+        *purpose = (enum import_purpose)fee;
+    }
+    return count;
+}
+
+/* ---- the words that are left ---- */
+
+struct rest {
+    bool has_any;
+    const char *name; /* of someone besides the payer, or NULL */
+};
+
+static bool is_known(const char *word, const char *own)
+{
+    g_autofree char *words = import_words(word);
+    enum import_purpose purpose = IMPORT_FOR_UNSAID;
+    for (char *at = words, *end; (end = strchr(at + 1, ' ')); at = end) {
+        g_autofree char *one = g_strndup(at, (size_t)(end + 1 - at));
+        if (!strpbrk(one, "0123456789") && !import_rank(one, fillers) && !strstr(own, one) &&
+            !fees_in(one, &purpose))
+            return false;
+    }
+    return true;
+}
+
+/* "Renewal for Ana Sample", "ana sample's renewal", and "Renewal - Ana Sample", but not "thanks for everything". */
+static bool is_name(const char *run, bool follows_for, bool names_fee)
+{
+    g_autofree char *words = import_words(run);
+    const char *last = strrchr(run, ' ');
+    bool is_capital = g_unichar_isupper(g_utf8_get_char(run));
+    if (import_has_any(words, "next|last|past|previous|both|two|me|myself") ||
+        import_has_any(words, others))
+        return false;
+    return (follows_for && (is_capital || names_fee)) ||
+           (names_fee && (g_str_has_suffix(words, " s ") ||
+                          (is_capital && last && g_unichar_isupper(g_utf8_get_char(last + 1)))));
+}
+
+static const char *without_ending(GString *name)
+{
+    for (const char *const *end = (const char *const[]){".", "!", "'s", "’s", NULL}; *end; end++) {
+        if (g_str_has_suffix(name->str, *end))
+            (void)g_string_truncate(name, name->len - strlen(*end));
+    }
+    return name->str;
+}
+
+/* The names of the payer and of the association are understood too. */
+static struct rest rest_of(const struct import_reading *reading, const struct import_row *row,
+                           const char *text, bool names_fee)
+{
+    const struct wf_association *policy = reading->answers->policy;
+    g_autofree char *names = g_strjoin(" ", row->name, row->email, policy ? policy->id : "",
+                                       policy ? policy->name : "", NULL),
+                    *own = import_words(names), *ended = g_strconcat(text, " ", NULL);
+    g_auto(GStrv) each = g_strsplit_set(ended, " ,;:()[]/\r\n\t", 0);
+    g_autoptr(GString) run = g_string_new(NULL);
+    struct rest rest = {false, NULL};
+    bool follows_for = false, is_strange = false;
+    for (char **word = each; *word && !rest.name; word++) {
+        /* "Ben Mock" is one name, also if Ada Mock paid. */
+        if (!is_known(*word, " ")) {
+            g_string_append_printf(run, "%s%s", run->len ? " " : "", *word);
+            is_strange |= !is_known(*word, own);
+            continue;
+        }
+        rest.has_any |= is_strange;
+        if (is_strange && is_name(run->str, follows_for, names_fee))
+            rest.name = import_short(reading->list, without_ending(run), 120);
+        follows_for |= !g_ascii_strcasecmp(*word, "for") || !g_ascii_strcasecmp(*word, "behalf");
+        is_strange = false;
+        (void)g_string_truncate(run, 0);
+    }
+    return rest;
+}
+
+/* A row with an address alone takes the name, so that both must fit the same record or else be asked about. */
+static void ask_whose(const struct import_reading *reading, struct import_row *row,
+                      const char *heading, const char *text, const char *name)
+{
+    if (!*row->name) {
+        row->name = name;
+        return;
+    }
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "payment-whose",
+            .about = import_say(reading->list, "whose {{form}}",
+                                {"form", import_form(reading, heading, text)}),
+            .text = import_say(reading->list, TEXT_WHOSE_PAYMENT,
+                               {"seen", import_column_says(reading, heading, text)}),
+            .choices = {{"named", import_say(reading->list, TEXT_FOR_NAMED, {"name", name})},
+                        {"payer", TEXT_FOR_PAYER}}});
+    if (g_strcmp0(answer, "named") == 0) {
+        row->name = name;
+        row->email = row->given_id = "";
+    }
+}
+
+bool import_purpose_takes_note(const struct import_reading *reading, struct import_row *row,
+                               const char *heading, const char *text)
+{
+    g_autofree char *words = import_words(text);
+    enum import_purpose purpose = IMPORT_FOR_UNSAID;
+    unsigned named = fees_in(words, &purpose);
+    bool had_name = *row->name;
+    struct rest rest = rest_of(reading, row, text, named > 0);
+    if (named == 1 && !row->purpose && (rest.name || !rest.has_any))
+        row->purpose = purpose;
+    if (rest.name)
+        ask_whose(reading, row, heading, text, rest.name);
+    if (rest.name && had_name)
+        return true;
+    rest = rest.name ? rest_of(reading, row, text, named > 0) : rest;
+    return !rest.has_any && strpbrk(words, "abcdefghijklmnopqrstuvwxyz") && named <= 1 &&
+           (!named || purpose == row->purpose);
+}
+
+/* A text is taken only if it names one fee and nothing else: "Membership renewal" is a question. */
+bool import_purpose_read(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_cell(reading, row->place, IMPORT_PURPOSE),
+               *heading = import_heading(reading, IMPORT_PURPOSE);
+    g_autofree char *words = import_words(text);
+    if (!*text ||
+        import_rank(words,
+                    "payment|check|cheque|cash|card|creditcard|websitepayment|generalpayment|"
+                    "mobilepayment|expresscheckoutpayment|charge"))
+        return true;
+    const char *about = import_form(reading, heading, text);
+    const char *meant = import_meant(reading, about);
+    bool is_other = import_has_any(words, others),
+         is_answered = meant && !g_str_has_prefix(meant, "import"); /* that is about a note */
+    unsigned named = fees_in(words, &row->purpose);
+    if (named == 0 && is_other && !is_answered && !import_has_any(words, "endorsement")) {
+        import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE,
+                                         {"text", import_short(reading->list, text, 200)}));
+        return false;
+    }
+    struct rest rest = rest_of(reading, row, text, named > 0);
+    if (named == 1 && !is_other && !is_answered) {
+        if (rest.has_any)
+            import_note_judge(reading, row, heading, text);
+        return true;
+    }
+    const char *answer =
+        import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "purpose-unclear",
+                          .about = about,
+                          .text = import_say(reading->list, TEXT_WHICH_FEE,
+                                             {"text", import_short(reading->list, text, 200)}),
+                          .choices = {{"renewal", TEXT_FOR_RENEWAL},
+                                      {"late", TEXT_FOR_LATE},
+                                      {"reinstatement", TEXT_FOR_REINSTATEMENT},
+                                      {"application", TEXT_FOR_APPLICATION}}});
+    for (unsigned fee = IMPORT_FOR_RENEWAL; answer && fee < G_N_ELEMENTS(fees); fee++)
+        row->purpose = import_rank(answer, fees[fee]) ? (enum import_purpose)fee : row->purpose;
+    if (rest.name)
+        ask_whose(reading, row, heading, text, rest.name);
+    return true;
+}

@@ -1,0 +1,166 @@
+/* A later export says that money went back, and the payment came in with an earlier one.  An import removes nothing,
+ * so the row names that payment and the place where someone can. */
+#include "import_entries.h"
+
+#include "import_reading.h"
+#include "wf_locale.h"
+#include "wf_names.h"
+#include "wf_people.h"
+
+#include "import_whose_texts.def"
+
+enum { REFUND_DAYS = 366 }; /* before a refund, for a payment that only its amount points to */
+enum fit { NO_FIT, LARGER, SAME_AMOUNT, SAME_REFERENCE };
+
+struct finding {
+    enum fit fit;
+    json_t *payment;
+    const json_t *person;
+};
+
+static bool is_named(const struct import_row *row, const json_t *person)
+{
+    char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
+    import_name_bare(row->name, listed, sizeof listed);
+    import_name_bare(wf_text_in(person, "name"), kept, sizeof kept);
+    return wf_flag_in(person, "hasEmail") || wf_flag_in(person, "hadName") ||
+           (listed[0] && wf_names_are_same(listed, kept));
+}
+
+/* Nothing is changed, so everyone whom the row may mean is looked at, and no question is needed. */
+static void add_people(json_t *asked, json_t *people, const struct import_row *row, size_t place,
+                       json_t *found)
+{
+    json_auto_t *all = json_object();
+    const char *id = NULL;
+    const json_t *person = NULL;
+    (void)json_object_update(all, json_object_get(found, "matches"));
+    if (wf_flag_in(found, "isThere"))
+        (void)json_object_set(all, wf_text_in(found, "id"), found);
+    json_object_foreach(all, id, person)
+    {
+        (void)json_array_append_new(asked, json_pack("{s:s s:i s:i}", "person", id, "on",
+                                                     row->on - REFUND_DAYS, "until",
+                                                     row->on + IMPORT_NEAR_DAYS));
+        (void)json_array_append_new(
+            people, json_pack("{s:I s:s s:s s:b}", "place", (json_int_t)place, "id", id, "name",
+                              wf_text_in(person, "name")[0] ? wf_text_in(person, "name") : id,
+                              "isNamed", person == found || is_named(row, person)));
+    }
+}
+
+/* The ID of an imported payment comes from its reference.  A refund's own row has that in some other cell. */
+static bool has_reference(const struct wf_table *table, const struct import_row *row,
+                          const json_t *payment)
+{
+    wf_date on = (wf_date)wf_number_in(payment, "on");
+    struct import_row paid = {
+        .on = on, .until = on, .hundredths = (int32_t)wf_number_in(payment, "amount")};
+    for (size_t i = 0; on && i < wf_table_cells(table, row->place); i++) {
+        paid.title = wf_table_cell(table, row->place, i);
+        if (!paid.title[0])
+            continue;
+        import_name_entry(&paid, "", 0);
+        if (strcmp(paid.whose.entry, wf_text_in(payment, "id")) == 0)
+            return true;
+    }
+    return false;
+}
+
+static enum fit fit_of(const struct wf_table *table, const struct import_row *row,
+                       const json_t *person, const json_t *payment)
+{
+    int64_t age = row->on - wf_number_in(payment, "on"), amount = wf_number_in(payment, "amount");
+    if (has_reference(table, row, payment))
+        return SAME_REFERENCE;
+    if (row->fate == IMPORT_UNPAID || !wf_flag_in(person, "isNamed"))
+        return NO_FIT;
+    if (row->fate == IMPORT_RETURNED)
+        return amount == row->hundredths && ABS(age) <= IMPORT_NEAR_DAYS ? SAME_AMOUNT : NO_FIT;
+    if (age < 0 || age > REFUND_DAYS || amount < row->hundredths)
+        return NO_FIT;
+    return amount == row->hundredths ? SAME_AMOUNT : LARGER;
+}
+
+/* Of two that fit equally well, the nearer in time. */
+static void consider(struct finding *best, const struct import_row *row, struct finding other)
+{
+    if (other.fit > best->fit || (other.fit && other.fit == best->fit &&
+                                  ABS(row->on - wf_number_in(other.payment, "on")) <
+                                      ABS(row->on - wf_number_in(best->payment, "on"))))
+        *best = other;
+}
+
+static void tell(const struct import_source *source, struct import_list *list,
+                 struct import_row *row, const struct finding *best)
+{
+    const char *locale = import_locale(source), *id = wf_text_in(best->payment, "id"),
+               *application = wf_text_in(best->payment, "application");
+    int64_t amount = wf_number_in(best->payment, "amount");
+    bool counts = best->fit && wf_number_in(best->payment, "refunded") <
+                                   MIN(amount, row->hundredths ? row->hundredths : amount);
+    const char *found = best->fit == SAME_REFERENCE ? TEXT_RETURN_FOUND : TEXT_RETURN_LIKELY;
+    g_autoptr(GString) text = g_string_new(TEXT_RETURN_NOT_FOUND);
+    if (best->fit)
+        (void)g_string_assign(
+            text, import_say(list, counts ? found : TEXT_RETURN_KNOWN,
+                             {"amount", wf_money(locale, source->currency, amount)},
+                             {"date", wf_day(locale, (wf_date)wf_number_in(best->payment, "on"))},
+                             {"person", wf_text_in(best->person, "name")}));
+    if (counts) {
+        g_string_append_printf(
+            text, " %s",
+            import_say(list, application[0] ? TEXT_RETURN_WAY_APPLICATION : TEXT_RETURN_WAY,
+                       {"application", application}));
+        row->whose.way_back = import_say(
+            list,
+            application[0] ? "/applications/{{at}}/do/drop-fee?item={{id}}"
+                           : "/people/{{at}}/undo-payment?entry={{id}}",
+            {"at", application[0] ? application : wf_text_in(best->person, "id")}, {"id", id});
+    }
+    if (counts && (!row->is_left_out || amount > row->hundredths))
+        g_string_append_printf(text, " %s", TEXT_RETURN_PART);
+    if (counts)
+        import_remark(list, row->number, row->is_left_out ? TEXT_RETURNS_COUNT : text->str);
+    if (!row->is_left_out || (!best->fit && row->fate == IMPORT_UNPAID))
+        return;
+    g_autofree char *why =
+        g_strconcat(row->why, g_str_has_suffix(row->why, ".") ? " " : ". ", text->str, NULL);
+    row->why = g_string_chunk_insert(list->texts, why);
+}
+
+bool import_judge_returns(const struct import_source *source, struct import_list *list)
+{
+    g_autoptr(GPtrArray) rows = g_ptr_array_new();
+    json_t *named = json_array();
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        if (!row->fate || !row->on)
+            continue;
+        g_ptr_array_add(rows, row);
+        (void)json_array_append_new(named, import_row_json(row, row->given_id));
+    }
+    json_auto_t *matches = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "match",
+                                           json_pack("{s:o}", "rows", named)),
+                *asked = json_array(), *people = json_array(), *files = NULL, *standings = NULL;
+    for (guint i = 0; matches && i < rows->len; i++)
+        add_people(asked, people, rows->pdata[i], i, json_array_get(matches, i));
+    if (!matches || !import_ask_entries(source, IMPORT_PAYMENTS, asked, &files, &standings))
+        return false;
+    for (guint i = 0, at = 0; i < rows->len; i++) {
+        struct finding best = {NO_FIT, NULL, NULL};
+        for (const json_t *person;
+             (person = json_array_get(people, at)) && wf_number_in(person, "place") == i; at++) {
+            json_auto_t *all =
+                import_both_alike(json_array_get(files, at), json_array_get(standings, at));
+            for (size_t k = 0; k < json_array_size(all); k++) {
+                json_t *payment = json_array_get(all, k);
+                consider(&best, rows->pdata[i],
+                         (struct finding){fit_of(source->table, rows->pdata[i], person, payment),
+                                          payment, person});
+            }
+        }
+        tell(source, list, rows->pdata[i], &best);
+    }
+    return true;
+}

@@ -1,0 +1,72 @@
+/* A payment or hours that are typed may be on record already.  The form then shows those and asks, as an import does. */
+#include "people.h"
+
+#include "import_entries.h"
+#include "import_trial.h"
+#include "people_form.h"
+
+#include "again_texts.def"
+
+static const char *describe(struct page *page, bool is_payment, const struct import_row *row,
+                            const json_t *one)
+{
+    const char *application = wf_text_in(one, "application"), *day = people_day(page, one, "on");
+    if (is_payment)
+        return page_say(page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
+                        {"amount", people_money(page, wf_number_in(one, "amount"))}, {"date", day},
+                        {"application", application});
+    return page_say(
+        page, people_int(one, "until") > people_int(one, "on") ? TEXT_ALIKE_DAYS : TEXT_ALIKE_DAY,
+        {"kind",
+         import_topic_name(row->topic < IMPORT_SUPERVISION ? IMPORT_TRAINING : IMPORT_SUPERVISION)},
+        {"hours", wf_hundredths(wf_number_in(one, "amount"), TEXT_ALIKE_HOUR, TEXT_ALIKE_HOURS)},
+        {"date", day}, {"until", people_day(page, one, "until")});
+}
+
+void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row)
+{
+    struct page *page = form->page;
+    struct import_source source = people_source(page);
+    const json_t *found = page_keep(
+                     page,
+                     import_ask_alike(&source, is_payment ? IMPORT_PAYMENTS : IMPORT_HOURS, row)),
+                 *alike = json_object_get(found, "alike");
+    if (!alike)
+        return;
+    json_t *lines = json_array();
+    for (size_t i = 0; i < json_array_size(alike); i++)
+        (void)json_array_append_new(
+            lines, json_string(describe(page, is_payment, row, json_array_get(alike, i))));
+    wf_put(form->facts, "again",
+           json_pack("{s:o s:s}", "alike", lines, "answer", wf_text_in(found, "answer")));
+    if (!import_is_another(found, page_field(page, "another")))
+        page_problem(page, "another", is_payment ? TEXT_PAYMENT_AGAIN : TEXT_HOURS_AGAIN);
+}
+
+static wf_date day_in(const json_t *data, const char *name, wf_date otherwise)
+{
+    wf_date day = otherwise;
+    return wf_date_parse(wf_text_in(data, name), &day) ? day : otherwise;
+}
+
+static void read_again(struct staff_form *form, const struct staff_row *field)
+{
+    const json_t *data = form->data;
+    bool is_payment = json_object_get(data, "paidOn"), is_period = json_object_get(data, "fromOn");
+    struct import_row row = {
+        .on = day_in(data,
+                     is_payment  ? "paidOn"
+                     : is_period ? "fromOn"
+                                 : "completedOn",
+                     0),
+        .hundredths = people_int(data, is_payment ? "amountMinor" : "hoursHundredths"),
+        .topic = is_period ? IMPORT_SUPERVISION : IMPORT_TRAINING,
+        .whose.application = strcmp(form->kind, "application") == 0 ? form->id : NULL};
+    row.until = day_in(data, "untilOn", row.on);
+    (void)g_strlcpy(row.id, wf_text_in(form->facts, field->source), sizeof row.id);
+    (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
+    if (!page_has_problems(form->page) && row.hundredths > 0)
+        people_ask_again(form, is_payment, &row);
+}
+
+const struct staff_field again_field = {.read = read_again};
