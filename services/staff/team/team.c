@@ -304,4 +304,24 @@ static const struct staff_link links[] = {
     {0},
 };
 
-const struct staff_area team_area = {.routes = routes, .links = links};
+/* The holder reads it too, if the death is a mistake and they still sign in. */
+static void today(struct page *page)
+{
+    const json_t *team = staff_colleagues(page, roles_here(page) | STAFF_COORDINATOR);
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        const json_t *member = json_array_get(team, i);
+        const char *account = wf_text_in(member, "account");
+        unsigned role = (unsigned)wf_number_in(member, "role");
+        if (wf_flag_in(member, "hasDied"))
+            staff_todo(page,
+                       &(struct staff_todo){.key = page_format(page, "died/%s/%u", account, role),
+                                            .title = page_say(page, TEXT_TODO_DIED,
+                                                              {"name", wf_text_in(member, "name")},
+                                                              {"role", staff_role_name(role)}),
+                                            .detail = TEXT_TODO_DIED_MORE,
+                                            .url = staff_url(page, "/staff"),
+                                            .button = TEXT_DO_END});
+    }
+}
+
+const struct staff_area team_area = {.routes = routes, .links = links, .today = today};

@@ -4,6 +4,7 @@
 #include "outcome_plan.h"
 #include "own_case.h"
 #include "person_cards.h"
+#include "person_directory.h"
 #include "wf_json.h"
 #include "wf_people.h"
 #include "wf_results.h"
@@ -88,6 +89,22 @@ int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     return 0;
 }
 
+/* Only those who can end the role are told. */
+static int add_deaths(struct intake *intake, const char *association, const json_t *rows,
+                      struct wf_error *error)
+{
+    GHashTable *members = account_members(intake, error);
+    if (!members || person_directory_refresh(intake, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        if (strcmp(wf_text_in(row, "association"), association) == 0 &&
+            own_has_died(intake, g_hash_table_lookup(members, wf_text_in(row, "account"))))
+            wf_put_flag(row, "hasDied", true);
+    }
+    return 0;
+}
+
 /* {roles, everywhere?}, in slices.  Of everywhere, an association gets only the auditors of all. */
 int account_team_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
@@ -113,7 +130,8 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     json_auto_t *answer = slice.answer;
     for (size_t i = slice.from; i < slice.to; i++)
         json_array_append(slice.rows, json_array_get(team, i));
-    if (!team || !auditors || add_names(service, slice.rows, "account", error))
+    if (!team || !auditors || add_names(service, slice.rows, "account", error) ||
+        add_deaths(service, question->association, slice.rows, error))
         return -1;
     wf_json_dump(answer, reply);
     return 0;

@@ -2,6 +2,7 @@
 #include "account.h"
 
 #include "own_case.h"
+#include "person_directory.h"
 #include "record_collection.h"
 #include "wf_arena.h"
 #include "wf_member.h"
@@ -187,6 +188,33 @@ static int add_witnesses(struct intake *intake, const struct wf_event_meta *meta
     return 0;
 }
 
+static bool writes_unasked(const Endorse__V1__AccountAct *act)
+{
+    return act->kind == KIND(GRANT) || act->kind == KIND(SIGN_IN) ||
+           act->kind == KIND(TELL_WAITING) || act->kind == KIND(TELL_REVIEW);
+}
+
+/* Someone who has died gets no letter.  A sign-in link still goes, so a false death locks no one out. */
+static int spare_the_dead(struct intake *intake, const char *id, Endorse__V1__AccountAct *act,
+                          GPtrArray *others, struct wf_error *error)
+{
+    if (!others->len && !writes_unasked(act))
+        return 0;
+    GHashTable *members = account_members(intake, error);
+    if (!members || person_directory_refresh(intake, error))
+        return -1;
+    bool has_died = own_has_died(intake, g_hash_table_lookup(members, id));
+    if (has_died && act->kind == KIND(GRANT))
+        return wf_fail(error, WF_INVALID,
+                       "A death is recorded for this person, so they cannot get a new role.");
+    act->is_quiet |= has_died && writes_unasked(act);
+    for (guint i = others->len; i-- > 0;) {
+        if (own_has_died(intake, g_hash_table_lookup(members, others->pdata[i])))
+            (void)g_ptr_array_remove_index(others, i);
+    }
+    return 0;
+}
+
 static int pack_with_coordinators(struct intake *intake, const struct wf_event_meta *meta,
                                   Endorse__V1__AccountAct act, struct wf_buffer *kept,
                                   struct wf_error *error)
@@ -204,6 +232,8 @@ static int pack_with_coordinators(struct intake *intake, const struct wf_event_m
             !g_ptr_array_find_with_equal_func(ids, id, g_str_equal, NULL))
             g_ptr_array_add(ids, g_strdup(id));
     }
+    if (spare_the_dead(intake, meta->self.id, &act, ids, error))
+        return -1;
     if (ids->len > ACCOUNT_COORDINATORS)
         return wf_fail(error, WF_INVALID,
                        "We cannot tell more than %d people of a new role. Please give it in one "

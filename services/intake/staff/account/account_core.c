@@ -170,7 +170,7 @@ static struct wf_verdict rule_grant(struct work *work)
     *grant = event->grant;
     grant->since = work->now;
     grant->told_on = WF_NO_DATE;
-    work->effects->mail = event->is_quiet ? ACCOUNT_MAIL_NONE : ACCOUNT_MAIL_INVITATION;
+    work->effects->mail = ACCOUNT_MAIL_INVITATION;
     return wf_applied();
 }
 
@@ -555,6 +555,8 @@ struct wf_verdict account_step(const void *policy, const void *before, const voi
     struct wf_verdict verdict = cells[work.event->kind][state](&work);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
+    else if (work.event->is_quiet)
+        work.effects->mail = ACCOUNT_MAIL_NONE;
     return verdict;
 }
 

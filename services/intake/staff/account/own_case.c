@@ -51,6 +51,21 @@ GPtrArray *own_ties(const struct intake *intake, const struct account_member *me
     return ids;
 }
 
+bool own_has_died(const struct intake *intake, const struct account_member *member)
+{
+    if (!member)
+        return false;
+    g_autoptr(GPtrArray) ids = own_ties(intake, member);
+    bool has = false;
+    for (guint i = 0; i < ids->len; i++) {
+        const struct person_entry *entry =
+            person_directory_get(intake, own_continued(intake, ids->pdata[i]));
+        for (int32_t n = 0; entry->has_died && n < member->state.grant_count; n++)
+            has |= person_entry_is_at(entry, member->state.grants[n].association);
+    }
+    return has;
+}
+
 static void add_continued(GHashTable *set, const struct intake *intake,
                           const struct account_member *member)
 {

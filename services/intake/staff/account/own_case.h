@@ -67,6 +67,9 @@ bool own_has_colleague(const struct own *own);
 const char *own_continued(const struct intake *intake, const char *person);
 /* A new array of the IDs that are tied to the member, by an answer or by one of their addresses. */
 GPtrArray *own_ties(const struct intake *intake, const struct account_member *member);
+/* True if a record of theirs has a death, and is at an association where they have a role.  So no association
+ * can stop the letters of another's staff, or of operations.  It needs a fresh directory. */
+bool own_has_died(const struct intake *intake, const struct account_member *member);
 /* True if the record is at the member's place, or they audit all. */
 bool own_sees(const struct own *own, const struct person_entry *entry);
 /* True if the name may be the member's. */

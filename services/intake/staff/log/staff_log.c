@@ -49,7 +49,7 @@ static int find_reviewer(struct intake *intake, const char *association,
     if (wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error) &&
         error->code != WF_BROKEN)
         return -1;
-    bool has_died = card.has_died; /* the courier cannot tell whose an account is */
+    bool has_died = card.has_died; /* also if the record is at no association */
     explicit_bzero(&card, sizeof card);
     json_auto_t *team = account_team(intake, association, STAFF_REVIEWER, error);
     for (size_t i = 0; i < json_array_size(team) && !has_died; i++) {
