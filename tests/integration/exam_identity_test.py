@@ -12,6 +12,7 @@ from portals import HttpPortal, ZmqPortal
 from story import application, play, wait_until
 from system import System
 from mailbox_reader import letters
+from workspace import Workspace
 
 PORTAL = "seminary"
 KIB = 1024
@@ -22,7 +23,7 @@ WRITTEN = ["Zebulonia", "Zebulonja", "Quackenbush", "Zebbiecanary", "Canary Holl
 ESSAYS = [f"I am Zebulonia Quackenbush-Canary, called Zebbiecanary, of the {TOKENS['employer']} in Canaryford. "
           "Thistlewaite Canarysson supervises me; call 555-010-9977. Maud Achterberg must hear the visitors.",
           "Edda Marchbanks asks whose experience is missing. A. Quackenbush-Canary's answer: the parents'. "
-          "Zebulonja is how they misspell me."]
+          "Zebulonja is how they misspell me. I live on Quince Hollow Road, at 555-010-4411."]
 
 
 def today():
@@ -146,7 +147,7 @@ def add_operators(system):
     assert os.stat(key).st_mode & 0o777 == 0o600
 
 
-def check_redaction(system):
+def check_redaction(system, case):
     """The misspelt name waits for a redactor, who is neither coordinator nor anybody without that role."""
     doors = system.doors
     waiting = wait_until("a paper for the redactor", lambda: doors.ctl("exam", "redact", "list"))
@@ -154,8 +155,12 @@ def check_redaction(system):
     assert not links(system, 1), "a reader was asked before the redactor"
     for other in ("ann", "aud", "two"):
         assert doors.run("exam", "redact", "show", handle, "--as", other) != 0, other
+    robin = Workspace(system).add("coordinator", "MassAIMH")
+    robin.get(f"/staff/MassAIMH/people/{case.person}/address").submit("Save", phone="(555) 010-4411", postal="3 Quince Hollow Road, Exampleton")
+    system.wait_quiet()
     shown = doors.ctl("exam", "redact", "show", handle, "--as", "rob")
     spans = {span["text"]: span for span in shown["spans"]}
+    assert spans["555-010-4411"]["certain"] and spans["Quince Hollow Road"]["certain"], "what staff entered since is not used"
     assert spans["Zebulonja"]["rule"] == "near" and not spans["Zebulonja"]["certain"]
     for word in ("Zebulonia Quackenbush-Canary", "Zebbiecanary", TOKENS["employer"], "Canaryford", "555-010-9977"):
         assert spans[word]["certain"], word
@@ -232,7 +237,7 @@ def main():
                                                 "answers": ESSAYS})])
         wait_until("in review", lambda: outcomes(system, "exam.review.started"))
         assert outcomes(system, "exam.part.recorded")[0]["data"]["passed"] is True
-        handle = check_redaction(system)
+        handle = check_redaction(system, case)
         check_mails(system)
         check_secrecy(system, case)
         writer = json.dumps(system.doors.ctl("show", case.person))

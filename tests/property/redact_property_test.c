@@ -170,6 +170,17 @@ START_TEST(the_check_sees_what_an_idle_redactor_leaves)
 }
 END_TEST
 
+START_TEST(a_mailing_address_goes_by_its_parts_and_leaves_common_words)
+{
+    char *addresses[] = {text_of("12 Quince Hollow Road, Apt 4, Fictionburg, IN 46000")};
+    profile.addresses = addresses;
+    profile.n_addresses = 1;
+    redact_learn_writer(dictionary, &writer);
+    ck_assert_str_eq(redacted("In May we met at Quince Hollow Road in Fictionburg, an apt place."),
+                     "In May we met at [PLACE] in [PLACE], an apt place.");
+}
+END_TEST
+
 START_TEST(spec_10_3_an_emptied_answer_is_a_value)
 {
     redact_learn_writer(dictionary, &writer);
@@ -254,6 +265,7 @@ int main(void)
     tcase_add_checked_fixture(tests, open_writer, close_writer);
     tcase_add_loop_test(tests, nothing_planted_is_left_and_the_vignette_stays, 0, ESSAYS);
     tcase_add_test(tests, the_check_sees_what_an_idle_redactor_leaves);
+    tcase_add_test(tests, a_mailing_address_goes_by_its_parts_and_leaves_common_words);
     tcase_add_test(tests, spec_10_3_an_emptied_answer_is_a_value);
     tcase_add_test(tests, spec_10_3_a_span_never_cuts_a_letter);
     tcase_add_test(tests, colleague_supervisor_and_same_domain_meet_strangers_do_not);

@@ -151,6 +151,8 @@ static void finish(struct person_work *work, const struct person_state *before)
     person_follow_address(work, before);
     bool is_same = says_nothing_new(before, after);
     person_note_admitted(work, before);
+    if (!is_same && work->event->kind == PERSON_EVENT_CONTACT) /* redaction uses them */
+        person_touch_papers(work);
     if (is_same && what & SAID && before->state != PERSON_JOINED &&
         person_portal_finding(after, work->event->meta.actor) != PERSON_DIFFERENT) {
         memset(work->effects, 0, sizeof *work->effects);

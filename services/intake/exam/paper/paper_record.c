@@ -1,9 +1,66 @@
 #include "paper_record.h"
 
+#include "person_codec.h"
+#include "wf_personal.h"
+
 #include <stdio.h>
 #include <string.h>
 
 enum { RECORD_ARENA = 64 * 1024 };
+
+static void wipe(void *text)
+{
+    explicit_bzero(text, strlen(text));
+    g_free(text);
+}
+
+static GPtrArray *list_of(char **texts, size_t count)
+{
+    GPtrArray *list = g_ptr_array_new_with_free_func(wipe);
+    for (size_t i = 0; i < count; i++)
+        g_ptr_array_add(list, g_strdup(texts[i]));
+    return list;
+}
+
+static int add_opened(const struct intake *intake, const char *sealed, GPtrArray *list,
+                      struct wf_error *error)
+{
+    struct wf_buffer text = {0};
+    int result =
+        wf_personal_open(wf_worker_store(intake->worker), intake->person_key, sealed, &text, error);
+    if (text.length > 0) {
+        g_ptr_array_add(list, g_strdup(wf_buffer_string(&text)));
+        explicit_bzero(text.data, text.length);
+    }
+    wf_buffer_fini(&text);
+    return result;
+}
+
+/* Those of every association: each of them identifies the person, and no one is shown them. */
+static int add_contacts(const struct intake *intake, struct paper_record *record,
+                        struct wf_error *error)
+{
+    Endorse__V1__PersonProfileChanged *whole = &record->whole;
+    struct person_state *state = g_new0(struct person_state, 1);
+    struct wf_load load = {.kind = "person", .id = record->card.id};
+    record->phones = list_of(whole->phones, whole->n_phones);
+    record->addresses = list_of(whole->addresses, whole->n_addresses);
+    int result = wf_store_load(wf_worker_store(intake->worker), &load, 1, error);
+    if (result == 0 && load.fields.count)
+        result = person_read(&load.fields, state, error);
+    wf_fields_fini(&load.fields);
+    for (int32_t i = 0; result == 0 && i < state->contact_count; i++) {
+        if (add_opened(intake, state->contacts[i].phone, record->phones, error) ||
+            add_opened(intake, state->contacts[i].postal, record->addresses, error))
+            result = -1;
+    }
+    g_free(state);
+    whole->phones = (char **)record->phones->pdata;
+    whole->n_phones = record->phones->len;
+    whole->addresses = (char **)record->addresses->pdata;
+    whole->n_addresses = record->addresses->len;
+    return result;
+}
 
 int paper_record_open(const struct intake *intake, const char *person_id,
                       struct paper_record *record, struct wf_error *error)
@@ -11,8 +68,8 @@ int paper_record_open(const struct intake *intake, const char *person_id,
     struct wf_store *store = wf_worker_store(intake->worker);
     struct wf_buffer packed = {0};
     memset(record, 0, sizeof *record);
-    endorse__v1__person_profile_changed__init(&record->none);
-    record->profile = &record->none;
+    endorse__v1__person_profile_changed__init(&record->whole);
+    record->profile = &record->whole;
     (void)snprintf(record->card.id, sizeof record->card.id, "%s", person_id);
     wf_arena_init(&record->arena, RECORD_ARENA);
     int result = wf_people_read(store, intake->person_key, &record->card, 1, error);
@@ -23,8 +80,11 @@ int paper_record_open(const struct intake *intake, const char *person_id,
             (const Endorse__V1__PersonProfileChanged *)wf_unpack(
                 &endorse__v1__person_profile_changed__descriptor, wf_buffer_bytes(&packed),
                 &record->arena);
-        record->profile = profile ? profile : &record->none;
+        if (profile)
+            record->whole = *profile;
     }
+    if (result == 0)
+        result = add_contacts(intake, record, error);
     if (packed.data)
         explicit_bzero(packed.data, packed.length);
     wf_buffer_fini(&packed);
@@ -35,6 +95,8 @@ int paper_record_open(const struct intake *intake, const char *person_id,
 
 void paper_record_close(struct paper_record *record)
 {
+    g_clear_pointer(&record->phones, g_ptr_array_unref);
+    g_clear_pointer(&record->addresses, g_ptr_array_unref);
     wf_arena_clear(&record->arena);
     wf_arena_fini(&record->arena);
     explicit_bzero(record, sizeof *record);

@@ -8,11 +8,14 @@
 
 #include "endorse/v1/events.pb-c.h"
 
+#include <glib.h>
+
 struct paper_record {
     struct wf_person_card card;
     const Endorse__V1__PersonProfileChanged *profile; /* never NULL; may be empty */
     struct wf_arena arena;
-    Endorse__V1__PersonProfileChanged none;
+    Endorse__V1__PersonProfileChanged whole; /* with the phones and addresses that staff entered */
+    GPtrArray *phones, *addresses;
 };
 
 int paper_record_open(const struct intake *intake, const char *person_id,

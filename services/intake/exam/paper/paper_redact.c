@@ -27,6 +27,21 @@ void redact_learn_companion(struct redact_dictionary *dictionary, const struct p
     learn_names(dictionary, REDACT_PERSON, person);
 }
 
+/* Street and town, as the commas part them.  A state's code or "Apt 4" would take common words along. */
+static void learn_address(struct redact_dictionary *dictionary, const char *address)
+{
+    enum { LETTERS_LEAST = 4 };
+    g_auto(GStrv) parts = g_strsplit_set(address, ",;\n", 0);
+    for (char **part = parts; *part; part++) {
+        int letters = 0;
+        for (const char *at = *part; *at; at = g_utf8_next_char(at))
+            letters += g_unichar_isalpha(g_utf8_get_char(at)) != 0;
+        if (letters >= LETTERS_LEAST)
+            (void)redact_learn(dictionary, REDACT_PLACE, *part, false);
+        explicit_bzero(*part, strlen(*part));
+    }
+}
+
 void redact_learn_writer(struct redact_dictionary *dictionary, const struct paper_record *writer)
 {
     const Endorse__V1__PersonProfileChanged *profile = writer->profile;
@@ -43,6 +58,8 @@ void redact_learn_writer(struct redact_dictionary *dictionary, const struct pape
         (void)redact_learn(dictionary, REDACT_PROGRAMME, profile->programmes[i], false);
     for (size_t i = 0; i < profile->n_phones; i++)
         (void)redact_learn_phone(dictionary, profile->phones[i]);
+    for (size_t i = 0; i < profile->n_addresses; i++)
+        learn_address(dictionary, profile->addresses[i]);
     if (at && at > writer->card.email) {
         memcpy(local, writer->card.email, (size_t)(at - writer->card.email));
         (void)redact_learn(dictionary, REDACT_CONTACT, local, false);
