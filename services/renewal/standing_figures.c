@@ -26,7 +26,7 @@ enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
 /* In "history:<association>". */
 enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN };
 /* In "paid:<association>:<year>". */
-enum { PAID_ON, AMOUNT, MARK };
+enum { PAID_ON, AMOUNT, MARK, IS_FOR_RETURN };
 
 static void keep(struct wf_plan *plan, const char *index, const char *person,
                  const int64_t *numbers, size_t count)
@@ -48,9 +48,9 @@ static char *yearly_index(const char *kind, const char *association, int32_t yea
 /* The mark tells two equal payments of one day apart, and keeps no reference to either. */
 static struct roster_payment payment_of(const struct standing_payment *payment)
 {
-    return (struct roster_payment){payment->paid_on,
-                                   payment->amount_minor - payment->refunded_minor,
-                                   g_str_hash(payment->id) % UINT16_MAX};
+    return (struct roster_payment){
+        payment->paid_on, payment->amount_minor - payment->refunded_minor,
+        g_str_hash(payment->id) % UINT16_MAX, payment->kind == STANDING_FEE_REINSTATEMENT};
 }
 
 static void plan_payments(struct wf_plan *plan, const struct standing_event *event,
@@ -64,7 +64,7 @@ static void plan_payments(struct wf_plan *plan, const struct standing_event *eve
         for (int32_t n = 0; n < after->payment_count; n++)
             stays |= strcmp(after->payments[n].id, before->payments[i].id) == 0;
         if (!stays)
-            KEEP(plan, index, after->person, one.on, one.amount_minor, one.mark);
+            KEEP(plan, index, after->person, one.on, one.amount_minor, one.mark, one.is_for_return);
     }
 }
 
@@ -276,7 +276,9 @@ static void report_payment(struct walk *walk, struct roster_payment payment)
 {
     walk->row.category = walk->row.age_line = 0;
     if (payment.amount_minor > 0)
-        report_once(walk, STANDING_FIGURE_PAID, payment.on, payment.amount_minor, payment.mark);
+        report_once(walk,
+                    payment.is_for_return ? STANDING_FIGURE_PAID_RETURN : STANDING_FIGURE_PAID,
+                    payment.on, payment.amount_minor, payment.mark);
 }
 
 static void walk_entry(void *person, void *item, void *context)
@@ -307,8 +309,9 @@ static void walk_entry(void *person, void *item, void *context)
         if (one->kind == KEPT_YEAR && !is[IS_LAPSE])
             report_once(walk, STANDING_FIGURE_RENEWED, (wf_date)is[DATE], 0, 0);
         if (one->kind == KEPT_PAYMENT)
-            report_payment(walk, (struct roster_payment){(wf_date)is[PAID_ON], is[AMOUNT],
-                                                         (uint32_t)is[MARK]});
+            report_payment(walk,
+                           (struct roster_payment){(wf_date)is[PAID_ON], is[AMOUNT],
+                                                   (uint32_t)is[MARK], is[IS_FOR_RETURN] != 0});
     }
     for (guint i = 0; i < entry->payments->len; i++)
         report_payment(walk, g_array_index(entry->payments, struct roster_payment, i));
@@ -347,8 +350,9 @@ static void count_row(struct walk *walk, const struct row *row)
     char name[WF_ID_MAX];
     json_t *counts = json_array_get(walk->context, (size_t)(walk->last - row->year));
     add_to(counts, figure_names[row->figure], 1);
-    if (row->figure == STANDING_FIGURE_PAID)
-        add_to(counts, "paidMinor", row->detail);
+    (void)g_snprintf(name, sizeof name, "%sMinor", figure_names[row->figure]);
+    if (row->figure == STANDING_FIGURE_PAID || row->figure == STANDING_FIGURE_PAID_RETURN)
+        add_to(counts, name, row->detail);
     (void)g_snprintf(name, sizeof name, "%s %d %d", figure_names[row->figure], (int)row->category,
                      (int)row->age_line);
     if (row->year == walk->last)

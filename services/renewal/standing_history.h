@@ -12,7 +12,9 @@
     X(REINSTATED, "reinstated")                                                                    \
     X(MOVED_IN, "moved-in")                                                                        \
     X(LAPSED, "lapsed")                                                                            \
-    X(LEFT, "left") X(END, "end") X(RENEWED, "renewed") X(OPEN, "open") X(PAID, "paid")
+    X(LEFT, "left")                                                                                \
+    X(END, "end")                                                                                  \
+    X(RENEWED, "renewed") X(OPEN, "open") X(PAID, "paid") X(PAID_RETURN, "paid-return")
 enum standing_figure {
 #define STANDING_X(symbol, name) STANDING_FIGURE_##symbol,
     STANDING_FIGURES(STANDING_X)

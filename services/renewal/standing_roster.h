@@ -24,6 +24,7 @@ struct roster_payment {
     wf_date on;
     int64_t amount_minor; /* less its refunds */
     uint32_t mark;
+    bool is_for_return;
 };
 
 struct roster_entry {

@@ -6,7 +6,7 @@ import types
 import uuid
 
 from portals import HttpPortal, cloud_event, fetch
-from renewal_office import ASSOCIATION, HEADINGS, as_csv, open_office, sees
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, figures_of, open_office, sees
 from system import wait_until
 from workspace import Member
 
@@ -188,6 +188,8 @@ def check_reinstatement_fee_pays_for_the_return(office):
     judged = office.portal.get("/v1/applications/back").json["requirements"]
     assert [each["met"] for each in judged if each["requirement"] == "processing-fee"] == [True], judged
     office.system.doors.ctl("decision", "explain", "back")
+    sees(office.get("/figures"), "Paid for new applications 0 applications $0", "Paid for reinstatements by application 1 application $50")
+    figures_of(office.robin, BASE + "/figures")
 
 
 def main():

@@ -2,6 +2,7 @@
 """Applications know the standing: sanctions, returns against a rater, and providers who need a confirmation."""
 import itertools
 import os
+import re
 import signal
 
 from files_house import MASS, files_house
@@ -305,6 +306,7 @@ def a_correction_minds_what_came_since(house, robin, raters):
         assert not house.letters(f"{name}@home.example", "disregard")
 
     form = reinstate("cleared")
+    assert re.search(r"applicants? (was|were) reinstated", robin.get(TODAY).text)
     tell("standing.change.withdrawn", "person/cleared", association=MASS, change="CHANGE_SANCTION", reason="A mistake.")
     assert [(one["status"], one["since"]) for one in portal.get("/v1/people/cleared").json["standings"]] == [
         ("STANDING_ACTIVE", "2019-04-02")]

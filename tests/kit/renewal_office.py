@@ -46,12 +46,16 @@ def sees(page, *phrases, status=200):
 
 
 def figures_of(member, path):
-    """The board's totals by their labels.  They add up, and each number on the page is the length of its list."""
+    """The board's totals by their labels.  They add up, and each number on the page is the length or the sum of its list."""
     page, totals = sees(member.get(path)), {}
     for link in page.all("a"):
         url = link.attributes["href"]
         if "/figures/" in url or "?event=" in url:
             assert sees(member.get(url)).html.count('<th scope="row">') == int(link.text.split()[0]), (url, link.text)
+    for url, amount in re.findall(r'<small><a href="([^"]+)">[^<]*</a></small></div><b>([^<]+)</b>', page.html):
+        listed = sees(member.get(url.replace("&amp;", "&")), f"Paid in all: {amount}.")
+        amounts = re.findall(r">\$([\d,.]+)</td>", listed.html)
+        assert round(sum(float(one.replace(",", "")) for one in amounts), 2) == float(amount[1:].replace(",", "")), listed
     for row in re.findall(r"All endorsements</th>(.*?)</tr>", page.html, re.S):
         totals |= {label: int(count) for label, count in re.findall(r'data-label="([^"]+)">(?:<a[^>]*>)?(\d+)', row)}
     start, new, back, moved, lapsed, left, end = list(totals.values())[:7]

@@ -146,7 +146,7 @@ struct listing {
 };
 typedef bool view_f(struct listing *listing, const struct row *row);
 
-static void count(json_t *counts, const char *name, int more)
+static void count(json_t *counts, const char *name, int64_t more)
 {
     wf_put_number(counts, name, wf_number_in(counts, name) + more);
 }
@@ -214,6 +214,15 @@ static wf_date deadline_within(const struct listing *listing, const struct row *
                                                                                                : 0;
 }
 
+/* The fees behind a figure: of a new application ("paid"), or of one to be reinstated ("paid-return"). */
+static int64_t paid_as(const struct listing *listing, const struct read_brief *brief,
+                       const char *event)
+{
+    return strcmp(event, brief->is_return ? "paid-return" : "paid") == 0
+               ? paid_in(listing, brief, number_argument(listing, "year"))
+               : 0;
+}
+
 /* A figure and a line of Today count the files that have an event, and their lists are those files. */
 static bool has_event(const struct listing *listing, const struct row *row, const char *event)
 {
@@ -222,10 +231,10 @@ static bool has_event(const struct listing *listing, const struct row *row, cons
         if (strcmp(event, deadlines[i].event) == 0)
             return deadline_within(listing, row, &deadlines[i]) != 0;
     }
-    if (strcmp(event, "paid") == 0)
-        return paid_in(listing, brief, number_argument(listing, "year")) > 0;
+    if (g_str_has_prefix(event, "paid"))
+        return paid_as(listing, brief, event) > 0;
     if (strcmp(event, "endorsed") == 0)
-        return is_in_year(listing, brief->endorsed_on);
+        return !brief->is_return && is_in_year(listing, brief->endorsed_on);
     if (strcmp(event, "deferred") == 0)
         return is_in_year(listing, brief->deferred_on);
     return brief->is_return == (strcmp(event, "reapplied") == 0) &&
@@ -265,7 +274,12 @@ static bool view_list(struct listing *listing, const struct row *row)
         return false;
     count(listing->counts, row->place.stage, 1);
     count(listing->counts, "open", is_open);
-    return stage[0] ? strcmp(stage, "any") == 0 || strcmp(stage, row->place.stage) == 0 : is_open;
+    bool is_picked =
+        stage[0] ? strcmp(stage, "any") == 0 || strcmp(stage, row->place.stage) == 0 : is_open;
+    if (is_picked)
+        count(listing->counts, "paidMinor",
+              paid_as(listing, row->brief, argument(listing, "event")));
+    return is_picked;
 }
 
 /* A step counts even if the file has moved on.  Only its day is known. */
@@ -278,7 +292,7 @@ static void count_steps(struct listing *listing, const struct read_brief *brief,
     if (brief->submitted_on != WF_NO_DATE && brief->submitted_on >= first)
         count(listing->counts, "submitted", 1);
     if (brief->state == APPLICATION_ENDORSED)
-        count(listing->counts, "endorsed", 1);
+        count(listing->counts, brief->is_return ? "reinstated" : "endorsed", 1);
 }
 
 static void count_deadlines(struct listing *listing, const struct row *row)
@@ -343,7 +357,8 @@ static bool view_reviews(struct listing *listing, const struct row *row)
 
 static bool view_figures(struct listing *listing, const struct row *row)
 {
-    static const char *const events[] = {"applied", "reapplied", "endorsed", "deferred", "paid"};
+    static const char *const events[] = {"applied",  "reapplied", "endorsed",
+                                         "deferred", "paid",      "paid-return"};
     char code[ENDORSEMENT_CODE];
     json_t *figures = json_object_get(listing->counts, endorsement_code(row->brief, code));
     if (!figures) {
@@ -353,9 +368,8 @@ static bool view_figures(struct listing *listing, const struct row *row)
     }
     for (size_t i = 0; i < G_N_ELEMENTS(events); i++)
         count(figures, events[i], has_event(listing, row, events[i]));
-    wf_put_number(figures, "paidMinor",
-                  wf_number_in(figures, "paidMinor") +
-                      paid_in(listing, row->brief, number_argument(listing, "year")));
+    count(figures, "paidMinor", paid_as(listing, row->brief, "paid"));
+    count(figures, "paid-returnMinor", paid_as(listing, row->brief, "paid-return"));
     return false;
 }
 
@@ -404,14 +418,16 @@ static void place_own(const struct listing *listing, struct row *row)
     row->place.person = NULL;
 }
 
-static json_t *row_json(const struct read_asked *asked, const struct row *row)
+static json_t *row_json(const struct listing *listing, const struct row *row)
 {
-    struct application_showing at = {.audience =
-                                         row->own == OWN_OTHER ? TO_COORDINATOR_LIST : TO_OWN_LIST,
-                                     .id = row->id,
-                                     .asked = asked,
-                                     .brief = row->brief,
-                                     .place = row->place};
+    const struct read_asked *asked = listing->asked;
+    struct application_showing at = {
+        .audience = row->own == OWN_OTHER ? TO_COORDINATOR_LIST : TO_OWN_LIST,
+        .id = row->id,
+        .asked = asked,
+        .brief = row->brief,
+        .paid = paid_as(listing, row->brief, argument(listing, "event")),
+        .place = row->place};
     if (asked->question->role == STAFF_REVIEWER) {
         at.audience = TO_REVIEWER_LIST;
         at.listed = own_review(asked, row->brief);
@@ -450,7 +466,7 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
     struct wf_slice slice = wf_slice_of(asked->arguments, rows->len, ROWS_MOST, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         (void)json_array_append_new(slice.rows,
-                                    row_json(asked, &g_array_index(rows, struct row, i)));
+                                    row_json(listing, &g_array_index(rows, struct row, i)));
     if (view_of(asked) == view_figures) {
         json_object_foreach(listing->counts, code, figures)
         {

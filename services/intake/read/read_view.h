@@ -21,6 +21,7 @@ struct application_showing {
     struct read_place place;        /* for coordinators */
     const struct application_reviewer *own; /* the reviewer who reads the file */
     const struct read_reviewer *listed;     /* the reviewer who reads their list */
+    int64_t paid;                           /* in the list behind a figure of fees */
     json_t *log;                            /* as it is stored */
     wf_time now;
     struct wf_error *error;

@@ -45,6 +45,19 @@ static json_t *ask_rows(struct page *page, json_t *arguments)
     return files_ask_list(page, arguments);
 }
 
+/* The list behind a figure of fees has the amounts that make up its sum. */
+static bool shows_fees(struct page *page)
+{
+    return g_str_has_prefix(filter(page, "event"), "paid");
+}
+
+static const char *money(struct page *page, int64_t minor)
+{
+    return page_format(
+        page, "%s",
+        wf_money(page->locale, wf_policy_edition(page->policy, page->today)->currency, minor));
+}
+
 /* ---- as a spreadsheet ---- */
 
 static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *row)
@@ -61,6 +74,8 @@ static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *r
     wf_sheet_date(sheet, files_iso(page, (wf_date)wf_number_in(row, "submitted_on")));
     wf_sheet_text(sheet, wf_text_in(row, "sector"));
     wf_sheet_text(sheet, wf_text_in(row, "discipline"));
+    if (shows_fees(page))
+        wf_sheet_number(sheet, (double)wf_number_in(row, "paid_minor") / 100);
     wf_sheet_end_row(sheet);
 }
 
@@ -76,6 +91,8 @@ static void download(struct page *page, bool is_csv)
     struct wf_sheet *sheet = wf_sheet_create(TEXT_APPLICATIONS);
     for (size_t i = 0; i < json_array_size(headings); i++)
         wf_sheet_text(sheet, wf_text_in(json_array_get(headings, i), "label"));
+    if (shows_fees(page))
+        wf_sheet_text(sheet, TEXT_PAID_COLUMN);
     wf_sheet_end_row(sheet);
     for (size_t i = 0; i < json_array_size(rows); i++)
         write_row(page, sheet, json_array_get(rows, i));
@@ -99,6 +116,7 @@ static void add_words(struct page *page, json_t *row)
     wf_put_text(row, "stage_name", files_stage_name(row));
     wf_put_text(row, "waits_for", files_say_wait(page, row));
     wf_put_text(row, "age", staff_age(page, since));
+    wf_put_text(row, "paid", money(page, wf_number_in(row, "paid_minor")));
     wf_put_flag(row, "is_mine", files_is(row, "side", "me"));
     wf_put_flag(row, "is_late", is_open && page->web.now - since > LONG_WAIT_DAYS * WF_DAY);
     if (wf_number_in(row, "against") > 0)
@@ -139,6 +157,10 @@ void files_list(struct page *page)
     wf_put_text(list, "found", wf_counted(total, TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));
     wf_put_said(list, "figure", files_name("event", filter(page, "event")),
                 {"year", filter(page, "year")});
+    wf_put_text(list, "sum",
+                shows_fees(page)
+                    ? money(page, wf_number_in(json_object_get(list, "counts"), "paidMinor"))
+                    : "");
     wf_put_text(list, "list_url", list_url(page, stage_wanted(page)));
     wf_put_text(list, "pages", is_search ? "" : staff_pages(page, total));
     wf_put(list, "tabs", tabs(page, json_object_get(list, "counts")));

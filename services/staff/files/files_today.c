@@ -103,6 +103,8 @@ static void add_changes(struct page *page, const json_t *counts)
                "any");
     add_change(page, wf_number_in(counts, "endorsed"), TEXT_ENDORSED_ONE, TEXT_ENDORSED_MANY,
                "closed");
+    add_change(page, wf_number_in(counts, "reinstated"), TEXT_REINSTATED_ONE, TEXT_REINSTATED_MANY,
+               "closed");
     add_change(page, wf_number_in(counts, "overtaken"), TEXT_OVERTAKEN_ONE, TEXT_OVERTAKEN_MANY,
                "any");
 }

@@ -18,10 +18,12 @@ enum figure {
     RENEWED,
     OPEN,
     PAID,
+    PAID_RETURN,
     APPLIED, /* intake's from here on */
     REAPPLIED,
     DEFERRED,
     FILES_PAID,
+    FILES_PAID_RETURN,
     FIGURES
 };
 static const struct {
@@ -36,10 +38,17 @@ static const struct {
                       [RENEWED] = {"renewed", TEXT_RENEWED, TEXT_DUE_ON},
                       [OPEN] = {"open", TEXT_STILL_OPEN, TEXT_DUE_ON},
                       [PAID] = {"paid", TEXT_PAID_RENEWALS, TEXT_ON},
+                      [PAID_RETURN] = {"paid-return", TEXT_PAID_RETURNS, TEXT_ON},
                       [APPLIED] = {"applied", TEXT_APPLIED, NULL},
                       [REAPPLIED] = {"reapplied", TEXT_REAPPLIED, NULL},
                       [DEFERRED] = {"deferred", TEXT_DEFERRED, NULL},
-                      [FILES_PAID] = {"paid", TEXT_PAID_FILES, NULL}};
+                      [FILES_PAID] = {"paid", TEXT_PAID_FILES, NULL},
+                      [FILES_PAID_RETURN] = {"paid-return", TEXT_PAID_FILES_RETURNS, NULL}};
+
+static bool is_money(enum figure figure)
+{
+    return figure == PAID || figure == PAID_RETURN;
+}
 
 static bool is_running(const struct page *page, int year)
 {
@@ -172,17 +181,28 @@ static json_t *years_of(struct page *page, const json_t *answer, int last)
 
 static void add_fees(struct page *page, json_t *model, const struct year *year)
 {
-    int64_t renewals = wf_number_in(year->renewals, "paidMinor"),
-            files = of_files(page, year, "paidMinor", NULL);
-    json_t *fees = cells_of(page, year, (const enum figure[]){PAID, FILES_PAID, FIGURES}, NULL);
-    wf_put_text(json_array_get(fees, 0), "amount", people_money(page, renewals));
-    wf_put_text(json_array_get(fees, 0), "count",
-                wf_counted(count_of(page, year, PAID, NULL), TEXT_PAYMENT, TEXT_PAYMENTS));
-    wf_put_text(json_array_get(fees, 1), "amount", people_money(page, files));
-    wf_put_text(json_array_get(fees, 1), "count",
-                wf_counted(count_of(page, year, FILES_PAID, NULL), TEXT_FILE, TEXT_FILES));
+    static const enum figure kinds[] = {PAID, FILES_PAID, PAID_RETURN, FILES_PAID_RETURN};
+    json_t *fees = json_array();
+    int64_t all = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        const char *sum = page_format(page, "%sMinor", figures[kinds[i]].name);
+        bool is_renewals = kinds[i] < APPLIED;
+        int64_t count = count_of(page, year, kinds[i], NULL),
+                minor = is_renewals ? wf_number_in(year->renewals, sum)
+                                    : of_files(page, year, sum, NULL);
+        /* Most years have no reinstatement, or only one of the two kinds. */
+        if (count == 0 && kinds[i] != PAID && kinds[i] != FILES_PAID)
+            continue;
+        json_t *cell = cell_of(page, year, kinds[i], NULL);
+        wf_put_text(cell, "amount", people_money(page, minor));
+        wf_put_text(cell, "count",
+                    is_renewals ? wf_counted(count, TEXT_PAYMENT, TEXT_PAYMENTS)
+                                : wf_counted(count, TEXT_FILE, TEXT_FILES));
+        (void)json_array_append_new(fees, cell);
+        all += minor;
+    }
     wf_put(model, "fees", fees);
-    wf_put_text(model, "received", people_money(page, renewals + files));
+    wf_put_text(model, "received", people_money(page, all));
 }
 
 static const char *association_name(struct page *page)
@@ -282,8 +302,8 @@ static json_t *in_words(struct page *page, enum figure figure, const json_t *row
         wf_put_text(row, "name", person ? people_name(page, person) : TEXT_ERASED_PERSON);
         wf_put_flag(row, "has_page", person != NULL);
         wf_put_text(row, "what",
-                    figure == PAID ? people_money(page, wf_number_in(row, "detail"))
-                                   : people_title(page, row));
+                    is_money(figure) ? people_money(page, wf_number_in(row, "detail"))
+                                     : people_title(page, row));
         wf_put_text(row, "how", figure == LEFT ? how_left(row, person) : "");
         wf_put_text(row, "date", people_day(page, row, "on"));
     }
@@ -294,12 +314,12 @@ static void download(struct page *page, enum figure figure, const json_t *rows)
 {
     struct wf_sheet *sheet = wf_sheet_create(TEXT_BOARD);
     people_sheet_row(sheet, page_format(page, "%s|%s|%s|%s", TEXT_NAME,
-                                        figure == PAID ? TEXT_AMOUNT : TEXT_ENDORSEMENT,
+                                        is_money(figure) ? TEXT_AMOUNT : TEXT_ENDORSEMENT,
                                         figures[figure].day, figure == LEFT ? TEXT_STATUS : ""));
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         wf_sheet_text(sheet, wf_text_in(row, "name"));
-        if (figure == PAID)
+        if (is_money(figure))
             wf_sheet_number(sheet, (double)wf_number_in(row, "detail") / 100);
         else
             wf_sheet_text(sheet, wf_text_in(row, "what"));
@@ -338,12 +358,16 @@ void figures_list_page(struct page *page)
     bool has_kind = json_object_size(kind) > 0;
     json_t *model = json_pack("{s:O s:i s:s s:s s:s s:s s:s s:s s:b}", "rows", rows, "year", year,
                               "label", label_of(page, figure, year), "what_heading",
-                              figure == PAID ? TEXT_AMOUNT : TEXT_ENDORSEMENT, "day_heading",
+                              is_money(figure) ? TEXT_AMOUNT : TEXT_ENDORSEMENT, "day_heading",
                               figures[figure].day, "kind", has_kind ? people_title(page, kind) : "",
                               "code", code_of(page, has_kind ? kind : NULL), "pages",
                               staff_pages(page, lines->len), "has_rows", lines->len > 0);
     wf_put_text(model, "count",
-                figure == PAID ? wf_counted(lines->len, TEXT_PAYMENT, TEXT_PAYMENTS)
-                               : wf_counted(lines->len, TEXT_HELD_ONE, TEXT_HELD_MANY));
+                is_money(figure) ? wf_counted(lines->len, TEXT_PAYMENT, TEXT_PAYMENTS)
+                                 : wf_counted(lines->len, TEXT_HELD_ONE, TEXT_HELD_MANY));
+    int64_t sum = 0;
+    for (guint i = 0; i < lines->len; i++)
+        sum += g_ascii_strtoll(strrchr(lines->pdata[i], ' ') + 1, NULL, 10);
+    wf_put_text(model, "sum", is_money(figure) ? people_money(page, sum) : "");
     page_show(page, "people_figure.html", label_of(page, figure, year), model);
 }
