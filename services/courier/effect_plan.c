@@ -69,7 +69,8 @@ static void report(const struct effect_event *event, const struct effect *before
 
 bool effect_is_to_former(const struct effect_mail *mail)
 {
-    return strcmp(mail->template_name, "address-changed") == 0;
+    return strcmp(mail->template_name, "address-changed") == 0 ||
+           strcmp(mail->template_name, "records-joined") == 0;
 }
 
 /* The person's record notes it, whoever asked for the letter.  That of the desk would show who reads. */

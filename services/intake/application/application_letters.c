@@ -334,6 +334,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_MORE_INFORMATION:
         put_sent_back(draft);
+        if (state->portal[0]) /* the letter has no room for an argument of its own */
+            put(draft, "by-hand", TEXT_ANSWER_IN_PORTAL);
         if (state->ruling.answer_by != 0)
             put_day(draft, "answer-by", state->ruling.answer_by);
         break;

@@ -110,6 +110,11 @@ void application_log_plan(const struct application_news *news,
         put_text(entry, "words", event->words);
         put_object(entry, event, news->after);
     }
+    if (before->has_died != news->after->has_died) {
+        put_text(entry, "did", "died");
+        if (before->has_died)
+            wf_put_flag(entry, "undone", true);
+    }
     if (before->state != news->after->state && before->state > APPLICATION_UNDER_REVIEW &&
         event->kind != APPLICATION_EVENT_GRANT_ANSWERED) {
         put_text(entry, "left", application_state_name(before->state));

@@ -210,6 +210,8 @@ static void say_facts(const struct application_facts *facts, const char *locale,
         endorsements += facts->spans[i].category > 0;
     if (facts->erased)
         text = TEXT_ERASED;
+    else if (facts->has_died)
+        text = TEXT_DIED;
     else if (facts->role == ROLE_APPLICANT)
         text = facts->member_until == WF_NO_DATE ? TEXT_NOT_MEMBER : TEXT_MEMBER;
     else if (facts->role == ROLE_REVIEWER)

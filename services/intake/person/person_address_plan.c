@@ -16,14 +16,14 @@ static char *in_hex(const struct person_sealed *address, char hex[static SEALED_
 }
 
 static void send_letter(struct wf_plan *plan, const char *person, const char *association,
-                        const struct person_sealed *former)
+                        const char *name, const struct person_sealed *former)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     Endorse__V1__MailArgument address = ENDORSE__V1__MAIL_ARGUMENT__INIT, *list[] = {&address};
     char hex[SEALED_HEX], effect[33];
     address.name = (char *)"sealed-address";
     address.value = in_hex(former, hex);
-    mail.template_name = (char *)"address-changed";
+    mail.template_name = (char *)name;
     mail.to_person_id = (char *)person;
     mail.association = (char *)association;
     mail.arguments = list;
@@ -68,5 +68,6 @@ void person_address_plan(const struct intake *intake, const struct person_state 
     else
         send_letter(plan, person,
                     effect->association[0] ? effect->association : intake->exam_office,
+                    event->kind == PERSON_EVENT_SAID ? "records-joined" : "address-changed",
                     event->kind == PERSON_EVENT_SAID ? &event->is.said.email : &before->email);
 }

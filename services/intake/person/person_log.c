@@ -31,6 +31,10 @@ static const char *step_of(const struct person_event *event, const struct person
         return memcmp(before->contacts, after->contacts, sizeof after->contacts) ? "contact" : NULL;
     case PERSON_EVENT_REMARK:
         return event->is.remark.text[0] ? "note" : "note-removed";
+    case PERSON_EVENT_DEATH:
+        if (person_has_standing_at(after, event->is.death.told.association, after->standing_count))
+            return NULL;
+        return event->is.death.is_undone ? "death-undone" : "death";
     case PERSON_EVENT_SAID:
         return after->other_count > before->other_count ? "joined" : NULL;
     default:
@@ -50,6 +54,8 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
     wf_put_optional(entry, "actor", event->meta.actor);
     if (event->kind == PERSON_EVENT_CONTACT)
         wf_put_text(entry, "association", event->is.contact.texts.association);
+    if (event->kind == PERSON_EVENT_DEATH)
+        wf_put_text(entry, "association", event->is.death.told.association);
     if (event->kind == PERSON_EVENT_SAID)
         wf_put_text(entry, "record", event->meta.from.id);
     if (event->kind == PERSON_EVENT_REMARK) {
@@ -95,7 +101,7 @@ static void add_row(struct reading *reading, json_t *step)
         return;
     wf_put_flag(reading->seen, id, true);
     if (strcmp(wf_text_in(step, "writer"), reading->association) == 0)
-        wf_put(step, "letters", json_pack("[s]", "address-changed"));
+        wf_put(step, "letters", json_pack("[s]", record[0] ? "records-joined" : "address-changed"));
     if (!wf_is_staff_of(actor, reading->association))
         (void)json_object_del(step, "actor");
     (void)json_object_del(step, "writer");

@@ -46,7 +46,7 @@ static const char *letter_title(const char *template)
 #define MAIL_TITLE(name, group, title) {name, title},
 #include "../../courier/mail_titles.def"
 #undef MAIL_TITLE
-        {"address-changed", TEXT_LETTER_FORMER}};
+        {"address-changed", TEXT_LETTER_FORMER}, {"records-joined", TEXT_LETTER_JOINED}};
     for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
         if (strcmp(titles[i].name, template) == 0)
             return titles[i].value;
@@ -68,11 +68,11 @@ static const char *doer_of(struct page *page, const json_t *step)
 
 static const char *did_text(const char *did)
 {
-    static const struct wf_value texts[] = {{"name", TEXT_DID_NAME},
-                                            {"email", TEXT_DID_EMAIL},
-                                            {"contact", TEXT_DID_CONTACT},
-                                            {"note-removed", TEXT_DID_REMOVE_NOTE},
-                                            {"joined", TEXT_DID_JOIN}};
+    static const struct wf_value texts[] = {
+        {"name", TEXT_DID_NAME},       {"email", TEXT_DID_EMAIL},
+        {"contact", TEXT_DID_CONTACT}, {"note-removed", TEXT_DID_REMOVE_NOTE},
+        {"death", TEXT_DID_DEATH},     {"death-undone", TEXT_DID_UNDO_DEATH},
+        {"joined", TEXT_DID_JOIN}};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         if (strcmp(texts[i].name, did) == 0)
             return texts[i].value;
