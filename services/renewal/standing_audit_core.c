@@ -109,6 +109,19 @@ void standing_audit_recount(struct standing_work *work)
         open_audit(work, found, true);
 }
 
+static unsigned active_designations(const struct standing *standing)
+{
+    unsigned active = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        active |= standing->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
+    return active;
+}
+
+static void tell(struct standing_work *work, enum standing_template letter)
+{
+    standing_mail_add(work, letter)->designations = (uint16_t)active_designations(work->after);
+}
+
 /* A failed audit ends the endorsements only if the policy says `audit_lapses`. */
 static void fail(struct standing_work *work)
 {
@@ -117,6 +130,8 @@ static void fail(struct standing_work *work)
     after->audit_until = 0;
     if (wf_policy_edition(work->association, work->today)->audit_lapses)
         standing_lapse_all(work);
+    else
+        tell(work, STANDING_MAIL_AUDIT_FAILED);
 }
 
 struct wf_verdict standing_audit_answer(struct standing_work *work)
@@ -134,18 +149,12 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
         fail(work);
         return wf_applied();
     }
+    if (after->audit == STANDING_AUDIT_FAILED)
+        tell(work, STANDING_MAIL_AUDIT_CLEARED);
     after->audit = STANDING_AUDIT_NONE;
     memset(&after->ordered, 0, sizeof after->ordered);
     standing_cycle_try(work);
     return wf_applied();
-}
-
-static unsigned active_designations(const struct standing *standing)
-{
-    unsigned active = 0;
-    for (int32_t i = 0; i < standing->designation_count; i++)
-        active |= standing->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
-    return active;
 }
 
 /* It needs no renewal on record, since an imported person's last one was made elsewhere. */
@@ -177,8 +186,7 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
     after->audit_until = 0;
     memset(&after->ordered, 0, sizeof after->ordered);
     work->effects->audit_changed = true;
-    standing_mail_add(work, STANDING_MAIL_AUDIT_WITHDRAWN)->designations =
-        (uint16_t)active_designations(after);
+    tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
     standing_cycle_try(work);
     return wf_applied();
 }

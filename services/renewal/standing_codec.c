@@ -319,6 +319,7 @@ READING(corrected, EndorsementCorrected)
     check_self(reader, event, from->association, NULL);
     read_kind(reader, (int)from->category, (int)from->age_line, event);
     READ_DAY(reader, event->right.endorsed_on, from, endorsed_on);
+    READ_DAY(reader, event->right.due, from, renewal_due_on);
     event->right.category = (int32_t)from->new_category;
     event->right.age_line = from->new_age_line ? (int32_t)from->new_age_line : event->age_line;
     event->is_undone = from->is_undone;
@@ -442,6 +443,7 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->edition, from, edition);
     READ_DAY(reader, event->until, from, renewed_until_on);
     READ_DAY(reader, event->extended_until, from, extended_until_on);
+    PAYLOAD_TEXT(reader, event->target, from, transferred_from);
     event->is_return = from->is_return;
     event->is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&
@@ -452,8 +454,8 @@ static void read_granted(struct wf_payload_reader *reader,
         refuse(reader, "endorsed_on is empty");
 }
 
-static void read_handed(struct wf_payload_reader *reader, const Endorse__V1__PersonSaid *from,
-                        struct standing_event *event)
+static void read_handed(struct standing *handed, struct wf_payload_reader *reader,
+                        const Endorse__V1__PersonSaid *from, struct standing_event *event)
 {
     struct wf_fields fields = {0};
     event->kind = STANDING_ON_JOINED;
@@ -463,8 +465,11 @@ static void read_handed(struct wf_payload_reader *reader, const Endorse__V1__Per
                       (struct wf_bytes){field->value.data, field->value.len});
     }
     wf_fields_sort(&fields);
-    reader->bad |= standing_read(&fields, &event->handed, reader->error) != 0;
-    check_self(reader, event, event->handed.association, NULL);
+    memset(handed, 0, sizeof *handed);
+    reader->bad |= standing_read(&fields, handed, reader->error) != 0;
+    check_self(reader, event, handed->association, NULL);
+    memcpy(event->handed.person, handed->person, sizeof handed->person);
+    event->handed.all = handed;
     wf_fields_fini(&fields);
 }
 
@@ -500,7 +505,8 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
     } else if (standing->meta.message == WF_MESSAGE_STANDING_FACT) {
         read_fact(service, &reader, (const Endorse__V1__StandingFact *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_STANDING_HANDED) {
-        read_handed(&reader, (const Endorse__V1__PersonSaid *)payload, standing);
+        read_handed(&((struct standing_service *)service)->handed, &reader,
+                    (const Endorse__V1__PersonSaid *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_MAIL_REPORTED_STANDING) {
         read_mail(&reader, (const Endorse__V1__MailReported *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_ADDRESS_REPLACED) {

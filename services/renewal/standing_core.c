@@ -95,6 +95,10 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     }
     one->term.hours_from = standing_hours_begin(work, one->term.due);
     one->term.brought = event->until;
+    if (event->target[0] != '\0') {
+        memcpy(one->moved.association, event->target, sizeof event->target);
+        one->moved.on = work->today;
+    }
     if (was.left.due == one->term.due && was.endorsed_on == event->on) { /* a transfer came back */
         one->term = was.left;
         one->last = was.left_last;

@@ -115,6 +115,7 @@ struct standing_term {
 struct standing_granted {
     int32_t category, age_line;
     wf_date endorsed_on, applied_on;
+    wf_date due; /* 0: it is not part of the correction */
 };
 
 struct standing_designation {
@@ -140,7 +141,11 @@ struct standing_designation {
     wf_date since_over;
     struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
     struct standing_granted granted;      /* before any correction; category 0: there was none */
-    struct {                              /* of one that is ARCHIVED since it ended.  SPEC 2.21 */
+    struct { /* its last transfer, unless that undid another.  SPEC 2.14 */
+        char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
+        wf_date on;                                               /* it was recorded */
+    } moved;
+    struct { /* of one that is ARCHIVED since it ended.  SPEC 2.21 */
         enum standing_ending by;
         int32_t number; /* counts the endings in the order of their records */
         wf_date recorded_on;
@@ -341,20 +346,25 @@ struct standing_event {
     bool gives_back;        /* false in facts of earlier releases, whose undo gave less back */
     enum standing_status imported_as;                    /* IMPORTED */
     enum standing_change change;                         /* CHANGE_WITHDRAWN */
-    char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
+    char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: to; GRANTED: from */
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
     struct standing_granted right;        /* CORRECTED; what is 0 stays */
     bool is_undone;                       /* CORRECTED */
     struct standing_activity activity;
     struct standing_exception exception;
-    bool hands_all;         /* JOINED: false in facts of earlier releases */
-    struct standing handed; /* JOINED: the record that ends in this one, if it has a person */
+    bool hands_all;                 /* JOINED: false in facts of earlier releases */
+    struct {                        /* JOINED: the record that ends in this one */
+        char person[WF_ID_MAX + 1]; /* "": none is handed over */
+        const struct standing *all; /* borrowed for the step, since an event is copied at each */
+    } handed;
     /* Used to report a refusal.  The core does not read them. */
     char fact_type[STANDING_TYPE_MAX + 1];
     char fact_event[WF_ID_MAX + 1]; /* "": no report */
     char fact_portal[WF_ID_MAX + 1];
 };
+
+_Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and copied at each step");
 
 /* The letters, each with its file in deploy/mail.  SPEC 6. */
 #define STANDING_TEMPLATES(X)                                                                      \
@@ -385,7 +395,10 @@ struct standing_event {
     X(ENDED, "standing-ended")                                                                     \
     X(UNENDED, "standing-unended")                                                                 \
     X(AUDIT_ORDERED, "audit-started")                                                              \
-    X(AUDIT_WITHDRAWN, "audit-withdrawn")
+    X(AUDIT_WITHDRAWN, "audit-withdrawn")                                                          \
+    X(AUDIT_FAILED, "audit-failed")                                                                \
+    X(AUDIT_CLEARED, "audit-cleared")                                                              \
+    X(REDATED, "renewal-redated")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)
@@ -402,7 +415,8 @@ struct standing_mail {
     /* ACCEPTED, REINSTATED, RESTORED: the next due date.  An open renewal: the last day to be on time.
  * Otherwise the first day of the new status. */
     wf_date due;
-    wf_date until; /* the last day of a late renewal, a leave, or an audit */
+    wf_date
+        until; /* the last day of a late renewal, a leave, or an audit; ACCEPTED: the lapse's first */
     /* Only for an open renewal. */
     wf_date cycle_due;      /* identifies the cycle */
     wf_date listed_until;   /* the last day on the registry */
@@ -512,6 +526,8 @@ bool standing_is_inactive(const struct standing *standing, int32_t designation);
 bool standing_has_ended(const struct standing *standing);
 /* A designation of the ending that was recorded last; NULL: none has ended. */
 const struct standing_designation *standing_last_ended(const struct standing *standing);
+/* Whether it came by a transfer so lately that sending it back says that this was a mistake.  SPEC 2.14. */
+bool standing_has_just_moved(const struct standing_designation *one, wf_date today);
 /* Whether an earlier release left it inactive, and the registry does not know that yet. */
 bool standing_is_unindexed(const struct standing *standing);
 

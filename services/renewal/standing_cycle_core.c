@@ -83,6 +83,7 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     if (paid_until > cycle->paid_until)
         cycle->paid_until = paid_until;
     one->last = one->term;
+    standing_settle_due(one);
     one->term = (struct standing_term){.due = standing_next_due(work, due), .hours_from = due + 1};
     if (one->overdue)
         take_back_lapse(work, one);
@@ -93,13 +94,15 @@ static void renew(struct standing_work *work, struct standing_designation *one)
 static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date due)
 {
     unsigned told = 0;
-    wf_date next = 0;
+    wf_date next = 0, lapsed_on = 0;
     bool is_form = false;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
         if ((renewed >> i & 1) == 0)
             continue;
         next = one->term.due;
+        if (work->before->designations[i].overdue)
+            lapsed_on = work->before->designations[i].since;
         is_form |= one->last.renewal_on != 0;
         bool was_asked =
             work->before->phase != STANDING_CURRENT && work->event->kind != STANDING_ON_GRANTED;
@@ -111,6 +114,7 @@ static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date d
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_ACCEPTED);
     mail->designations = (uint16_t)told;
     mail->due = next;
+    mail->until = lapsed_on;
     if (is_form)
         standing_audit_draw(work, standing_edition(work->association, due), renewed);
 }

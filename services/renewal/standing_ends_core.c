@@ -214,6 +214,8 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
 
 /* ---- corrections ---- */
 
+enum { DUE_DATES_AHEAD = 3 }; /* a later one is a slip of the pen */
+
 static bool is_offered(const struct standing_work *work, wf_date on, int32_t category,
                        int32_t age_line)
 {
@@ -287,18 +289,81 @@ static enum standing_reason correction_refusal(const struct standing_work *work,
     return STANDING_BECAUSE_NONE;
 }
 
-/* The due date stays: the person was told it, and may have renewed by it. */
+void standing_settle_due(struct standing_designation *one)
+{
+    struct standing_granted *first = &one->granted;
+    first->due = 0;
+    if (one->category == first->category && one->age_line == first->age_line &&
+        one->endorsed_on == first->endorsed_on) {
+        one->applied_on = first->applied_on;
+        *first = (struct standing_granted){0};
+    }
+}
+
+/* A form was made for its due date, and a renewal sets the next one by the rules. */
+static enum standing_reason due_refusal(const struct standing_work *work,
+                                        const struct standing_designation *one, wf_date due)
+{
+    if (one->term.renewal_on != 0 || one->last.renewal_on != 0)
+        return STANDING_BECAUSE_DUE_HAS_FORM;
+    if (due <= one->last.due || due < one->endorsed_on)
+        return STANDING_BECAUSE_DUE_UNFIT;
+    if (one->last.due != 0 && wf_policy_due_now(work->association, due) != due)
+        return STANDING_BECAUSE_DUE_OFF_RULES; /* standing_mind_days() would move it again */
+    if (work->event->is_undone)
+        return STANDING_BECAUSE_NONE;
+    wf_date latest = work->today - 1;
+    for (int i = 0; i < DUE_DATES_AHEAD; i++)
+        latest = standing_due_after(work->association, latest);
+    bool is_over = one->overdue ? due < work->today : standing_last_day(work, due) < work->today;
+    return is_over || due > latest ? STANDING_BECAUSE_DUE_UNFIT : STANDING_BECAUSE_NONE;
+}
+
+/* The person was told the wrong date, so they are told the right one, and have time to meet it. */
+static void move_due(struct standing_work *work, struct standing_designation *one, wf_date due)
+{
+    struct standing *after = work->after;
+    bool had_lapsed = one->overdue;
+    one->term.due = due;
+    one->term.hours_from = one->last.due != 0 ? one->last.due + 1 : standing_hours_begin(work, due);
+    one->term.brought = one->term.brought != 0 ? due : 0;
+    one->is_due_given = true;
+    if (had_lapsed) {
+        one->overdue = false;
+        one->status = STANDING_IS_ACTIVE;
+        one->since = one->active_since;
+        after->return_on = 0;
+    }
+    standing_cycle_settle(work);
+    if (after->cycle.due != work->before->cycle.due)
+        standing_give_time(work, work->today);
+    struct standing_mail *mail =
+        standing_mail_add(work, had_lapsed ? STANDING_MAIL_RESTORED : STANDING_MAIL_REDATED);
+    mail->designations = (uint16_t)(1u << (one - after->designations));
+    mail->due = standing_in_time_until(work, due);
+}
+
+/* A wrong due date is often found only by the lapse that it caused. */
+static bool is_correctable(const struct standing_work *work, const struct standing_designation *one)
+{
+    const struct standing_event *event = work->event;
+    return one->status == STANDING_IS_ACTIVE ||
+           (one->overdue && event->right.due > one->term.due && work->after->leave_until == 0 &&
+            work->after->phase != STANDING_SANCTIONED && work->after->lifted_on == 0);
+}
+
 struct wf_verdict standing_correct(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     struct standing_designation *one = standing_find(work->after, event->category, event->age_line);
     if (one == NULL || one->status == STANDING_IS_NOTHING)
         return standing_refuse(STANDING_BECAUSE_NOT_HELD);
-    if (one->status != STANDING_IS_ACTIVE)
+    if (!is_correctable(work, one))
         return standing_refuse(STANDING_BECAUSE_CORRECTS_INACTIVE);
     if (event->is_undone && one->granted.category == 0)
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
-    struct standing_granted was = {one->category, one->age_line, one->endorsed_on, one->applied_on};
+    struct standing_granted was = {one->category, one->age_line, one->endorsed_on, one->applied_on,
+                                   0};
     struct standing_granted first = one->granted.category != 0 ? one->granted : was;
     struct standing_granted right = event->is_undone ? first : event->right;
     if (right.category == 0)
@@ -306,22 +371,27 @@ struct wf_verdict standing_correct(struct standing_work *work)
     if (right.endorsed_on == 0)
         right.endorsed_on = was.endorsed_on;
     bool renames = right.category != was.category || right.age_line != was.age_line;
-    if (!renames && right.endorsed_on == was.endorsed_on)
+    bool moves = right.due != 0 && right.due != one->term.due;
+    if (!renames && !moves && right.endorsed_on == was.endorsed_on)
         return wf_ignored();
     enum standing_reason reason = correction_refusal(work, one, &right);
+    if (reason == STANDING_BECAUSE_NONE && moves)
+        reason = due_refusal(work, one, right.due);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     if (renames)
         one = rename_to(work, one, right.category, right.age_line);
     redate(one, right.endorsed_on);
-    one->granted = first;
-    if (right.category == first.category && right.age_line == first.age_line &&
-        right.endorsed_on == first.endorsed_on) {
-        one->applied_on = first.applied_on;
-        one->granted = (struct standing_granted){0};
+    if (moves) {
+        first.due = first.due != 0 ? first.due : one->term.due;
+        move_due(work, one, right.due);
     }
+    one->granted = first;
+    if (first.due == 0 || first.due == one->term.due)
+        standing_settle_due(one);
     standing_report(work, one);
-    work->effects->corrected = (uint16_t)(1u << (one - work->after->designations));
+    if (renames || right.endorsed_on != was.endorsed_on)
+        work->effects->corrected = (uint16_t)(1u << (one - work->after->designations));
     standing_try(work);
     return wf_applied();
 }

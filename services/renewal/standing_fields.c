@@ -155,6 +155,9 @@ static const struct record_member designation[] = {
     RECORD(58, INT, standing_designation, granted.age_line),
     RECORD(59, INT, standing_designation, granted.endorsed_on),
     RECORD(60, INT, standing_designation, granted.applied_on),
+    RECORD(61, INT, standing_designation, granted.due),
+    RECORD(62, TEXT, standing_designation, moved.association),
+    RECORD(63, INT, standing_designation, moved.on),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

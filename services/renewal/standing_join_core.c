@@ -263,7 +263,7 @@ static void take_state(struct standing_work *work, const struct standing *theirs
 struct wf_verdict standing_take_over(struct standing_work *work)
 {
     struct standing *after = work->after;
-    const struct standing *theirs = &work->event->handed;
+    const struct standing *theirs = work->event->handed.all;
     /* If two records were joined into each other at the same time, the one with the lower ID continues. */
     if (strcmp(after->joined_to, theirs->person) == 0 && strcmp(after->person, theirs->person) < 0)
         memset(after->joined_to, 0, sizeof after->joined_to);

@@ -110,6 +110,8 @@ static void fill_accepted(struct letter *letter)
     struct standing renewed = *at->standing;
     renewed.designations[place].term = letter->first->last;
     put_date(letter, "next_due_on", letter->mail->due);
+    if (letter->mail->until != 0)
+        put_date(letter, "lapsed_on", letter->mail->until);
     put_money(letter, "paid", standing_edition(at->association, letter->first->last.due),
               standing_paid(at->policy, &renewed, place));
 }
@@ -140,6 +142,14 @@ static void fill_audit(struct letter *letter)
     put_text(letter, "consequence",
              wf_policy_edition(at->association, until + 1)->audit_lapses ? TEXT_AUDIT_LAPSES
                                                                          : TEXT_AUDIT_HOLDS);
+}
+
+/* The time also runs out if staff enter no result, so that letter blames no one. */
+static void fill_audit_failed(struct letter *letter)
+{
+    put_text(letter, "cause",
+             letter->event->kind == STANDING_ON_AUDIT ? TEXT_AUDIT_NOT_MET : TEXT_AUDIT_TIME_OVER);
+    put_date(letter, "hours-from", audited_from(letter->first, letter->at->today));
 }
 
 /* ---- changes of status ---- */
@@ -190,6 +200,11 @@ static void fill_lifted(struct letter *letter)
     put_items(letter, standing_return_items(letter->at));
 }
 
+static void fill_redated(struct letter *letter)
+{
+    put_date(letter, "next_due_on", letter->mail->due);
+}
+
 static void fill_active(struct letter *letter)
 {
     put_date(letter, "next_due_on", letter->mail->due);
@@ -203,6 +218,8 @@ static void fill_transferred(struct letter *letter)
     const struct wf_association *target =
         wf_policy_association(at->policy->book, letter->event->target);
     fill_since(letter);
+    if (letter->event->gives_back && letter->first->moved.on == 0)
+        put_text(letter, "cause", TEXT_CAUSE_MOVED_BACK);
     put_text(letter, "new-association", target->name);
     put_text(letter, "new-coordinator", target->contact.name);
     put_text(letter, "new-contact",
@@ -244,6 +261,9 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_UNENDED] = fill_categories,
     [STANDING_MAIL_AUDIT_ORDERED] = fill_audit,
     [STANDING_MAIL_AUDIT_WITHDRAWN] = fill_categories,
+    [STANDING_MAIL_AUDIT_FAILED] = fill_audit_failed,
+    [STANDING_MAIL_AUDIT_CLEARED] = fill_categories,
+    [STANDING_MAIL_REDATED] = fill_redated,
 };
 
 static void fill(struct letter *letter)

@@ -129,22 +129,25 @@ json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error
     const char *person = wf_text_in(asked, "person");
     struct standing_event *event = g_new0(struct standing_event, 1);
     struct standing_effects *effects = g_new0(struct standing_effects, 1);
-    struct standing *sum = g_new0(struct standing, 1);
+    struct standing *sum = g_new0(struct standing, 1), *other = g_new0(struct standing, 1);
     (void)error;
     event->kind = STANDING_ON_JOINED;
     (void)g_strlcpy(event->person, person, sizeof event->person);
     memcpy(event->association, roster->at.association->id, sizeof event->association);
     if (roster_open(roster, wf_text_in(asked, "other")))
-        event->handed = *roster->at.standing;
+        *other = *roster->at.standing;
+    memcpy(event->handed.person, other->person, sizeof other->person);
+    event->handed.all = other;
     if (roster_open(roster, person))
         *sum = *roster->at.standing;
-    add_hours(sum, &event->handed, wf_text_in(asked, "doubles"));
+    add_hours(sum, other, wf_text_in(asked, "doubles"));
     if (event->handed.person[0] != '\0')
         (void)standing_step(roster->at.policy, sum, event, roster->now, sum, effects);
     struct standing_case at = standing_case_at(roster->at.policy, sum, roster->now);
     json_t *shown =
         at.association != NULL ? standing_shown(&at, TO_COORDINATOR, roster->now) : json_object();
     g_free(sum);
+    g_free(other);
     g_free(effects);
     g_free(event);
     return shown;

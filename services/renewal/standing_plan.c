@@ -189,6 +189,8 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.endorsed_on = endorsed;
         message.edition = (char *)one->edition;
         message.renewed_until_on = until;
+        if (!is_joined && one->moved.on != 0)
+            message.transferred_from = (char *)after->association;
         char extended[WF_DATE_TEXT] = "";
         if (is_joined && before->cycle.due == due && before->cycle.extended_until != 0)
             wf_date_format(before->cycle.extended_until, extended);
@@ -318,7 +320,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     report_all(before, standing, event, done, plan);
     move_away(&at, before, event, done->moves, plan);
     if (done->hands_on)
-        hand_on(what->handed.person[0] != '\0' ? &what->handed : before, standing, plan);
+        hand_on(what->handed.person[0] != '\0' ? what->handed.all : before, standing, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
     tell_reason(&at, event, done->told, done->told_unchanged, plan);

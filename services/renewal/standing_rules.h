@@ -206,6 +206,8 @@ void standing_mind_death(struct standing_work *work);
 /* Why an ending rules the event out; NONE if it does not. */
 enum standing_reason standing_ended_refusal(const struct standing_work *work);
 struct wf_verdict standing_correct(struct standing_work *work);
+/* The due date is no longer one that an Undo takes back. */
+void standing_settle_due(struct standing_designation *one);
 /* Makes an event about a grant name the designation as it was corrected since. */
 void standing_follow_correction(const struct standing *standing, struct standing_event *event);
 

@@ -18,6 +18,7 @@ struct standing_service {
     struct wf_arena arena;            /* for the facts inside a StandingFact */
     struct wf_ethics_book *ethics;    /* owned; NULL: any version counts */
     struct standing_rosters *rosters; /* owned; NULL until someone asks for a list */
+    struct standing handed;           /* what the event of a join borrows */
 };
 /* The caller lends it policy.book. */
 void standing_service_init(struct standing_service *service);

@@ -213,6 +213,25 @@ wf_date standing_due_taken_along(const struct wf_association *association,
                : one->term.due;
 }
 
+bool standing_has_just_moved(const struct standing_designation *one, wf_date today)
+{
+    return one->moved.on != 0 && today - one->moved.on <= STANDING_UNDO_DAYS &&
+           one->ended.by == STANDING_ENDED_BY_NOTHING;
+}
+
+/* A transfer that undoes another is none to undo in its turn. */
+static void note_move(const struct standing_work *work, struct standing_designation *one)
+{
+    const char *target = work->event->target;
+    bool goes_back =
+        standing_has_just_moved(one, work->today) && strcmp(one->moved.association, target) == 0;
+    memset(&one->moved, 0, sizeof one->moved);
+    if (goes_back)
+        return;
+    memcpy(one->moved.association, target, sizeof one->moved.association);
+    one->moved.on = work->today;
+}
+
 /* Transfers the active designations that the other association offers, with their original
  * dates.  SPEC 2.14. */
 struct wf_verdict standing_move_away(struct standing_work *work)
@@ -241,6 +260,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         if (work->event->gives_back) {
             one->left = one->term;
             one->left_last = one->last;
+            note_move(work, one);
         }
         one->term = one->last = (struct standing_term){0}; /* it cannot be taken back here */
         standing_report(work, one);

@@ -298,8 +298,10 @@ def endings_and_corrections(office):
     page = sees(page.follow("Correct the date").submit("Save", on="2018-03-04", reason=WHY), "Active since March 4, 2018")
     shows("Infant Family Specialist", "March 4, 2018")
     sees(office.trial(HEADINGS, office.row(ben)), "this endorsement was corrected here")
+    page = sees(page.follow("Correct the due date").submit("Save", on=f"{office.year + 1}-12-31", reason=WHY), f"December 31, {office.year + 1}")
     page = page.follow("Undo the correction").submit("Undo", reason=WHY)
     shows("Infant Family Associate", "May 20, 2019")
+    wait_until("both due dates", lambda: len(office.letters(ben, "corrected the date")) == 2)
     page = sees(page.follow("Start an audit").submit("Start", reason=WHY), "An audit is open")
     page = page.follow("Undo the audit").submit("Undo", reason=WHY)
     wait_until("the audit's letters", lambda: len(office.letters(ben, "send records")) == 2)
@@ -324,6 +326,7 @@ def endings_and_corrections(office):
     wait_until("a new request", lambda: len(office.letters("Ray Notreal", "Reference request")) == 2)
     sees(office.get("/applications/SC-BEN/do/rater").submit("Ask", name=ada, email=email_of(ada), role="RATER_COLLEAGUE"))
     wait_until("the request to Ada", lambda: office.letters(ada, "Reference request"))
+    account = office.workspace.add("coordinator", ASSOCIATION, name=ada, email=email_of(ada))
     office.system.wait_quiet()
     before = len(office.letters(ada, ""))
 
@@ -340,13 +343,32 @@ def endings_and_corrections(office):
     wait_until("the name to go", lambda: ben not in registry().text and office.letters(ben, "has ended"))
     assert {"death", "move"} <= {outcome["data"].get("endedBy") for outcome in portal.outcomes()}
     sees(office.get("/figures/left"), "Deceased", "Moved to another association")
+    sees(office.get("/applications/SC-ADA"), "The applicant's death was recorded.")
+    invitation = sees(office.get("/today"), f"{ada} has died, and still has the role").follow("End the role").follow("Invite someone")
+    sees(invitation.submit("invit", name=ada, email=email_of(ada), role="reviewer", reason=WHY), "cannot get a new role", status=422)
+    invitation = office.get("/staff/invite")
+    sees(invitation.submit("invit", name="Ina Notreal", email=email_of("Ina Notreal"), role="auditor", reason=WHY), "only sign-in links")
     office.advance("8d")
     assert len(office.letters(ada, "")) == before and len(office.letters("Ray Notreal", "")) == 2
+    Member(office.workspace).get("/staff").submit("link", email=account.email)
+    wait_until("a sign-in link, so that a false death locks no one out", lambda: len(office.letters(ada, "")) == before + 1)
 
     sees(ended.follow("Undo the ending").submit("Undo", reason=WHY), "Active since May 20, 2019")
     sees(died.follow("Undo the record").submit("Undo", reason=WHY), "Active since May 20, 2019")
     wait_until("the rater to be asked again", lambda: len(office.letters("Ray Notreal", "Reference request")) == 3)
     wait_until("both names", lambda: ada in registry().text and ben in registry().text)
+    assert "has died" not in office.get("/today").text
+
+    sees(office.get(f"/people/{ben_id}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY), "ask the coordinator there")
+    sam = office.workspace.add("coordinator", "VAIMH")
+    arrived = wait_until("the transfer", lambda: (there := sam.get(f"/staff/VAIMH/people/{ben_id}")) and "Undo the transfer" in there.text and there)
+    assert "recently transferred" not in sees(arrived.follow("Undo the transfer").submit("Undo", reason=WHY)).text
+    wait_until("the way back", lambda: "Active since May 20, 2019" in office.get(f"/people/{ben_id}").text)
+    assert "recently transferred" not in office.get(f"/people/{ben_id}").text
+
+    portal.post(registration("e5", "SC-NEW", "only-applies", ASSOCIATION))
+    wait_until("the applicant", lambda: office.get("/people/only-applies").status == 200)
+    sees(office.get("/people/only-applies/death").submit("Record", on=f"{office.year}-10-01", reason=WHY), "Death recorded.")
 
 
 def lapses_are_told_and_counted(office):
@@ -388,6 +410,7 @@ def an_ended_record_leads_to_the_one_that_goes_on(office):
     wait_until("the payment", lambda: "Remove the payment" in office.get(f"/people/{stays}").text)
     page = sees(office.get(f"/people/{stays}"), f"Earlier record {old}", "555-0142", "Called about a name change.",
                 "Payment of $25 reported.", "Code of Ethics signed.", "Joined with another record", "Renewal link", "To the former address")
+    wait_until("the letter of the join", lambda: office.letters(old, "We joined your two records"))
     for words in old, email_of(old), ended:
         sees(office.search(words), "1 person found", new)
     sees(office.trial(["Name", "Email", "Amount", "Date"], [old, email_of(old), "5", f"{office.year}-10-09"], kind="payments"), "Import 1 row")

@@ -105,7 +105,7 @@ static struct standing_event event_draw(const struct wf_association *association
     event.gives_back = true;
     event.ending = (enum standing_ending)(1 + draw(4));
     event.right =
-        (struct standing_granted){1 + (int32_t)draw(8), event.age_line, event.on - 400, 0};
+        (struct standing_granted){1 + (int32_t)draw(8), event.age_line, event.on - 400, 0, 0};
     event.is_undone = event.kind == STANDING_ON_CORRECTED && event.satisfied;
     event.exception.id[0] = (char)('a' + draw(26));
     strcpy(event.exception.requirement, requirements[draw(4)]);
@@ -199,6 +199,31 @@ static void ending_goes_back(const struct standing *state, wf_time now)
         bool is_complete = is->status == STANDING_IS_ACTIVE && is->term.due > was->term.due;
         ck_assert(is_complete || (is->status == was->status && is->since == was->since));
     }
+}
+
+/* Wherever a walk has come, a due date that is corrected breaks no rule, and its Undo brings the old one back. */
+static void due_date_goes_back(const struct standing *state, wf_time now)
+{
+    static struct standing moved, back;
+    const struct standing_designation *one = &state->designations[0];
+    struct standing_effects effects = {0};
+    struct standing_event event = {
+        .kind = STANDING_ON_CORRECTED, .category = one->category, .age_line = one->age_line};
+    const char *broken = NULL;
+    if (one->term.due == 0)
+        return;
+    event.right.due = wf_date_add_months(one->term.due, now / WF_DAY % 2 ? 12 : -12);
+    if (standing_step(&policy, state, &event, now, &moved, &effects).step != WF_APPLIED)
+        return;
+    ck_assert_msg(standing_holds(&moved, &broken), "%s", broken);
+    if (moved.designations[0].term.due != event.right.due)
+        return; /* the renewal was complete */
+    event.is_undone = true;
+    event.right.due = 0;
+    ck_assert_int_eq(standing_step(&policy, &moved, &event, now, &back, &effects).step, WF_APPLIED);
+    ck_assert_msg(standing_holds(&back, &broken), "%s", broken);
+    ck_assert(back.designations[0].term.due == one->term.due ||
+              back.designations[0].last.due == one->term.due);
 }
 
 /* What the board's figures keep of each designation. */
@@ -424,6 +449,7 @@ static void walk(const struct wf_association *association)
             walk_step(&state, &history, now, &event);
         if (i % 8 == 7)
             ending_goes_back(&state, now);
+        due_date_goes_back(&state, now);
     }
     replay_agrees(&state, &history);
     later_rules_change_nothing(association, &history);

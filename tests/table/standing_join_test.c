@@ -66,7 +66,8 @@ static struct standing join(const struct standing *stays, const struct standing 
     ck_assert(effects.hands_on && effects.mail_count == 0);
     struct standing left = state;
     event = event_of(STANDING_ON_JOINED, NULL);
-    event.handed = *ends;
+    strcpy(event.handed.person, ends->person);
+    event.handed.all = ends;
     state = *stays;
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
     return left;

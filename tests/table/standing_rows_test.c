@@ -421,11 +421,14 @@ START_TEST(section_5_5_an_audit_that_is_not_answered_keeps_the_next_renewal_back
     letter_comes();
     ck_assert_int_eq(effects.mails[0].missing, WF_NEED_AUDIT);
     act("2027-10-06", "audit yes",
-        "applied current due 2030-12-31: report FS-IMH active, mail renewal-accepted, mail "
+        "applied current due 2030-12-31: report FS-IMH active, mail audit-cleared, mail "
+        "renewal-accepted, mail "
         "renewal-audit, audit asked");
-    act("2027-10-07", "audit no", "applied current due 2030-12-31: audit failed");
+    act("2027-10-07", "audit no",
+        "applied current due 2030-12-31: mail audit-failed, audit failed");
     act("2027-10-08", "audit no", "ignored");
-    act("2027-10-09", "audit yes", "applied current due 2030-12-31: audit satisfied");
+    act("2027-10-09", "audit yes",
+        "applied current due 2030-12-31: mail audit-cleared, audit satisfied");
     act("2027-10-10", "audit yes", "refused no-audit");
 }
 END_TEST

@@ -3,6 +3,7 @@
 
 #include "files/files.h"
 #include "people_form.h"
+#include "wf_branding.h"
 #include "wf_category_names.h"
 
 #include "ends_texts.def"
@@ -101,11 +102,46 @@ const struct staff_field held_field = {.read = read_held};
 
 /* ---- pages ---- */
 
+/* A transfer takes all that is active, so it is an Undo only if all of that came by the last one.  Else "". */
+static const char *moved_from(const json_t *held)
+{
+    const char *from = NULL;
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE))
+            from = !from || strcmp(from, wf_text_in(one, "movedFrom")) == 0
+                       ? wf_text_in(one, "movedFrom")
+                       : "";
+    }
+    return from ? from : "";
+}
+
+static const char *association_name(const struct page *page, const char *id)
+{
+    const struct wf_association *association = wf_policy_association(page->book, id);
+    return association ? association->name : "";
+}
+
+/* The endorsement is now the other association's, so only its staff can send it back. */
+static void add_moved_to(struct page *page, json_t *model, const char *id)
+{
+    const struct wf_association *association = wf_policy_association(page->book, id);
+    struct wf_branding branding;
+    if (association &&
+        wf_branding_read(page->intake, association, &branding, &(struct wf_error){0}) == 0)
+        wf_put(model, "moved_to",
+               json_pack("{s:s s:s s:s}", "association_name", branding.name, "their_email",
+                         branding.contact.email, "their_phone", branding.contact.phone));
+}
+
 void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     wf_put_text(facts, "held", page_field(page, "held"));
     wf_put_text(facts, "held_from", page_field(page, "from"));
+    wf_put_text(facts, "today_iso", people_iso(page, page->today));
+    wf_put_text(facts, "moved_from", moved_from(held));
+    wf_put_text(facts, "moved_from_name", association_name(page, moved_from(held)));
     wf_put_flag(facts, "offers_emeritus", wf_policy_edition(page->policy, page->today)->emeritus);
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
@@ -114,6 +150,7 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
             continue;
         wf_put_text(facts, "held_title", people_title(page, one));
         wf_put_text(facts, "endorsed", people_day(page, one, "endorsedOn"));
+        wf_put_text(facts, "held_due", people_day(page, one, "dueOn"));
     }
 }
 
@@ -139,12 +176,18 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     const json_t *spans = json_object_get(person, "verified");
-    json_t *active = json_array(), *elsewhere = json_array();
+    json_t *active = json_array(), *overdue = json_array(), *elsewhere = json_array();
     bool has_died = people_int(person, "diedOn") != 0, can_end = false, has_ending = false;
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
         can_end |= people_int(one, "status") != PEOPLE_STATUS(ARCHIVED);
         has_ending |= people_ending(one) != NULL;
+        add_moved_to(page, model, wf_text_in(one, "movedTo"));
+        if (wf_flag_in(one, "isOverdue"))
+            (void)json_array_append_new(
+                overdue, json_pack("{s:s s:s}", "title", people_title(page, one), "kind",
+                                   people_kind(page, people_int(one, "category"),
+                                               people_int(one, "ageLine"))));
         if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE))
             (void)json_array_append_new(
                 active, json_pack("{s:s s:s s:b}", "title", people_title(page, one), "kind",
@@ -161,7 +204,9 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "can_undo_end", has_ending && !has_died);
     wf_put_flag(model, "can_audit", json_array_size(active) && !wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "can_undo_audit", wf_flag_in(person, "isAuditOrdered"));
-    wf_put_flag(model, "has_several", json_array_size(active) > 1);
+    wf_put_flag(model, "has_several", json_array_size(active) + json_array_size(overdue) > 1);
+    wf_put_text(model, "moved_from", association_name(page, moved_from(held)));
+    wf_put(model, "lapsed_by_date", overdue);
     wf_put(model, "active", active);
     wf_put(model, "elsewhere", elsewhere);
 }

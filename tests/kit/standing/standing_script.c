@@ -232,6 +232,10 @@ static void read_own(struct reading *reading, char *word)
             event->is_transfer = true;
             break;
         }
+        if (strcmp(word, "out-of") == 0) {
+            strcpy(event->target, follow(reading));
+            break;
+        }
         event->is_return |= strcmp(word, "back") == 0;
         if (!event->is_return || strcmp(word, "app") == 0)
             strcpy(event->reference, follow(reading));
@@ -280,6 +284,8 @@ static void read_own(struct reading *reading, char *word)
         event->is_undone = strcmp(word, "undone") == 0;
         if (strcmp(word, "to") == 0)
             event->right.category = find(categories, WF_CATEGORIES, follow(reading));
+        else if (strcmp(word, "due") == 0)
+            event->right.due = day(follow(reading));
         else if (!event->is_undone)
             event->right.endorsed_on = day(word);
         event->right.age_line = event->age_line;
