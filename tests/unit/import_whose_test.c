@@ -268,7 +268,7 @@ END_TEST
 /* The first file is imported, and a later one says that money went back. */
 START_TEST(a_refund_names_the_payment_that_still_counts)
 {
-#define HEAD "Name,Amount,Date,Transaction ID,Status,Reference Txn ID\n"
+#define HEAD "Name,Amount,Date,Transaction ID,Status,Reference Txn ID,Note\n"
 #define SURE                                                                                       \
     "*The payment of $25 from December 10, 2026 is on record for Ana Sample, and it still "        \
     "counts.*"
@@ -286,6 +286,7 @@ START_TEST(a_refund_names_the_payment_that_still_counts)
                   LIKELY "/applications/A1/do/drop-fee?item=list-*"},
                  {"Ana Sample,-25,2026-12-15,,Paid,", ",'refunded':2500", "*and so is its refund."},
                  {"Ana Sample,-25,2026-12-01,,Paid,", "", "*We found no such payment*"},
+                 {"Kim Other,25,2026-12-10,,Refunded,,renewal for Ana Sample", "", LIKELY},
                  {"Anna Sample,-25,2026-12-15,,Paid,", "", "*We found no such payment*"}};
     char entry[WF_ID_MAX + 1], other[WF_ID_MAX + 1];
     g_free(

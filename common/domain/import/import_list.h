@@ -140,6 +140,7 @@ struct import_row { /* texts live as long as the list and its table */
     const char *phone, *postal; /* "" where there is none */
     const char *title; /* of a training, or a payment's reference; "" where there is none */
     enum import_purpose purpose;
+    const char *meant_for; /* someone besides the payer whom a payment names, or NULL */
     /* A payment that does not count, or not in full, may have come in with an earlier list. */
     enum {
         IMPORT_KEPT = 0,

@@ -67,14 +67,15 @@ void import_note_judge(const struct import_reading *reading, struct import_row *
     enum import_kind kind = reading->answers->kind;
     g_autofree char *words = import_words(text), *column = g_ascii_strdown(heading, -1);
     const char *seen = import_column_says(reading, heading, text);
-    if (row->is_left_out || strcmp(text, "-") == 0 || import_rank(words, "na|none|nonotes"))
+    if (strcmp(text, "-") == 0 || import_rank(words, "na|none|nonotes"))
         return;
     import_add_note(reading->list, row, seen);
     if (import_has_alarm(text, kind) || import_status_agrees(text, row, kind) ||
         (kind == IMPORT_PAYMENTS && import_purpose_takes_note(reading, row, heading, text)))
         return;
     const char *about = import_form(reading, heading, text);
-    if (import_meant(reading, about) || !g_hash_table_contains(reading->harmless, column))
+    if (!row->is_left_out &&
+        (import_meant(reading, about) || !g_hash_table_contains(reading->harmless, column)))
         ask(reading, row, about, seen);
 }
 

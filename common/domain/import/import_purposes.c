@@ -114,6 +114,7 @@ static struct rest rest_of(const struct import_reading *reading, const struct im
 static void ask_whose(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text, const char *name)
 {
+    row->meant_for = name;
     if (!*row->name) {
         row->name = name;
         return;

@@ -18,10 +18,10 @@ struct finding {
     const json_t *person;
 };
 
-static bool is_named(const struct import_row *row, const json_t *person)
+static bool is_named(const char *name, const json_t *person)
 {
     char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
-    import_name_bare(row->name, listed, sizeof listed);
+    import_name_bare(name, listed, sizeof listed);
     import_name_bare(wf_text_in(person, "name"), kept, sizeof kept);
     return wf_flag_in(person, "hasEmail") || wf_flag_in(person, "hadName") ||
            (listed[0] && wf_names_are_same(listed, kept));
@@ -43,9 +43,11 @@ static void add_people(json_t *asked, json_t *people, const struct import_row *r
                                                      row->on - REFUND_DAYS, "until",
                                                      row->on + IMPORT_NEAR_DAYS));
         (void)json_array_append_new(
-            people, json_pack("{s:I s:s s:s s:b}", "place", (json_int_t)place, "id", id, "name",
-                              wf_text_in(person, "name")[0] ? wf_text_in(person, "name") : id,
-                              "isNamed", person == found || is_named(row, person)));
+            people,
+            json_pack("{s:I s:s s:s s:b}", "place", (json_int_t)place, "id", id, "name",
+                      wf_text_in(person, "name")[0] ? wf_text_in(person, "name") : id, "isNamed",
+                      person == found || is_named(row->name, person) ||
+                          (row->meant_for && is_named(row->meant_for, person))));
     }
 }
 
@@ -139,12 +141,19 @@ bool import_judge_returns(const struct import_source *source, struct import_list
             continue;
         g_ptr_array_add(rows, row);
         (void)json_array_append_new(named, import_row_json(row, row->given_id));
+        if (row->meant_for)
+            (void)json_array_append_new(
+                named,
+                import_row_json(&(struct import_row){.name = row->meant_for, .email = ""}, ""));
     }
     json_auto_t *matches = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "match",
                                            json_pack("{s:o}", "rows", named)),
                 *asked = json_array(), *people = json_array(), *files = NULL, *standings = NULL;
-    for (guint i = 0; matches && i < rows->len; i++)
-        add_people(asked, people, rows->pdata[i], i, json_array_get(matches, i));
+    for (guint i = 0, at = 0; matches && i < rows->len; i++) {
+        const struct import_row *row = rows->pdata[i];
+        for (int names = row->meant_for ? 2 : 1; names > 0; names--)
+            add_people(asked, people, row, i, json_array_get(matches, at++));
+    }
     if (!matches || !import_ask_entries(source, IMPORT_PAYMENTS, asked, &files, &standings))
         return false;
     for (guint i = 0, at = 0; i < rows->len; i++) {
