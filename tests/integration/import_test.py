@@ -235,7 +235,8 @@ def check_whose_rows(system):
     assert terminal("payments", paid, *option[:2])["imported"]
     sees(cora.get(file.path), "$1.23 for the registration fee", "$4.56 for the registration fee")
     sees(trial("payments", paid.replace("4.56", "-4.56")), "still counts").follow("Take the payment back").named("button", "Take it out")
-    sees(cora.get(file.path.replace("/enter", "/do/payment")).submit("Save", kind="FEE_PROCESSING", amountMinor="4.56"), "$4.56, paid on", status=422)
+    for fee, status in ("FEE_REGISTRATION", 422), ("FEE_PROCESSING", 200):
+        sees(cora.get(file.path).follow("Payment").submit("Save", kind=fee, amountMinor="4.56"), "$4.56", status=status)
     for form, typed in (("Training", {"topic": "TRAINING_IMH", "completedOn": str(day)}),
                         ("Reflective supervision", {"name": "Rob Whose", "fromOn": "2025-01-06", "untilOn": str(day)})):
         sees(cora.get(file.path).follow(form).submit("Save", hoursHundredths="6.25", **typed))

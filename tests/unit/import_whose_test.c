@@ -93,6 +93,10 @@ static const struct test {
      .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
     {"one that an application has", PAYMENT, "? on-record skip take skip-rest",
      .entries = "{'alike':[{'id':'x','on':20797,'amount':2500}]}"},
+    {"but not its other fee", PAYMENT, "A1 application.fee.paid 2",
+     .row.purpose = IMPORT_FOR_PROCESSING,
+     .entries = "{'alike':[{'id':'x','on':20797,'application':'A1','kind':1}],"
+                "'fees':[{'application':'A1','kind':2,'owed':2500}]}"},
     {"but not last year's", PAYMENT, "p1 renewal.fee.paid 3",
      .entries = "{'alike':[{'id':'x','on':20400,'amount':2500}]}"},
     {"hours of that day", HOURS("Ana Sample,Training,8,2026-12-10"),

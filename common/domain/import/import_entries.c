@@ -259,9 +259,22 @@ json_t *import_both_alike(const json_t *found, const json_t *standing)
     return alike;
 }
 
-/* The owners have compared the amount of a payment, and the days of hours. */
+/* The fee of an application that the row's purpose names, or 0. */
+static int named_fee(const struct import_row *row)
+{
+    static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
+                                [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
+                                [IMPORT_FOR_PROCESSING] = FEE(PROCESSING)};
+    return kinds[row->purpose];
+}
+
+/* The owners have compared the amount of a payment, and the days of hours.  The fees of one application can cost the
+ * same and come on one day, so a payment that names one of them is no repeat of another. */
 static bool is_near(enum import_kind kind, const struct import_row *row, const json_t *one)
 {
+    int64_t said = row->whose.fee_kind ? row->whose.fee_kind : named_fee(row);
+    if (said && json_object_get(one, "application") && wf_number_in(one, "kind") != said)
+        return false;
     return kind == IMPORT_HOURS || ABS(wf_number_in(one, "on") - row->on) <= IMPORT_NEAR_DAYS;
 }
 
@@ -371,15 +384,6 @@ static const json_t *payable(const struct import_row *row, const json_t *standin
             return one;
     }
     return NULL;
-}
-
-/* The fee of an application that the row's purpose names, or 0. */
-static int named_fee(const struct import_row *row)
-{
-    static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
-                                [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
-                                [IMPORT_FOR_PROCESSING] = FEE(PROCESSING)};
-    return kinds[row->purpose];
 }
 
 /* A new array of the fees that the row may be for.  Where a reinstatement takes an application, its fee counts only

@@ -10,7 +10,7 @@
 
 enum { IMPORT_NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
 
-/* For a form's row, with its person's `id`, its own `whose.entry`, and for an application's hours `whose.application`.
+/* For a form's row, with its person's `id`, its own `whose.entry`, and on an application `whose.application` and `fee_kind`.
  * Returns a new {alike: [{id, on, until, amount, application}], answer}.  The answer stands for just these entries, so
  * it settles no other question.  The object is empty if nothing is alike, if this very form is on record, or if the
  * owner will refuse it anyway.  NULL: an owner's answer has not come. */

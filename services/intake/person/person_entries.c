@@ -111,10 +111,11 @@ static int add_application(struct looking *at, const char *id, bool is_hours, js
         const struct application_fee *fee = &at->file.fees[i];
         if ((!amount || fee->amount_minor == amount) && json_array_size(alike) < ALIKE_MAX)
             (void)json_array_append_new(
-                alike, json_pack("{s:s s:i s:I s:I s:s}", "id", fee->payment, "on",
-                                 fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on, "amount",
-                                 (json_int_t)fee->amount_minor, "refunded",
-                                 (json_int_t)fee->refunded_minor, "application", id));
+                alike,
+                json_pack("{s:s s:i s:I s:I s:s s:i}", "id", fee->payment, "on",
+                          fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on, "amount",
+                          (json_int_t)fee->amount_minor, "refunded",
+                          (json_int_t)fee->refunded_minor, "application", id, "kind", fee->kind));
     }
     add_fees(at, id, json_object_get(answer, "fees"));
     return 0;

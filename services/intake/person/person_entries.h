@@ -11,8 +11,8 @@
  *   "memberships": {memberUntil, phone, postal}
  *   "hours": {count, last, alike: [{id, on, until, amount, isSameProvider}]}, those that share a day with the row.
  *            They are the application's if the row names one.
- *   "payments": {alike: [{id, on, amount, refunded, application}], fees: [{application, kind, owed, isReturn}]}, of
- *            applications.  A row without an amount is like any.
+ *   "payments": {alike: [{id, on, amount, refunded, application, kind}], fees: [{application, kind, owed, isReturn}]},
+ *            of applications.  A row without an amount is like any.
  * The directory must be fresh (person_directory.h). */
 json_t *person_entries(struct intake *intake, const char *association, const char *account,
                        const json_t *asked, struct wf_error *error);

@@ -62,6 +62,9 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
         .hundredths = people_int(data, is_payment ? "amountMinor" : "hoursHundredths"),
         .topic = is_period ? IMPORT_SUPERVISION : IMPORT_TRAINING,
         .whose.application = strcmp(form->kind, "application") == 0 ? form->id : NULL};
+    const ProtobufCEnumValue *fee = protobuf_c_enum_descriptor_get_value_by_name(
+        &endorse__v1__fee_kind__descriptor, wf_text_in(data, "kind"));
+    row.whose.fee_kind = fee && row.whose.application ? fee->value : 0;
     row.until = day_in(data, "untilOn", row.on);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, field->source), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
