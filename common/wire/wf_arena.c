@@ -14,6 +14,8 @@ static void *arena_alloc(void *data, size_t size)
     size_t start = (arena->used + (ALIGNMENT - 1)) & ~(size_t)(ALIGNMENT - 1);
     if (start > arena->size || size > arena->size - start)
         return NULL;
+    /* Zeroed only now: an arena has room for the largest message, and most are small. */
+    memset(arena->memory + arena->used, 0, start + size - arena->used);
     arena->used = start + size;
     return arena->memory + start;
 }
@@ -26,7 +28,7 @@ static void arena_free(void *data, void *pointer)
 
 void wf_arena_init(struct wf_arena *arena, size_t size)
 {
-    *arena = (struct wf_arena){.memory = calloc(1, size), .size = size};
+    *arena = (struct wf_arena){.memory = malloc(size), .size = size};
     WF_ASSERT(arena->memory);
     arena->allocator =
         (ProtobufCAllocator){.alloc = arena_alloc, .free = arena_free, .allocator_data = arena};

@@ -112,6 +112,7 @@ END_TEST
 
 START_TEST(clearing_zeroes_what_was_used)
 {
+    memset(arena.memory, 0, arena.size);
     pack_form();
     ck_assert_ptr_nonnull(unpack_form(wf_buffer_bytes(&packed)));
     wf_arena_clear(&arena);
