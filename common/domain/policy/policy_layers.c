@@ -15,7 +15,8 @@ static void section_apply(const struct wf_policy_source *source, cfg_t *section,
                           const struct wf_policy_keys *keys, void *target)
 {
     for (size_t i = 0; section != NULL && i < keys->count; i++) {
-        cfg_opt_t *option = cfg_getnopt(section, (unsigned)i); /* made from these rows, in order */
+        /* The options were made from these rows, in order.  cfg_getnopt would count them all each time. */
+        cfg_opt_t *option = &section->opts[i];
         for (unsigned n = 0;
              n < cfg_opt_size(option) && !g_hash_table_contains(source->refused, option); n++) {
             int status =

@@ -5,22 +5,29 @@
 
 enum { FIRST_YEAR = 2000, LAST_YEAR = 2060 };
 
-/* No zone changes its offset twice in a week; Morocco's Ramadan changes come closest. */
-#define STEP (7 * WF_DAY)
+#define STEP (128 * WF_DAY)
 
-static int32_t offset_at(GTimeZone *zone, wf_time time)
+/* GLib numbers the intervals between a zone's changes, but does not say where they end. */
+struct moment {
+    wf_time time;
+    int interval;
+};
+
+static struct moment moment_at(GTimeZone *zone, wf_time time)
 {
-    int interval = g_time_zone_find_interval(zone, G_TIME_TYPE_UNIVERSAL, time / WF_SECOND);
-    return g_time_zone_get_offset(zone, interval);
+    return (struct moment){
+        time, g_time_zone_find_interval(zone, G_TIME_TYPE_UNIVERSAL, time / WF_SECOND)};
 }
 
-/* Finds the second at which the offset changes. */
-static wf_time change_between(GTimeZone *zone, wf_time before, wf_time after)
+/* The first second of the next interval, which has begun by `after`.  Each look is slow, and nearly all changes are on
+ * the hour, so hours are tried first, and then the last second. */
+static struct moment next_change(GTimeZone *zone, struct moment before, struct moment after)
 {
-    int32_t old = offset_at(zone, before);
-    while (after - before > WF_SECOND) {
-        wf_time middle = before + (after - before) / (2 * WF_SECOND) * WF_SECOND;
-        if (offset_at(zone, middle) == old)
+    while (after.time - before.time > WF_SECOND) {
+        wf_time gap = after.time - before.time, unit = gap >= 2 * WF_HOUR ? WF_HOUR : WF_SECOND;
+        struct moment middle =
+            moment_at(zone, after.time - (gap == WF_HOUR ? WF_SECOND : gap / (2 * unit) * unit));
+        if (middle.interval == before.interval)
             before = middle;
         else
             after = middle;
@@ -31,18 +38,21 @@ static wf_time change_between(GTimeZone *zone, wf_time before, wf_time after)
 static int fill(GTimeZone *zone, const char *name, struct wf_zone *table, struct wf_error *error)
 {
     size_t capacity = sizeof table->from / sizeof table->from[0];
-    wf_time time = wf_time_from_utc_date(wf_date_from_civil((struct wf_civil){FIRST_YEAR, 1, 1}));
-    wf_time end = wf_time_from_utc_date(wf_date_from_civil((struct wf_civil){LAST_YEAR, 12, 31}));
-    table->from[0] = time;
-    table->offset_s[0] = offset_at(zone, time);
+    struct moment at = moment_at(
+        zone, wf_time_from_utc_date(wf_date_from_civil((struct wf_civil){FIRST_YEAR, 1, 1})));
+    wf_time end = wf_time_from_utc_date(wf_date_from_civil((struct wf_civil){LAST_YEAR + 1, 1, 1}));
+    table->from[0] = at.time;
+    table->offset_s[0] = g_time_zone_get_offset(zone, at.interval);
     table->count = 1;
-    for (; time < end; time += STEP) {
-        int32_t next = offset_at(zone, time + STEP);
+    while (at.time < end) {
+        struct moment later = moment_at(zone, MIN(at.time + STEP, end));
+        at = later.interval == at.interval ? later : next_change(zone, at, later);
+        int32_t next = g_time_zone_get_offset(zone, at.interval);
         if (next == table->offset_s[table->count - 1])
             continue;
         if ((size_t)table->count == capacity)
             return wf_fail(error, WF_INVALID, "time zone %s changes too often", name);
-        table->from[table->count] = change_between(zone, time, time + STEP);
+        table->from[table->count] = at.time;
         table->offset_s[table->count] = next;
         table->count++;
     }
