@@ -53,14 +53,14 @@ class Scanner:
     def find(self, data):
         """[(field, form)] of what appears in the bytes, each field once."""
         found = {}
-        for text in (data, data.replace(b"=\r\n", b"").replace(b"=\n", b"")):
+        for text in dict.fromkeys((data, data.replace(b"=\r\n", b"").replace(b"=\n", b""))):
             low = text.lower()
-            joined = re.sub(rb"\s+", b"", text)  # base64 of a mail is broken over lines
+            joined = text.translate(None, b" \t\n\r\f\v")  # base64 of a mail is broken over lines
             for field, form, needle in self.folded:
                 if needle in low:
                     found.setdefault(field, form)
             for field, form, needle in self.exact:
-                if needle in text or needle in joined or needle.translate(_URL_SAFE) in joined:
+                if any(each in joined for each in {needle, needle.translate(_URL_SAFE)}):
                     found.setdefault(field, form)
             for field, pattern in self.phones:
                 if pattern.search(text):
