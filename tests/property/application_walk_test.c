@@ -96,8 +96,8 @@ static void assert_stored(const struct application_state *state, const char *tra
     struct wf_fields once = {0};
     struct wf_fields twice = {0};
     struct wf_error error = {0};
-    struct application_state *read = calloc(1, sizeof *read);
-    ck_assert_ptr_nonnull(read);
+    static struct application_state room;
+    struct application_state *read = memset(&room, 0, sizeof room);
     application_write(state, &once);
     ck_assert_msg(application_read(&once, read, &error) == 0, "%s\n%s", error.text, trace);
     application_write(read, &twice);
@@ -113,7 +113,6 @@ static void assert_stored(const struct application_state *state, const char *tra
     ck_assert_msg(memcmp(read, state, sizeof *read) == 0, "stored state differs after\n%s", trace);
     wf_fields_fini(&once);
     wf_fields_fini(&twice);
-    free(read);
 }
 
 /* Raters whom no email reached, and of whom the applicant has yet to hear. */

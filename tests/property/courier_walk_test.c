@@ -28,11 +28,7 @@ static void fill_entropy(struct wf_event_meta *meta)
 static bool is_zero(const void *memory, size_t size)
 {
     const uint8_t *bytes = memory;
-    for (size_t i = 0; i < size; i++) {
-        if (bytes[i])
-            return false;
-    }
-    return true;
+    return bytes[0] == 0 && memcmp(bytes, bytes + 1, size - 1) == 0;
 }
 
 static bool effect_walk_step(struct effect *state, wf_time *now, unsigned *reports)

@@ -47,11 +47,7 @@ static void teardown(void)
 static bool is_zero(const void *memory, size_t size)
 {
     const uint8_t *bytes = memory;
-    for (size_t i = 0; i < size; i++) {
-        if (bytes[i])
-            return false;
-    }
-    return true;
+    return bytes[0] == 0 && memcmp(bytes, bytes + 1, size - 1) == 0;
 }
 
 static struct standing_activity activity_draw(wf_date today)

@@ -320,7 +320,9 @@ static struct wf_verdict give_once(struct exam_world *world, enum world_kind to,
 {
     const struct wf_machine *machine = machines[to];
     struct wf_event_meta *meta = event;
-    void *after = blank(machine->state_size), *effects = blank(machine->effects_size);
+    static struct pool next_pool; /* megabytes; its step clears the rows that the last one left */
+    void *after = to == WORLD_POOL ? &next_pool : blank(machine->state_size);
+    void *effects = blank(machine->effects_size);
     void *state = state_of(world, to, at);
     for (size_t i = 0; i < sizeof meta->entropy; i++)
         meta->entropy[i] = (uint8_t)virtual_random(&world->random);
@@ -341,7 +343,8 @@ static struct wf_verdict give_once(struct exam_world *world, enum world_kind to,
     } else {
         free(event);
     }
-    free(after);
+    if (to != WORLD_POOL)
+        free(after);
     free(effects);
     return verdict;
 }

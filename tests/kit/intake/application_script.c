@@ -150,17 +150,17 @@ bool application_script_event(struct application_script *script, const char *tex
     return true;
 }
 
+/* Where a step writes, all of it each time.  Under a sanitizer, new memory of this size costs more than the step. */
+static struct application_state after;
+
 void application_script_step(struct application_script *script,
                              const struct application_event *event)
 {
-    struct application_state *after = calloc(1, sizeof *after);
-    WF_ASSERT(after);
     memset(&script->effects, 0, sizeof script->effects);
-    script->verdict = application_step(&script->policy, &script->state, event, script->now, after,
+    script->verdict = application_step(&script->policy, &script->state, event, script->now, &after,
                                        &script->effects);
     if (script->verdict.step == WF_APPLIED)
-        script->state = *after;
-    free(after);
+        script->state = after;
 }
 
 /* The standing lists the endorsement at once.  The effects are those of both steps. */
@@ -171,17 +171,12 @@ static void answer_grant(struct application_script *script)
         return;
     struct application_event event = {.kind = APPLICATION_EVENT_GRANT_ANSWERED,
                                       .is.answer.asked = script->state.grant.asked};
-    struct application_state *after = calloc(1, sizeof *after);
-    struct application_effects *effects = malloc(sizeof *effects);
-    WF_ASSERT(after && effects);
-    *effects = script->effects;
-    if (application_step(&script->policy, &script->state, &event, script->now, after, effects)
+    struct application_effects effects = script->effects;
+    if (application_step(&script->policy, &script->state, &event, script->now, &after, &effects)
             .step == WF_APPLIED) {
-        script->state = *after;
-        script->effects = *effects;
+        script->state = after;
+        script->effects = effects;
     }
-    free(effects);
-    free(after);
 }
 
 void application_script_play(struct application_script *script, const char *text)
