@@ -11,6 +11,7 @@ SEARCH = "/usr/lib/chromium:" + os.environ["PATH"]
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars",
          "--disable-background-networking", "--disable-component-update", "--disable-sync",
          "--disable-dev-shm-usage",
+         "--js-flags=--jitless",  # no script runs long enough to pay for being compiled
          "--disable-features=RenderDocument"]  # a new frame for each page costs processor time
 
 

@@ -75,7 +75,7 @@ class Owners:
 
     def wait_quiet(self):
         """Until no message, job, or deadline is under way.  Each program is asked three times, because work may pass from
-        one to another meanwhile.  This starts no program, so it is much quicker than System.wait_quiet."""
+        one to another meanwhile.  This makes no pause, so it is much quicker than System.wait_quiet."""
         request = proto("Request")(request=1, type=MESSAGES["STATUS"].type, **{"from": "endorsectl"})
 
         def is_idle(service):

@@ -1,4 +1,5 @@
 """A whole installation for a test: its own state folder and ports, started and stopped as a user would."""
+import contextlib
 import json
 import os
 import random
@@ -246,7 +247,19 @@ class System:
         return self.doors.ctl("show", aggregate)
 
     def wait_quiet(self, seconds=60):
-        wait_until("quiet", self.doors.is_quiet, seconds)
+        """Until all queues are empty twice, because a message may be between two programs."""
+        from queues import Queues  # loads ZeroMQ, which many tests do without
+
+        def is_quiet():
+            for _ in range(2):
+                time.sleep(0.02 * slowdown())  # for such a message to arrive
+                waiting = queues.waiting()
+                if waiting != 0:
+                    return waiting is None and self.doors.is_quiet()
+            return True
+
+        with contextlib.closing(Queues(self.state)) as queues:
+            wait_until("quiet", is_quiet, seconds)
 
 
 def dump(value):
