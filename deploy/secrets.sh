@@ -31,10 +31,11 @@ archive-gateway  gateway audit
 TABLE
 }
 
+# Leaves the value in $secret.
 has_secret() { # has_secret NAME FILE...
     local wanted=$1 file name
     for file in "${@:2}"; do
-        while read -r name _ || [ -n "$name" ]; do [ "$name" != "$wanted" ] || return 0; done <"$file"
+        while read -r name secret _ || [ -n "$name" ]; do [ "$name" != "$wanted" ] || return 0; done <"$file"
     done
     return 1
 }
@@ -62,20 +63,22 @@ take_pending_keys() {
 }
 
 make_secrets() {
-    local folder=$state_dir/secrets name program holders
+    local folder=$state_dir/secrets name program holders has_rings=yes
     umask 077
     [ ! -f "$folder/pending-keys" ] || take_pending_keys 7<"$state_dir"
     for name in $spokes endorsectl admin; do
         [ -f "$folder/$name.secrets" ] || printf 'redis-password %s\n' "$(random_hex 32)" >"$folder/$name.secrets"
     done
+    grep -qE '^[[:space:]]*[^[:space:]]+\.' "$folder"/*.secrets || [ $? != 1 ] || has_rings=""
     while read -r name holders; do
-        local value="" rings
+        local value="" rings=""
         for program in $holders; do
             [ -f "$folder/$program.secrets" ] || continue # not part of this installation
             has_secret "$name" "$folder/$program.secrets" || {
                 # shellcheck disable=SC2086 # a list of programs
                 value=${value:-$(known_value "$name" $holders)}
-                rings=$(awk -v ring="$name." 'index($1, ring) == 1 && !seen[$1]++' "$folder"/*.secrets)
+                [ -z "$has_rings" ] ||
+                    rings=$(awk -v ring="$name." 'index($1, ring) == 1 && !seen[$1]++' "$folder"/*.secrets)
                 printf '%s\n' ${rings:+"$rings"} "$name $value" >>"$folder/$program.secrets"
             }
         done
@@ -96,8 +99,10 @@ known_value() { # the value that a holder has already, or a new one
     local name=$1 program
     shift
     for program in "$@"; do
-        awk -v name="$name" '$1 == name { print $2; found = 1 } END { exit !found }' \
-            "$state_dir/secrets/$program.secrets" 2>/dev/null && return
+        if has_secret "$name" "$state_dir/secrets/$program.secrets" 2>/dev/null; then
+            printf '%s\n' "$secret"
+            return
+        fi
     done
     random_hex 32
 }
