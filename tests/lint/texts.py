@@ -25,14 +25,15 @@ def files(pattern):
 
 def findings():
     sources = files("*.[ch]") | files("*.def")
+    names = {user: set(re.findall(r"\bTEXT_(\w+)", code)) for user, code in sources.items()}
+    stems = {user: re.findall(r"\bTEXT_(\w*)##", code) for user, code in sources.items()}
     for path, content in files("*_texts.def").items():
         texts = {name: set(re.findall(r"{{([\w-]+)}}", re.sub(r'"\s+"', "", text)))
                  for name, text in re.findall(rf"^WF_(?:TEXT|PHRASE)\((\w+),((?:\s*{STRING})+)", content, re.M)}
         program = {user: code for user, code in sources.items()
                    if user != path and (path.parts[0] == "common" or user.parts[:2] == path.parts[:2])}
-        everything = "".join(program.values())
-        named = set(re.findall(r"\bTEXT_(\w+)", everything))
-        pasted = tuple(re.findall(r"\bTEXT_(\w*)##", everything))
+        named = set().union(*(names[user] for user in program))
+        pasted = tuple(stem for user in program for stem in stems[user])
         for name in texts:
             if name not in named and not name.startswith(pasted):
                 yield f"{path}: nothing says {name}"
