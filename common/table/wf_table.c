@@ -10,7 +10,7 @@ enum {
     /* Lists as programs save them unpack to 10 to 20 times their size. */
     WORK_FREE = 2 << 20,
     WORK_PER_BYTE = 60,
-    UPLOAD_WORK_MAX = 16 << 20,
+    UPLOAD_WORK_MAX = 64 << 20,
     MARKS_MAX = 64 /* separate accents in a cell */
 };
 

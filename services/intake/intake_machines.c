@@ -4,6 +4,7 @@
 #include "application_essay.h"
 #include "application_staff.h"
 #include "branding_codec.h"
+#include "bulk.h"
 #include "erasure.h"
 #include "listing_codec.h"
 #include "operator_codec.h"
@@ -38,6 +39,7 @@ static const struct {
     {&listing_machine, listing_decode, false},   {&request_key_machine, request_key_decode, false},
     {&paper_machine, paper_decode, true},        {&reader_machine, reader_decode, true},
     {&operator_machine, operator_decode, true},  {&fees_machine, fees_decode, false},
+    {&bulk_machine, bulk_decode, false},
 };
 
 /* These are addressed to an aggregate but change nothing; intake_service.c lists their answers. */
@@ -104,6 +106,10 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->seal = seal_fee;
     if (message == WF_MESSAGE_APPLICATION_ERASED)
         handler->seal = erasure_destroy_application;
+    if (message == WF_MESSAGE_BULK_PART)
+        handler->seal = bulk_seal_part;
+    if (message == WF_MESSAGE_BULK_CLOSED)
+        handler->seal = bulk_destroy_secret;
     if (message == WF_MESSAGE_WATCH_ASKED)
         handler->seal = watcher_seal;
     if (message == WF_MESSAGE_LISTING_CHOSEN)

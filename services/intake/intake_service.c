@@ -5,6 +5,7 @@
 #include "application_list.h"
 #include "application_retention.h"
 #include "branding_codec.h"
+#include "bulk.h"
 #include "door.h"
 #include "erasure.h"
 #include "intake_machines.h"
@@ -16,6 +17,7 @@
 #include "person_directory.h"
 #include "person_doubts.h"
 #include "person_numbers.h"
+#include "person_plan.h"
 #include "person_views.h"
 #include "portal_admit.h"
 #include "portal_plan.h"
@@ -26,9 +28,11 @@
 #include "watcher_codec.h"
 #include "wf_arena.h"
 #include "wf_config.h"
+#include "wf_current.h"
 #include "wf_ethics.h"
 #include "wf_log.h"
 #include "wf_messages.h"
+#include "wf_people.h"
 #include "wf_shared_settings.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -142,6 +146,8 @@ static void close_intake(void **service)
     if (!intake)
         return;
     door_close(&intake->door);
+    bulk_runs_close(intake);
+    bulk_list_close(intake);
     person_directory_close(intake);
     person_doubts_close(intake);
     own_names_close(intake);
@@ -192,14 +198,29 @@ static void destroy_key(struct intake *intake, const struct wf_address *person,
     wf_buffer_fini(&packed);
 }
 
-/* Portals have changed, or a person is erased. */
+/* Unlike an erasure it leaves no mark, so a corrected list can use the ID again.  That may have happened already. */
+static void drop_key(struct intake *intake, const char *person)
+{
+    struct wf_error error = {0};
+    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    if (wf_current_read(intake->worker, &person_machine, person, state, &error) ||
+        (state->state == PERSON_NONE &&
+         wf_people_forget(wf_worker_store(intake->worker), person, &error)))
+        wf_log(WF_LOG_ERASURE, "person=%s cause=%s", person, error.text);
+}
+
+/* Portals have changed, a person is erased, or a bulk act goes on. */
 static void perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
                     const void *job, size_t size)
 {
     struct intake *intake = service;
     if (intake_exam_perform(intake, aggregate, job, size))
         return;
-    if (strcmp(aggregate->kind, "person") == 0)
+    if (strcmp(aggregate->kind, bulk_machine.kind) == 0)
+        bulk_perform(intake, aggregate->id, job);
+    else if (strcmp(aggregate->kind, "person") == 0 && strcmp(job, PERSON_REMOVED) == 0)
+        drop_key(intake, aggregate->id);
+    else if (strcmp(aggregate->kind, "person") == 0)
         destroy_key(intake, aggregate, job);
     else if (strcmp(aggregate->kind, watcher_machine.kind) == 0)
         watcher_forget(worker, aggregate);
@@ -253,6 +274,8 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
     next = own < next ? own : next;
     wf_time removals = application_retention_turn(intake, now);
     next = removals < next ? removals : next;
+    wf_time bulks = bulk_runs_turn(intake, now);
+    next = bulks < next ? bulks : next;
     if (!intake->door) /* of one instance alone */
         return next;
     wf_time door = door_turn(intake->door, now);
@@ -271,6 +294,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_NAMES_ASKED, NULL, NULL, account_names_answer},
     {WF_MESSAGE_RESULT_ASKED, NULL, NULL, account_result_answer},
     {WF_MESSAGE_DEEDS_ASKED, &staff_log_machine, NULL, staff_log_answer},
+    {WF_MESSAGE_BULKS_READ, NULL, NULL, bulk_views_answer},
     {WF_MESSAGE_TEXTS_ASKED, NULL, NULL, erasure_texts_answer},
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},
@@ -333,6 +357,7 @@ const struct wf_domain *intake_domain(void)
         .show = erasure_show,
         .show_outcome = erasure_show_outcome,
         .discard = application_discard_essay,
+        .is_engaged = bulk_is_running,
         .judges = judges,
         .admit = own_admit,
         .door = at_door,

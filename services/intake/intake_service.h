@@ -24,6 +24,8 @@ struct intake {
     uint8_t desk_key[32];          /* wraps the text keys that go to the desk */
     struct wf_worker *worker;      /* borrowed */
     struct read_shelves *files;    /* owned; NULL until staff ask for a list */
+    struct bulk_run *runs;         /* owned: the bulk acts that this instance carries out now */
+    struct bulk_list *bulks;       /* owned; NULL until someone asks for one */
     struct door *door;             /* owned; NULL where another instance holds it */
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
     wf_time desk_look_at;          /* monotonic: next look at who cannot sign in (SPEC 12.3) */

@@ -2,6 +2,7 @@
  * parks the standing.  A portal's mistake goes on to the core, which refuses it with a reason. */
 #include "standing_service.h"
 
+#include "wf_bulk_key.h"
 #include "wf_payload.h"
 #include "wf_staff.h"
 
@@ -273,6 +274,7 @@ READING(imported, StandingImported)
     PAYLOAD_FIELD(reader, event->reference, standing_imported, from, import_id);
     READ_DAY(reader, event->on, from, endorsed_on);
     READ_DAY(reader, event->until, from, renewed_until_on);
+    event->spares_changed = wf_is_bulk_step(event->fact_portal, event->fact_event);
     if (from->status == ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED)
         event->imported_as = STANDING_IS_LAPSED;
     if (from->status == ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS)
@@ -289,7 +291,7 @@ READING(import_withdrawn, ImportWithdrawn)
 {
     check_self(reader, event, from->association, NULL);
     PAYLOAD_FIELD(reader, event->reference, import_withdrawn, from, import_id);
-    event->spares_changed = wf_is_staff(event->fact_portal);
+    event->spares_changed = wf_awaits_result(event->fact_portal, event->fact_event);
 }
 
 /* ---- endings and corrections by staff ---- */

@@ -135,8 +135,9 @@ struct standing_designation {
     wf_date leave_on, leave_until, retired_on, sanctioned_on;
     wf_date imported_on;              /* 0: it was earned here */
     enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
-    bool unreleased;                  /* imported, and not checked yet */
-    bool is_due_given; /* the first due date came from a record, not from the rules */
+    uint32_t imported_beside; /* a mark of the facts that were there before its import; 0: none */
+    bool unreleased;          /* imported, and not checked yet */
+    bool is_due_given;        /* the first due date came from a record, not from the rules */
     enum standing_status status_over; /* what a grant replaced */
     wf_date since_over;
     struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
@@ -342,7 +343,7 @@ struct standing_event {
     int32_t days;           /* MAIL: days of delay */
     bool is_late;           /* MAIL: still unsent */
     bool is_bounced;        /* MAIL */
-    bool spares_changed;    /* IMPORT_WITHDRAWN */
+    bool spares_changed;    /* IMPORT_WITHDRAWN, and an IMPORTED that allows for it */
     bool gives_back;        /* false in facts of earlier releases, whose undo gave less back */
     enum standing_status imported_as;                    /* IMPORTED */
     enum standing_change change;                         /* CHANGE_WITHDRAWN */

@@ -149,6 +149,7 @@ static const struct record_member designation[] = {
     RECORD(52, INT, standing_designation, ended.recorded_on),
     RECORD(53, INT, standing_designation, ended.status),
     RECORD(54, INT, standing_designation, ended.since),
+    RECORD(60, INT, standing_designation, imported_beside),
     RECORD(55, INT, standing_designation, ended.return_on),
     RECORD(56, BOOL, standing_designation, ended.was_overdue),
     RECORD(57, INT, standing_designation, granted.category),

@@ -45,6 +45,22 @@ static void arrive_ended(struct standing_work *work, struct standing_designation
         one->retired_on = one->since;
 }
 
+/* Of what serves all the person's endorsements; 0 if there is nothing.  Someone who is endorsed already can have such
+ * facts before an import, and only later ones keep its Undo from them. */
+static uint32_t mark_of_facts(const struct standing *standing)
+{
+    const struct standing_cycle *cycle = &standing->cycle;
+    bool has_paid = standing->payment_count > 0 &&
+                    standing->payments[standing->payment_count - 1].paid_on >= cycle->paid_from;
+    const int32_t facts[] = {standing->return_on,       cycle->ethics_on,
+                             cycle->no_sanction_on,     cycle->undo.is_possible,
+                             standing->exception_count, has_paid ? standing->payment_count : 0};
+    uint32_t mark = 0;
+    for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++)
+        mark = mark * 65599 + (uint32_t)facts[i];
+    return mark;
+}
+
 /* The imported "renewed until" date overrides the rules. */
 struct wf_verdict standing_import(struct standing_work *work)
 {
@@ -84,6 +100,7 @@ struct wf_verdict standing_import(struct standing_work *work)
     if (after->phase == STANDING_NONE || after->phase == STANDING_LAPSED ||
         after->phase == STANDING_EMERITUS)
         standing_rest(work);
+    one->imported_beside = event->spares_changed ? mark_of_facts(after) : 0;
     return wf_applied();
 }
 
@@ -114,13 +131,10 @@ struct wf_verdict standing_release(struct standing_work *work)
 
 static bool is_changed(const struct standing *standing, const struct standing_designation *one)
 {
-    const struct standing_cycle *cycle = &standing->cycle;
+    uint32_t facts = mark_of_facts(standing);
     return one->status != (one->imported_as ? one->imported_as : STANDING_IS_ACTIVE) ||
-           standing->return_on != 0 || one->term.renewal_on != 0 || one->last.renewal_on != 0 ||
-           cycle->ethics_on != 0 || cycle->no_sanction_on != 0 || cycle->undo.is_possible ||
-           standing->exception_count > 0 ||
-           (standing->payment_count > 0 &&
-            standing->payments[standing->payment_count - 1].paid_on >= cycle->paid_from);
+           one->term.renewal_on != 0 || one->last.renewal_on != 0 || one->granted.category != 0 ||
+           (facts != 0 && facts != one->imported_beside);
 }
 
 struct wf_verdict standing_withdraw_import(struct standing_work *work)

@@ -408,6 +408,7 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                                            {"deadlines", view_deadlines},
                                            {"imports", view_imports},
                                            {"joined", standing_view_joined},
+                                           {"letters", standing_view_letters},
                                            {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;

@@ -110,6 +110,24 @@ json_t *standing_log_answer(struct wf_store *store, const struct standing *stand
     return wf_steps_slice(asked, steps, SLICE_ROWS);
 }
 
+json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    const json_t *rows = json_object_get(asked, "rows");
+    json_auto_t *answers = json_array();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const char *person = json_string_value(json_array_get(rows, i));
+        g_autofree char *id = g_strconcat(roster->at.association->id, "~", person, NULL);
+        json_t *letters = json_array();
+        (void)json_array_append_new(answers, letters);
+        if (person && roster_open(roster, person) &&
+            roster->at.standing->phase != STANDING_ERASED &&
+            wf_steps_letters(roster->store, LOG, id, wf_number_in(asked, "since"), letters, error))
+            return NULL;
+    }
+    return json_pack("{s:O}", "rows", answers);
+}
+
 /* ---- the trial of a join ---- */
 
 /* The two IDs may be the same, and only the hours matter here. */

@@ -14,5 +14,7 @@ json_t *standing_log_answer(struct wf_store *store, const struct standing *stand
 /* The view "joined" {person, other, doubles} of a roster: the person's details as if the other record had ended in
  * theirs.  `doubles` lists the other's hours that intake would not take. */
 json_t *standing_view_joined(void *roster, const json_t *asked, struct wf_error *error);
+/* "letters" {rows: [person], since}: {rows}, with the letters that each has got since then. */
+json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error);
 
 #endif

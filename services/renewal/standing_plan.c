@@ -4,7 +4,7 @@
 #include "standing_roster.h"
 #include "standing_sanction.h"
 
-#include "wf_staff.h"
+#include "wf_bulk_key.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -68,7 +68,8 @@ static void report_all(const struct standing *before, const struct standing *aft
 
 bool standing_is_awaited(const struct standing_event *event)
 {
-    return (g_str_has_prefix(event->fact_portal, "portal/") || wf_is_staff(event->fact_portal)) &&
+    return (g_str_has_prefix(event->fact_portal, "portal/") ||
+            wf_awaits_result(event->fact_portal, event->fact_event)) &&
            event->kind != STANDING_ON_MEMBER && event->kind != STANDING_ON_MEMBER_ENDED &&
            event->kind != STANDING_ON_ACTIVITY && event->kind != STANDING_ON_ACTIVITY_WITHDRAWN;
 }

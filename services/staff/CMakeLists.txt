@@ -17,7 +17,7 @@ set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/
 wf_library(
   wf_staff
   SOURCES ${sources}
-  DEPENDS wf_account wf_wire wf_port wf_page wf_policy wf_table PkgConfig::GLIB ${staff_libraries}
+  DEPENDS wf_account wf_bulk wf_wire wf_port wf_page wf_policy wf_table PkgConfig::GLIB ${staff_libraries}
   PRIVATE PkgConfig::SODIUM)
 target_include_directories(wf_staff PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 wf_embed(wf_staff staff_assets ${templates})

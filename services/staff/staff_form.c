@@ -1,5 +1,7 @@
 #include "staff_form.h"
 
+#include "staff_work.h"
+
 #include "staff_texts.def"
 
 enum { DATE_MOST = 64, NEW_ID_DIGITS = 12 };
@@ -194,6 +196,80 @@ void staff_bulk_add(struct staff_bulk *bulk, json_t *row, const char *refusal)
     wf_put(bulk->chosen, wf_text_in(row, "id"), copy);
 }
 
+struct sending {
+    struct staff_work work;
+    struct wf_bulk *bulk;
+    const char *title;
+};
+
+static void free_sending(void *thing)
+{
+    struct sending *sending = thing;
+    staff_work_close(&sending->work);
+    wf_bulk_free(&sending->bulk);
+    g_free(sending);
+}
+
+static void send_all(struct page_work *thread, void *context)
+{
+    struct sending *sending = context;
+    (void)staff_work_port(&sending->work, thread);
+    staff_work_do(&sending->work, sending->bulk,
+                  (struct wf_bulk_head){.kind = "act", .title = sending->title});
+}
+
+/* NULL: the form has a problem. */
+static struct sending *open_sending(const struct staff_bulk *bulk)
+{
+    const struct staff_form *form = &bulk->form;
+    struct page *page = form->page;
+    struct page_call call = {.message = form->act->message};
+    struct wf_buffer packed = {0};
+    if (page_stashed(page))
+        return page_stashed(page);
+    call.data = json_copy(form->data);
+    if (protobuf_c_message_descriptor_get_field_by_name(wf_message_row(call.message)->descriptor,
+                                                        "association"))
+        wf_put_text(call.data, "association", page->association);
+    if (!page_pack(page, &call, &packed)) {
+        wf_buffer_fini(&packed);
+        return NULL;
+    }
+    struct sending *sending = g_new(struct sending, 1);
+    *sending = (struct sending){.bulk = wf_bulk_create(), .title = form->row->did};
+    staff_work_open(&sending->work, page);
+    for (size_t i = 0; i < json_array_size(bulk->in); i++) {
+        wf_bulk_add_item(sending->bulk, wf_text_in(json_array_get(bulk->in, i), "id"), 0);
+        wf_bulk_add_step(sending->bulk,
+                         &(struct wf_bulk_step){call.message, .packed = wf_buffer_bytes(&packed)});
+    }
+    wf_buffer_fini(&packed);
+    page_stash(page, sending, free_sending);
+    return sending;
+}
+
+static void send_as_bulk(struct staff_bulk *bulk, json_t *done)
+{
+    struct page *page = bulk->form.page;
+    struct sending *sending = open_sending(bulk);
+    if (!sending || !page_await_work(page, send_all, sending) ||
+        !staff_work_settle(page, &sending->work))
+        return;
+    for (size_t i = 0; i < json_array_size(sending->work.results); i++) {
+        const json_t *result = json_array_get(sending->work.results, i);
+        json_t *row = json_object_get(bulk->chosen, wf_text_in(result, "id"));
+        bool is_done = !wf_flag_in(result, "isRefused") &&
+                       strcmp(wf_text_in(result, "reason"), "pending") != 0;
+        wf_put_flag(row, "is_done", is_done);
+        if (is_done)
+            (void)json_array_append(done, row);
+        else
+            wf_put_text(row, "refusal",
+                        wf_text_in(result, "text")[0] ? wf_text_in(result, "text")
+                                                      : TEXT_TRY_LATER);
+    }
+}
+
 json_t *staff_bulk_send(struct staff_bulk *bulk, bool is_dry)
 {
     struct staff_form *form = &bulk->form;
@@ -204,6 +280,10 @@ json_t *staff_bulk_send(struct staff_bulk *bulk, bool is_dry)
     form->id = wf_text_in(json_array_get(bulk->in, 0), "id");
     if (!is_dry)
         record(form, is_alone ? NULL : bulk->in);
+    if (!is_dry && json_array_size(bulk->in) > 1) {
+        send_as_bulk(bulk, done);
+        return done;
+    }
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
         json_t *row = json_array_get(bulk->in, i);
         form->id = wf_text_in(row, "id");

@@ -112,7 +112,8 @@ struct staff_bulk {
 /* Adds a copy of a row with an "id", unless that is chosen already.  It is left out if there is a refusal. */
 void staff_bulk_add(struct staff_bulk *bulk, json_t *row, const char *refusal);
 /* Reads the form and sends its act for all who are in, or only tries it.  A row gets "is_done" or a "refusal", or
- * neither if its act did not leave.  Returns those that are done. */
+ * neither if its act did not leave.  Returns those that are done.  For more than one it is a bulk act (staff_work.h), and
+ * takes the page's stash. */
 json_t *staff_bulk_send(struct staff_bulk *bulk, bool is_dry);
 /* Sets the facts "rows", "in", and "out" (those with a refusal), and returns how many have none. */
 size_t staff_bulk_count(struct staff_bulk *bulk);

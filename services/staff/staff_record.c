@@ -4,6 +4,7 @@
 #include "staff_texts.def"
 
 enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900 };
+enum { PEOPLE_IN_ENTRY = 2000 }; /* as in fields.def */
 
 const char *staff_actor_name(struct page *page, const char *actor)
 {
@@ -83,15 +84,25 @@ static const struct page_answer *enter_at(struct page *page, const char *associa
     entry.undoes = (char *)logged->undoes;
     entry.result = (char *)result;
     entry.wall_ms = wall;
-    entry.n_people = logged->reason[0] ? json_array_size(logged->people) : 0;
-    g_autofree char **people = entry.people = g_new(char *, entry.n_people);
-    for (size_t i = 0; i < entry.n_people; i++)
-        people[i] = (char *)wf_text_in(json_array_get(logged->people, i), "id");
-    return page_side_act(
-        page, &(struct page_call){.message = WF_MESSAGE_DEED_ENTERED,
-                                  .to = page_format(page, "intake/deeds/%s", association),
-                                  .payload = &entry.base,
-                                  .number = (unsigned)state});
+    /* A reason is erased with any of its people, so a long list of them takes several entries. */
+    size_t count = logged->reason[0] ? json_array_size(logged->people) : 0, next = 0;
+    g_autofree char **people = entry.people = g_new(char *, MIN(count, (size_t)PEOPLE_IN_ENTRY));
+    const struct page_answer *answer = NULL;
+    do {
+        unsigned number = (unsigned)state + (unsigned)next;
+        if (next > 0)
+            entry.id = (char *)page_format(page, "%s-%zu", page->web.form_id, next);
+        for (entry.n_people = 0; entry.n_people < PEOPLE_IN_ENTRY && next < count; next++)
+            people[entry.n_people++] =
+                (char *)wf_text_in(json_array_get(logged->people, next), "id");
+        const struct page_answer *one = page_side_act(
+            page, &(struct page_call){.message = WF_MESSAGE_DEED_ENTERED,
+                                      .to = page_format(page, "intake/deeds/%s", association),
+                                      .payload = &entry.base,
+                                      .number = number});
+        answer = !answer || answer->is_ok ? one : answer;
+    } while (next < count);
+    return answer;
 }
 
 static const struct page_answer *enter(struct page *page, Endorse__V1__DeedState state,

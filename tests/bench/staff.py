@@ -16,6 +16,7 @@ import urllib.parse
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests" / "kit"))
+from renewal_office import HEADINGS, as_csv  # noqa: E402
 from story import application, play  # noqa: E402
 from system import System  # noqa: E402
 from workspace import Workspace, kind_of  # noqa: E402
@@ -84,13 +85,13 @@ def pages_of(member, *more):
     return [page.path for page in member.tour("/staff", *more) if "html" in page.headers["Content-Type"]]
 
 
-def work(member, paths, search, seconds):
+def work(member, paths, search, is_over):
     """Returns (kind, milliseconds) of each request."""
     connection = http.client.HTTPConnection("127.0.0.1", member.workspace.port)
     headers = {"Cookie": member.cookie(), "Content-Type": "application/x-www-form-urlencoded"}
-    chance, times, end = random.Random(member.account), [], time.monotonic() + seconds
+    chance, times = random.Random(member.account), []
 
-    def measure(kind, path, body=None):
+    def fetch(kind, path, body=None):
         start = time.monotonic()
         connection.request("POST" if body else "GET", path, body, headers)
         answer = connection.getresponse()
@@ -98,14 +99,14 @@ def work(member, paths, search, seconds):
         times.append((kind, 1000 * (time.monotonic() - start)))
         assert answer.status in (200, 303), (path, answer.status)
 
-    while time.monotonic() < end:
+    while not is_over():
         time.sleep(chance.expovariate(1 / PAUSE))
         path = chance.choice(paths)
-        measure("livez", "/livez")
-        measure(re.sub(r"Bench-\w+", "A", kind_of(path)), path)
+        fetch("livez", "/livez")
+        fetch(re.sub(r"Bench-\w+", "A", kind_of(path)), path)
         if search:
             name = name_of(chance.randrange(1000))
-            measure("search", search, urllib.parse.urlencode({"find": chance.choice([name, *name.split(), name[:-1] + "q"])}))
+            fetch("search", search, urllib.parse.urlencode({"find": chance.choice([name, *name.split(), name[:-1] + "q"])}))
     return times
 
 
@@ -117,18 +118,53 @@ def peak_mib(system, service):
     return round(int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{system.pid(service)}/status").read_text())[1]) / 1024)
 
 
-def measure_all(system, rated, seconds):
-    workspace, jobs, times = Workspace(system), [], collections.defaultdict(list)
+def import_list(member, count, due):
+    """As a coordinator would, who watches the progress bar."""
+    rows = [[name_of(10 ** 5 + number), f"listed{number}@home.example", "IFS", "2020-05-14", due] for number in range(count)]
+    times = [time.monotonic()]
+    page = member.get(f"/staff/{ASSOCIATIONS[-1]}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows)))
+    times.append(time.monotonic())
+    page = page.submit("Import")
+    while "in progress" in page.text:
+        time.sleep(1)
+        page = member.get(page.path)
+    assert f"{count} of {count} went through" in page.text or f"{count} rows imported" in page.text, page
+    return {"list_rows": count, "trial_s": round(times[1] - times[0], 1), "list_s": round(time.monotonic() - times[1], 1)}
+
+
+def measure(jobs, meanwhile):
+    """Returns the milliseconds by kind of page, and what `meanwhile` returned."""
+    times = collections.defaultdict(list)
+    with concurrent.futures.ThreadPoolExecutor(len(jobs) + 1) as pool:
+        other = pool.submit(meanwhile)
+        for measured in pool.map(lambda job: work(*job, other.done), jobs):
+            for kind, milliseconds in measured:
+                times[kind].append(milliseconds)
+    return times, other.result()
+
+
+def measure_import(system, workspace, jobs, count, due):
+    member = workspace.add("coordinator", ASSOCIATIONS[-1])
+    times, imported = measure(jobs, lambda: import_list(member, count, due))
+    pages = [each for kind in times if kind != "livez" for each in times[kind]]
+    slowest = sorted(times, key=lambda kind: -max(times[kind]))[:3]
+    return {**imported, "list_page_p50_ms": percentile(pages, 0.5), "list_page_p99_ms": percentile(pages, 0.99),
+            "list_slowest_ms": {kind: round(max(times[kind])) for kind in slowest}, "list_rss_mib": peak_mib(system, "staff.0")}
+
+
+def jobs_of(workspace, rated):
+    jobs = []
     for association in [ASSOCIATIONS[0], *ASSOCIATIONS[:COORDINATORS - 1]]:
         member = workspace.add("coordinator", association)
         files = [f"/staff/{association}/applications/{file.id}" for file in rated if file.association == association]
         jobs.append((member, pages_of(member, *files), f"/staff/{association}/people"))
     for member in workspace.add("reviewer", ASSOCIATIONS[0], person=rated[0].reviewers()[0]), workspace.add("operations"):
         jobs.append((member, pages_of(member), None))
-    with concurrent.futures.ThreadPoolExecutor(len(jobs)) as pool:
-        for measured in pool.map(lambda job: work(*job, seconds), jobs):
-            for kind, milliseconds in measured:
-                times[kind].append(milliseconds)
+    return jobs
+
+
+def measure_pages(system, jobs, seconds):
+    times, _ = measure(jobs, lambda: time.sleep(seconds))
     livez, search = times.pop("livez"), times.pop("search")
     pages = [each for kind in times.values() for each in kind]
     slowest = sorted(times, key=lambda kind: -percentile(times[kind], 0.99))[:5]
@@ -142,6 +178,7 @@ def main():
     parser = argparse.ArgumentParser(prog="deploy/bench staff", description=__doc__)
     parser.add_argument("people", nargs="?", type=int, default=10000)
     parser.add_argument("--seconds", type=int, default=120)
+    parser.add_argument("--list-rows", type=int, default=20000)
     options = parser.parse_args()
     due, applications = office.renewal_due(cast.TODAY), max(options.people // 10, 1)
     with tempfile.TemporaryDirectory() as folder:
@@ -150,8 +187,11 @@ def main():
             rated = add_applications(system, applications)
             import_rate = add_people(system, options.people, due)
             system.wait_quiet(600)
+            workspace = Workspace(system)
+            jobs = jobs_of(workspace, rated)
             print(json.dumps({"bench": "staff", "people": options.people, "applications": applications,
-                              "import_rows_per_s": import_rate, **measure_all(system, rated, options.seconds)}))
+                              "import_rows_per_s": import_rate, **measure_pages(system, jobs, options.seconds),
+                              **measure_import(system, workspace, jobs, options.list_rows, due)}))
     if import_rate < 5000 / 60:
         sys.exit("The import is too slow: 5,000 rows must take less than a minute.")
 

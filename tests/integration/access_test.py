@@ -154,6 +154,7 @@ class House:
                         "nobody": HttpPortal(system, "home", "home." + "x" * 43)}
         self.zmq = ZmqPortal(system, "other")
         self.staff, self.readers, self.tokens = {}, {}, {}
+        self.last_import = ""
         self.sent_by_other = ""  # its own log names these IDs
         for who, (role, association) in STAFF.items():
             domain = "inkwell" if association == HOME and who != "unassigned" else "office"
@@ -184,6 +185,10 @@ class House:
             return self.link(*name.split("/"))
         if name in self.staff:
             return self.staff[name].account
+        if name == "import":
+            return self.last_import
+        if name == "bulk":
+            return self.staff["coordinator"].get(f"/staff/{HOME}/import").follow("See the result").path.split("/")[-1]
         if name == "ops":
             return self.ctl("ops", "link")["link"].split("/")[-1]
         visitor, path, pattern = {
@@ -217,6 +222,11 @@ class House:
                 self.tell("membership.verified", f"person/{person}", association=HOME, untilOn=f"{YEAR + 1}-12-31")
                 page = self.staff["concerned"].post(f"/staff/{HOME}/my-records", answer="mine", record=person)
                 assert page.status == 200 and person in page.text, page
+
+    def step_memberships(self, person):
+        path = pathlib.Path(self.system.state, "members.csv")
+        path.write_text(f"ID,Name,Member through\n{person},{person} {NAME},{YEAR + 9}-12-31\n")
+        self.last_import = self.ctl("import", "memberships", str(path), "--association", HOME)["import"]
 
     def step_namesake(self, person):
         self.tell("person.name.changed", f"person/{person}", displayName=self.staff["auditor"].name)

@@ -212,13 +212,17 @@ def sit_the_exam(system, case):
 
 
 def import_someone(system):
-    """Returns their ID.  The reason for the Undo is also about another."""
+    """Returns their ID.  The reason for the Undo is also about another.  A membership keeps their record, while the Undo
+    itself must leave nothing of the third."""
     with tempfile.NamedTemporaryFile("w", suffix=".csv") as file:
         name, address = word("person_name_changed.display_name"), word("person_address_changed.email")
         file.write(f"Name,Email,Endorsement,Endorsed on,Renewed through\nImre {name},{address}@home.example,IFA,2020-06-15,{cast.day(-400)}\n"
-                   f"Ines Stays,ines@home.example,IFA,2020-06-15,{cast.day(-400)}\n")
+                   f"Ines Stays,ines@home.example,IFA,2020-06-15,{cast.day(-400)}\n"
+                   f"Waldemar Q {name},w.{address}@home.example,IFA,2020-06-15,{cast.day(-400)}\n")
         file.flush()
         done = system.doors.ctl("import", "endorsed", file.name, "--association", ASSOCIATION)
+        pathlib.Path(file.name).write_text(f"Email,Member through\n{address}@home.example,{cast.day(-400)}\n")
+        system.doors.ctl("import", "memberships", file.name, "--association", ASSOCIATION)
     system.doors.ctl("import", "undo", done["import"], "--reason", word("deed.reason"))
     return next(row["person"] for row in done["people"] if "Imre" in json.dumps(row))
 

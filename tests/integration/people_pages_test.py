@@ -59,7 +59,7 @@ def check_import(office):
 
 def check_bad_files(office):
     start = office.get("/import")
-    for content in b"", b"%PDF-1.7\0\1\2", b"PK\3\4 cut off", b"Name,Email\n" + b"A Sample,a@home.example\n" * 2001:
+    for content in b"", b"%PDF-1.7\0\1\2", b"PK\3\4 cut off", b"Name,Email\n" + b"A Sample,a@home.example\n" * 20001:
         sees(start.submit("Start the trial run", file=("list", content)), "Excel files (.xlsx) and CSV", status=422)
     columns = sees(office.trial(["Who", "What", "When"], ["Kai Sample", "IFA", "2019-05-20"]), "Choose the column", status=422)
     trial = columns.submit("Try it", **{"column-name": 0, "column-endorsement": 1, "column-endorsed-on": 2})

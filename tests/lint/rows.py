@@ -26,6 +26,9 @@ ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_
 OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", "is_reason", "is_text", "is_words"}
 # Names that the pages of people read of a search, of a joined record's pointer, of import_ask_alike, and of their own list of acts.
 NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "joinedTo", "data", "message", "alike", "answer"}
+# Messages that only the endorsectl of an earlier release sends.
+OF_OLDER_ENDORSECTL = {"DEAD_RETRY", "DEAD_DISCARD", "PERSON_NAMED", "PERSON_ADDRESSED", "IMPORT_ORDERED", "IMPORT_RELEASE_ORDERED",
+                       "IMPORT_WITHDRAWAL_ORDERED"}
 # The name in a call that reads a member.
 READING = r'\b(?:wf_\w+_in|json_object_get|files_is|files_find|people_int)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'
 # Views whose members become sentences before they are in a person's copy.
@@ -218,7 +221,7 @@ def messages():
     table = rows(r"proto/.*/messages\w*.def", "WF_MESSAGE")
     for symbol, _, _, _, senders, receiver, kind, _ in table:
         programs = re.findall(r"WF_FROM_(\w+)", senders)
-        is_sent_elsewhere = programs == ["PORTAL"] or symbol in ("DEAD_RETRY", "DEAD_DISCARD")  # by an older endorsectl
+        is_sent_elsewhere = programs == ["PORTAL"] or symbol in OF_OLDER_ENDORSECTL
         if not is_sent_elsewhere and not any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs):
             yield f"messages.def: nothing sends {symbol}"
         is_alone = [row[5:7] for row in table].count([receiver, kind]) == 1

@@ -181,7 +181,7 @@ static void say_row(GString *said, const struct import_list *list, const struct 
         struct import_act act;
         if (!import_has_part(row, part))
             continue;
-        import_act_fill(&act, row, part, &(struct import_terms){kind, "A", "i1", "USD"});
+        import_act_fill(&act, row, part, &(struct import_terms){kind, "A", "i1", "USD", false});
         const char *type =
             strstr(wf_message_row(act.message)->type, "endorse.") + strlen("endorse.");
         g_string_append_printf(said, " %.*s", (int)(strlen(type) - strlen(".v1")), type);

@@ -70,7 +70,7 @@ static const struct {
     {WF_COURIER, "recall"},     {WF_INTAKE, "request"},    {WF_INTAKE, "face"},
     {WF_INTAKE, "wording"},     {WF_INTAKE, "fees"},       {WF_INTAKE, "account"},
     {WF_INTAKE, "deeds"},       {WF_INTAKE, "watcher"},    {WF_INTAKE, "listing"},
-    {WF_INTAKE, "erasure"},     {WF_COURIER, "erasure"},
+    {WF_INTAKE, "erasure"},     {WF_COURIER, "erasure"},   {WF_INTAKE, "bulk"},
 };
 
 static bool is_kind_of(enum wf_service service, const char *kind)

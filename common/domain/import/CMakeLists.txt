@@ -1,1 +1,1 @@
-wf_library(wf_import DEPENDS wf_table wf_wire wf_policy wf_people wf_names PkgConfig::GLIB)
+wf_library(wf_import DEPENDS wf_bulk wf_table wf_wire wf_policy wf_people wf_names PkgConfig::GLIB)

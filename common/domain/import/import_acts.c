@@ -222,21 +222,31 @@ const char *import_row_note(struct import_list *list, const struct import_row *r
                   import_say(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id}));
 }
 
+static void free_rows(void *rows)
+{
+    g_ptr_array_unref(rows);
+}
+
 void import_judge_overlaps(struct import_list *list)
 {
-    struct import_row *rows = (struct import_row *)(void *)list->rows->data;
-    for (struct import_row *row = rows; row < rows + list->rows->len; row++) {
-        if (row->topic < IMPORT_SUPERVISION || !row->provider_id[0])
+    g_autoptr(GHashTable) pairs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_rows);
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        if (row->topic < IMPORT_SUPERVISION || !row->provider_id[0] ||
+            !import_has_part(row, IMPORT_PART_FACT))
             continue;
-        for (const struct import_row *other = rows;
-             other < row && import_has_part(row, IMPORT_PART_FACT); other++) {
-            if (other->topic >= IMPORT_SUPERVISION && import_has_part(other, IMPORT_PART_FACT) &&
-                other->on <= row->until && row->on <= other->until &&
-                strcmp(other->id, row->id) == 0 &&
-                strcmp(other->provider_id, row->provider_id) == 0)
+        g_autofree char *pair = g_strconcat(row->id, " ", row->provider_id, NULL);
+        GPtrArray *earlier = g_hash_table_lookup(pairs, pair);
+        if (!earlier)
+            (void)g_hash_table_insert(pairs, g_strdup(pair), earlier = g_ptr_array_new());
+        for (guint k = 0; k < earlier->len && !row->is_left_out; k++) {
+            const struct import_row *other = earlier->pdata[k];
+            if (other->on <= row->until && row->on <= other->until)
                 import_leave_out(
                     row, import_say(list, TEXT_OUT_OVERLAPS, {"row", wf_number(other->number)}));
         }
+        if (!row->is_left_out)
+            g_ptr_array_add(earlier, row);
     }
 }
 

@@ -86,6 +86,7 @@ bool import_brings_more(const struct import_row *row);
 struct import_terms {
     enum import_kind kind;
     const char *association, *import_id, *currency;
+    bool is_by_operator;
 };
 /* The event as a portal would publish it.  It borrows from itself, the row, and the terms. */
 struct import_act {

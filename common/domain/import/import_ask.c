@@ -212,7 +212,19 @@ static bool has_status(const struct import_row *row, const json_t *one)
            (status != STATUS(LAPSED) && status != STATUS(EMERITUS));
 }
 
-static void judge_endorsement(struct import_row *row, const json_t *held,
+static void note_replaced(struct import_list *list, struct import_row *row, const json_t *one)
+{
+    int64_t status = wf_number_in(one, "status");
+    row->whose.replaces.import =
+        g_string_chunk_insert_const(list->texts, wf_text_in(one, "importId"));
+    row->whose.replaces.endorsed = (wf_date)wf_number_in(one, "endorsedOn");
+    row->whose.replaces.until = (wf_date)wf_number_in(one, "heldUntil");
+    row->whose.replaces.standing = status == STATUS(EMERITUS) ? IMPORT_EMERITUS
+                                   : status == STATUS(LAPSED) ? IMPORT_LAPSED
+                                                              : IMPORT_ACTIVE;
+}
+
+static void judge_endorsement(struct import_list *list, struct import_row *row, const json_t *held,
                               const struct wf_association *policy, wf_date today)
 {
     for (size_t i = 0; i < json_array_size(held); i++) {
@@ -229,9 +241,11 @@ static void judge_endorsement(struct import_row *row, const json_t *held,
         row->is_held = is_same && until == row->until && has_status(row, one);
         if (row->is_held)
             return;
-        if (!wf_flag_in(one, "isReplaceable") && !has_status(row, one))
+        if (wf_flag_in(one, "isReplaceable"))
+            note_replaced(list, row, one);
+        else if (!has_status(row, one))
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
-        else if (!wf_flag_in(one, "isReplaceable"))
+        else
             import_leave_out(row, is_same && until > row->until ? TEXT_OUT_HERE : TEXT_OUT_KNOWN);
     }
     if (policy && row->standing == IMPORT_EMERITUS && !wf_policy_edition(policy, today)->emeritus)
@@ -256,24 +270,22 @@ static void note_standing(const struct import_source *source, const struct impor
             titles, "%s%s", i ? ", " : "",
             is_active ? title : import_say(list, TEXT_HAS_ENDED, {"endorsement", title}));
     }
-    /* The terminal asks again after it has sent the rows. */
-    if (titles->len && answers->kind == IMPORT_ENDORSEMENTS && !row->whose.has)
+    if (titles->len && answers->kind == IMPORT_ENDORSEMENTS)
         row->whose.has = import_say(list, TEXT_HAS_ENDORSEMENTS, {"endorsements", titles->str});
     if (!row->whose.has)
         row->whose.has = "";
     row->is_endorsed = titles->len > 0;
 }
 
-/* A new object by person, or NULL.  A new person has no standing, unless this import has just given them one. */
-static json_t *ask_standings(const struct import_source *source, const struct import_list *list,
-                             wf_date today)
+/* A new object by person, or NULL.  A new person has no standing. */
+static json_t *ask_standings(const struct import_source *source, const struct import_list *list)
 {
     json_auto_t *all = json_object();
     g_autoptr(GString) ids = g_string_new(NULL);
     bool have_come = true;
     for (guint i = 0, count = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
-        if (import_has_part(row, IMPORT_PART_FACT) && (row->is_there || row->until < today)) {
+        if (import_has_part(row, IMPORT_PART_FACT) && row->is_there) {
             g_string_append_printf(ids, "%s ", row->id);
             count++;
         }
@@ -290,13 +302,13 @@ static json_t *ask_standings(const struct import_source *source, const struct im
 bool import_judge_standings(const struct import_source *source,
                             const struct import_answers *answers, struct import_list *list)
 {
-    json_auto_t *all = ask_standings(source, list, answers->today);
+    json_auto_t *all = ask_standings(source, list);
     for (guint i = 0; all && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         const json_t *held = json_object_get(json_object_get(all, row->id), "endorsements");
         note_standing(source, answers, list, row, json_object_get(all, row->id));
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
-            judge_endorsement(row, held, source->policy, answers->today);
+            judge_endorsement(list, row, held, source->policy, answers->today);
     }
     return all != NULL;
 }

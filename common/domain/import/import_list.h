@@ -123,6 +123,11 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     bool takes_membership;     /* of a row in a list of endorsed people */
     bool takes_contact;        /* its phone number and mailing address */
     bool shortens_membership;
+    struct { /* the endorsement of an earlier list that is not released yet */
+        const char *import;
+        wf_date endorsed, until;
+        enum import_standing standing;
+    } replaces;
 };
 
 /* A row of the file with several endorsements becomes several, with the same number. */

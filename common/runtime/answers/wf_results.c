@@ -1,7 +1,6 @@
 #include "wf_results.h"
 
 #include "wf_say.h"
-#include "wf_staff.h"
 #include "wf_validate.h"
 #include "wf_work.h"
 
@@ -103,7 +102,7 @@ int wf_result_read(struct wf_store *store, const char *portal,
                    Endorse__V1__Receipt *receipt, struct wf_error *error)
 {
     struct search search = {.store = store, .arena = arena, .id = event->id};
-    (void)snprintf(search.actor, sizeof search.actor, "%s%s", wf_is_staff(portal) ? "" : "portal/",
+    (void)snprintf(search.actor, sizeof search.actor, "%s%s", strchr(portal, '/') ? "" : "portal/",
                    portal);
     WF_ASSERT(wf_subject_parse(event->subject, search.at.kind, search.at.id));
     bool has_failed =

@@ -14,7 +14,7 @@ enum { WF_RESULT_ARENA = 128 * 1024 };
 Endorse__V1__EventResult *wf_result_of(const struct wf_outcome *outcome, struct wf_arena *arena);
 /* Fills in the event's receipt and its result as it stands now, both in the arena.  WF_NOT_FOUND: this portal
  * sent no such event, or its key has expired.  `store` is intake's, and `event` is valid.  `portal` may
- * be a staff actor instead. */
+ * be the actor of staff or of an operator instead. */
 int wf_result_read(struct wf_store *store, const char *portal,
                    const Endorse__V1__EventRequest *event, struct wf_arena *arena,
                    Endorse__V1__Receipt *receipt, struct wf_error *error) WF_MUST_CHECK;

@@ -1,5 +1,6 @@
 /* Requests of gateway and endorsectl: an act becomes work, a question waits for the end of the turn.
  * SPEC 4.6. */
+#include "wf_bulk_key.h"
 #include "wf_loop.h"
 #include "wf_share.h"
 #include "wf_staff.h"
@@ -44,11 +45,19 @@ static bool is_of_portal(const Endorse__V1__Request *request, const struct wf_me
            strncmp(request->actor, portal, sizeof portal - 1) == 0;
 }
 
-/* Staff enter by hand what a portal would publish, but essays and exam readers never pass through them. */
+/* Intake sends the steps of a bulk act for whoever began it. */
+static bool is_bulk_step(const Endorse__V1__Request *request)
+{
+    return strcmp(request->from, wf_service_name(WF_INTAKE)) == 0 &&
+           wf_is_bulk_step(request->actor, request->key);
+}
+
+/* Staff enter by hand what a portal would publish, and so does an operator's list.  Essays and exam readers never pass
+ * through them. */
 static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_message_row *row,
                         enum wf_service from)
 {
-    return from == WF_STAFF && wf_is_staff(request->actor) &&
+    return ((from == WF_STAFF && wf_is_staff(request->actor)) || is_bulk_step(request)) &&
            (row->from & (WF_FROM_PORTAL | WF_FROM_STAFF)) && row->kind[0] &&
            row != wf_message_row(WF_MESSAGE_ESSAY_SUBMITTED) &&
            row != wf_message_row(WF_MESSAGE_EXAM_READER_ENROLLED);
@@ -80,6 +89,8 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
     }
     if (is_relayed && from == WF_INTAKE)
         from = WF_STAFF;
+    if (is_bulk_step(request))
+        from = wf_is_staff(request->actor) ? WF_STAFF : WF_ENDORSECTL;
     bool is_event = is_of_portal(request, row, from) || is_of_staff(request, row, from);
     if (request->dry_key[0] && !is_event)
         return "only a portal's event can have a dry run";
@@ -230,8 +241,9 @@ static bool is_admitted(struct wf_worker *worker, const struct wf_frame *frame,
     struct wf_staff_request asked = {
         .message = message, .actor = request->actor, .reason = "denied"};
     struct wf_error error = {0};
-    if (!worker->domain->admit || strcmp(request->from, wf_service_name(WF_STAFF)) != 0 ||
-        wf_operator_answers(message))
+    bool is_staff = strcmp(request->from, wf_service_name(WF_STAFF)) == 0 ||
+                    (is_bulk_step(request) && wf_is_staff(request->actor));
+    if (!worker->domain->admit || !is_staff || wf_operator_answers(message))
         return true;
     if (!wf_address_parse(request->to, &asked.to))
         asked.to = (struct wf_address){.service = worker->domain->service};

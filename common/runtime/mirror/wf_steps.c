@@ -45,6 +45,19 @@ int wf_steps_read(struct wf_store *store, const char *kind, const char *id, json
     return wf_store_hash(store, wf_partition(id), name, take_entry, entries, error);
 }
 
+int wf_steps_letters(struct wf_store *store, const char *kind, const char *id, wf_time since,
+                     json_t *letters, struct wf_error *error)
+{
+    json_auto_t *entries = json_array();
+    int result = wf_steps_read(store, kind, id, entries, error);
+    for (size_t i = json_array_size(entries); i-- > 0;) {
+        json_t *entry = json_array_get(entries, i);
+        if (wf_number_in(entry, "at") >= since)
+            (void)json_array_extend(letters, json_object_get(entry, "letters"));
+    }
+    return result;
+}
+
 json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t most)
 {
     uint32_t mark = (uint32_t)version_of(json_array_get(entries, 0));

@@ -14,6 +14,9 @@ void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const 
 /* Adds the entries to an array, newest first. */
 int wf_steps_read(struct wf_store *store, const char *kind, const char *id, json_t *entries,
                   struct wf_error *error) WF_MUST_CHECK;
+/* Adds the "letters" of the entries from `since` on to an array. */
+int wf_steps_letters(struct wf_store *store, const char *kind, const char *id, wf_time since,
+                     json_t *letters, struct wf_error *error) WF_MUST_CHECK;
 /* A new answer with a slice of them (wf_slice.h). */
 json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t most);
 

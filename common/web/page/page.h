@@ -74,6 +74,8 @@ struct page_base {
     GList link;
     unsigned flying, runs;
     wf_time resume_at; /* monotonic */
+    struct page_work *work;
+    bool is_in_work;
     void *stash;
     void (*release_stash)(void *thing);
 };
@@ -134,6 +136,21 @@ bool page_is_waiting(const struct page *page);
  * The second runs the page again after so many ms; with WF_NEVER, only after another call names a time. */
 void page_forget(struct page *page);
 void page_pause(struct page *page, wf_time delay);
+
+/* Packs an act's payload as page_act() would.  False: it has noted a problem. */
+bool page_pack(struct page *page, const struct page_call *call, struct wf_buffer *packed);
+
+/* ---- work that would hold up other pages ---- */
+
+struct page_work;
+typedef void page_work_f(struct page_work *work, void *context);
+/* Runs the function once, on a thread of its own, and is false until that has returned.  A page has one such work.  The
+ * context must be the page's stash, and is the thread's alone meanwhile.  The thread calls nothing here but the next. */
+bool page_await_work(struct page *page, page_work_f *function, void *context);
+/* Waits while the page runs `call`, as often as it takes to get all its answers, which are dropped afterward.  False: the
+ * page has ended, and the thread must return. */
+typedef void page_work_call_f(struct page *page, void *argument);
+bool page_work_call(struct page_work *work, page_work_call_f *call, void *argument);
 
 /* ---- what was sent.  Control characters are spaces, and a broken escape stands for itself. ---- */
 

@@ -37,6 +37,7 @@ struct call {
     struct wf_buffer result_question; /* packed in the run, since only a run knows who asks */
     struct wf_arena arena;
     const void *unpacked;
+    bool is_of_work;
     bool is_pending; /* stored; its result is being asked for */
     wf_time patience, send_at, pause, deadline;
 };
@@ -113,6 +114,17 @@ static int pack(struct page *page, const struct page_call *wanted, struct wf_buf
     if (is_good && packed->length > row->bytes_max)
         return wf_fail(error, WF_INVALID, "%s", TEXT_TOO_MUCH);
     return is_good ? 0 : -1;
+}
+
+bool page_pack(struct page *page, const struct page_call *call, struct wf_buffer *packed)
+{
+    struct wf_error error = {0};
+    char path[WF_PATH_MAX] = "";
+    bool is_packed = pack(page, call, packed, path, &error) == 0;
+    json_decref(call->data);
+    if (!is_packed)
+        page_problem(page, call->field, error.text);
+    return is_packed;
 }
 
 /* ---- answers ---- */
@@ -345,6 +357,7 @@ static struct call *begin_call(struct page *page, const struct page_call *wanted
         .actor = g_strdup(web->site->style->actor ? web->site->style->actor(page) : ""),
         .given_key = g_strdup(wanted->key),
         .instance = wanted->instance,
+        .is_of_work = web->is_in_work && kind != SIDE_ACT,
         .patience = wanted->patience ? wanted->patience : patience,
         .send_at = monotonic(page) + wanted->delay};
     strcpy(call->key, key);
@@ -450,6 +463,17 @@ void page_forget(struct page *page)
     WF_ASSERT(!web->flying && !web->unsent.length);
     g_hash_table_remove_all(web->calls);
     web->runs = 0;
+}
+
+static gboolean is_of_work(void *key, void *call, void *context)
+{
+    (void)key, (void)context;
+    return ((const struct call *)call)->is_of_work;
+}
+
+void page_forget_work(struct page *page)
+{
+    (void)g_hash_table_foreach_remove(page_base(page)->calls, is_of_work, NULL);
 }
 
 void page_pause(struct page *page, wf_time delay)

@@ -39,6 +39,7 @@ struct page *page_create(struct page_site *site, page_f *serve)
 void page_free(struct page *page)
 {
     struct page_base *web = page_base(page);
+    page_end_work(page);
     if (web->site->style->release)
         web->site->style->release(page);
     g_queue_unlink(&web->site->pages, &web->link);

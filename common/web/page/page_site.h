@@ -91,6 +91,8 @@ size_t page_fields_read(json_t *fields, struct wf_bytes text, bool trims);
 /* ---- between the kit's files ---- */
 void page_calls_open(struct page *page);
 wf_time page_calls_send(struct page *page); /* returns when the next call is due */
+void page_forget_work(struct page *page);   /* drops the answers to page_work_call() */
+void page_end_work(struct page *page);
 const char *page_restore_choices(struct page *page, const char *html);
 
 #endif

@@ -285,24 +285,17 @@ static int name_import(struct job *job)
 }
 
 /* A row may still be refused after the trial: someone was faster, or the policy could not be read here. */
-static int check_rows(struct job *job, const struct import_source *source)
+static int send_rows(struct job *job)
 {
-    for (int waited = 0; import_is_under_way(job->run.ctl, &waited);)
-        continue;
-    if (job->answers.kind != IMPORT_ENDORSEMENTS)
-        return 0;
-    if (!import_judge_standings(source, &job->answers, &job->list))
-        return -1;
-    for (guint i = 0; !source->policy && i < job->list.rows->len; i++) {
-        struct import_row *row = import_row_at(&job->list, i);
-        if (!import_has_part(row, IMPORT_PART_FACT) || row->is_held ||
-            row->until >= job->answers.today)
-            continue;
-        import_leave_out(row, TEXT_OUT_OVER);
-        if (!row->is_there)
-            import_say_left_behind(&job->list, row, TEXT_ERASE_BY_COMMAND);
-    }
-    return 0;
+    struct import_run *run = &job->run;
+    const struct import_terms terms = {run->kind, run->association, run->id, run->currency, true};
+    struct wf_bulk *bulk = import_bulk_of(&job->list, &terms);
+    json_auto_t *items =
+        import_carry_out(run, bulk, import_kind_name(run->kind), import_kind_title(run->kind));
+    wf_bulk_free(&bulk);
+    if (items)
+        import_take_results(&job->list, &terms, items, TEXT_ERASE_BY_COMMAND);
+    return items ? 0 : -1;
 }
 
 /* `book` is NULL if the policy cannot be read here. */
@@ -340,7 +333,7 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
     struct counts counts = count(&job->list);
     job->is_sent = !ctl_flag(run->ctl, "--dry-run") && counts.ready &&
                    (!counts.unclear || ctl_flag(run->ctl, "--without-unclear"));
-    return job->is_sent && (import_send(run, &job->list) || check_rows(job, &source)) ? -1 : 0;
+    return job->is_sent ? send_rows(job) : 0;
 }
 
 static int tell_job(struct job *job)
@@ -363,14 +356,14 @@ static int tell_job(struct job *job)
         ctl_say(job->is_sent ? TEXT_ROWS_IMPORTED : TEXT_ROWS_READY,
                 {"count", wf_number(counts.ready)}, {"unclear", wf_number(counts.unclear)},
                 {"out", wf_number(counts.out)});
-        if (job->is_sent && job->answers.kind != IMPORT_ENDORSEMENTS) {
-            (void)puts(TEXT_NEXT_CORRECT);
-        } else if (job->is_sent && import_is_held(&job->run)) {
-            ctl_say(TEXT_NEXT_RELEASE, {"id", job->run.id});
+        if (job->is_sent) {
+            bool is_endorsed = job->answers.kind == IMPORT_ENDORSEMENTS;
+            if (is_endorsed && import_is_held(&job->run))
+                ctl_say(TEXT_NEXT_RELEASE, {"id", job->run.id});
+            else if (is_endorsed)
+                (void)puts(TEXT_NEXT_LIST);
             ctl_say(TEXT_NEXT_UNDO, {"id", job->run.id},
                     {"days", wf_counted(IMPORT_UNDO_DAYS, "day", "days")});
-        } else if (job->is_sent) {
-            (void)puts(TEXT_NEXT_LIST);
         } else if (counts.unclear || counts.ready) {
             (void)puts(counts.unclear ? TEXT_NEXT_ANSWER : TEXT_NEXT_IMPORT);
         }

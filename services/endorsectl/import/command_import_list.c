@@ -1,21 +1,33 @@
-/* endorsectl import list, release, and undo.  Renewal knows each import, wherever it was made. */
+/* endorsectl import list, release, and undo.  Renewal knows each import of endorsements, wherever it was made, and
+ * intake the bulk acts of the last month. */
 #include "import.h"
 
 #include "ctl_installation.h"
 #include "ctl_locale.h"
 #include "ctl_record.h"
-
-#include "wf_slice.h"
+#include "ctl_rows.h"
 
 #include <string.h>
 
+#include "import_bulk_texts.def"
 #include "import_texts.def"
 
-/* Takes the arguments.  A new array of the IDs in all slices of a view, which import_ask() takes for an address. */
+/* Takes the arguments.  A new array of the IDs in all slices of a view. */
 static json_t *ask_ids(struct import_run *run, const char *view, json_t *arguments)
 {
-    json_auto_t *list = wf_slices_ask(import_ask, run, WF_MESSAGE_RENEWALS_READ, view, arguments);
-    return list ? json_incref(json_object_get(list, "rows")) : json_array();
+    struct wf_bulk_port port = import_port(run);
+    json_t *ids = wf_bulk_rows(&port, WF_MESSAGE_RENEWALS_READ, view, arguments);
+    return ids ? ids : json_array();
+}
+
+/* A new object, as import_histories() makes it. */
+static json_t *ask_histories(struct import_run *run)
+{
+    struct wf_bulk_port port = import_port(run);
+    wf_time now = 0;
+    run->is_unanswered = run->is_unanswered || ctl_business_time(run->ctl, &now, &run->error);
+    json_auto_t *bulks = wf_bulk_rows(&port, WF_MESSAGE_BULKS_READ, "list", json_object());
+    return import_histories(bulks, now - (IMPORT_UNDO_DAYS + 1) * WF_DAY);
 }
 
 /* Earlier releases kept a file for each import of the terminal.  Only it has the time, and what was undone then. */
@@ -80,28 +92,47 @@ static const char *state_of(const json_t *import)
     return is_undone(import) ? "undone" : "nothing left";
 }
 
-static json_t *row_of(struct import_run *run)
+/* Of an import that brought no endorsement. */
+static json_t *row_of_entries(const struct import_run *run, const json_t *history)
+{
+    if (!wf_number_in(history, "at"))
+        return NULL;
+    return json_pack("{s:s s:s s:O s:O s:i s:s s:O}", "import", run->id, "association",
+                     run->association, "at", json_object_get(history, "at"), "count",
+                     json_object_get(history, "rows"), "endorsements", 0, "state",
+                     wf_flag_in(history, "isRunning")  ? "in progress"
+                     : wf_flag_in(history, "isUndone") ? "undone"
+                                                       : "imported",
+                     "kind", json_object_get(history, "kind"));
+}
+
+static json_t *row_of(struct import_run *run, const json_t *history)
 {
     const json_t *import = ask_import(run), *old = json_object_get(import, "old");
     int64_t held = wf_number_in(import, "endorsements"),
             count = held ? held : wf_number_in(import, "undone");
     if (!wf_number_in(import, "at"))
-        return NULL;
+        return row_of_entries(run, history);
     /* An old record has its people in the order of their list. */
     bool is_old = old && (count == 0 || count == wf_number_in(old, "endorsements"));
     json_auto_t *people =
         is_old ? json_incref(json_object_get(old, "people"))
                : ask_ids(run, held ? "ids" : "imports", json_pack("{s:s}", "import", run->id));
-    return json_pack("{s:s s:s s:I s:i s:I s:s s:O*}", "import", run->id, "association",
+    return json_pack("{s:s s:s s:I s:i s:I s:s s:O* s:s*}", "import", run->id, "association",
                      run->association, "at", (json_int_t)wf_number_in(import, "at"), "count",
                      (int)json_array_size(people), "endorsements",
                      (json_int_t)(is_old ? wf_number_in(old, "endorsements") : count), "state",
-                     state_of(import), "people", run->ctl->json ? people : NULL);
+                     wf_flag_in(history, "isRunning") ? "in progress" : state_of(import), "people",
+                     run->ctl->json ? people : NULL, "kind",
+                     run->ctl->json ? NULL : import_kind_name(IMPORT_ENDORSEMENTS));
 }
 
 static void add_rows(struct import_run *run, json_t *rows)
 {
     json_auto_t *ids = ask_ids(run, "imports", json_object()), *seen = json_object();
+    json_auto_t *histories = ask_histories(run);
+    for (void *at = json_object_iter(histories); at; at = json_object_iter_next(histories, at))
+        (void)json_array_append_new(ids, json_string(json_object_iter_key(at)));
     g_autoptr(GDir) folder = g_dir_open(ctl_format("%s/imports", run->ctl->state_dir), 0, NULL);
     for (const char *name; folder && (name = g_dir_read_name(folder));) {
         if (g_str_has_suffix(name, ".json") && g_str_has_prefix(name, run->association))
@@ -113,15 +144,16 @@ static void add_rows(struct import_run *run, json_t *rows)
             continue;
         wf_put_flag(seen, id, true);
         (void)g_strlcpy(run->id, id, sizeof run->id);
-        (void)json_array_append_new(rows, row_of(run));
+        (void)json_array_append_new(rows, row_of(run, json_object_get(histories, id)));
     }
 }
 
 int ctl_import_list(struct ctl *ctl)
 {
     static const char *const columns[] = {
-        "import", "import",       "association",  "association", "at",    "imported", "count",
-        "people", "endorsements", "endorsements", "state",       "state", NULL};
+        "import",   "import", "association", "association",  "at",
+        "imported", "count",  "people",      "endorsements", "endorsements",
+        "state",    "state",  "kind",        "list of",      NULL};
     struct import_run run = {.ctl = ctl};
     json_auto_t *rows = json_array();
     if (visit_associations(&run, add_rows, rows))
@@ -139,7 +171,8 @@ int ctl_import_list(struct ctl *ctl)
 
 static void add_owner(struct import_run *run, json_t *owners)
 {
-    if (wf_number_in(ask_import(run), "at"))
+    json_auto_t *histories = ask_histories(run);
+    if (wf_number_in(ask_import(run), "at") || json_object_get(histories, run->id))
         (void)json_array_append_new(owners, json_string(run->association));
 }
 
@@ -159,14 +192,20 @@ static int find_import(struct import_run *run, const char *id)
     return 0;
 }
 
-static int check_import(struct import_run *run, bool is_undo)
+static int check_import(struct import_run *run, const json_t *history, bool is_undo)
 {
     const json_t *import = ask_import(run);
     if (!import)
         return -1;
+    if (wf_flag_in(history, "isRunning"))
+        return wf_fail(&run->error, WF_AGAIN, "%s", ctl_fill(TEXT_GOES_ON, {"id", run->id}));
+    if (is_undo && json_array_size(json_object_get(history, "runs")) > 0)
+        return 0;
     if (!wf_number_in(import, "endorsements"))
         return wf_fail(&run->error, WF_INVALID, "%s",
-                       is_undone(import) ? TEXT_ALREADY_UNDONE : TEXT_NOTHING_LEFT);
+                       is_undone(import) || wf_flag_in(history, "isUndone") ? TEXT_ALREADY_UNDONE
+                       : wf_number_in(import, "at")                         ? TEXT_NOTHING_LEFT
+                                                    : TEXT_NEEDS_NO_RELEASE);
     if (is_undo && !wf_number_in(import, "undoable"))
         return wf_fail(
             &run->error, WF_INVALID, "%s",
@@ -174,30 +213,70 @@ static int check_import(struct import_run *run, bool is_undo)
     return 0;
 }
 
-/* Succeeds only once renewal has done it for everyone.  `reason` is NULL for a release. */
+/* The operator's reason goes to the Record, where it is erased with its people. */
+static void record_undo(const struct import_run *run, const struct import_undo *undo,
+                        const char *reason)
+{
+    json_auto_t *ids = json_array();
+    for (size_t i = 0; i < json_array_size(undo->items); i++)
+        (void)json_array_append(ids, json_object_get(json_array_get(undo->items, i), "id"));
+    ctl_record_group(run->ctl, run->association, TEXT_UNDID_IMPORT, NULL, ids, reason);
+}
+
+static void say_letters(const struct import_run *run, json_t *letters)
+{
+    const char *letter = NULL;
+    const json_t *people = NULL;
+    json_object_foreach(letters, letter, people)
+    {
+        ctl_prose(run->ctl->json ? stderr : stdout, 0,
+                  ctl_fill(TEXT_LETTER_LEFT, {"letter", letter},
+                           {"people", wf_counted(json_object_size(people), "person", "people")}));
+    }
+}
+
+/* Fails unless it went through for everyone. */
+static int judge_results(struct import_run *run, const json_t *items)
+{
+    const json_t *last = NULL;
+    size_t refused = 0;
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        if (!wf_text_in(json_array_get(items, i), "text")[0])
+            continue;
+        last = json_array_get(items, i);
+        refused++;
+        ctl_prose(stderr, 0,
+                  ctl_format("%s: %s", wf_text_in(last, "id"), wf_text_in(last, "text")));
+    }
+    if (!last)
+        return items ? 0 : -1;
+    return wf_fail(&run->error, WF_INVALID, "%s",
+                   ctl_fill(TEXT_SOME_REFUSED, {"count", wf_number(refused)},
+                            {"people", wf_counted(json_array_size(items), "person", "people")},
+                            {"reason", wf_text_in(last, "text")}));
+}
+
+/* `reason` is NULL for a release. */
 static int tell_people(struct import_run *run, const char *reason)
 {
-    const char *refusal = NULL, *open = reason ? "endorsements" : "unreleased";
-    int waited = 0;
-    if (find_import(run, run->ctl->words[0]) || check_import(run, reason != NULL))
+    struct wf_bulk_port port = import_port(run);
+    struct import_undo plan = {0};
+    json_auto_t *items = NULL;
+    if (find_import(run, run->ctl->words[0]))
         return -1;
-    json_auto_t *asked = json_pack("{s:s s:b}", "import", run->id, "onlyUnreleased", !reason);
-    json_auto_t *people = ask_ids(run, "ids", json_copy(asked));
-    if (run->is_unanswered || import_tell(run, people, reason != NULL, &refusal))
+    json_auto_t *histories = ask_histories(run);
+    const json_t *history = json_object_get(histories, run->id);
+    if (check_import(run, history, reason != NULL))
         return -1;
-    if (reason)
-        ctl_record_group(run->ctl, run->association, TEXT_RECORD_IMPORT_UNDO, NULL, people, reason);
-    while (wf_number_in(ask_import(run), open) && import_is_under_way(run->ctl, &waited))
-        continue;
-    json_auto_t *left = ask_ids(run, "ids", json_copy(asked));
-    if (run->is_unanswered || json_array_size(left) == 0)
-        return run->is_unanswered ? -1 : 0;
-    const char *see = ctl_fill(TEXT_SEE_STANDING, {"association", run->association},
-                               {"id", json_string_value(json_array_get(left, 0))});
-    return wf_fail(&run->error, WF_INVALID, "%s",
-                   ctl_fill(TEXT_SOME_REFUSED, {"count", wf_number(json_array_size(left))},
-                            {"people", wf_counted(json_array_size(people), "person", "people")},
-                            {"reason", refusal ? refusal : see}));
+    if (reason && import_plan_undo(&port, run->association, run->id, history, &plan)) {
+        items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT);
+        record_undo(run, &plan, reason);
+        say_letters(run, plan.letters);
+    } else if (!reason && import_plan_release(&port, run->association, run->id, &plan)) {
+        items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT);
+    }
+    import_undo_free(&plan);
+    return judge_results(run, items);
 }
 
 int ctl_import_release(struct ctl *ctl)

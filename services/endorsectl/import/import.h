@@ -1,12 +1,10 @@
-/* import.h - the terminal's way to ask and to send for an import.  What the answers mean is in common/domain/import,
- * and renewal keeps the list of imports. */
+/* import.h - the terminal's way to ask and to send for an import.  What the answers mean, and what is
+ * sent, is in common/domain/import. */
 #ifndef IMPORT_H
 #define IMPORT_H
 
 #include "ctl.h"
-#include "import_ask.h"
-
-enum { IMPORT_UNDO_DAYS = 30 };
+#include "import_bulk.h"
 
 /* One command's work at one association. */
 struct import_run {
@@ -24,14 +22,10 @@ struct import_run {
 /* ---- import_send.c ---- */
 /* The `ask` of struct import_source, for a struct import_run.  Answers live until the program ends. */
 json_t *import_ask(void *run, enum wf_message owner, const char *view, json_t *arguments);
-/* Sends every row that is neither left out nor in question.  A refused row is left out, with the reason. */
-int import_send(struct import_run *run, struct import_list *list) WF_MUST_CHECK;
-/* Releases or undoes the import for each of these people.  *refusal is the last one, if there is any. */
-int import_tell(struct import_run *run, const json_t *people, bool is_undo,
-                const char **refusal) WF_MUST_CHECK;
-/* Renewal judges a standing after intake has answered.  Waits a moment, and returns false once it has judged all, or
- * after a minute.  *waited begins at 0. */
-bool import_is_under_way(struct ctl *ctl, int *waited);
+struct wf_bulk_port import_port(struct import_run *run);
+/* Hands intake the bulk act, and waits for it.  Returns a new array of its "items", or NULL with the run's error. */
+json_t *import_carry_out(struct import_run *run, const struct wf_bulk *bulk, const char *kind,
+                         const char *title);
 
 /* ---- import_people.c ---- */
 int import_key_read(struct import_run *run) WF_MUST_CHECK;

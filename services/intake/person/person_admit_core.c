@@ -17,6 +17,8 @@ static const enum need needs[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_ERASURE] = NEEDS_NOTHING, /* its rule judges each association */
     [PERSON_EVENT_SCHEDULED] = NEEDS_NOTHING,
     [PERSON_EVENT_ACTIVITY_WITHDRAWN] = NEEDS_SAY,
+    [PERSON_EVENT_IMPORT_UNDONE] =
+        NEEDS_NOTHING, /* it only restores what the association replaced */
     [PERSON_EVENT_CONTACT] = NEEDS_SAY,
     [PERSON_EVENT_REMARK] = NEEDS_SAY,
     [PERSON_EVENT_MEMBERSHIP_VERIFIED] = NEEDS_CASE,
@@ -38,6 +40,7 @@ static const char *association_of(const struct person_event *event)
     case PERSON_EVENT_MEMBERSHIP_EXPIRED:
     case PERSON_EVENT_STANDING_FACT:
     case PERSON_EVENT_TRANSFERRED:
+    case PERSON_EVENT_IMPORT_UNDONE:
         return event->is.fact.association;
     case PERSON_EVENT_DEATH:
         return event->is.death.told.association;

@@ -120,7 +120,22 @@ static const struct record_member erasure_rows[] = {
     RECORD(7, TEXT, person_erasure, keeper_serves),
 };
 
+static const struct record_member change_rows[] = {
+    RECORD(1, TEXT, person_change, association),
+    RECORD(2, TEXT, person_change, import),
+    RECORD(3, INT, person_change, part),
+    RECORD(4, LONG, person_change, at),
+    RECORD(5, TEXT, person_change, former),
+    RECORD(6, TEXT, person_change, membership.association),
+    RECORD(7, INT, person_change, membership.until),
+    RECORD(8, LONG, person_change, membership.verified_at),
+    RECORD(9, LONG, person_change, membership.cut_at),
+    RECORD(10, INT, person_change, membership.cut_until),
+};
+
 static const struct record_collection collections[] = {
+    RECORD_COLLECTION("change", person_state, change_count, changes, PERSON_CHANGES, change_rows,
+                      NULL),
     RECORD_COLLECTION("erasure", person_state, erasure_count, erasures, PERSON_ERASURES,
                       erasure_rows, NULL),
     RECORD_COLLECTION("claim", person_state, known.claim_count, known.claims, PERSON_CLAIMS,
@@ -643,6 +658,17 @@ static void decode_claimed(struct wf_payload_reader *reader, const ProtobufCMess
     PAYLOAD_FIELD(reader, event->is.fact.association, import_claimed, from, association);
 }
 
+/* A membership that is taken back altogether reaches the standing as one that expired on `until`. */
+static void decode_import_undone(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                                 struct person_event *event)
+{
+    const Endorse__V1__ImportUndone *from = (const Endorse__V1__ImportUndone *)payload;
+    PAYLOAD_FIELD(reader, event->is.fact.association, import_undone, from, association);
+    PAYLOAD_FIELD(reader, event->is.fact.import, import_undone, from, import_id);
+    event->is.fact.part = (int32_t)from->part;
+    event->is.fact.until = 1;
+}
+
 static void decode_bounced(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct person_event *event)
 {
@@ -755,16 +781,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
                                      .as = WF_MESSAGE_PERSON_ADDRESS_CHANGED},
     [WF_MESSAGE_IMPORT_ORDERED] = {decode_imported, PERSON_EVENT_STANDING_FACT,
                                    .as = WF_MESSAGE_STANDING_IMPORTED},
-    [WF_MESSAGE_IMPORT_MEMBERSHIP_ORDERED] = {decode_membership_verified,
-                                              PERSON_EVENT_MEMBERSHIP_VERIFIED,
-                                              .as = WF_MESSAGE_MEMBERSHIP_VERIFIED},
-    [WF_MESSAGE_IMPORT_MEMBERSHIP_END_ORDERED] = {decode_membership_expired,
-                                                  PERSON_EVENT_MEMBERSHIP_EXPIRED,
-                                                  .as = WF_MESSAGE_MEMBERSHIP_EXPIRED},
-    [WF_MESSAGE_IMPORT_HOURS_ORDERED] = {decode_activity, PERSON_EVENT_ACTIVITY,
-                                         .as = WF_MESSAGE_ACTIVITY_ADDED},
-    [WF_MESSAGE_IMPORT_FEE_ORDERED] = {decode_fee, PERSON_EVENT_STANDING_FACT,
-                                       .as = WF_MESSAGE_STANDING_FEE_PAID},
+    [WF_MESSAGE_IMPORT_UNDONE] = {decode_import_undone, PERSON_EVENT_IMPORT_UNDONE},
     [WF_MESSAGE_IMPORT_RELEASE_ORDERED] = {decode_import_released, PERSON_EVENT_STANDING_FACT,
                                            .as = WF_MESSAGE_IMPORT_RELEASED},
     [WF_MESSAGE_IMPORT_WITHDRAWAL_ORDERED] = {decode_import_withdrawn, PERSON_EVENT_STANDING_FACT,

@@ -27,6 +27,22 @@ static void fill(struct person_contact *contact, const struct person_contact *fr
         memcpy(contact->postal, from->postal, sizeof contact->postal);
 }
 
+bool person_set_contact(struct person_state *state, const struct person_contact *contact)
+{
+    int32_t place = find(state, contact->association);
+    bool is_empty = !contact->phone[0] && !contact->postal[0];
+    if (place == PERSON_CONTACTS)
+        return is_empty;
+    if (!is_empty) {
+        state->contacts[place] = *contact;
+        state->contact_count += place == state->contact_count;
+    } else if (place < state->contact_count) {
+        state->contacts[place] = state->contacts[--state->contact_count];
+        memset(&state->contacts[state->contact_count], 0, sizeof *contact);
+    }
+    return true;
+}
+
 struct wf_verdict person_rule_contact(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -36,17 +52,9 @@ struct wf_verdict person_rule_contact(struct person_work *work)
         return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
     if (place < after->contact_count && !work->event->is.contact.removes)
         fill(&contact, &after->contacts[place]);
-    bool is_empty = !contact.phone[0] && !contact.postal[0];
-    if (place == PERSON_CONTACTS && !is_empty)
+    if (!person_set_contact(after, &contact))
         return person_refuse(PERSON_REASON_CONTACTS_FULL);
     person_meet(work);
-    if (!is_empty) {
-        after->contacts[place] = contact;
-        after->contact_count += place == after->contact_count;
-    } else if (place < after->contact_count) {
-        after->contacts[place] = after->contacts[--after->contact_count];
-        memset(&after->contacts[after->contact_count], 0, sizeof contact);
-    }
     return wf_applied();
 }
 

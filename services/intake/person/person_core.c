@@ -93,6 +93,7 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_TICK] = SHARED,
     [PERSON_EVENT_SAID] = SHARED,
     [PERSON_EVENT_READER_AMENDED] = SHARED,
+    [PERSON_EVENT_IMPORT_UNDONE] = SHARED,
 };
 
 /* Compares the states, ignoring the keeper, who means the person, and whether they were known. */
@@ -136,7 +137,10 @@ static void finish_staff_act(struct person_work *work, const struct person_state
         return;
     if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_same)
         person_tell_portals(work, PERSON_TELL_STAFF_ACT, 0, association);
-    if (!is_same && (event->kind == PERSON_EVENT_NAME || event->kind == PERSON_EVENT_ADDRESS))
+    bool says_who = event->kind == PERSON_EVENT_NAME || event->kind == PERSON_EVENT_ADDRESS ||
+                    (event->kind == PERSON_EVENT_IMPORT_UNDONE &&
+                     !person_is_same_text(&before->email, &work->after->email));
+    if (!is_same && says_who)
         tell_keeper(work);
     if (!before->keeper[0] && before->portal_count == 0 && work->after->state == PERSON_KNOWN)
         person_remember_portal(work->after, association, STAFF_ACTOR);
@@ -153,6 +157,7 @@ static void finish(struct person_work *work, const struct person_state *before)
     person_note_admitted(work, before);
     if (!is_same && work->event->kind == PERSON_EVENT_CONTACT) /* redaction uses them */
         person_touch_papers(work);
+    person_follow_changes(work, before);
     if (is_same && what & SAID && before->state != PERSON_JOINED &&
         person_portal_finding(after, work->event->meta.actor) != PERSON_DIFFERENT) {
         memset(work->effects, 0, sizeof *work->effects);
@@ -208,7 +213,8 @@ bool person_holds(const void *state, const char **broken)
                    p->other_count <= PERSON_OTHERS && p->portal_count <= PERSON_PORTALS &&
                    p->standing_count <= PERSON_STANDINGS && p->known.claim_count <= PERSON_CLAIMS &&
                    p->known.hold_count <= PERSON_ASSOCIATIONS &&
-                   p->activity_count <= PERSON_ACTIVITIES && p->span_count <= PERSON_SPANS;
+                   p->change_count <= PERSON_CHANGES && p->activity_count <= PERSON_ACTIVITIES &&
+                   p->span_count <= PERSON_SPANS;
     bool blank = p->link_count == 0 && p->name.length == 0 && p->email.length == 0;
     if (!bounded)
         *broken = "every collection is bounded";

@@ -30,6 +30,7 @@ enum {
     PERSON_CLOSED = 16, /* applications that a death ended */
     PERSON_OTHERS = 8,  /* records that ended in this one */
     PERSON_CONTACTS = 8,
+    PERSON_CHANGES = 16, /* by imports, within the days of their Undo */
     PERSON_STANDINGS = 64,
     PERSON_ACTIVITIES = 256,
     PERSON_SPANS = 24, /* as many as PersonFacts can carry */
@@ -194,6 +195,23 @@ struct person_erasure { /* at one association.  SPEC 3.7 */
     char keeper_serves[PERSON_ASSOCIATIONS * 12];     /* while it waits */
 };
 
+enum { /* the protocol's ImportedPart */
+       PERSON_PART_MEMBERSHIP = 1,
+       PERSON_PART_PHONE,
+       PERSON_PART_POSTAL,
+       PERSON_PART_EMAIL,
+       PERSON_PART_NAME,
+       PERSON_PART_RECORD
+};
+struct person_change { /* what an import replaced.  SPEC 3.17 */
+    char association[32];
+    char import[WF_ID_MAX + 1]; /* "": it was undone, but the record was still needed */
+    int32_t part;
+    wf_time at;
+    char former[2 * PERSON_SEALED + 1];  /* sealed; a name or an email address in hexadecimal */
+    struct person_membership membership; /* without an association: there was none */
+};
+
 struct person_state {
     enum person_state_id state;
     char keeper[WF_ID_MAX + 1]; /* portal of the first event, as actor */
@@ -235,6 +253,8 @@ struct person_state {
     int32_t death_count, closed_count;
     struct person_death deaths[PERSON_DEATHS];
     struct person_link closed[PERSON_CLOSED];
+    int32_t change_count;
+    struct person_change changes[PERSON_CHANGES]; /* oldest first */
 };
 
 enum { /* the protocol's LinkRole */
@@ -309,6 +329,8 @@ struct person_event {
             wf_date until, bought;  /* membership */
             bool imports, releases; /* an endorsement is imported, or an import released */
             bool undoes_import;
+            char import[WF_ID_MAX + 1]; /* IMPORT_UNDONE, and which part */
+            int32_t part;
             uint32_t size;
             uint8_t data[PERSON_DATA]; /* the event as it came, for renewal */
         } fact;
@@ -406,6 +428,7 @@ enum person_effect_id {
     PERSON_TELL_WATCHER,    /* the same, to the event's watcher */
     PERSON_TELL_CLOSED,     /* portal: an application that the death had ended; association */
     PERSON_DESTROY_KEY,     /* a job; association or "" */
+    PERSON_DROP_KEY,        /* a job, for a record that an Undo has removed */
     PERSON_TELL_ERASED      /* portal; index of the erasure that it asked for, or -1 */
 };
 struct person_effect {

@@ -29,6 +29,11 @@ static const char *step_of(const struct person_event *event, const struct person
         return is_replaced(&before->email, &after->email) ? "email" : NULL;
     case PERSON_EVENT_CONTACT:
         return memcmp(before->contacts, after->contacts, sizeof after->contacts) ? "contact" : NULL;
+    case PERSON_EVENT_IMPORT_UNDONE:
+        return event->is.fact.part > PERSON_PART_MEMBERSHIP &&
+                       event->is.fact.part < PERSON_PART_RECORD
+                   ? "import-undone"
+                   : NULL;
     case PERSON_EVENT_REMARK:
         return event->is.remark.text[0] ? "note" : "note-removed";
     case PERSON_EVENT_DEATH:
@@ -56,6 +61,8 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
         wf_put_text(entry, "association", event->is.contact.texts.association);
     if (event->kind == PERSON_EVENT_DEATH)
         wf_put_text(entry, "association", event->is.death.told.association);
+    if (event->kind == PERSON_EVENT_IMPORT_UNDONE)
+        wf_put_text(entry, "association", event->is.fact.association);
     if (event->kind == PERSON_EVENT_SAID)
         wf_put_text(entry, "record", event->meta.from.id);
     if (event->kind == PERSON_EVENT_REMARK) {
@@ -120,6 +127,22 @@ static int open_notes(const struct intake *intake, const json_t *rows, struct wf
                                   wf_text_in(row, "note"), &text, error);
         wf_put_text(row, "note", wf_buffer_string(&text));
         wf_buffer_fini(&text);
+    }
+    return result;
+}
+
+int person_log_letters(struct wf_store *store, const char *association, const char *id,
+                       wf_time since, json_t *letters, struct wf_error *error)
+{
+    json_auto_t *steps = json_array();
+    int result = wf_steps_read(store, LOG, id, steps, error);
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        const json_t *step = json_array_get(steps, i);
+        if (wf_number_in(step, "at") >= since &&
+            strcmp(wf_text_in(step, "writer"), association) == 0)
+            (void)json_array_append_new(
+                letters,
+                json_string(wf_text_in(step, "record")[0] ? "records-joined" : "address-changed"));
     }
     return result;
 }

@@ -171,6 +171,25 @@ static struct wf_verdict set_membership(struct person_work *work, wf_date until)
     return wf_applied();
 }
 
+void person_restore_membership(struct person_work *work, const char *association,
+                               const struct person_membership *former)
+{
+    struct person_state *after = work->after;
+    int32_t place = find_membership(after, association);
+    if (place < 0)
+        return;
+    if (former->association[0]) {
+        after->memberships[place] = *former;
+    } else {
+        after->memberships[place] = after->memberships[--after->membership_count];
+        memset(&after->memberships[after->membership_count], 0, sizeof *former);
+    }
+    tell_applications(work, association);
+    person_pass_memberships(work, association, true);
+    if (former->association[0] && former->until != WF_NO_DATE)
+        person_pass_memberships(work, association, false);
+}
+
 /* Without an end date, the association's rule computes one from the purchase date. */
 struct wf_verdict person_rule_membership_verified(struct person_work *work)
 {

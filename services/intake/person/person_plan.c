@@ -533,7 +533,7 @@ static void person_send_joining(struct person_planning *person)
 
 static bool is_told(struct wf_bytes name)
 {
-    static const char *const own[] = {"link:", "standing:", "other:"};
+    static const char *const own[] = {"link:", "standing:", "other:", "change:"};
     for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
         if (name.length > strlen(own[i]) && memcmp(name.data, own[i], strlen(own[i])) == 0)
             return false;
@@ -931,6 +931,9 @@ static void carry_out(struct person_planning *person, const struct person_effect
         break;
     case PERSON_DESTROY_KEY:
         destroy_key(person, effect->association);
+        break;
+    case PERSON_DROP_KEY:
+        destroy_key(person, PERSON_REMOVED);
         break;
     case PERSON_TELL_ERASED:
         tell_erased(person, effect);

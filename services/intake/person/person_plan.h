@@ -31,4 +31,7 @@ int page_decode(void *service, const ProtobufCMessage *payload, void *event,
 /* "<person>.<number>" */
 void page_id(const char *person, int32_t number, char id[static WF_ID_MAX + 1]);
 
+/* The job that destroys a key names an association, or "" for all, or has this for a record that an Undo removed. */
+#define PERSON_REMOVED "/"
+
 #endif

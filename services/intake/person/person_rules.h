@@ -41,6 +41,8 @@ person_rule person_rule_residence;
 person_rule person_rule_profile;
 
 /* ---- person_contact_core.c ---- */
+/* Two empty texts remove it.  False: there is no room. */
+bool person_set_contact(struct person_state *state, const struct person_contact *contact);
 person_rule person_rule_contact;
 person_rule person_rule_remark;
 /* Fills what the continuing record lacks. */
@@ -62,6 +64,11 @@ person_rule person_rule_reader_amended;
 /* After every applied event: notes whether an import waits for its release. */
 void person_follow_import(struct person_work *work);
 person_rule person_rule_import_claimed;
+
+/* ---- person_undo_core.c ---- */
+/* After every applied event: keeps what an import replaced, and forgets it once anyone else has spoken. */
+void person_follow_changes(struct person_work *work, const struct person_state *before);
+person_rule person_rule_import_undone;
 
 /* ---- person_admit_core.c ---- */
 /* Returns why the sender may not send this event about this person, or NONE. */
@@ -120,6 +127,9 @@ person_rule person_rule_linked;
 void person_pass_membership(struct person_work *work, const char *association);
 /* Sends the date that counts to each standing that a membership in this association concerns. */
 void person_pass_memberships(struct person_work *work, const char *association, bool cuts);
+/* `former` has no association if there was none. */
+void person_restore_membership(struct person_work *work, const char *association,
+                               const struct person_membership *former);
 person_rule person_rule_membership_verified;
 person_rule person_rule_membership_expired;
 person_rule person_rule_enrolled;

@@ -147,6 +147,10 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
     case PERSON_EVENT_IMPORT_CLAIMED:
         wf_say(out, TEXT_IMPORT_CLAIMED, {"association", told->is.fact.association});
         break;
+    case PERSON_EVENT_IMPORT_UNDONE:
+        wf_say(out, TEXT_IMPORT_UNDONE, {"association", told->is.fact.association},
+               {"import", told->is.fact.import});
+        break;
     case PERSON_EVENT_DEATH:
         wf_say(out, told->is.death.is_undone ? TEXT_DEATH_UNDONE : TEXT_DEATH_RECORDED,
                {"association", told->is.death.told.association});

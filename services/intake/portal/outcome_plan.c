@@ -1,6 +1,7 @@
 #include "outcome_plan.h"
 
 #include "cause.h"
+#include "wf_bulk_key.h"
 #include "wf_messages.h"
 #include "wf_staff.h"
 
@@ -56,7 +57,8 @@ static void set_result(struct outcome_plan *outcomes, Endorse__V1__ResultKind ki
 
 void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge)
 {
-    if (portal_id(outcomes->meta->actor) || wf_is_staff(outcomes->meta->actor))
+    if (portal_id(outcomes->meta->actor) ||
+        wf_awaits_result(outcomes->meta->actor, outcomes->meta->message_id))
         set_result(outcomes, RESULT(PENDING), judge);
 }
 
@@ -92,7 +94,7 @@ void outcome_plan_hold(struct outcome_plan *outcomes)
     char subject[WF_ADDRESS_MAX + 1];
     char name[WF_ID_MAX + 8];
     char member[WF_ADDRESS_MAX + WF_ID_MAX + 4];
-    if (wf_is_staff(outcomes->meta->actor))
+    if (wf_awaits_result(outcomes->meta->actor, outcomes->meta->message_id))
         set_result(outcomes, RESULT(APPLIED), NULL);
     if (!portal)
         return;
@@ -119,7 +121,7 @@ void outcome_plan_effect_id(struct outcome_plan *outcomes, char id[static 33])
     wf_plan_effect_id(outcomes->plan, outcomes->ordinal++, id);
 }
 
-/* Staff have no log of outcomes: their page waits for the result. */
+/* Staff have no log of outcomes: their page, or a bulk act, waits for the result. */
 static void tell_staff(struct outcome_plan *outcomes, const struct told *told)
 {
     char *data = json_dumps(told->data, JSON_COMPACT);
@@ -134,7 +136,7 @@ void outcome_plan_add(struct outcome_plan *outcomes, struct told told)
     const char *portal = portal_id(told.portal);
     char subject[WF_ADDRESS_MAX + 1];
     char id[33];
-    if (wf_is_staff(told.portal))
+    if (wf_awaits_result(told.portal, told.cause))
         tell_staff(outcomes, &told);
     if (!portal) {
         json_decref(told.data);

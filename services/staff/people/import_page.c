@@ -1,33 +1,38 @@
 /* Import: choose a file, match the columns, try it, import. */
 #include "import_trial.h"
 
-#include "wf_category_names.h"
-
 #include "import_page_texts.def"
 #include "import_row_texts.def"
 #include "people_texts.def"
 
 enum { HEADING_MAX = 80, REMARKS_MAX = 100 };
+enum { ROWS_SHOWN = 1000 }; /* of those that are ready, and of those left out; a download has all */
 
 static const struct kind {
-    const char *name, *label, *logged;
-    const char *headings, *sample;
+    const char *label, *headings, *sample;
 } kinds[IMPORT_KIND_COUNT] = {
-    {"endorsed", TEXT_KIND_ENDORSED, TEXT_RECORD_IMPORT, TEXT_HEADINGS_ENDORSED,
-     TEXT_SAMPLE_ENDORSED},
-    {"memberships", TEXT_KIND_MEMBERSHIPS, TEXT_IMPORTED_MEMBERSHIPS, TEXT_HEADINGS_MEMBERSHIPS,
-     TEXT_SAMPLE_MEMBERSHIPS},
-    {"payments", TEXT_KIND_PAYMENTS, TEXT_IMPORTED_PAYMENTS, TEXT_HEADINGS_PAYMENTS,
-     TEXT_SAMPLE_PAYMENTS},
-    {"hours", TEXT_KIND_HOURS, TEXT_IMPORTED_HOURS, TEXT_HEADINGS_HOURS, TEXT_SAMPLE_HOURS},
+    {TEXT_KIND_ENDORSED, TEXT_HEADINGS_ENDORSED, TEXT_SAMPLE_ENDORSED},
+    {TEXT_KIND_MEMBERSHIPS, TEXT_HEADINGS_MEMBERSHIPS, TEXT_SAMPLE_MEMBERSHIPS},
+    {TEXT_KIND_PAYMENTS, TEXT_HEADINGS_PAYMENTS, TEXT_SAMPLE_PAYMENTS},
+    {TEXT_KIND_HOURS, TEXT_HEADINGS_HOURS, TEXT_SAMPLE_HOURS},
 };
+
+enum import_kind people_list_kind(const char *name)
+{
+    enum import_kind kind = IMPORT_HOURS;
+    while (kind != IMPORT_ENDORSEMENTS && strcmp(import_kind_name(kind), name) != 0)
+        kind--;
+    return kind;
+}
+
+const char *people_list_label(const char *name)
+{
+    return kinds[people_list_kind(name)].label;
+}
 
 static enum import_kind kind_of(struct page *page)
 {
-    enum import_kind kind = IMPORT_HOURS;
-    while (kind != IMPORT_ENDORSEMENTS && strcmp(kinds[kind].name, page_field(page, "kind")) != 0)
-        kind--;
-    return kind;
+    return people_list_kind(page_field(page, "kind"));
 }
 
 static const char *rows_counted(struct page *page, size_t count)
@@ -46,35 +51,22 @@ void import_sample(struct page *page)
         sheet,
         page_say(page, kind->sample, {"today", people_iso(page, page->today)},
                  {"year", page_format(page, "%d", (int)wf_date_to_civil(page->today).year)}));
-    people_download(page, page_format(page, "sample-%s", kind->name), &sheet);
+    people_download(page, page_format(page, "sample-%s", import_kind_name(kind_of(page))), &sheet);
 }
 
 static void show_start(struct page *page)
 {
-    json_t *choices = json_array(), *imports = json_array();
-    const char *id = NULL;
-    const json_t *import = NULL, *summary = people_summary(page);
+    json_t *choices = json_array();
     for (enum import_kind kind = 0; kind < IMPORT_KIND_COUNT; kind++) {
         g_auto(GStrv) headings = g_strsplit(kinds[kind].headings, "|", 0);
         g_autofree char *hint = g_strjoinv(", ", headings);
         (void)json_array_append_new(choices,
-                                    json_pack("{s:s s:s s:s s:b}", "kind", kinds[kind].name,
+                                    json_pack("{s:s s:s s:s s:b}", "kind", import_kind_name(kind),
                                               "label", kinds[kind].label, "hint", hint, "is_chosen",
                                               kind == kind_of(page)));
     }
-    json_object_foreach(json_object_get(summary, "imports"), id, import)
-    {
-        (void)json_array_append_new(
-            imports,
-            json_pack("{s:s s:s s:s s:b s:s}", "id", id, "day", people_day(page, import, "on"),
-                      "rows", rows_counted(page, (size_t)people_int(import, "endorsements")),
-                      "is_unreleased", people_int(import, "unreleased") > 0, "undo_until",
-                      people_int(import, "undoUntil") >= page->today
-                          ? people_day(page, import, "undoUntil")
-                          : ""));
-    }
     page_show(page, "people_import.html", TEXT_IMPORT,
-              json_pack("{s:o s:o}", "kinds", choices, "imports", imports));
+              json_pack("{s:o s:o}", "kinds", choices, "imports", people_imports(page)));
 }
 
 /* ---- the columns ---- */
@@ -137,7 +129,7 @@ static void add_what_is_unused(struct page *page, struct trial *trial, json_t *m
 /* What every step's form has. */
 static json_t *form_model(struct page *page, struct trial *trial)
 {
-    const char *kind = kinds[trial->answers.kind].name;
+    const char *kind = import_kind_name(trial->answers.kind);
     json_t *columns = json_array();
     bool has_more = false;
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
@@ -170,20 +162,15 @@ static void show_columns(struct page *page, struct trial *trial)
 
 /* ---- the trial run ---- */
 
-static const char *row_reading(struct page *page, const struct import_row *row,
-                               enum import_kind kind)
+static json_t *row_model(struct trial *trial, const struct import_row *row)
 {
-    static const char *const readings[IMPORT_KIND_COUNT] = {
-        TEXT_READ_ENDORSED, TEXT_READ_MEMBERSHIP, TEXT_READ_PAYMENT, TEXT_READ_HOURS};
-    const char *title = row->category > 0
-                            ? wf_category_title(wf_policy_edition(page->policy, page->today),
-                                                row->category, row->age_line)
-                            : "";
-    return page_say(
-        page, readings[kind], {"endorsement", title}, {"since", staff_day(page, row->endorsed)},
-        {"until", staff_day(page, row->until)}, {"date", staff_day(page, row->on)},
-        {"amount", people_money(page, row->hundredths)}, {"kind", import_topic_name(row->topic)},
-        {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
+    const char *note = import_row_note(&trial->list, row);
+    return json_pack("{s:i s:s* s:s s:s s:s* s:s s:b}", "row", (int)row->number, "way_back",
+                     row->whose.way_back, "name", row->name[0] ? row->name : row->email, "record",
+                     row->is_left_out ? "" : import_row_record(&trial->list, row), "note",
+                     note[0] ? note : NULL, "text",
+                     row->is_left_out ? row->why : trial_reading(trial, row), "is_leftover",
+                     strcmp(row->why, TEXT_OUT_HERE) != 0);
 }
 
 static void show_trial(struct page *page, struct trial *trial, json_t *model)
@@ -192,145 +179,81 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model)
     const char *const labels[] = {is_imported ? TEXT_SHARE_IN : TEXT_SHARE_READY,
                                   TEXT_SHARE_UNCLEAR, TEXT_SHARE_OUT};
     json_t *ready = json_array(), *out = json_array();
-    size_t unclear = 0, without_email = 0;
+    enum { READY, UNCLEAR, OUT, HERE };
+    int64_t shares[HERE] = {0}, shown[HERE + 1] = {0};
+    size_t without_email = 0;
     for (size_t i = 0; i < trial->list.rows->len; i++) {
         const struct import_row *row = trial_row(trial, i);
-        if (row->questions && !row->is_left_out) {
-            unclear++;
-            continue;
-        }
-        const char *note = import_row_note(&trial->list, row);
-        without_email += !row->is_left_out && !row->is_known && !row->email[0];
-        (void)json_array_append_new(
-            row->is_left_out ? out : ready,
-            json_pack("{s:i s:s* s:s s:s s:s* s:s s:b}", "row", (int)row->number, "way_back",
-                      row->whose.way_back, "name", row->name[0] ? row->name : row->email, "record",
-                      row->is_left_out ? "" : import_row_record(&trial->list, row), "note",
-                      note[0] ? note : NULL, "text",
-                      row->is_left_out ? row->why : row_reading(page, row, trial->answers.kind),
-                      "is_leftover", strcmp(row->why, TEXT_OUT_HERE) != 0));
+        int share = row->is_left_out ? OUT : row->questions ? UNCLEAR : READY;
+        without_email += share == READY && !row->is_known && !row->email[0];
+        /* Rows that are on record already must not crowd out those that need a look. */
+        bool is_here = strcmp(row->why, TEXT_OUT_HERE) == 0;
+        shares[share]++;
+        if (share != UNCLEAR && shown[is_here ? HERE : share]++ < ROWS_SHOWN)
+            (void)json_array_append_new(share == OUT ? out : ready, row_model(trial, row));
     }
-    const int64_t shares[] = {(int64_t)json_array_size(ready), (int64_t)unclear,
-                              (int64_t)json_array_size(out)};
     wf_put_text(model, "shares", people_shares(page, shares, labels));
-    wf_put_text(model, "ready_rows", rows_counted(page, json_array_size(ready)));
-    wf_put_text(model, "unclear_rows", rows_counted(page, unclear));
-    wf_put_text(model, "out_rows", rows_counted(page, json_array_size(out)));
+    wf_put_text(model, "ready_rows", rows_counted(page, (size_t)shares[READY]));
+    wf_put_text(model, "unclear_rows", rows_counted(page, (size_t)shares[UNCLEAR]));
+    wf_put_text(model, "out_rows", rows_counted(page, (size_t)shares[OUT]));
     wf_put_text(model, "without_email", rows_counted(page, without_email));
-    wf_put_flag(model, "has_leftovers", unclear + json_array_size(out) > 0);
+    wf_put_flag(model, "has_more_ready", shares[READY] > ROWS_SHOWN);
+    wf_put_flag(model, "has_more_out", shares[OUT] > (int64_t)json_array_size(out));
+    wf_put_flag(model, "has_leftovers", shares[UNCLEAR] + shares[OUT] > 0);
     (void)json_object_update_new(model, json_pack("{s:o s:o}", "ready", ready, "out", out));
     trial_add_questions(page, trial, model);
     page_show(page, "people_trial.html", is_imported ? TEXT_IMPORTED : TEXT_TRIAL_TITLE, model);
 }
 
-static void copy_row(struct wf_sheet *sheet, const struct trial *trial, size_t place,
-                     const char *remark)
-{
-    for (size_t i = 0; i < wf_table_cells(trial->table, trial->list.header); i++)
-        wf_sheet_date(sheet, wf_table_cell(trial->table, place, i));
-    wf_sheet_text(sheet, remark);
-    wf_sheet_end_row(sheet);
-}
-
-static const char *first_question(const struct trial *trial, const struct import_row *row)
-{
-    const struct import_question *question =
-        &g_array_index(trial->list.questions, struct import_question, 0);
-    while (question->row != row->number)
-        question++;
-    return question->text;
-}
-
-/* The form names the rows that an owner refused, since a trial may find them ready. */
-static void download_leftovers(struct page *page, const struct trial *trial)
-{
-    const char *refused = page_format(page, " %s ", page_field(page, "refused"));
-    struct wf_sheet *sheet = wf_sheet_create(TEXT_LEFTOVERS);
-    copy_row(sheet, trial, trial->list.header, TEXT_LEFTOVER_HEADING);
-    for (size_t i = 0, copied = 0; i < trial->list.rows->len; i++) {
-        const struct import_row *row = trial_row(trial, i);
-        bool is_ready = import_has_part(row, IMPORT_PART_FACT);
-        if (strcmp(row->why, TEXT_OUT_HERE) == 0 || row->number == copied ||
-            (is_ready && !strstr(refused, page_format(page, " %u ", row->number))))
-            continue;
-        const char *why = is_ready ? TEXT_OUT_REFUSED : row->why;
-        copy_row(sheet, trial, row->place,
-                 is_ready || row->is_left_out ? why : first_question(trial, row));
-        copied = row->number;
-    }
-    people_download(page, "leftovers", &sheet);
-}
-
 /* ---- importing ---- */
 
-/* A part waits for the one before, so that no one is listed without a name.  Returns the last answer; *is_begun says
- * that a part before it went through. */
-static const struct page_answer *send_row(struct page *page, const struct trial *trial,
-                                          const struct import_row *row, bool *is_begun)
+static void lead_to_first(struct page *page)
 {
-    const struct page_answer *answer = NULL;
-    for (enum import_part part = 0; part < IMPORT_PARTS && (!answer || answer->is_ok); part++) {
-        if (!import_has_part(row, part))
-            continue;
-        *is_begun = answer != NULL;
-        answer = trial_send(page, trial, row, part, false);
-    }
-    return answer;
+    page_done(page, staff_progress_url(page, page->web.form_id), TEXT_IMPORT_SENT_BEFORE);
 }
 
-static void note_results(struct page *page, struct trial *trial)
+static void show_imported(struct page *page, struct trial *trial)
 {
     size_t imported = 0;
-    for (size_t i = 0; i < trial->list.rows->len; i++) {
-        struct import_row *row = trial_row(trial, i);
-        bool is_begun = false;
-        const struct page_answer *answer = send_row(page, trial, row, &is_begun);
-        if (answer && !answer->is_ok)
-            import_leave_out(row, g_string_chunk_insert_const(trial->list.texts, answer->text));
-        else if (answer && strcmp(answer->reason, "paid-already") == 0)
-            row->note = g_string_chunk_insert_const(trial->list.texts, answer->text);
-        else if (answer && answer->is_unchanged && !import_brings_more(row))
-            import_leave_out(row, TEXT_OUT_HERE);
-        if (answer && !answer->is_ok && is_begun && !row->is_there)
-            import_say_left_behind(&trial->list, row, TEXT_ERASE_ON_PAGE);
-        imported += import_has_part(row, IMPORT_PART_FACT);
-    }
-    staff_record_result(page, page_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
-                                       {"rows", rows_counted(page, trial->list.rows->len)}));
-}
-
-static void import_rows(struct page *page, struct trial *trial)
-{
-    bool is_begun = false;
-    staff_record(page, &(struct staff_record_entry){.what = kinds[trial->answers.kind].logged});
-    for (size_t i = 0; i < trial->list.rows->len; i++)
-        (void)send_row(page, trial, trial_row(trial, i), &is_begun);
-    if (page_is_waiting(page))
+    if (!staff_work_settle(page, &trial->work))
         return;
+    for (size_t i = 0; i < trial->list.rows->len; i++)
+        imported += import_has_part(trial_row(trial, i), IMPORT_PART_FACT);
+    if (trial->is_sent_before && imported > 0) { /* they were refused then, or undone since */
+        lead_to_first(page);
+        return;
+    }
+    if (trial->work.results)
+        staff_record_result(page, page_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
+                                           {"rows", rows_counted(page, trial->list.rows->len)}));
     json_t *model = form_model(page, trial);
     wf_put_flag(model, "is_imported", !page_has_problems(page));
     wf_put_text(model, "import", trial->import_id);
-    if (!page_has_problems(page))
-        note_results(page, trial);
     show_trial(page, trial, model);
 }
 
 void import_page(struct page *page)
 {
-    const char *step = page_field(page, "step");
-    struct trial *trial = page->web.is_post ? trial_read(page, kind_of(page)) : NULL;
+    struct trial *trial = NULL;
+    bool is_import = page->web.is_post && strcmp(page_field(page, "step"), "import") == 0;
+    enum staff_sent sent = is_import ? staff_bulk_sent(page) : STAFF_UNSENT;
+    if (sent == STAFF_RUNNING)
+        lead_to_first(page);
+    if (page_is_waiting(page) || sent == STAFF_RUNNING)
+        return;
+    if (page->web.is_post && !(trial = trial_run(page, kind_of(page), sent == STAFF_FINISHED)))
+        return;
     if (trial && !trial->table)
         page_problem(page, "file", page_say(page, TEXT_UNREADABLE, {"why", trial->error.text}));
     if (!trial || !trial->table)
         show_start(page);
-    else if (!trial->list.rows || strcmp(step, "columns") == 0)
+    else if (!trial->list.rows || trial->step == TRIAL_COLUMNS)
         show_columns(page, trial);
-    else if (!trial_judge(page, trial))
-        return;
-    else if (strcmp(step, "import") == 0)
-        import_rows(page, trial);
-    else if (strcmp(step, "leftovers") == 0)
-        download_leftovers(page, trial);
-    else
+    else if (trial->step == TRIAL_IMPORT)
+        show_imported(page, trial);
+    else if (trial->step == TRIAL_TRY)
         show_trial(page, trial, form_model(page, trial));
+    else
+        people_download_file(page, trial->step == TRIAL_REPORT ? "trial" : "leftovers",
+                             wf_buffer_bytes(&trial->download));
 }

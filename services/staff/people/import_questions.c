@@ -5,7 +5,7 @@
 
 #include "import_page_texts.def"
 
-enum { QUESTIONS_MAX = 100 }; /* the others follow once these are answered */
+enum { QUESTIONS_MAX = 100, LOOKED_AT_MAX = 2000 }; /* the others follow once these are answered */
 
 struct asking {
     struct page *page;
@@ -145,10 +145,13 @@ void trial_add_questions(struct page *page, const struct trial *trial, json_t *m
     json_t *open = page_keep(page, json_object()), *questions = json_array(), *given = json_array(),
            *value = NULL;
     const char *about = NULL;
-    for (guint i = 0; list->questions && i < list->questions->len; i++) {
+    size_t looked_at = 0;
+    for (guint i = 0; list->questions && i < list->questions->len && looked_at < LOOKED_AT_MAX;
+         i++) {
         struct asking asking = {
             page, trial, .question = &g_array_index(list->questions, struct import_question, i)};
         asking.row = import_question_row(list, asking.question);
+        looked_at += asking.row != NULL;
         if (asking.row)
             add_question(&asking, open);
     }
@@ -162,7 +165,8 @@ void trial_add_questions(struct page *page, const struct trial *trial, json_t *m
             (void)json_array_append_new(given, json_pack("{s:s s:s s:O}", "about", about, "field",
                                                          trial_field(page, about), "value", value));
     }
-    wf_put_flag(model, "has_more_questions", json_object_size(open) == QUESTIONS_MAX);
+    wf_put_flag(model, "has_more_questions",
+                json_object_size(open) == QUESTIONS_MAX || looked_at == LOOKED_AT_MAX);
     (void)json_object_update_new(model,
                                  json_pack("{s:o s:o}", "questions", questions, "given", given));
 }

@@ -3,7 +3,8 @@
 #include "import_page_texts.def"
 #include "import_row_texts.def"
 
-enum { ASKERS_AT_ONCE = 40 };
+enum { ROWS_AT_ONCE = 40 };
+enum { FILE_MOST = 5600 * 1024 }; /* in base64, it must still fit the next form */
 
 struct import_row *trial_row(const struct trial *trial, size_t index)
 {
@@ -52,7 +53,7 @@ static void take_answer(struct trial *trial, const char *about, const char *answ
 static void read_answers(struct page *page, struct trial *trial)
 {
     const json_t *asked = page_fields(page, "asked");
-    for (size_t i = 0; i < json_array_size(asked) && i < PEOPLE_BULK_MAX; i++) {
+    for (size_t i = 0; i < json_array_size(asked) && i < TRIAL_ROWS_MAX; i++) {
         const char *about = json_string_value(json_array_get(asked, i));
         const char *answer = page_field(page, trial_field(page, about));
         if (answer[0] || g_str_has_prefix(about, "cell ")) /* a cell can be emptied */
@@ -84,6 +85,9 @@ static void free_trial(void *thing)
     g_ptr_array_unref(trial->sharings);
     (void)g_string_free(trial->left_out, TRUE);
     json_decref(trial->given);
+    staff_work_close(&trial->work);
+    wf_buffer_fini(&trial->download);
+    g_free(trial->book);
     g_free(trial);
 }
 
@@ -91,51 +95,200 @@ static int read_file(struct wf_bytes file, struct trial *trial)
 {
     if (file.length == 0)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_CHOOSE_FILE);
-    if (wf_table_read_upload(file, PEOPLE_BULK_MAX + 1, &trial->table, &trial->error))
+    if (file.length > FILE_MOST)
+        return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_TOO_LARGE);
+    if (wf_table_read_upload(file, TRIAL_ROWS_MAX + 1, &trial->table, &trial->error))
         return -1;
     size_t rows = wf_table_rows(trial->table);
-    if (rows > 1 && rows <= PEOPLE_BULK_MAX + 1)
+    if (rows > 1 && rows <= TRIAL_ROWS_MAX + 1)
         return import_list_read(trial->table, &trial->answers, &trial->list, &trial->error);
     wf_table_free(&trial->table);
     return wf_fail(&trial->error, WF_INVALID, "%s", rows > 1 ? TEXT_TOO_MANY_ROWS : TEXT_NO_ROWS);
 }
 
 /* The same file is the same import, also when its last rows are answered later. */
-static void name_import(struct page *page, struct trial *trial)
+static void name_import(struct trial *trial)
 {
-    struct wf_bytes file = page_upload(page, "file").bytes;
     g_autofree char *digest =
-        g_compute_checksum_for_data(G_CHECKSUM_SHA256, file.data, file.length);
-    (void)g_snprintf(trial->import_id, sizeof trial->import_id, "%s-%.8s", page->association,
+        g_compute_checksum_for_data(G_CHECKSUM_SHA256, trial->file.data, trial->file.length);
+    (void)g_snprintf(trial->import_id, sizeof trial->import_id, "%s-%.8s", trial->work.association,
                      digest);
 }
 
-const struct page_answer *trial_send(struct page *page, const struct trial *trial,
-                                     const struct import_row *row, enum import_part part,
-                                     bool is_dry)
+/* ---- what the import would do ---- */
+
+static const char *kept(const struct trial *trial, const char *text)
 {
-    struct import_act act;
-    import_act_fill(&act, row, part,
-                    &(struct import_terms){trial->answers.kind, page->association, trial->import_id,
-                                           people_source(page).currency});
-    return page_act(page,
-                    &(struct page_call){.message = act.message,
-                                        .to = page_format(page, "intake/%s/%s", act.kind, act.to),
-                                        .payload = &act.payload.base,
-                                        .number = row->number | row->sibling << 25,
-                                        .is_dry = is_dry,
-                                        .is_optional = true});
+    return g_string_chunk_insert_const(trial->list.texts, text);
 }
 
-struct trial *trial_read(struct page *page, enum import_kind kind)
+struct some_rows {
+    struct trial *trial;
+    struct import_row **rows;
+    size_t count;
+};
+
+/* The page asks about a few ready rows at a time, so that other people's questions come between. */
+static bool judge_in_page(struct trial *trial, page_work_call_f *judge)
 {
-    if (page_stashed(page))
-        return page_stashed(page);
-    struct trial *trial = g_new0(struct trial, 1);
+    g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);
+    for (guint from = 0; from < ready->len; from += ROWS_AT_ONCE) {
+        struct some_rows some = {trial, (struct import_row **)ready->pdata + from,
+                                 MIN(ready->len - from, (guint)ROWS_AT_ONCE)};
+        if (!page_work_call(trial->work.thread, judge, &some))
+            return false;
+    }
+    return true;
+}
+
+/* The gate would refuse the asker's own row only after a part of it has made a record. */
+static void judge_askers(struct page *page, void *argument)
+{
+    const struct some_rows *some = argument;
+    json_t *rows = json_array();
+    for (size_t i = 0; i < some->count; i++) {
+        json_t *asked = import_row_json(some->rows[i], some->rows[i]->id);
+        if (!import_has_part(some->rows[i], IMPORT_PART_ADDRESS))
+            wf_put_text(asked, "email", "");
+        (void)json_array_append_new(rows, asked);
+    }
+    const json_t *all = people_askers(page, rows);
+    for (size_t i = 0; i < some->count; i++) {
+        const json_t *found = json_object_get(all, some->rows[i]->id);
+        if (strcmp(wf_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
+            import_leave_out(some->rows[i], kept(some->trial, wf_text_in(found, "text")));
+        else if (found)
+            import_leave_out(some->rows[i], TEXT_OUT_YOUR_NAME);
+    }
+}
+
+/* Returns the first refusal of a part, or else the answer to the last. */
+static const struct page_answer *try_row(struct page *page, const struct trial *trial,
+                                         const struct import_row *row)
+{
+    const struct page_answer *first = NULL;
+    struct import_act act;
+    /* An ID of our own making has no record yet, so nothing refuses its name and address. */
+    bool is_fresh = !row->is_there && strcmp(row->id, row->given_id) != 0;
+    for (enum import_part part = is_fresh ? IMPORT_PART_ADDRESS + 1 : 0; part < IMPORT_PARTS;
+         part++) {
+        if (!import_has_part(row, part))
+            continue;
+        import_act_fill(&act, row, part, &trial->terms);
+        const struct page_answer *answer = page_act(
+            page, &(struct page_call){.message = act.message,
+                                      .to = page_format(page, "intake/%s/%s", act.kind, act.to),
+                                      .payload = &act.payload.base,
+                                      .is_dry = true,
+                                      .is_optional = true});
+        first = !first || first->is_ok ? answer : first;
+    }
+    return first;
+}
+
+static void judge_dry_runs(struct page *page, void *argument)
+{
+    const struct some_rows *some = argument;
+    const struct page_answer *answers[ROWS_AT_ONCE];
+    size_t count = some->count;
+    for (size_t i = 0; i < count; i++)
+        answers[i] = try_row(page, some->trial, some->rows[i]);
+    for (size_t i = 0; i < count && !page_is_waiting(page); i++) {
+        if (answers[i]->reply == WF_REPLY_BUSY)
+            page->web.run.failure = PAGE_UNAVAILABLE;
+        else if (!answers[i]->is_ok)
+            import_leave_out(some->rows[i], kept(some->trial, answers[i]->text));
+        else if (answers[i]->is_unchanged && !import_brings_more(some->rows[i]))
+            import_leave_out(some->rows[i], TEXT_OUT_HERE);
+    }
+}
+
+static bool judge(struct trial *trial, const struct wf_bulk_port *port)
+{
+    const struct import_answers *answers = &trial->answers;
+    struct import_list *list = &trial->list;
+    const struct import_source source = {port->ask, port->context, answers->policy,
+                                         trial->terms.currency, trial->table};
+    if (!import_judge_people(&source, answers, list) ||
+        !import_judge_standings(&source, answers, list) || !judge_in_page(trial, judge_askers) ||
+        !import_judge_entries(&source, answers, list))
+        return false;
+    for (size_t i = 0; i < list->rows->len; i++) {
+        if (trial_row(trial, i)->is_held && !import_brings_more(trial_row(trial, i)))
+            import_leave_out(trial_row(trial, i), TEXT_OUT_HERE);
+    }
+    import_add_notes(list);
+    if (!judge_in_page(trial, judge_dry_runs))
+        return false;
+    import_judge_overlaps(list);
+    return import_judge_fees(&source, answers, list);
+}
+
+/* ---- the form's step ---- */
+
+static void record(struct page *page, void *context)
+{
+    const struct trial *trial = context;
+    staff_record(page, &(struct staff_record_entry){.what = import_kind_title(trial->terms.kind)});
+}
+
+static void import_rows(struct trial *trial)
+{
+    struct wf_bulk *bulk = import_bulk_of(&trial->list, &trial->terms);
+    struct wf_bulk_head head = {.kind = import_kind_name(trial->terms.kind),
+                                .title = import_kind_title(trial->terms.kind),
+                                .import = trial->import_id};
+    for (size_t i = 0; i < trial->list.rows->len; i++)
+        head.unanswered += trial_row(trial, i)->questions && !trial_row(trial, i)->is_left_out;
+    staff_work_do(&trial->work, bulk, head);
+    wf_bulk_free(&bulk);
+    if (trial->work.results)
+        import_take_results(&trial->list, &trial->terms, trial->work.results, TEXT_ERASE_ON_PAGE);
+}
+
+static void work_on(struct page_work *thread, void *context)
+{
+    struct trial *trial = context;
+    struct wf_bulk_port port = staff_work_port(&trial->work, thread);
+    name_import(trial);
+    (void)read_file(trial->file, trial);
+    bool is_judged = trial->list.rows && trial->step != TRIAL_COLUMNS && judge(trial, &port);
+    if (is_judged && trial->step == TRIAL_IMPORT && !trial->is_sent_before)
+        import_rows(trial);
+    else if (is_judged && trial->step > TRIAL_IMPORT)
+        trial_write_sheet(trial);
+    staff_work_end(&trial->work);
+}
+
+static enum trial_step step_of(struct page *page)
+{
+    static const char *const names[] = {"", "columns", "import", "leftovers", "report"};
+    enum trial_step step = TRIAL_REPORT;
+    while (step != TRIAL_TRY && strcmp(names[step], page_field(page, "step")) != 0)
+        step--;
+    return step;
+}
+
+static struct trial *open_trial(struct page *page, enum import_kind kind, bool is_sent_before)
+{
+    struct trial *trial = g_new(struct trial, 1);
+    *trial = (struct trial){.step = step_of(page),
+                            .is_sent_before = is_sent_before,
+                            .book = g_memdup2(page->book, sizeof *page->book),
+                            .file = page_upload(page, "file").bytes,
+                            .refused = page_field(page, "refused"),
+                            .format = people_format(page)};
+    staff_work_open(&trial->work, page);
+    trial->work.record = record;
+    trial->work.context = trial;
+    const struct wf_association *policy = wf_policy_association(trial->book, page->association);
+    trial->terms =
+        (struct import_terms){kind, trial->work.association, trial->import_id,
+                              .currency = wf_policy_edition(policy, page->today)->currency};
     trial->answers = (struct import_answers){.kind = kind,
                                              .today = page->today,
-                                             .book = page->book,
-                                             .policy = page->policy,
+                                             .book = trial->book,
+                                             .policy = policy,
                                              .sheet = page_field(page, "other-sheet")};
     trial->answers.readings = trial->readings = g_ptr_array_new_with_free_func(g_free);
     trial->answers.cells = trial->cells = g_ptr_array_new_with_free_func(g_free);
@@ -148,111 +301,12 @@ struct trial *trial_read(struct page *page, enum import_kind kind)
     page_stash(page, trial, free_trial);
     if (!trial->answers.sheet[0]) /* another sheet has other columns and rows */
         read_answers(page, trial);
-    name_import(page, trial);
-    (void)read_file(page_upload(page, "file").bytes, trial);
     return trial;
 }
 
-/* ---- what the import would do.  Each step changes rows only once all its answers have come. ---- */
-
-static const char *kept(const struct trial *trial, const char *text)
+struct trial *trial_run(struct page *page, enum import_kind kind, bool is_sent_before)
 {
-    return g_string_chunk_insert_const(trial->list.texts, text);
-}
-
-/* The gate would refuse the asker's own row only after a part of it has made a record. */
-static bool judge_askers(struct page *page, struct trial *trial)
-{
-    g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);
-    json_t *all = page_keep(page, json_object());
-    bool have_come = true;
-    for (guint from = 0; from < ready->len; from += ASKERS_AT_ONCE) {
-        json_t *rows = json_array();
-        for (guint i = from; i < from + ASKERS_AT_ONCE && i < ready->len; i++) {
-            const struct import_row *row = ready->pdata[i];
-            json_t *asked = import_row_json(row, row->id);
-            if (!import_has_part(row, IMPORT_PART_ADDRESS))
-                wf_put_text(asked, "email", "");
-            (void)json_array_append_new(rows, asked);
-        }
-        have_come &= json_object_update(all, people_askers(page, rows)) == 0;
-    }
-    for (guint i = 0; have_come && i < ready->len; i++) {
-        struct import_row *row = ready->pdata[i];
-        const json_t *found = json_object_get(all, row->id);
-        if (strcmp(wf_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
-            import_leave_out(row, kept(trial, wf_text_in(found, "text")));
-        else if (found)
-            import_leave_out(row, TEXT_OUT_YOUR_NAME);
-    }
-    return have_come;
-}
-
-/* Returns the first refusal of a part, or else the answer to the last. */
-static const struct page_answer *try_row(struct page *page, const struct trial *trial,
-                                         const struct import_row *row)
-{
-    const struct page_answer *first = NULL;
-    /* An ID of our own making has no record yet, so nothing refuses its name and address. */
-    bool is_fresh = !row->is_there && strcmp(row->id, row->given_id) != 0;
-    for (enum import_part part = is_fresh ? IMPORT_PART_ADDRESS + 1 : 0; part < IMPORT_PARTS;
-         part++) {
-        if (!import_has_part(row, part))
-            continue;
-        const struct page_answer *answer = trial_send(page, trial, row, part, true);
-        first = !first || first->is_ok ? answer : first;
-    }
-    return first;
-}
-
-static bool judge_dry_runs(struct page *page, struct trial *trial)
-{
-    g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);
-    g_autoptr(GPtrArray) answers = g_ptr_array_new();
-    for (guint i = 0; i < ready->len; i++)
-        g_ptr_array_add(answers, (void *)try_row(page, trial, ready->pdata[i]));
-    if (page_is_waiting(page))
-        return false;
-    for (guint i = 0; i < ready->len; i++) {
-        const struct page_answer *answer = answers->pdata[i];
-        if (!answer->is_ok || (answer->is_unchanged && !import_brings_more(ready->pdata[i])))
-            import_leave_out(ready->pdata[i],
-                             answer->is_ok ? TEXT_OUT_HERE : kept(trial, answer->text));
-    }
-    import_judge_overlaps(&trial->list);
-    return true;
-}
-
-static bool judge_held(struct page *page, struct trial *trial)
-{
-    (void)page;
-    for (size_t i = 0; i < trial->list.rows->len; i++) {
-        if (trial_row(trial, i)->is_held && !import_brings_more(trial_row(trial, i)))
-            import_leave_out(trial_row(trial, i), TEXT_OUT_HERE);
-    }
-    import_add_notes(&trial->list);
-    return true;
-}
-
-bool trial_judge(struct page *page, struct trial *trial)
-{
-    static const struct {
-        import_judge_f *shared;
-        bool (*own)(struct page *, struct trial *);
-    } steps[] = {{.shared = import_judge_people},
-                 {.shared = import_judge_standings},
-                 {.own = judge_askers},
-                 {.shared = import_judge_entries},
-                 {.own = judge_held},
-                 {.own = judge_dry_runs},
-                 {.shared = import_judge_fees}};
-    struct import_source source = people_source(page);
-    source.table = trial->table;
-    for (; trial->stage < G_N_ELEMENTS(steps); trial->stage++) {
-        import_judge_f *shared = steps[trial->stage].shared;
-        if (shared ? !shared(&source, &trial->answers, &trial->list)
-                   : !steps[trial->stage].own(page, trial))
-            return false;
-    }
-    return true;
+    struct trial *trial =
+        page_stashed(page) ? page_stashed(page) : open_trial(page, kind, is_sent_before);
+    return page_await_work(page, work_on, trial) ? trial : NULL;
 }

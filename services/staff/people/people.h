@@ -5,6 +5,7 @@
 #ifndef PEOPLE_H
 #define PEOPLE_H
 
+#include "import_list.h"
 #include "staff_page.h"
 #include "wf_sheet.h"
 
@@ -13,7 +14,7 @@
 
 #include <glib.h>
 
-enum { PEOPLE_BULK_MAX = 2000 }; /* people in one act, and rows in one import */
+enum { PEOPLE_BULK_MAX = 2000 }; /* people in one act */
 enum {
     PEOPLE_NAME_MAX = 120,
     PEOPLE_TYPED_MAX = 254
@@ -41,6 +42,8 @@ const char *people_supervisor(struct page *page, const char *typed, const char *
 const struct page_answer *people_act(struct page *page, const char *person, struct page_call call);
 /* Of rows {id, name, email} that are about to be entered, those with the asker's own address or name: {ID: {reason, text}}. */
 json_t *people_askers(struct page *page, json_t *rows);
+/* The records on which intake would refuse the asker an act, so that a check page can say so: {ID: refusal}. */
+json_t *people_barred(struct page *page);
 
 /* ---- people_words.c ---- */
 int32_t people_int(const json_t *object, const char *name);
@@ -67,6 +70,9 @@ const char *people_shares(struct page *page, const int64_t counts[static 3],
                           const char *const labels[static 3]);
 /* Frees the sheet.  The field "format" can ask for CSV. */
 void people_download(struct page *page, const char *name, struct wf_sheet **sheet);
+/* The same for a sheet that is written already; without bytes, that has failed. */
+enum wf_sheet_format people_format(struct page *page);
+void people_download_file(struct page *page, const char *name, struct wf_bytes file);
 
 /* people_lists.c: adds a row of our own cells, separated by "|". */
 void people_sheet_row(struct wf_sheet *sheet, const char *cells);
@@ -80,6 +86,18 @@ void people_deadline_ask(struct page *page, const char *list, json_t *asked);
 /* person_story.c: adds "notes", "emails", and "story". */
 void person_add_story(struct page *page, json_t *model, const json_t *person);
 
+/* What people call a letter's template. */
+const char *people_letter_title(const char *template);
+
+/* ---- imports ---- */
+/* import_page.c: the kind of list with this name, or else that of endorsed people. */
+enum import_kind people_list_kind(const char *name);
+const char *people_list_label(const char *name);
+/* import_release.c: a new array with the model of people_import_offers.html for each import, newest first. */
+json_t *people_imports(struct page *page);
+/* The same for one; NULL if it offers nothing. */
+json_t *people_import_offers(struct page *page, const char *id);
+
 /* ---- the pages ---- */
 page_f renewals_page, people_bulk_page;
 page_f people_page, person_page, person_act_page, person_join_page, people_today;
@@ -88,7 +106,7 @@ void inactive_today(struct page *page, const json_t *summary);
 page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
     person_erasures_today;
 page_f lists_page, lists_download, figures_page, figures_list_page;
-page_f import_page, import_sample;
+page_f import_page, import_sample, import_act_page;
 
 /* ---- person_ends.c ---- */
 /* The words for why an endorsement ended; NULL if staff recorded no ending. */

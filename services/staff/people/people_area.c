@@ -37,8 +37,8 @@ static const struct staff_route routes[] = {
     {STAFF_GET, "/A/import", READERS, import_page},
     {STAFF_UPLOAD, "/A/import", STAFF_COORDINATOR, import_page},
     {STAFF_GET, "/A/import/sample", READERS, import_sample},
-    FORM("/A/import/{}/release", people_bulk_page),
-    FORM("/A/import/{}/undo", people_bulk_page),
+    FORM("/A/import/{}/release", import_act_page),
+    FORM("/A/import/{}/undo", import_act_page),
     {0},
 };
 

@@ -35,20 +35,6 @@ static const char *why_not_back(const json_t *person)
     return TEXT_NOT_OVERDUE;
 }
 
-/* The check page says beforehand whom intake would refuse. */
-static const char *why_not_theirs(struct page *page, const json_t *person)
-{
-    const json_t *own = staff_own_view(page, page->account, "records", NULL);
-    const json_t *records = json_object_get(own, "records");
-    for (size_t i = 0; i < json_array_size(records); i++) {
-        const json_t *record = json_array_get(records, i);
-        if (strcmp(wf_text_in(record, "continues"), wf_text_in(person, "id")) == 0 &&
-            wf_text_in(record, "refusal")[0])
-            return wf_text_in(record, "refusal");
-    }
-    return "";
-}
-
 static const struct staff_row forms[] = {
 #include "people_bulk_forms.def"
     {0}};
@@ -56,10 +42,6 @@ static const struct staff_row forms[] = {
 static GPtrArray *chosen_ids(struct page *page, const json_t *facts)
 {
     const json_t *ticked = page_fields(page, "person");
-    if (page->id[0])
-        return people_ids(page, WF_MESSAGE_RENEWALS_READ,
-                          json_pack("{s:s s:b}", "import", page->id, "onlyUnreleased",
-                                    wf_flag_in(facts, "is_release")));
     if (wf_flag_in(facts, "is_unremind") && !page_field(page, "person")[0])
         return people_list(page, "held");
     if (!page->web.is_post && people_list_title(page, page_field(page, "list")))
@@ -80,9 +62,10 @@ static bool choose(struct page *page, struct staff_bulk *bulk)
     const struct staff_row *form = bulk->form.row;
     g_autoptr(GPtrArray) ids = chosen_ids(page, bulk->form.facts);
     const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
+    const json_t *barred = page->web.is_post ? NULL : people_barred(page);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_auto_t *person = json_copy(json_array_get(rows, i));
-        const char *why = page->web.is_post ? "" : why_not_theirs(page, person);
+        const char *why = wf_text_in(barred, wf_text_in(person, "id"));
         if (!why[0] && form->why_not && !page->web.is_post)
             why = form->why_not(person);
         if (!why[0] && json_array_size(bulk->in) == PEOPLE_BULK_MAX)
@@ -91,8 +74,7 @@ static bool choose(struct page *page, struct staff_bulk *bulk)
         staff_bulk_add(bulk, person, why);
     }
     wf_put_text(bulk->form.facts, "back",
-                form->source[0] ? staff_url(page, "%s", form->source)
-                : json_array_size(rows) == 1
+                json_array_size(rows) == 1
                     ? staff_url(page, "/people/%s", wf_text_in(json_array_get(rows, 0), "id"))
                     : staff_url(page, "/renewals"));
     return rows != NULL;
@@ -163,7 +145,7 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
     }
     wf_put_text(facts, "usual_end", people_iso(page, ends + USUAL_EXTENSION_DAYS));
     wf_put_text(facts, "lead", bulk->form.row->hint);
-    wf_put_flag(facts, "is_undone_singly", !page->id[0] && bulk->form.row->button[0]);
+    wf_put_flag(facts, "is_undone_singly", bulk->form.row->button[0]);
     if (wf_flag_in(facts, "is_waive"))
         wf_put_text(facts, "need", people_need(wf_text_in(facts, "requirement")));
     if (wf_flag_in(facts, "is_remind"))
@@ -173,7 +155,7 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
 void people_bulk_page(struct page *page)
 {
     const char *requirement = page_field(page, "requirement");
-    json_t *facts = page_keep(page, json_pack("{s:s}", "import", page->id));
+    json_t *facts = page_keep(page, json_object());
     struct staff_bulk bulk = {{page, facts, "person", .send = people_send},
                               .is_alone_a_form = true};
     wf_put_text(facts, "requirement", requirement[0] ? requirement : "renewal-fee");

@@ -210,21 +210,32 @@ const char *people_shares(struct page *page, const int64_t counts[static 3],
     return total > 0 ? page_render(page, "people_shares.html", model) : "";
 }
 
-void people_download(struct page *page, const char *name, struct wf_sheet **sheet)
+enum wf_sheet_format people_format(struct page *page)
 {
-    bool is_csv = strcmp(page_field(page, "format"), "csv") == 0;
-    enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
-    struct wf_buffer file = {0};
-    struct wf_error error = {0};
-    if (wf_sheet_write(*sheet, format, &file, &error) == 0) {
-        staff_download(page,
-                       page_format(page, "%s-%s-%s.%s", page->association, name,
-                                   people_iso(page, page->today), is_csv ? "csv" : "xlsx"),
-                       wf_sheet_media_type(format), wf_buffer_bytes(&file));
-    } else {
+    return strcmp(page_field(page, "format"), "csv") == 0 ? WF_SHEET_CSV : WF_SHEET_XLSX;
+}
+
+void people_download_file(struct page *page, const char *name, struct wf_bytes file)
+{
+    enum wf_sheet_format format = people_format(page);
+    if (file.length == 0) {
         page_problem(page, NULL, TEXT_NO_SHEET);
         page_show(page, "people_lists.html", TEXT_LISTS, json_object());
+        return;
     }
+    staff_download(page,
+                   page_format(page, "%s-%s-%s.%s", page->association, name,
+                               people_iso(page, page->today),
+                               format == WF_SHEET_CSV ? "csv" : "xlsx"),
+                   wf_sheet_media_type(format), file);
+}
+
+void people_download(struct page *page, const char *name, struct wf_sheet **sheet)
+{
+    struct wf_buffer file = {0};
+    if (wf_sheet_write(*sheet, people_format(page), &file, &(struct wf_error){0}))
+        wf_buffer_clear(&file);
+    people_download_file(page, name, wf_buffer_bytes(&file));
     wf_buffer_fini(&file);
     wf_sheet_free(sheet);
 }

@@ -40,7 +40,7 @@ struct story {
     json_t *lines, *emails, *notes;
 };
 
-static const char *letter_title(const char *template)
+const char *people_letter_title(const char *template)
 {
     static const struct wf_value titles[] = {
 #define MAIL_TITLE(name, group, title) {name, title},
@@ -72,7 +72,7 @@ static const char *did_text(const char *did)
         {"name", TEXT_DID_NAME},       {"email", TEXT_DID_EMAIL},
         {"contact", TEXT_DID_CONTACT}, {"note-removed", TEXT_DID_REMOVE_NOTE},
         {"death", TEXT_DID_DEATH},     {"death-undone", TEXT_DID_UNDO_DEATH},
-        {"joined", TEXT_DID_JOIN}};
+        {"joined", TEXT_DID_JOIN},     {"import-undone", TEXT_DID_UNDO_IMPORT}};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         if (strcmp(texts[i].name, did) == 0)
             return texts[i].value;
@@ -97,11 +97,11 @@ static void add_step(const struct story *story, const json_t *step)
     }
     for (size_t i = 0; i < json_array_size(letters); i++)
         (void)files_add_line(page, story->emails, at,
-                             letter_title(json_string_value(json_array_get(letters, i))));
+                             people_letter_title(json_string_value(json_array_get(letters, i))));
     if (json_object_get(step, "failed"))
-        wf_put_flag(
-            files_add_line(page, story->emails, at, letter_title(wf_text_in(step, "failed"))),
-            "failed", true);
+        wf_put_flag(files_add_line(page, story->emails, at,
+                                   people_letter_title(wf_text_in(step, "failed"))),
+                    "failed", true);
 }
 
 static void add_log(const struct story *story, enum wf_message message, const char *to,

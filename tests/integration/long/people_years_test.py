@@ -29,13 +29,19 @@ def check_figures_outlive_the_next_renewal(office):
     sees(office.get(f"/figures?year={office.year}").follow("2 renewed"), AVERY, BLAKE)
 
 
+def finished(office, progress):
+    office.system.wait_quiet()
+    return sees(office.robin.get(progress.path), "2000 of 2000 went through")
+
+
 def check_ten_thousand(office):
     """Their IDs no longer fit one message."""
     office.due = f"{office.year + 1}-12-31"
     rows = [office.row(f"Many Sample{number:04}") for number in range(10000)]
-    office.endorse(*rows[:2000])
-    sent = office.get("/renewals/remind?list=owing").submit("Send 2")
-    sees(sent.submit("Undo"), "no reminder goes to 2")
+    imported = finished(office, office.trial(HEADINGS, *rows[:2000]).submit("Import"))
+    finished(office, imported.follow("Release").submit("Release the import"))
+    finished(office, office.get("/renewals/remind?list=owing").submit("Send 2"))
+    finished(office, office.get("/renewals").submit("Undo"))
     path = pathlib.Path(office.system.state, "many.csv")
     path.write_bytes(as_csv(HEADINGS, *rows[2000:]))
     office.system.doors.ctl("import", "endorsed", str(path), "--association", ASSOCIATION)

@@ -136,6 +136,8 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
         return true;
     case WF_MESSAGE_ACCOUNT_ACT:
         return settles_a_question(own, request);
+    case WF_MESSAGE_BULKS_READ:
+        return wf_flag_in(arguments, "isOwn");
     case WF_MESSAGE_DEEDS_ASKED:
         return wf_text_in(arguments, "about")[0];
     case WF_MESSAGE_PEOPLE_READ:
@@ -176,8 +178,9 @@ static int judge(const struct own *own, struct wf_staff_request *request, const 
 }
 
 /* Writing down what a person paid, sent, or signed leaves nothing to the coordinator's judgement. */
-static bool is_bookkeeping(enum wf_message message)
+static bool is_bookkeeping(const struct wf_staff_request *request)
 {
+    enum wf_message message = request->message;
     static const enum wf_message all[] = {WF_MESSAGE_STANDING_FEE_PAID,
                                           WF_MESSAGE_STANDING_FEE_WITHDRAWN,
                                           WF_MESSAGE_STANDING_FEE_REFUNDED,
@@ -201,7 +204,9 @@ static bool is_bookkeeping(enum wf_message message)
         if (all[i] == message)
             return true;
     }
-    return false;
+    const Endorse__V1__ImportUndone *undone = (const void *)request->payload;
+    return message == WF_MESSAGE_IMPORT_UNDONE && (int)undone->part != PERSON_PART_EMAIL &&
+           (int)undone->part != PERSON_PART_NAME;
 }
 
 /* The steps of an application that give or withhold an endorsement. */
@@ -234,7 +239,7 @@ static int judge_helpers(struct own *own, const struct wf_staff_request *request
                          struct wf_error *error)
 {
     bool is_on_person = strcmp(wf_message_row(request->message)->kind, "person") == 0;
-    if (is_on_person ? is_bookkeeping(request->message) : !decides(request))
+    if (is_on_person ? is_bookkeeping(request) : !decides(request))
         return 0;
     g_autoptr(GPtrArray) subjects = subjects_of(request, NULL);
     bool is_helper = false;
@@ -313,7 +318,8 @@ static int judge_account_act(const struct own *own, const struct wf_staff_reques
     return 0;
 }
 
-/* These are about staff, or tell nothing of a case.  Signing in must not wait for the list of people. */
+/* These are about staff, or tell nothing of a case.  Signing in must not wait for the list of people.  Each step of a
+ * bulk act comes here by itself. */
 static bool needs_no_judgement(const struct wf_staff_request *request)
 {
     enum wf_message message = request->message;
@@ -321,6 +327,7 @@ static bool needs_no_judgement(const struct wf_staff_request *request)
         return strcmp(request->to.id, wf_staff_account(request->actor)) == 0;
     return message == WF_MESSAGE_TEAM_ASKED || message == WF_MESSAGE_NAMES_ASKED ||
            message == WF_MESSAGE_RESULT_ASKED || message == WF_MESSAGE_DEED_ENTERED ||
+           message == WF_MESSAGE_BULK_PART || message == WF_MESSAGE_BULK_BEGUN ||
            message == WF_MESSAGE_PORTAL_LIST || message == WF_MESSAGE_PORTAL_REVOKE;
 }
 

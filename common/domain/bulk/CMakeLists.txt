@@ -1,0 +1,1 @@
+wf_library(wf_bulk DEPENDS wf_wire PkgConfig::GLIB)

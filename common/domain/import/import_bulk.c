@@ -1,0 +1,187 @@
+/* The steps that bring in a row, each with those that take it back. */
+#include "import_bulk.h"
+
+#include <string.h>
+
+#include "import_bulk_texts.def"
+#include "import_row_texts.def"
+
+#define PART(name) ENDORSE__V1__IMPORTED_PART__IMPORTED_##name
+
+const char *import_kind_name(enum import_kind kind)
+{
+    static const char *const names[IMPORT_KIND_COUNT] = {"endorsed", "memberships", "payments",
+                                                         "hours"};
+    return names[kind];
+}
+
+const char *import_kind_title(enum import_kind kind)
+{
+    static const char *const titles[IMPORT_KIND_COUNT] = {
+        TEXT_IMPORTED_ENDORSED, TEXT_IMPORTED_MEMBERSHIPS, TEXT_IMPORTED_PAYMENTS,
+        TEXT_IMPORTED_HOURS};
+    return titles[kind];
+}
+
+/* ---- taking back ---- */
+
+static void add_restoring(struct wf_bulk *bulk, const struct import_terms *terms,
+                          Endorse__V1__ImportedPart part)
+{
+    Endorse__V1__ImportUndone undone = ENDORSE__V1__IMPORT_UNDONE__INIT;
+    undone.association = (char *)terms->association;
+    undone.import_id = (char *)terms->import_id;
+    undone.part = part;
+    wf_bulk_add_undo(bulk,
+                     &(struct wf_bulk_step){WF_MESSAGE_IMPORT_UNDONE, .payload = &undone.base});
+}
+
+/* Renewal knows whom to take off the registry (import_undo.c), but not what a correcting list replaced. */
+static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
+                         const struct import_terms *terms)
+{
+    struct import_row earlier = *row;
+    struct import_terms its = *terms;
+    struct import_act act;
+    earlier.endorsed = row->whose.replaces.endorsed;
+    earlier.until = row->whose.replaces.until;
+    earlier.standing = row->whose.replaces.standing;
+    its.import_id = row->whose.replaces.import;
+    if (!its.import_id || strcmp(its.import_id, terms->import_id) == 0)
+        return;
+    import_act_fill(&act, &earlier, IMPORT_PART_FACT, &its);
+    wf_bulk_add_undo(bulk, &(struct wf_bulk_step){act.message, .payload = &act.payload.base});
+}
+
+/* What someone has removed by hand needs no Undo. */
+static void add_withdrawal(struct wf_bulk *bulk, const struct import_act *act)
+{
+    Endorse__V1__FeeWithdrawn fee = ENDORSE__V1__FEE_WITHDRAWN__INIT;
+    Endorse__V1__ActivityWithdrawn hours = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
+    struct wf_bulk_step step = {WF_MESSAGE_ACTIVITY_WITHDRAWN, &hours.base,
+                                .tolerates = "activity-unknown"};
+    fee.payment_id = hours.activity_id = (char *)act->id;
+    fee.reason = hours.reason = (char *)TEXT_UNDONE_BECAUSE;
+    if (act->message == WF_MESSAGE_FEE_PAID)
+        step = (struct wf_bulk_step){WF_MESSAGE_APPLICATION_FEE_WITHDRAWN, &fee.base,
+                                     .tolerates = "fee-unknown"};
+    if (act->message == WF_MESSAGE_STANDING_FEE_PAID) {
+        fee.association = act->payload.fee.association;
+        step = (struct wf_bulk_step){WF_MESSAGE_STANDING_FEE_WITHDRAWN, &fee.base,
+                                     .tolerates = "payment-unknown"};
+    }
+    wf_bulk_add_undo(bulk, &step);
+}
+
+static void add_undo(struct wf_bulk *bulk, const struct import_row *row, enum import_part part,
+                     const struct import_act *act, const struct import_terms *terms)
+{
+    if (part <= IMPORT_PART_ADDRESS && row->is_there) /* someone new goes as a whole */
+        add_restoring(bulk, terms, part == IMPORT_PART_NAME ? PART(NAME) : PART(EMAIL));
+    if (part == IMPORT_PART_CONTACT && row->phone[0])
+        add_restoring(bulk, terms, PART(PHONE));
+    if (part == IMPORT_PART_CONTACT && row->postal[0])
+        add_restoring(bulk, terms, PART(POSTAL));
+    if (part < IMPORT_PART_MEMBERSHIP)
+        return;
+    if (part == IMPORT_PART_MEMBERSHIP || terms->kind == IMPORT_MEMBERSHIPS)
+        add_restoring(bulk, terms, PART(MEMBERSHIP));
+    else if (terms->kind == IMPORT_ENDORSEMENTS)
+        add_replaced(bulk, row, terms);
+    else
+        add_withdrawal(bulk, act);
+}
+
+/* ---- bringing in ---- */
+
+/* An operator's record is the association's before it has a name.  Hours name no association, so a record that a portal
+ * keeps takes them only after such a claim. */
+static bool needs_claim(const struct import_row *row, const struct import_terms *terms)
+{
+    return terms->is_by_operator &&
+           (terms->kind == IMPORT_HOURS || import_has_part(row, IMPORT_PART_NAME));
+}
+
+/* A payment for an application is an item of its own, after whatever the row brings to the person. */
+static bool begins_item(const struct import_row *row, enum import_part part, bool is_first)
+{
+    return is_first || (part == IMPORT_PART_FACT && row->whose.application);
+}
+
+static void add_row(struct wf_bulk *bulk, const struct import_row *row,
+                    const struct import_terms *terms)
+{
+    Endorse__V1__ImportClaimed claim = ENDORSE__V1__IMPORT_CLAIMED__INIT;
+    struct import_act act;
+    bool is_first = true;
+    claim.association = (char *)terms->association;
+    for (enum import_part part = 0; part < IMPORT_PARTS; part++) {
+        if (!import_has_part(row, part))
+            continue;
+        import_act_fill(&act, row, part, terms);
+        if (begins_item(row, part, is_first))
+            wf_bulk_add_item(bulk, act.to, row->number);
+        if (is_first && needs_claim(row, terms))
+            wf_bulk_add_step(
+                bulk, &(struct wf_bulk_step){WF_MESSAGE_IMPORT_CLAIMED, .payload = &claim.base});
+        /* If a portal is the person's keeper, no operator changes their name or their address. */
+        bool may_be_kept = terms->is_by_operator && part <= IMPORT_PART_ADDRESS;
+        wf_bulk_add_step(bulk,
+                         &(struct wf_bulk_step){act.message, &act.payload.base,
+                                                .tolerates = may_be_kept ? "other-portal" : ""});
+        add_undo(bulk, row, part, &act, terms);
+        is_first = false;
+    }
+}
+
+struct wf_bulk *import_bulk_of(const struct import_list *list, const struct import_terms *terms)
+{
+    struct wf_bulk *bulk = wf_bulk_create();
+    for (guint i = 0; i < list->rows->len; i++)
+        add_row(bulk, import_row_at(list, i), terms);
+    return bulk;
+}
+
+/* Returns the place of the next row's first item. */
+static size_t take_result(struct import_list *list, struct import_row *row,
+                          const struct import_terms *terms, const json_t *items, size_t place,
+                          const char *way_back)
+{
+    const json_t *item = NULL, *refused = NULL;
+    bool has_changed = false, takes_address = false;
+    for (unsigned part = 0, step = 0; part < IMPORT_PARTS; part++) {
+        if (!import_has_part(row, part))
+            continue;
+        if (begins_item(row, part, item == NULL)) {
+            step = !item && needs_claim(row, terms);
+            item = json_array_get(items, place++);
+        }
+        bool is_change = wf_number_in(item, "changed") >> step++ & 1;
+        has_changed |= is_change;
+        takes_address |= is_change && part == IMPORT_PART_ADDRESS;
+        refused = !refused && wf_flag_in(item, "isRefused") ? item : refused;
+    }
+    const char *text =
+        g_string_chunk_insert_const(list->texts, wf_text_in(refused ? refused : item, "text"));
+    if (row->is_there && !takes_address && item) {
+        row->is_known = true;
+        row->whose.takes_address = false;
+    }
+    if (refused)
+        import_leave_out(row, text);
+    else if (item && !has_changed && !terms->is_by_operator)
+        import_leave_out(row, TEXT_OUT_HERE);
+    else if (!row->note || !strstr(row->note, text))
+        import_add_note(list, row, text);
+    if (refused && has_changed && !row->is_there)
+        import_say_left_behind(list, row, way_back);
+    return place;
+}
+
+void import_take_results(struct import_list *list, const struct import_terms *terms,
+                         const json_t *items, const char *way_back)
+{
+    size_t place = 0;
+    for (guint i = 0; i < list->rows->len; i++)
+        place = take_result(list, import_row_at(list, i), terms, items, place, way_back);
+}

@@ -1,0 +1,45 @@
+/* import_bulk.h - an import, its release, and its Undo as bulk acts (wf_bulk.h), for the workspace and the terminal. */
+#ifndef IMPORT_BULK_H
+#define IMPORT_BULK_H
+
+#include "import_ask.h"
+#include "wf_bulk.h"
+
+enum { IMPORT_UNDO_DAYS = 30 };
+#define IMPORT_RELEASE "release"
+#define IMPORT_UNDO "undo"
+
+/* As in a command and in a bulk act: "endorsed". */
+const char *import_kind_name(enum import_kind kind);
+/* What the Record and the bulk act are called: "Imported payments". */
+const char *import_kind_title(enum import_kind kind);
+
+/* ---- import_bulk.c ---- */
+/* A new bulk act with the rows that are neither left out nor in question. */
+struct wf_bulk *import_bulk_of(const struct import_list *list, const struct import_terms *terms);
+/* Reads its "items".  A refused row is left out, with the reason, and with `way_back` if its new person stays. */
+void import_take_results(struct import_list *list, const struct import_terms *terms,
+                         const json_t *items, const char *way_back);
+
+/* ---- import_undo.c ---- */
+/* A new object, from the association's "list" of bulk acts.  For each import it has:
+ *   kind, at, rows   of its last runs
+ *   runs             the IDs of those that began from `since` on and have not been undone
+ *   last             the ID of its last bulk act of any kind, or of one that `isRunning`, with its `done` and `items`
+ *   isUndone         no run came after its last Undo */
+json_t *import_histories(const json_t *bulks, wf_time since);
+
+struct import_undo {
+    struct wf_bulk *bulk;
+    json_t *items;   /* [{id, isApplication}], whom it is for */
+    json_t *letters; /* by template: the IDs of those who have got it since the import */
+};
+/* `history` is the import's, and may be NULL.  False: an owner did not answer. */
+bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
+                      const json_t *history, struct import_undo *undo);
+/* The same for the release, which has no letters yet. */
+bool import_plan_release(const struct wf_bulk_port *port, const char *association,
+                         const char *import, struct import_undo *release);
+void import_undo_free(struct import_undo *undo);
+
+#endif

@@ -1,0 +1,323 @@
+/* Carries out one part of a bulk act at a time.  Nothing here is stored: after a crash the part begins again, and its
+ * steps, which have the same keys, get their first answers. */
+#include "bulk.h"
+
+#include "wf_bulk_key.h"
+#include "wf_results.h"
+#include "wf_say.h"
+
+#include <glib.h>
+
+#include "bulk_texts.def"
+
+#define RESULT(kind) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##kind
+#define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
+
+enum {
+    AT_ONCE = 25, /* items; other people's questions wait behind these */
+    PAUSE_LEAST_MS = 4,
+    PAUSE_MOST_MS = 1000,
+    TEXT_MOST = 600
+};
+static const wf_time result_patience = 5 * WF_MINUTE;
+
+struct task { /* an item on its way */
+    struct bulk_run *run;
+    const Endorse__V1__BulkItem *item;
+    size_t step;
+    enum { TO_SEND, SENT, PENDING, FINISHED } phase;
+    wf_time due, pause, gives_up_at;
+    bool has_failed, has_changed; /* the step before */
+    Endorse__V1__BulkResult result;
+    char reason[WF_ID_MAX + 1], text[TEXT_MOST];
+};
+
+struct bulk_run {
+    struct bulk_run *next;
+    struct intake *intake;
+    char id[WF_ID_MAX + 1];
+    struct bulk bulk;
+    struct wf_arena arena;
+    struct task *tasks;
+    size_t count;
+    bool is_reported;
+};
+
+static wf_time monotonic(const struct bulk_run *run)
+{
+    struct wf_clock *clock = wf_worker_clock(run->intake->worker);
+    return clock->monotonic(clock);
+}
+
+/* ---- one step ---- */
+
+static void make_key(const struct task *task, char key[static WF_ID_MAX + 1])
+{
+    const struct bulk_run *run = task->run;
+    const struct bulk_head *head = &run->bulk.head;
+    bool brings_rows = strcmp(head->kind, "undo") != 0 && strcmp(head->kind, "release") != 0;
+    (void)g_snprintf(key, WF_ID_MAX + 1, WF_BULK_KEY "%.16s:%d.%d.%zu:%s", run->id,
+                     (int)run->bulk.parts_done, (int)(task - run->tasks), task->step,
+                     brings_rows ? head->import : "");
+}
+
+static void try_later(struct task *task, int phase)
+{
+    task->pause = CLAMP(2 * task->pause, PAUSE_LEAST_MS, PAUSE_MOST_MS);
+    task->due = monotonic(task->run) + task->pause;
+    task->phase = phase;
+}
+
+static bool is_due(const struct task *task)
+{
+    Endorse__V1__BulkWhen when = task->item->steps[task->step]->when;
+    return when == WHEN(ALWAYS) ||
+           (!task->has_failed && (when == WHEN(AFTER_SUCCESS) || task->has_changed));
+}
+
+static void add_text(struct task *task, const char *reason, const char *text)
+{
+    if (!task->reason[0])
+        (void)g_strlcpy(task->reason, reason, sizeof task->reason);
+    if (strstr(task->text, text) || strlen(task->text) + strlen(text) + 1 >= sizeof task->text)
+        return;
+    (void)g_strlcat(task->text, task->text[0] ? " " : "", sizeof task->text);
+    (void)g_strlcat(task->text, text, sizeof task->text);
+}
+
+static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char *reason,
+                     const char *text)
+{
+    if (kind == RESULT(REFUSED) && reason[0] &&
+        strcmp(reason, task->item->steps[task->step]->tolerates) == 0)
+        kind = RESULT(UNCHANGED);
+    task->has_failed = kind == RESULT(REFUSED);
+    task->has_changed = !task->has_failed && kind != RESULT(UNCHANGED);
+    task->result.changed |= (uint32_t)task->has_changed << task->step;
+    task->result.is_refused |= task->has_failed;
+    if (kind != RESULT(UNCHANGED))
+        add_text(task, reason, text);
+    while (++task->step < task->item->n_steps && !is_due(task))
+        task->has_changed = false;
+    task->phase = task->step < task->item->n_steps ? TO_SEND : FINISHED;
+    task->due = task->pause = task->gives_up_at = 0;
+}
+
+/* `result` is NULL if the owner gave none. */
+static void take_result(struct task *task, const Endorse__V1__EventResult *result)
+{
+    wf_time now = monotonic(task->run);
+    if (!task->gives_up_at)
+        task->gives_up_at = now + result_patience;
+    if (!result)
+        end_step(task, RESULT(APPLIED), "", "");
+    else if (result->kind != RESULT(PENDING))
+        end_step(task, result->kind, result->reason, result->text);
+    else if (now < task->gives_up_at && !result->text[0]) /* only a parked one has a text */
+        try_later(task, PENDING);
+    else
+        end_step(task, RESULT(PENDING), "pending", TEXT_NO_RESULT);
+}
+
+static void on_reply(void *context, const struct wf_outcome *outcome)
+{
+    struct task *task = context;
+    struct wf_arena arena;
+    wf_arena_init(&arena, WF_KIB + 2 * outcome->payload.length);
+    if (outcome->reply == WF_REPLY_BUSY)
+        try_later(task, TO_SEND);
+    else if (outcome->reply == WF_REPLY_OK || outcome->reply == WF_REPLY_REFUSED ||
+             outcome->reply == WF_REPLY_DUPLICATE)
+        take_result(task, wf_result_of(outcome, &arena));
+    else
+        end_step(task, RESULT(REFUSED), outcome->reason, outcome->text);
+    wf_arena_fini(&arena);
+}
+
+static void send_step(struct task *task)
+{
+    const Endorse__V1__BulkStep *step = task->item->steps[task->step];
+    enum wf_message message = wf_message_find(step->type);
+    const char *kind = wf_message_row(message)->kind;
+    char key[WF_ID_MAX + 1];
+    if (g_strcmp0(kind, "person") != 0 && g_strcmp0(kind, "application") != 0) {
+        end_step(task, RESULT(REFUSED), "type", TEXT_UNKNOWN_ACT);
+        return;
+    }
+    g_autofree char *to = g_strdup_printf("intake/%s/%s", kind, task->item->id);
+    make_key(task, key);
+    task->phase = SENT;
+    wf_worker_ask(task->run->intake->worker,
+                  &(struct wf_ask){.message = message,
+                                   .to = to,
+                                   .actor = task->run->bulk.actor,
+                                   .key = key,
+                                   .traceparent = "",
+                                   .payload = {step->payload.data, step->payload.len},
+                                   .timeout = 10 * WF_SECOND,
+                                   .done = on_reply,
+                                   .context = task});
+}
+
+static void look_for_result(struct task *task)
+{
+    const char *kind = wf_message_row(wf_message_find(task->item->steps[task->step]->type))->kind;
+    Endorse__V1__EventRequest event = ENDORSE__V1__EVENT_REQUEST__INIT;
+    Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
+    struct wf_error error = {0};
+    struct wf_arena arena;
+    char key[WF_ID_MAX + 1];
+    g_autofree char *subject = event.subject = g_strdup_printf("%s/%s", kind, task->item->id);
+    make_key(task, event.id = key);
+    wf_arena_init(&arena, WF_RESULT_ARENA);
+    if (wf_result_read(wf_worker_store(task->run->intake->worker), task->run->bulk.actor, &event,
+                       &arena, &receipt, &error))
+        try_later(task, error.code == WF_NOT_FOUND ? TO_SEND : PENDING);
+    else
+        take_result(task, receipt.result);
+    wf_arena_fini(&arena);
+}
+
+/* ---- one part ---- */
+
+static void submit(struct intake *intake, const char *id, enum wf_message message,
+                   struct wf_bytes payload)
+{
+    /* If there is no room for it, the deadline comes back here. */
+    (void)wf_worker_submit(intake->worker,
+                           &(struct wf_act){.message = message,
+                                            .to = wf_address_make(WF_INTAKE, bulk_machine.kind, id),
+                                            .actor = "",
+                                            .key = "",
+                                            .message_id = "progress",
+                                            .happened = wf_worker_now(intake->worker),
+                                            .payload = payload});
+}
+
+static void report(struct bulk_run *run)
+{
+    Endorse__V1__BulkProgress progress = ENDORSE__V1__BULK_PROGRESS__INIT;
+    g_autofree Endorse__V1__BulkResult **results = progress.results =
+        g_new(Endorse__V1__BulkResult *, run->count);
+    struct wf_buffer packed = {0};
+    for (size_t i = 0; i < run->count; i++)
+        results[i] = &run->tasks[i].result;
+    progress.number = (uint32_t)run->bulk.parts_done;
+    progress.n_results = run->count;
+    wf_pack(&progress.base, &packed);
+    submit(run->intake, run->id, WF_MESSAGE_BULK_PROGRESS, wf_buffer_bytes(&packed));
+    wf_buffer_fini(&packed);
+    run->is_reported = true;
+}
+
+/* Items for one record keep their order, so each waits for the one before it. */
+static bool is_behind_another(const struct bulk_run *run, size_t place)
+{
+    for (size_t i = 0; i < place; i++) {
+        if (run->tasks[i].phase != FINISHED &&
+            strcmp(run->tasks[i].item->id, run->tasks[place].item->id) == 0)
+            return true;
+    }
+    return false;
+}
+
+static wf_time advance(struct bulk_run *run, wf_time now)
+{
+    wf_time next = WF_NEVER;
+    size_t open = 0;
+    for (size_t i = 0; i < run->count && open < AT_ONCE; i++) {
+        struct task *task = &run->tasks[i];
+        if (task->phase == PENDING && task->due <= now)
+            look_for_result(task);
+        while (task->phase == TO_SEND && task->due <= now && !is_behind_another(run, i))
+            send_step(task);
+        if ((task->phase == TO_SEND || task->phase == PENDING) && task->due > now)
+            next = MIN(next, task->due);
+        open += task->phase != FINISHED;
+    }
+    if (open == 0 && !run->is_reported) {
+        report(run);
+        next = now;
+    }
+    return next;
+}
+
+static void free_run(struct bulk_run **link)
+{
+    struct bulk_run *run = *link;
+    *link = run->next;
+    wf_arena_clear(&run->arena);
+    wf_arena_fini(&run->arena);
+    g_free(run->tasks);
+    g_free(run);
+}
+
+static int load(struct bulk_run *run, struct wf_error *error)
+{
+    Endorse__V1__BulkPart *part = NULL;
+    if (bulk_read_part(run->intake, run->id, run->bulk.parts_done, &run->arena, &part, error))
+        return -1;
+    bool is_lost = part && bulk_open_part(run->intake, part, &run->arena, error);
+    if (is_lost && error->code != WF_NOT_FOUND)
+        return -1;
+    run->count = part ? part->n_items : 0;
+    run->tasks = g_new0(struct task, run->count);
+    for (size_t i = 0; i < run->count; i++) {
+        struct task *task = &run->tasks[i];
+        *task = (struct task){run, part->items[i], .phase = is_lost ? FINISHED : TO_SEND,
+                              .result = ENDORSE__V1__BULK_RESULT__INIT};
+        task->result.reason = task->reason;
+        task->result.text = task->text;
+        task->result.is_refused = is_lost;
+        add_text(task, "", is_lost ? TEXT_LOST : "");
+    }
+    return 0;
+}
+
+void bulk_perform(struct intake *intake, const char *id, const struct bulk *bulk)
+{
+    struct bulk_run **link = &intake->runs;
+    struct wf_error error = {0};
+    while (*link && strcmp((*link)->id, id) != 0)
+        link = &(*link)->next;
+    if (*link && !(*link)->is_reported)
+        return;
+    if (*link)
+        free_run(link);
+    if (bulk->parts_done == bulk->head.parts) {
+        submit(intake, id, WF_MESSAGE_BULK_CLOSED, wf_bytes_of(""));
+        return;
+    }
+    struct bulk_run *run = g_new(struct bulk_run, 1);
+    *run = (struct bulk_run){intake->runs, intake, .bulk = *bulk};
+    intake->runs = run;
+    (void)g_strlcpy(run->id, id, sizeof run->id);
+    wf_arena_init(&run->arena, BULK_ARENA);
+    if (load(run, &error))
+        free_run(&intake->runs);
+    else
+        (void)advance(run, monotonic(run));
+}
+
+wf_time bulk_runs_turn(struct intake *intake, wf_time now)
+{
+    wf_time next = WF_NEVER;
+    for (struct bulk_run *run = intake->runs; run && bulk_is_running(intake); run = run->next) {
+        wf_time wanted = advance(run, now);
+        next = MIN(next, wanted);
+    }
+    return next;
+}
+
+/* A program that stops does not wait, since the next one goes on. */
+bool bulk_is_running(void *service)
+{
+    const struct intake *intake = service;
+    return intake->runs && !wf_worker_is_draining(intake->worker);
+}
+
+void bulk_runs_close(struct intake *intake)
+{
+    while (intake->runs)
+        free_run(&intake->runs);
+}

@@ -1,0 +1,219 @@
+/* What the workspace and the terminal read of an association's bulk acts. */
+#include "bulk.h"
+
+#include "person_log.h"
+#include "wf_slice.h"
+#include "wf_staff.h"
+#include "wf_steps.h"
+#include "wf_views.h"
+
+#include <glib.h>
+
+enum { LISTED_AT_ONCE = 100, PARTS_AT_ONCE = 20, ROWS_ENOUGH = 20 };
+
+struct bulk_list {
+    struct wf_mirror *mirror;
+    GHashTable *bulks; /* by ID: those that have begun */
+};
+
+struct viewing {
+    struct intake *intake;
+    const Endorse__V1__StaffQuestion *question;
+};
+
+static int take_bulks(void *context, const struct wf_load *loads, size_t count,
+                      struct wf_error *error)
+{
+    const struct bulk_list *list = context;
+    (void)error;
+    for (size_t i = 0; i < count; i++) {
+        struct bulk bulk = {0};
+        if (bulk_machine.read(&loads[i].fields, &bulk, &(struct wf_error){0}))
+            wf_mirror_doubt(list->mirror, loads[i].id);
+        if (bulk.head.items)
+            (void)g_hash_table_replace(list->bulks, g_strdup(loads[i].id),
+                                       g_memdup2(&bulk, sizeof bulk));
+        else
+            (void)g_hash_table_remove(list->bulks, loads[i].id);
+    }
+    return 0;
+}
+
+const struct wf_mirror_source bulk_list_source = {
+    .kind = "bulk", .index = "bulks", .take = take_bulks};
+
+/* NULL unless it is the asker's to see.  A stand-in gets here only with "isOwn". */
+static const struct bulk *find(const struct viewing *viewing, const json_t *asked, const char *id)
+{
+    const struct bulk *bulk = g_hash_table_lookup(viewing->intake->bulks->bulks, id);
+    if (!bulk || strcmp(bulk->head.association, viewing->question->association) != 0)
+        return NULL;
+    return wf_flag_in(asked, "isOwn") &&
+                   strcmp(wf_staff_account(bulk->actor), viewing->question->account) != 0
+               ? NULL
+               : bulk;
+}
+
+static json_t *head_json(const char *id, const struct bulk *bulk)
+{
+    return json_pack("{s:s s:s s:s s:s s:s s:i s:i s:i s:I s:I s:b s:i}", "id", id, "kind",
+                     bulk->head.kind, "title", bulk->head.title, "import", bulk->head.import,
+                     "actor", bulk->actor, "items", bulk->head.items, "done", bulk->items_done,
+                     "refused", bulk->items_refused, "begunAt", (json_int_t)bulk->begun_at,
+                     "touchedAt", (json_int_t)bulk->touched_at, "isDone", bulk->state == BULK_DONE,
+                     "unanswered", bulk->head.unanswered);
+}
+
+static int by_beginning(const void *left, const void *right, void *bulks)
+{
+    const char *one = *(char *const *)left, *other = *(char *const *)right;
+    wf_time ahead = ((const struct bulk *)g_hash_table_lookup(bulks, one))->begun_at -
+                    ((const struct bulk *)g_hash_table_lookup(bulks, other))->begun_at;
+    return ahead ? (ahead > 0) - (ahead < 0) : strcmp(one, other);
+}
+
+/* "list": a slice of them, oldest first */
+static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    GHashTable *bulks = viewing->intake->bulks->bulks;
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    GHashTableIter all;
+    void *id = NULL;
+    (void)error;
+    for (g_hash_table_iter_init(&all, bulks); g_hash_table_iter_next(&all, &id, NULL);) {
+        if (find(viewing, asked, id))
+            g_ptr_array_add(ids, id);
+    }
+    g_ptr_array_sort_with_data(ids, by_beginning, bulks);
+    struct wf_slice slice = wf_slice_of(asked, ids->len, LISTED_AT_ONCE,
+                                        ids->len ? wf_slice_mark(0, ids->pdata[0]) : 0);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append_new(
+            slice.rows, head_json(ids->pdata[i], g_hash_table_lookup(bulks, ids->pdata[i])));
+    return slice.answer;
+}
+
+/* "one" {bulk}: how far it is; empty if there is none */
+static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct bulk *bulk = find(context, asked, wf_text_in(asked, "bulk"));
+    (void)error;
+    return bulk ? head_json(wf_text_in(asked, "bulk"), bulk) : json_object();
+}
+
+/* ---- "items" {bulk, onlyNoted, withUndo}: a slice of those that are done, with their results ---- */
+
+/* Last step first. */
+static json_t *undo_json(const Endorse__V1__BulkItem *item, uint32_t changed)
+{
+    json_t *steps = json_array();
+    for (size_t i = item->n_steps; i-- > 0;) {
+        for (size_t k = 0; changed >> i & 1 && k < item->steps[i]->n_undo; k++) {
+            const Endorse__V1__BulkUndo *step = item->steps[i]->undo[k];
+            g_autofree char *payload = g_base64_encode(step->payload.data, step->payload.len);
+            (void)json_array_append_new(steps,
+                                        json_pack("[s s s]", step->type, payload, step->tolerates));
+        }
+    }
+    return steps;
+}
+
+static int add_letters(const struct viewing *viewing, const struct bulk *bulk, json_t *row,
+                       struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(viewing->intake->worker);
+    const char *id = wf_text_in(row, "id");
+    json_t *letters = json_array();
+    wf_put(row, "letters", letters);
+    return wf_flag_in(row, "isApplication")
+               ? wf_steps_letters(store, "file", id, bulk->begun_at, letters, error)
+               : person_log_letters(store, bulk->head.association, id, bulk->begun_at, letters,
+                                    error);
+}
+
+static json_t *item_json(const Endorse__V1__BulkItem *item, const Endorse__V1__BulkResult *result)
+{
+    const char *kind = wf_message_row(wf_message_find(item->steps[0]->type))->kind;
+    json_t *row = json_pack("{s:s s:i s:I}", "id", item->id, "row", (int)item->row, "changed",
+                            (json_int_t)result->changed);
+    wf_put_optional(row, "reason", result->reason);
+    wf_put_optional(row, "text", result->text);
+    wf_put(row, "isRefused", result->is_refused ? json_true() : NULL);
+    wf_put(row, "isApplication", g_strcmp0(kind, "application") == 0 ? json_true() : NULL);
+    return row;
+}
+
+static int add_items(const struct viewing *viewing, const json_t *asked, int32_t number,
+                     json_t *rows, struct wf_error *error)
+{
+    const char *id = wf_text_in(asked, "bulk");
+    Endorse__V1__BulkPart *part = NULL;
+    Endorse__V1__BulkProgress *done = NULL;
+    struct wf_arena arena;
+    wf_arena_init(&arena, BULK_ARENA);
+    int failed = bulk_read_results(viewing->intake, id, number, &arena, &done, error);
+    for (size_t i = 0; !failed && done && i < done->n_results; i++) {
+        const Endorse__V1__BulkResult *result = done->results[i];
+        if (wf_flag_in(asked, "onlyNoted") && !result->is_refused && !result->text[0])
+            continue;
+        if (!part)
+            failed = bulk_read_part(viewing->intake, id, number, &arena, &part, error);
+        if (!part || i >= part->n_items)
+            break;
+        json_t *row = item_json(part->items[i], result);
+        (void)json_array_append_new(rows, row);
+        if (wf_flag_in(asked, "withUndo") && result->changed) {
+            wf_put(row, "undo", undo_json(part->items[i], result->changed));
+            failed = add_letters(viewing, find(viewing, asked, id), row, error);
+        }
+    }
+    wf_arena_fini(&arena);
+    return failed;
+}
+
+static json_t *view_items(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct bulk *bulk = find(context, asked, wf_text_in(asked, "bulk"));
+    int32_t number = (int32_t)CLAMP(wf_number_in(asked, "after"), 0, INT16_MAX);
+    json_auto_t *rows = json_array();
+    if (!bulk) {
+        (void)wf_fail(error, WF_NOT_FOUND, "the association has no such bulk act");
+        return NULL;
+    }
+    for (int32_t end = MIN(number + PARTS_AT_ONCE, bulk->parts_done);
+         number < end && json_array_size(rows) < ROWS_ENOUGH; number++) {
+        if (add_items(context, asked, number, rows, error))
+            return NULL;
+    }
+    return json_pack("{s:O s:o*}", "rows", rows, "next",
+                     number < bulk->parts_done ? json_integer(number) : NULL);
+}
+
+int bulk_views_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                      const char *id, const void *state, struct wf_buffer *reply,
+                      struct wf_error *error)
+{
+    static const struct wf_view views[] = {
+        {"list", view_list}, {"one", view_one}, {"items", view_items}, {0}};
+    struct viewing viewing = {service, (const void *)payload};
+    struct intake *intake = service;
+    (void)id, (void)state;
+    if (!intake->bulks) {
+        intake->bulks = g_new(struct bulk_list, 1);
+        intake->bulks->mirror = wf_mirror_create(&bulk_list_source, intake->bulks);
+        intake->bulks->bulks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    }
+    if (wf_mirror_refresh(intake->bulks->mirror, wf_worker_store(worker), error))
+        return -1;
+    return wf_view_answer(views, &viewing, viewing.question, reply, error);
+}
+
+void bulk_list_close(struct intake *intake)
+{
+    if (!intake->bulks)
+        return;
+    wf_mirror_destroy(&intake->bulks->mirror);
+    g_hash_table_destroy(intake->bulks->bulks);
+    g_clear_pointer(&intake->bulks, g_free);
+}

@@ -1,0 +1,270 @@
+/* What imports have replaced in a person's record, and their Undo.  SPEC 3.17. */
+#include "person_rules.h"
+#include "wf_bulk_key.h"
+
+#include <string.h>
+
+/* The Undo is offered for 30 days, counted from the import's day. */
+#define KEPT_FOR (32 * WF_DAY)
+
+static const char digits[] = "0123456789abcdef";
+
+_Static_assert(WF_SEALED_MAX(200) <= 2 * PERSON_SEALED, "a sealed mailing address fits");
+
+static void cut(struct person_state *state, int32_t place)
+{
+    state->change_count--;
+    memmove(&state->changes[place], &state->changes[place + 1],
+            (size_t)(state->change_count - place) * sizeof state->changes[0]);
+    memset(&state->changes[state->change_count], 0, sizeof state->changes[0]);
+}
+
+/* Each association has its own membership, phone number, and mailing address.  The rest is shared. */
+static bool is_about(const struct person_change *change, int32_t part, const char *association)
+{
+    return change->part == part &&
+           (part >= PERSON_PART_EMAIL || strcmp(change->association, association) == 0);
+}
+
+/* The next change of that part from `place` on, or change_count.  A NULL import means any. */
+static int32_t find(const struct person_state *state, int32_t place, int32_t part,
+                    const char *association, const char *import)
+{
+    while (place < state->change_count &&
+           !(is_about(&state->changes[place], part, association) &&
+             (!import || strcmp(state->changes[place].import, import) == 0)))
+        place++;
+    return place;
+}
+
+static bool has(const struct person_state *state, int32_t part, const char *association,
+                const char *import)
+{
+    return find(state, 0, part, association, import) < state->change_count;
+}
+
+/* ---- keeping what was replaced ---- */
+
+static void write_hex(char *text, const struct person_sealed *sealed)
+{
+    for (size_t i = 0; i < sealed->length; i++) {
+        text[2 * i] = digits[sealed->bytes[i] >> 4];
+        text[2 * i + 1] = digits[sealed->bytes[i] & 15];
+    }
+}
+
+static struct person_sealed read_hex(const char *text)
+{
+    struct person_sealed sealed = {.length = (uint16_t)(strlen(text) / 2)};
+    for (size_t i = 0; i < 2 * (size_t)sealed.length; i++)
+        sealed.bytes[i / 2] = (uint8_t)(sealed.bytes[i / 2] << 4 |
+                                        (text[i] < 'a' ? text[i] - '0' : text[i] - 'a' + 10));
+    return sealed;
+}
+
+static void read_part(const struct person_state *state, struct person_change *change)
+{
+    const struct person_membership *membership = person_membership_at(state, change->association);
+    const struct person_contact *contact = person_contact_at(state, change->association);
+    if (change->part == PERSON_PART_MEMBERSHIP && membership)
+        change->membership = *membership;
+    else if (change->part == PERSON_PART_PHONE && contact)
+        memcpy(change->former, contact->phone, sizeof contact->phone);
+    else if (change->part == PERSON_PART_POSTAL && contact)
+        memcpy(change->former, contact->postal, sizeof contact->postal);
+    else if (change->part == PERSON_PART_EMAIL || change->part == PERSON_PART_NAME)
+        write_hex(change->former, change->part == PERSON_PART_NAME ? &state->name : &state->email);
+}
+
+static void keep(struct person_work *work, const struct person_change *change)
+{
+    struct person_state *after = work->after;
+    if (after->change_count == PERSON_CHANGES)
+        cut(after, 0);
+    after->changes[after->change_count++] = *change;
+}
+
+static void forget(struct person_state *state, int32_t part, const char *association)
+{
+    while (has(state, part, association, NULL))
+        cut(state, find(state, 0, part, association, NULL));
+}
+
+/* Whoever says the same again has confirmed it, and that counts as a change. */
+static bool confirms(const struct person_event *event, int32_t part, const char *association)
+{
+    if (event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED)
+        return part == PERSON_PART_MEMBERSHIP &&
+               strcmp(event->is.fact.association, association) == 0;
+    return (event->kind == PERSON_EVENT_ADDRESS && part == PERSON_PART_EMAIL) ||
+           (event->kind == PERSON_EVENT_NAME && part == PERSON_PART_NAME);
+}
+
+static bool has_changed(const struct person_work *work, const struct person_state *before,
+                        struct person_change *was)
+{
+    struct person_change is = *was;
+    read_part(before, was);
+    read_part(work->after, &is);
+    return strcmp(was->former, is.former) != 0 || was->membership.until != is.membership.until ||
+           was->membership.association[0] != is.membership.association[0];
+}
+
+/* A name, an address, and hours name no association. */
+static void name_association(const struct person_event *event, char association[static 32])
+{
+    if (wf_staff_association(event->meta.actor, association)[0])
+        return;
+    if (event->kind == PERSON_EVENT_CONTACT)
+        memcpy(association, event->is.contact.texts.association, 32);
+    else if (event->kind == PERSON_EVENT_IMPORT_CLAIMED ||
+             event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED ||
+             event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED)
+        memcpy(association, event->is.fact.association, 32);
+}
+
+static void note_import(struct person_work *work, const struct person_state *before,
+                        const char *import)
+{
+    struct person_change change = {.part = PERSON_PART_RECORD, .at = work->now};
+    name_association(work->event, change.association);
+    memcpy(change.import, import, strlen(import));
+    if (before->state == PERSON_NONE)
+        keep(work, &change);
+    /* The name and the address of someone new go with the record, or stay with it. */
+    bool is_new = has(work->after, PERSON_PART_RECORD, "", import);
+    for (int32_t part = PERSON_PART_MEMBERSHIP;
+         part < (is_new ? PERSON_PART_EMAIL : PERSON_PART_RECORD); part++) {
+        struct person_change was = change;
+        was.part = part;
+        if (has_changed(work, before, &was) && !has(work->after, part, was.association, import))
+            keep(work, &was);
+    }
+}
+
+/* What only reports on the record, or leaves a trace that is_needed() finds. */
+static bool leaves_untouched(enum person_event_id kind)
+{
+    return kind == PERSON_EVENT_TICK || kind == PERSON_EVENT_STANDING_FACT ||
+           kind == PERSON_EVENT_STANDING_CHANGED || kind == PERSON_EVENT_SANCTION_TOLD ||
+           kind == PERSON_EVENT_FACT_REFUSED || kind == PERSON_EVENT_NOTED ||
+           kind == PERSON_EVENT_ACTIVITY || kind == PERSON_EVENT_ACTIVITY_WITHDRAWN ||
+           kind == PERSON_EVENT_PROVIDER_ASKED || kind == PERSON_EVENT_PROVIDER_TOLD ||
+           kind == PERSON_EVENT_BOUNCED || kind == PERSON_EVENT_IMPORT_UNDONE;
+}
+
+static void note_others(struct person_work *work, const struct person_state *before)
+{
+    struct person_state *after = work->after;
+    for (int32_t i = 0; i < before->change_count; i++) {
+        struct person_change was = {.part = before->changes[i].part};
+        memcpy(was.association, before->changes[i].association, sizeof was.association);
+        if (was.part == PERSON_PART_RECORD || confirms(work->event, was.part, was.association) ||
+            has_changed(work, before, &was))
+            forget(after, was.part, was.association);
+    }
+}
+
+void person_follow_changes(struct person_work *work, const struct person_state *before)
+{
+    struct person_state *after = work->after;
+    const char *import = wf_bulk_import(work->event->meta.actor, work->event->meta.message_id);
+    if (import[0] && after->state == PERSON_KNOWN)
+        note_import(work, before, import);
+    else if (!leaves_untouched(work->event->kind))
+        note_others(work, before);
+    for (int32_t i = after->change_count; i-- > 0;) {
+        const struct person_change *change = &after->changes[i];
+        if (after->state != PERSON_KNOWN || work->now > change->at + KEPT_FOR ||
+            person_is_erased_at(after, change->association))
+            cut(after, i);
+    }
+}
+
+/* ---- the Undo ---- */
+
+static void restore(struct person_work *work, const struct person_change *change)
+{
+    const struct person_contact *kept = person_contact_at(work->after, change->association);
+    struct person_contact contact = kept ? *kept : (struct person_contact){0};
+    struct person_sealed text = read_hex(change->former);
+    memcpy(contact.association, change->association, sizeof contact.association);
+    if (change->part == PERSON_PART_PHONE)
+        memcpy(contact.phone, change->former, sizeof contact.phone);
+    if (change->part == PERSON_PART_POSTAL)
+        memcpy(contact.postal, change->former, sizeof contact.postal);
+    if (change->part == PERSON_PART_MEMBERSHIP)
+        person_restore_membership(work, change->association, &change->membership);
+    else if (change->part == PERSON_PART_EMAIL)
+        person_set_address(work, &text);
+    else if (change->part == PERSON_PART_NAME)
+        person_set_name(work, &text);
+    else if (person_set_contact(work->after, &contact))
+        person_touch_papers(work);
+}
+
+static bool is_needed(const struct person_state *state, const char *association)
+{
+    bool is = state->keeper[0] || state->link_count || state->pages || state->standing_count ||
+              state->activity_count || state->span_count || state->membership_count ||
+              state->contact_count;
+    for (int32_t i = 0; i < state->portal_count; i++)
+        is |= strcmp(state->portals[i].association, association) != 0;
+    return is;
+}
+
+/* A record that a later import still needs goes with the Undo of that one. */
+static struct wf_verdict undo_record(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const char *association = work->event->is.fact.association;
+    int32_t place = find(after, 0, PERSON_PART_RECORD, "", NULL);
+    if (place == after->change_count)
+        return wf_ignored();
+    struct person_change *added = &after->changes[place];
+    if (strcmp(added->association, association) != 0 ||
+        (added->import[0] && strcmp(added->import, work->event->is.fact.import) != 0))
+        return wf_ignored();
+    memset(added->import, 0, sizeof added->import);
+    if (is_needed(after, association))
+        return wf_applied();
+    memset(after, 0, sizeof *after);
+    person_push(work, PERSON_DROP_KEY, 0);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_import_undone(struct person_work *work)
+{
+    static const enum person_reason_id stays[] = {[PERSON_PART_MEMBERSHIP] =
+                                                      PERSON_REASON_MEMBERSHIP_STAYS,
+                                                  [PERSON_PART_PHONE] = PERSON_REASON_PHONE_STAYS,
+                                                  [PERSON_PART_POSTAL] = PERSON_REASON_POSTAL_STAYS,
+                                                  [PERSON_PART_EMAIL] = PERSON_REASON_EMAIL_STAYS,
+                                                  [PERSON_PART_NAME] = PERSON_REASON_NAME_STAYS};
+    struct person_state *after = work->after;
+    const char *association = work->event->is.fact.association;
+    int32_t part = work->event->is.fact.part;
+    if (work->event->meta.from.kind[0]) /* a record that ended in this one has passed it on */
+        return person_refuse(PERSON_REASON_JOINED_STAYS);
+    if (part == PERSON_PART_RECORD)
+        return undo_record(work);
+    int32_t place = find(after, 0, part, association, work->event->is.fact.import);
+    if (place == after->change_count && part >= PERSON_PART_EMAIL &&
+        has(after, PERSON_PART_RECORD, "", work->event->is.fact.import))
+        return wf_ignored();
+    if (place == after->change_count)
+        return person_refuse(stays[part]);
+    struct person_change change = after->changes[place];
+    if (change.association[0] && strcmp(change.association, association) != 0)
+        return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
+    cut(after, place);
+    place = find(after, place, part, association, NULL);
+    if (place == after->change_count) {
+        restore(work, &change);
+        return wf_applied();
+    }
+    /* What a later import brought stays, and the Undo of that one goes back all the way. */
+    memcpy(after->changes[place].former, change.former, sizeof change.former);
+    after->changes[place].membership = change.membership;
+    return wf_applied();
+}

@@ -1,0 +1,266 @@
+/* After an import: the list of imports, and the pages that release or undo one. */
+#include "import_bulk.h"
+#include "people.h"
+#include "staff_work.h"
+
+#include "import_bulk_texts.def"
+#include "import_page_texts.def"
+
+enum { NAMES_SHOWN = 200 };
+
+/* ---- what each import offers ---- */
+
+static json_t *histories_of(struct page *page)
+{
+    const json_t *bulks = staff_bulks(page);
+    wf_time since = wf_policy_midnight(page->book, page->policy, page->today - IMPORT_UNDO_DAYS);
+    return bulks ? page_keep(page, import_histories(bulks, since)) : NULL;
+}
+
+/* `held` is what renewal has of it.  Either may be NULL. */
+static json_t *offers_of(struct page *page, const char *id, const json_t *held,
+                         const json_t *history)
+{
+    bool has_runs = json_array_size(json_object_get(history, "runs")) > 0;
+    bool is_running = wf_flag_in(history, "isRunning");
+    wf_date on =
+        has_runs ? staff_date_of(page, wf_number_in(history, "at")) : people_int(held, "on");
+    wf_date until = has_runs ? on + IMPORT_UNDO_DAYS : people_int(held, "undoUntil");
+    int64_t rows = held ? people_int(held, "endorsements") : wf_number_in(history, "rows");
+    const char *kind = has_runs ? wf_text_in(history, "kind") : "";
+    if (!held && !has_runs && !is_running)
+        return NULL;
+    return json_pack("{s:s s:i s:s s:s s:s s:b s:b s:b s:s s:s s:s}", "id", id, "on", on, "day",
+                     on ? staff_day(page, on) : "", "kind", people_list_label(kind), "rows",
+                     wf_counted(rows, TEXT_ROW, TEXT_ROWS), "is_held", held != NULL, "is_running",
+                     is_running, "is_unreleased", !is_running && people_int(held, "unreleased") > 0,
+                     "undo_until",
+                     !is_running && until >= page->today ? staff_day(page, until) : "", "result",
+                     history ? staff_progress_url(page, wf_text_in(history, "last")) : "",
+                     "how_far", staff_how_far(page, history));
+}
+
+json_t *people_import_offers(struct page *page, const char *id)
+{
+    const json_t *held = json_object_get(people_summary(page), "imports");
+    return offers_of(page, id, json_object_get(held, id), json_object_get(histories_of(page), id));
+}
+
+json_t *people_imports(struct page *page)
+{
+    json_t *held = json_object_get(people_summary(page), "imports"),
+           *histories = histories_of(page);
+    json_t *ids = page_keep(page, json_object()), *all = page_keep(page, json_array()),
+           *value = NULL;
+    json_t *newest_first = json_array();
+    const char *id = NULL;
+    (void)json_object_update(ids, histories);
+    (void)json_object_update(ids, held);
+    json_object_foreach(ids, id, value)
+    {
+        (void)json_array_append_new(
+            all, offers_of(page, id, json_object_get(held, id), json_object_get(histories, id)));
+    }
+    const json_t *sorted = staff_sorted(page, all, "on");
+    for (size_t i = json_array_size(sorted); i-- > 0;)
+        (void)json_array_append(newest_first, json_array_get(sorted, i));
+    return newest_first;
+}
+
+/* ---- release and Undo ---- */
+
+struct taking {
+    struct staff_work work;
+    char import[WF_ID_MAX + 1];
+    bool is_undo, is_sent;
+    json_t *history, *barred;
+    json_t *left_out; /* the IDs of those in `barred` whom it would be for */
+    struct import_undo plan;
+};
+
+static void free_taking(void *thing)
+{
+    struct taking *taking = thing;
+    staff_work_close(&taking->work);
+    json_decref(taking->history);
+    json_decref(taking->barred);
+    json_decref(taking->left_out);
+    import_undo_free(&taking->plan);
+    g_free(taking);
+}
+
+static const char *title_of(const struct taking *taking)
+{
+    return taking->is_undo ? TEXT_UNDID_IMPORT : TEXT_RELEASED_IMPORT;
+}
+
+static void record(struct page *page, void *context)
+{
+    const struct taking *taking = context;
+    /* The result names them, and after the Undo some have no name anymore. */
+    for (size_t i = 0; i < MIN(json_array_size(taking->plan.items), (size_t)NAMES_SHOWN); i++)
+        (void)staff_name(page, wf_text_in(json_array_get(taking->plan.items, i), "id"));
+    staff_record(page, &(struct staff_record_entry){
+                           .what = title_of(taking),
+                           .reason = taking->is_undo ? staff_reason(page) : NULL,
+                           .people = taking->plan.items,
+                           .undoes = taking->is_undo ? import_kind_title(people_list_kind(
+                                                           wf_text_in(taking->history, "kind")))
+                                                     : NULL});
+}
+
+static void take(struct page_work *thread, void *context)
+{
+    struct taking *taking = context;
+    struct wf_bulk_port port = staff_work_port(&taking->work, thread);
+    const char *association = taking->work.association;
+    bool is_planned =
+        taking->is_undo
+            ? import_plan_undo(&port, association, taking->import, taking->history, &taking->plan)
+            : import_plan_release(&port, association, taking->import, &taking->plan);
+    for (size_t i = 0; i < json_array_size(taking->plan.items); i++) {
+        const json_t *item = json_array_get(taking->plan.items, i);
+        if (!wf_flag_in(item, "isApplication") &&
+            json_object_get(taking->barred, wf_text_in(item, "id")))
+            (void)json_array_append(taking->left_out, json_object_get(item, "id"));
+    }
+    /* Among others, the asker's own record is refused by intake, and so stands in the result. */
+    if (is_planned && taking->is_sent &&
+        json_array_size(taking->left_out) < json_array_size(taking->plan.items))
+        staff_work_do(&taking->work, taking->plan.bulk,
+                      (struct wf_bulk_head){.kind = taking->is_undo ? IMPORT_UNDO : IMPORT_RELEASE,
+                                            .title = title_of(taking),
+                                            .import = taking->import});
+    wf_bulk_free(&taking->plan.bulk);
+    staff_work_end(&taking->work);
+}
+
+static struct taking *open_taking(struct page *page, json_t *history, json_t *barred)
+{
+    if (page_stashed(page))
+        return page_stashed(page);
+    struct taking *taking = g_new0(struct taking, 1);
+    staff_work_open(&taking->work, page);
+    taking->work.record = record;
+    taking->work.context = taking;
+    (void)g_strlcpy(taking->import, page->id, sizeof taking->import);
+    taking->is_undo = g_str_has_suffix(page->web.path, "/undo");
+    taking->is_sent = page->web.is_post && !page_has_problems(page);
+    taking->history = json_deep_copy(history);
+    taking->barred = json_deep_copy(barred);
+    taking->left_out = json_array();
+    page_stash(page, taking, free_taking);
+    return taking;
+}
+
+static const char *name_of(struct page *page, const struct taking *taking, const char *id)
+{
+    const char *name = staff_name(page, id);
+    if (name[0])
+        return name;
+    return people_list_kind(wf_text_in(taking->history, "kind")) == IMPORT_PAYMENTS
+               ? page_say(page, TEXT_APPLICATION_NUMBER, {"id", id})
+               : id;
+}
+
+/* The model of people_named.html.  `ids` are the first of `count`. */
+static json_t *named(struct page *page, const struct taking *taking, const GPtrArray *ids,
+                     size_t count)
+{
+    json_t *names = json_array();
+    for (guint i = 0; i < ids->len; i++)
+        (void)json_array_append_new(names, json_string(name_of(page, taking, ids->pdata[i])));
+    return json_pack("{s:o s:b s:s s:s}", "names", names, "are_many", count > 1, "counted",
+                     count == 1 ? name_of(page, taking, ids->pdata[0])
+                                : people_counted(page, (int64_t)count),
+                     "more", count > ids->len ? wf_number(count - ids->len) : "");
+}
+
+static json_t *whom(struct page *page, const struct taking *taking)
+{
+    const json_t *items = taking->plan.items;
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    for (size_t i = 0; i < MIN(json_array_size(items), (size_t)NAMES_SHOWN); i++)
+        g_ptr_array_add(ids, (char *)wf_text_in(json_array_get(items, i), "id"));
+    return ids->len ? named(page, taking, ids, json_array_size(items)) : json_false();
+}
+
+static json_t *letters_of(struct page *page, const struct taking *taking)
+{
+    json_t *all = json_array(), *got = NULL;
+    const char *letter = NULL;
+    json_object_foreach(taking->plan.letters, letter, got)
+    {
+        g_autoptr(GPtrArray) ids = g_ptr_array_new();
+        for (void *at = json_object_iter(got); at && ids->len < NAMES_SHOWN;
+             at = json_object_iter_next(got, at))
+            g_ptr_array_add(ids, (char *)json_object_iter_key(at));
+        json_t *row = named(page, taking, ids, json_object_size(got));
+        wf_put_text(row, "letter", people_letter_title(letter));
+        (void)json_array_append_new(all, row);
+    }
+    return all;
+}
+
+static void show_check(struct page *page, const struct taking *taking)
+{
+    enum import_kind kind = people_list_kind(wf_text_in(taking->history, "kind"));
+    json_t *model =
+        json_pack("{s:b s:b s:o s:o s:b s:b}", "narrow", true, "is_undo", taking->is_undo, "whom",
+                  whom(page, taking), "letters", letters_of(page, taking), "has_letters",
+                  json_object_size(taking->plan.letters) > 0,
+                  page_format(page, "is_%s", import_kind_name(kind)), true);
+    json_t *out = json_array();
+    for (size_t i = 0; i < json_array_size(taking->left_out); i++) {
+        const char *id = json_string_value(json_array_get(taking->left_out, i));
+        (void)json_array_append_new(out, json_pack("{s:s s:s}", "name", name_of(page, taking, id),
+                                                   "refusal", wf_text_in(taking->barred, id)));
+        if (taking->is_sent)
+            page_problem(page, NULL, wf_text_in(taking->barred, id));
+    }
+    wf_put(model, "out", out);
+    page_show(page, "people_import_act.html",
+              taking->is_undo ? TEXT_UNDO_TITLE : TEXT_RELEASE_TITLE, model);
+}
+
+static void show_result(struct page *page, const struct taking *taking)
+{
+    json_t *done = page_keep(page, json_object()), *stays = page_keep(page, json_object());
+    for (size_t i = 0; i < json_array_size(taking->work.results); i++) {
+        const json_t *item = json_array_get(taking->work.results, i);
+        wf_put_flag(wf_text_in(item, "text")[0] ? stays : done, wf_text_in(item, "id"), true);
+    }
+    for (void *at = json_object_iter(stays); at; at = json_object_iter_next(stays, at))
+        (void)json_object_del(done, json_object_iter_key(at));
+    size_t count = json_object_size(done);
+    const char *people = count == 1
+                             ? name_of(page, taking, json_object_iter_key(json_object_iter(done)))
+                         : count > 0 ? people_counted(page, (int64_t)count)
+                                     : "";
+    page_done(
+        page,
+        json_object_size(stays) ? staff_progress_url(page, taking->work.id)
+                                : staff_url(page, "/import"),
+        page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED, {"people", people}));
+}
+
+void import_act_page(struct page *page)
+{
+    json_t *histories = histories_of(page), *history = json_object_get(histories, page->id);
+    json_t *barred = people_barred(page);
+    if (!histories || !barred)
+        return;
+    if (wf_flag_in(history, "isRunning")) {
+        page_done(page, staff_progress_url(page, wf_text_in(history, "last")), TEXT_STILL_RUNNING);
+        return;
+    }
+    if (page->web.is_post && g_str_has_suffix(page->web.path, "/undo"))
+        (void)staff_reason(page);
+    struct taking *taking = open_taking(page, history, barred);
+    if (!page_await_work(page, take, taking) || !staff_work_settle(page, &taking->work))
+        return;
+    if (taking->work.results)
+        show_result(page, taking);
+    else
+        show_check(page, taking);
+}

@@ -1,0 +1,93 @@
+/* A trial's rows in words, and as a spreadsheet. */
+#include "import_trial.h"
+
+#include "wf_category_names.h"
+
+#include "import_page_texts.def"
+#include "import_row_texts.def"
+#include "people_texts.def"
+
+const char *trial_reading(struct trial *trial, const struct import_row *row)
+{
+    static const char *const readings[IMPORT_KIND_COUNT] = {
+        TEXT_READ_ENDORSED, TEXT_READ_MEMBERSHIP, TEXT_READ_PAYMENT, TEXT_READ_HOURS};
+    const struct wf_edition *edition =
+        wf_policy_edition(trial->answers.policy, trial->answers.today);
+    const char *locale = trial->answers.policy->locale;
+    return import_say(&trial->list, readings[trial->answers.kind],
+                      {"endorsement", row->category > 0
+                                          ? wf_category_title(edition, row->category, row->age_line)
+                                          : ""},
+                      {"since", wf_day(locale, row->endorsed)},
+                      {"until", wf_day(locale, row->until)}, {"date", wf_day(locale, row->on)},
+                      {"amount", wf_money(locale, edition->currency, row->hundredths)},
+                      {"kind", import_topic_name(row->topic)},
+                      {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
+}
+
+static void copy_cells(struct wf_sheet *sheet, const struct trial *trial, size_t place)
+{
+    for (size_t i = 0; i < wf_table_cells(trial->table, trial->list.header); i++)
+        wf_sheet_date(sheet, wf_table_cell(trial->table, place, i));
+}
+
+/* A new table from a row's number to its first question. */
+static GHashTable *first_questions(const struct import_list *list)
+{
+    GHashTable *texts = g_hash_table_new(NULL, NULL);
+    for (guint i = list->questions->len; i-- > 0;) {
+        const struct import_question *question =
+            &g_array_index(list->questions, struct import_question, i);
+        (void)g_hash_table_insert(texts, GUINT_TO_POINTER(question->row), (char *)question->text);
+    }
+    return texts;
+}
+
+/* The form names the rows that an owner refused, since a trial may find them ready. */
+static const char *why_not(const struct trial *trial, const struct import_row *row,
+                           GHashTable *questions)
+{
+    g_autofree char *number = g_strdup_printf(" %u ", row->number);
+    g_autofree char *refused = g_strdup_printf(" %s ", trial->refused);
+    if (row->is_left_out)
+        return row->why;
+    if (row->questions)
+        return g_hash_table_lookup(questions, GUINT_TO_POINTER(row->number));
+    return strstr(refused, number) ? TEXT_OUT_REFUSED : NULL;
+}
+
+static void add_report(struct wf_sheet *sheet, struct trial *trial, const struct import_row *row,
+                       const char *why)
+{
+    wf_sheet_text(sheet, !why               ? TEXT_SHARE_READY
+                         : row->is_left_out ? TEXT_SHARE_OUT
+                                            : TEXT_SHARE_UNCLEAR);
+    wf_sheet_text(sheet, why ? why : trial_reading(trial, row));
+    wf_sheet_text(sheet, why ? "" : import_row_note(&trial->list, row));
+    wf_sheet_text(sheet, why ? "" : import_row_record(&trial->list, row));
+}
+
+void trial_write_sheet(struct trial *trial)
+{
+    bool is_report = trial->step == TRIAL_REPORT;
+    struct wf_sheet *sheet = wf_sheet_create(is_report ? TEXT_TRIAL_TITLE : TEXT_LEFTOVERS);
+    g_autoptr(GHashTable) questions = first_questions(&trial->list);
+    copy_cells(sheet, trial, trial->list.header);
+    people_sheet_row(sheet, is_report ? TEXT_REPORT_HEADINGS : TEXT_LEFTOVER_HEADING);
+    for (size_t i = 0, copied = 0; i < trial->list.rows->len; i++) {
+        const struct import_row *row = trial_row(trial, i);
+        const char *why = why_not(trial, row, questions);
+        if (!is_report && (!why || strcmp(why, TEXT_OUT_HERE) == 0 || row->number == copied))
+            continue;
+        copy_cells(sheet, trial, row->place);
+        if (is_report)
+            add_report(sheet, trial, row, why);
+        else
+            wf_sheet_text(sheet, why);
+        wf_sheet_end_row(sheet);
+        copied = row->number;
+    }
+    if (wf_sheet_write(sheet, trial->format, &trial->download, &trial->error))
+        wf_buffer_clear(&trial->download);
+    wf_sheet_free(&sheet);
+}

@@ -1,0 +1,125 @@
+/* How far a bulk act is, and for whom it failed. */
+#include "people/people.h"
+#include "staff_work.h"
+
+#include "import_bulk.h"
+
+#include "people/people_texts.def"
+#include "progress_texts.def"
+
+enum { NOTED_SHOWN = 500, WATCHED_ITEMS = 500, TOLD_DAYS = 14 };
+static const wf_time watched_for = 10 * WF_SECOND, stalls_after = WF_MINUTE;
+
+static bool is_import(const json_t *bulk)
+{
+    const char *kind = wf_text_in(bulk, "kind");
+    return wf_text_in(bulk, "import")[0] && strcmp(kind, IMPORT_RELEASE) != 0 &&
+           strcmp(kind, IMPORT_UNDO) != 0;
+}
+
+static json_t *noted_row(struct page *page, const json_t *item)
+{
+    const char *id = wf_text_in(item, "id");
+    bool is_application = wf_flag_in(item, "isApplication");
+    const char *name = is_application ? "" : staff_name(page, id);
+    return json_pack("{s:s s:s* s:s s:s}", "row",
+                     wf_number_in(item, "row") ? wf_number(wf_number_in(item, "row")) : "", "url",
+                     is_application ? staff_url(page, "/applications/%s", id)
+                     : name[0]      ? staff_url(page, "/people/%s", id)
+                                    : NULL,
+                     "name", name[0] ? name : id, "text", wf_text_in(item, "text"));
+}
+
+static void add_noted(struct page *page, json_t *model)
+{
+    const json_t *items =
+        json_object_get(staff_ask_list(page, WF_MESSAGE_BULKS_READ, "intake",
+                                       json_pack("{s:s s:s s:b s:b s:i}", "view", "items", "bulk",
+                                                 page->id, "onlyNoted", true, "isOwn",
+                                                 page->is_stand_in, "limit", NOTED_SHOWN)),
+                        "rows");
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(items); i++)
+        (void)json_array_append_new(rows, noted_row(page, json_array_get(items, i)));
+    wf_put(model, "noted", rows);
+    wf_put_flag(model, "has_noted", json_array_size(items) > 0);
+    wf_put_flag(model, "has_more", json_array_size(items) >= NOTED_SHOWN);
+}
+
+static void show_progress(struct page *page)
+{
+    const json_t *bulk = page_ask(
+        page, WF_MESSAGE_BULKS_READ, "intake",
+        json_pack("{s:s s:s s:b}", "view", "one", "bulk", page->id, "isOwn", page->is_stand_in));
+    if (json_object_size(bulk) == 0) {
+        page_not_found(page);
+        return;
+    }
+    bool is_done = wf_flag_in(bulk, "isDone");
+    /* Each look of an auditor is an entry in the Record. */
+    bool refreshes = !is_done && !page_field(page, "still")[0] && page->role != STAFF_AUDITOR;
+    int64_t refused = wf_number_in(bulk, "refused"), unanswered = wf_number_in(bulk, "unanswered");
+    wf_time begun = wf_number_in(bulk, "begunAt");
+    json_t *model = json_pack("{s:b s:s s:b s:b s:O s:O s:s s:b}", "narrow", true, "title",
+                              wf_text_in(bulk, "title"), "is_done", is_done, "refreshes", refreshes,
+                              "done", json_object_get(bulk, "done"), "items",
+                              json_object_get(bulk, "items"), "how_far", staff_how_far(page, bulk),
+                              "is_undo", strcmp(wf_text_in(bulk, "kind"), IMPORT_UNDO) == 0);
+    wf_put_text(model, "begun",
+                page_say(page, TEXT_BEGUN_BY,
+                         {"name", staff_actor_name(page, wf_text_in(bulk, "actor"))},
+                         {"date", staff_day(page, staff_date_of(page, begun))},
+                         {"time", staff_clock(page, begun)}));
+    wf_put_text(model, "went", wf_number(wf_number_in(bulk, "items") - refused));
+    wf_put_text(model, "refused", refused ? wf_number(refused) : "");
+    wf_put_text(model, "unanswered",
+                unanswered ? wf_counted(unanswered, TEXT_ROW_HAS, TEXT_ROWS_HAVE) : "");
+    wf_put_flag(model, "is_slow", !is_done && page->web.now - begun > stalls_after);
+    wf_put_flag(model, "is_of_import", wf_text_in(bulk, "import")[0]);
+    wf_put_flag(model, "is_reminding", strcmp(wf_text_in(bulk, "title"), TEXT_RECORD_REMIND) == 0);
+    if (is_done)
+        add_noted(page, model);
+    if (is_done && is_import(bulk))
+        wf_put(model, "import", people_import_offers(page, wf_text_in(bulk, "import")));
+    page_show(page, "progress.html", wf_text_in(bulk, "title"), model);
+    if (refreshes && page->web.run.response.status == 200)
+        http_field(&page->web.run.response, "Refresh", "2");
+}
+
+/* Whoever sent a small one has seen its result, unless it took long. */
+static bool may_be_unseen(const json_t *bulk)
+{
+    return wf_number_in(bulk, "items") > WATCHED_ITEMS ||
+           wf_number_in(bulk, "touchedAt") - wf_number_in(bulk, "begunAt") > watched_for;
+}
+
+static void progress_today(struct page *page)
+{
+    const json_t *bulks = staff_bulks(page);
+    for (size_t i = 0; i < json_array_size(bulks); i++) {
+        const json_t *bulk = json_array_get(bulks, i);
+        wf_time begun = wf_number_in(bulk, "begunAt");
+        bool is_done = wf_flag_in(bulk, "isDone");
+        if (is_done && (!wf_number_in(bulk, "refused") || !may_be_unseen(bulk) ||
+                        page->web.now - begun > TOLD_DAYS * WF_DAY))
+            continue;
+        const char *said = is_done ? page_say(page, TEXT_SOME_FAILED,
+                                              {"count", wf_number(wf_number_in(bulk, "refused"))},
+                                              {"all", wf_number(wf_number_in(bulk, "items"))})
+                                   : staff_how_far(page, bulk);
+        staff_todo(page,
+                   &(struct staff_todo){
+                       .key = page_format(page, "bulk/%s/%d", wf_text_in(bulk, "id"), is_done),
+                       .title = page_format(page, "%s: %s", wf_text_in(bulk, "title"), said),
+                       .detail = is_done ? TEXT_SEE_WHY : TEXT_GOES_ON,
+                       .url = staff_progress_url(page, wf_text_in(bulk, "id")),
+                       .button = is_done ? TEXT_SEE_RESULT : TEXT_SEE_PROGRESS,
+                       .since = begun});
+    }
+}
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/progress/{}", STAFF_COORDINATOR | STAFF_AUDITOR, show_progress}, {0}};
+
+const struct staff_area progress_area = {
+    .routes = routes, .today = progress_today, .is_for_stand_ins = true};

@@ -1,0 +1,136 @@
+#!/usr/bin/python3
+"""Every import can be undone, and a bulk act finishes by itself.  Random lists of each kind are imported on top of each
+other, in the workspace or the terminal, and each Undo must leave every page as it was before.  ENDORSE_SEED gives other
+lists."""
+import difflib
+import os
+import random
+import re
+import signal
+
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, email_of, open_office, sees
+from system import wait_until
+
+FIRST = "Ada Bertram Cleo Dmitri Esperanza Fumiko Gustav Hyacinth".split()
+LAST = "Abacus Bellwether Cormorant Dovetail Evergreen Foxglove Gingham Huckleberry".split()
+NAMES = [f"{first} {last}" for first, last in zip(FIRST, LAST)]
+
+
+def snapshot(office):
+    """The pages of all people, without their history, word by word."""
+    office.system.wait_quiet()
+    links = {link.attributes["href"] for link in office.get("/people").all("a")}
+    pages = [office.robin.get(url).text for url in sorted(links) if url.startswith(BASE + "/people/")]
+    return [word for page in pages for word in re.split("Notes|What happened", page)[0].split()]
+
+
+def random_list(office, dice, kind, names):
+    def day(year):
+        return dice.choice(["{y}-{m:02}-{d}", "{m}/{d}/{y}"]).format(y=year, m=dice.randint(1, 9), d=dice.randint(13, 28))
+
+    def written(name):
+        return dice.choice([name, ", ".join(reversed(name.split()))])
+
+    headings, cells = {
+        "endorsed": (HEADINGS[2:] + ["Member through", "Phone", "Address"], lambda: [
+            dice.choice(["IFA", "IFS", "IFA & IFS"]), day(dice.randint(2015, 2020)), office.due,
+            dice.choice(["", day(office.year + dice.randint(1, 5))]), dice.choice(["", f"555-01{dice.randint(10, 99)}"]),
+            dice.choice(["", f"{dice.randint(1, 99)} Sample Street"])]),
+        "memberships": (["Member through"], lambda: [day(office.year + dice.randint(6, 30))]),
+        "payments": (["Amount", "Paid on"], lambda: [f"${dice.randint(1, 24)}.{dice.randint(10, 99)}", f"{office.year}-10-0{dice.randint(1, 9)}"]),
+        "hours": (["Kind", "Hours", "Date"], lambda: ["Training", dice.choice(["1:30", "2", "4.5"]), day(office.year)]),
+    }[kind]
+    return [HEADINGS[:2] + headings] + [[written(name), email_of(name), *cells()] for name in dice.sample(names, dice.randint(2, len(names)))]
+
+
+def bring(office, in_terminal, kind, rows):
+    """Returns the import's ID."""
+    if not in_terminal:
+        return re.search(r"import/([^/]+)/undo", office.trial(*rows, kind=kind).submit("Import").html)[1]
+    path = os.path.join(office.system.state, "list.csv")
+    with open(path, "wb") as file:
+        file.write(as_csv(*rows))
+    return office.system.doors.ctl("import", kind, path, "--association", ASSOCIATION, "--without-unclear")["import"]
+
+
+def undo(office, number):
+    return office.get(f"/import/{number}/undo").submit("Undo the import", reason="The wrong file.")
+
+
+def check_random_lists(office):
+    dice, done = random.Random(int(os.environ.get("ENDORSE_SEED", "1"))), []
+    kinds = ["memberships", "payments", "hours", "endorsed"] * 2
+    dice.shuffle(kinds)
+    office.endorse(*(office.row(name, "IMHS") for name in NAMES[:3]))
+    for kind in ["endorsed", *kinds]:
+        before = snapshot(office)
+        assert not done or before != done[-1][1], "the list before this one changed nothing"
+        rows = random_list(office, dice, kind, NAMES[:6] if kind == "endorsed" else NAMES[:3])
+        done.append((bring(office, dice.random() < 0.5, kind, rows), before))
+    for number, before in reversed(done):
+        if dice.random() < 0.5:
+            office.system.doors.ctl("import", "undo", number, "--reason", "The wrong file.")
+        else:
+            sees(undo(office, number), "The import is undone")
+        after = snapshot(office)
+        assert after == before, "\n".join(difflib.unified_diff(before, after, n=2))
+    wait_until("the registry", lambda: office.system.doors.registry_names(ASSOCIATION) == set(NAMES[:3]))
+    assert "/undo" not in re.sub(r"import/[^/]+/undo", "", office.get("/import").html, count=1), "only the first is left"
+
+
+def check_later_changes_stay(office):
+    one, two = NAMES[:2]
+    number = bring(office, False, "memberships", [["Name", "Member through"], [one, "2071-06-30"], [two, "2071-06-30"]])
+    office.person(one).follow("Enter a membership").submit("Save", until="2072-06-30")
+    sees(undo(office, number), "What stays", f"{one}: The membership was changed after the import")
+    sees(office.person(one), "June 30, 2072")
+    sees(office.person(two), "None on record")
+
+
+def check_letters(office):
+    name = NAMES[6]
+    number = bring(office, False, "endorsed", [HEADINGS, office.row(name)])
+    sees(office.get(f"/import/{number}/undo"), "None has left")
+    office.get(f"/import/{number}/release").submit("Release the import")
+    office.advance("1d")
+    office.link(name)
+    assert re.search(f"Renewal.* went to {name}", office.get(f"/import/{number}/undo").text)
+    person = office.person(name).path.rpartition("/")[2]
+    assert office.system.redis("keys", f"*:s:person:{person}").strip()
+    undo(office, number)
+    office.system.wait_quiet()
+    assert not office.system.redis("keys", f"*:s:person:{person}").strip(), "the key of someone who was added goes with them"
+
+
+def check_crashes(office):
+    """With renewal down, the import cannot finish before its other programs are killed."""
+    system, count = office.system, 501
+    names = [f"Avery {''.join('bdfgklmnpr'[int(digit)] + 'a' for digit in f'{n:03}').capitalize()}sample" for n in range(count)]
+    trial = office.trial(HEADINGS, *map(office.row, names))
+    renewal = system.running_pid("renewal.0")
+    os.kill(renewal, signal.SIGSTOP)
+    try:
+        running = sees(trial.submit("Import"), "in progress", f"0 of {count} done")
+        assert running.headers["Refresh"] and f'max="{count}"' in running.html
+        sees(office.get("/today"), f"Imported endorsed people: 0 of {count} done")
+        assert system.kill("intake.0") and system.kill("staff.0")
+    finally:
+        os.kill(renewal, signal.SIGCONT)
+    wait_until("all rows", lambda: len([name for name in system.doors.registry_names(ASSOCIATION) if "sample" in name]) == count)
+    system.wait_quiet()
+    sees(office.robin.get(running.path), f"{count} of {count} went through", "Release", "Undo")
+    sees(trial.submit("Import"), "Nothing new was imported")
+    assert "Imported endorsed people:" not in office.get("/today").text
+    assert not system.redis("keys", "*:s:texts:application/bulk-*").strip(), "a finished bulk act keeps no secret"
+
+
+def main():
+    with open_office() as office:
+        check_random_lists(office)
+        check_later_changes_stay(office)
+        check_letters(office)
+        check_crashes(office)
+
+
+if __name__ == "__main__":
+    main()
