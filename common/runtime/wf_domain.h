@@ -136,7 +136,8 @@ struct wf_staff_request {
     const char *actor;
     struct wf_address to;            /* kind and id are "" in a question to the program */
     const ProtobufCMessage *payload; /* not validated yet */
-    const char *reason;              /* set with a refusal: its stable code */
+    bool is_bulk_step, is_dry;
+    const char *reason; /* set with a refusal: its stable code */
 };
 
 /* ---- what holds free text (SPEC 6); the bytes of the first two end with a NUL, which does not count ---- */

@@ -117,8 +117,7 @@ def check_crashes(office):
     finally:
         os.kill(renewal, signal.SIGCONT)
     wait_until("all rows", lambda: len([name for name in system.doors.registry_names(ASSOCIATION) if "sample" in name]) == count)
-    system.wait_quiet()
-    sees(office.robin.get(running.path), f"{count} of {count} went through", "Release", "Undo")
+    sees(office.finished(running), f"{count} of {count} went through", "Release", "Undo")
     sees(trial.submit("Import"), "Nothing new was imported")
     assert "Imported endorsed people:" not in office.get("/today").text
     assert not system.redis("keys", "*:s:texts:application/bulk-*").strip(), "a finished bulk act keeps no secret"

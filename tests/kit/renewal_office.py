@@ -95,6 +95,11 @@ class Office:
         released = self.trial(HEADINGS, *rows).submit("Import").follow("Release").submit("Release the import")
         sees(released, "Emails and deadlines have started")
 
+    def finished(self, progress):
+        """The page of a bulk act, once that is done."""
+        wait_until("the end of a bulk act", lambda: "Finished" in self.robin.get(progress.path).text, 300)
+        return self.robin.get(progress.path)
+
     def search(self, words):
         return self.robin.send(BASE + "/people", {"find": words})
 

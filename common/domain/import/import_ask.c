@@ -11,7 +11,7 @@
 #include "import_row_texts.def"
 #include "import_whose_texts.def"
 
-enum { ROWS_AT_ONCE = 40 };
+enum { ROWS_AT_ONCE = 20 }; /* other people's questions wait behind these */
 enum { YEAR_2000 = 10957 }; /* the first day that an event takes as a renewal date */
 
 #define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name

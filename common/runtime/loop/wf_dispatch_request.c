@@ -238,8 +238,11 @@ static bool is_admitted(struct wf_worker *worker, const struct wf_frame *frame,
                         const Endorse__V1__Request *request, enum wf_message message)
 {
     struct wf_bytes payload = {.data = request->payload.data, .length = request->payload.len};
-    struct wf_staff_request asked = {
-        .message = message, .actor = request->actor, .reason = "denied"};
+    struct wf_staff_request asked = {.message = message,
+                                     .actor = request->actor,
+                                     .is_bulk_step = is_bulk_step(request),
+                                     .is_dry = request->dry_key[0] != '\0',
+                                     .reason = "denied"};
     struct wf_error error = {0};
     bool is_staff = strcmp(request->from, wf_service_name(WF_STAFF)) == 0 ||
                     (is_bulk_step(request) && wf_is_staff(request->actor));

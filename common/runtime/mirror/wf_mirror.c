@@ -53,29 +53,33 @@ void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source
                   &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of(source->index)});
 }
 
-static void take_stamp(void *stamps, struct wf_bytes member, struct wf_bytes value)
-{
-    (void)g_hash_table_insert(stamps, g_strndup((const char *)member.data, member.length),
-                              g_strndup((const char *)value.data, value.length));
-}
+struct search {
+    GHashTable *known, *changed;
+};
 
-static gboolean is_current(void *id, void *stamp, void *known)
+static void take_stamp(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    return g_strcmp0(g_hash_table_lookup(known, id), stamp) == 0;
+    const struct search *search = context;
+    char id[WF_ID_MAX + 1] = "";
+    memcpy(id, member.data, MIN(member.length, sizeof id - 1));
+    const char *known = g_hash_table_lookup(search->known, id);
+    if (known && strlen(known) == value.length && memcmp(known, value.data, value.length) == 0)
+        (void)g_hash_table_remove(search->changed, id); /* a seed may have listed it */
+    else
+        (void)g_hash_table_insert(search->changed, g_strdup(id),
+                                  g_strndup((const char *)value.data, value.length));
 }
 
 static int find_changed(const struct wf_mirror *mirror, struct wf_store *store, unsigned partition,
                         GHashTable *changed, struct wf_error *error)
 {
     const struct wf_mirror_source *source = mirror->source;
+    struct search search = {mirror->stamps, changed};
     for (size_t i = 0; !mirror->is_seeded[partition] && source->seeds[i]; i++) {
-        if (wf_store_hash(store, partition, source->seeds[i], take_stamp, changed, error))
+        if (wf_store_hash(store, partition, source->seeds[i], take_stamp, &search, error))
             return -1;
     }
-    if (wf_store_hash(store, partition, source->index, take_stamp, changed, error))
-        return -1;
-    (void)g_hash_table_foreach_remove(changed, is_current, mirror->stamps);
-    return 0;
+    return wf_store_hash(store, partition, source->index, take_stamp, &search, error);
 }
 
 static int load_batch(struct wf_mirror *mirror, struct wf_store *store, GHashTable *changed,
@@ -108,16 +112,6 @@ static int load_all(struct wf_mirror *mirror, struct wf_store *store, GHashTable
     return 0;
 }
 
-static int refresh_partition(struct wf_mirror *mirror, struct wf_store *store, unsigned partition,
-                             size_t *loaded, struct wf_error *error)
-{
-    g_autoptr(GHashTable) changed = stamps_create();
-    if (find_changed(mirror, store, partition, changed, error))
-        return -1;
-    *loaded += g_hash_table_size(changed);
-    return load_all(mirror, store, changed, error);
-}
-
 void wf_mirror_doubt(struct wf_mirror *mirror, const char *id)
 {
     (void)g_hash_table_insert(mirror->doubted, g_strdup(id), g_strdup(""));
@@ -134,22 +128,25 @@ static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, str
     return -1;
 }
 
+/* A bulk act changes a few aggregates in every partition, so all are loaded together. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
+    g_autoptr(GHashTable) changed = stamps_create();
     uint64_t marks[WF_PARTITIONS];
-    size_t loaded = 0;
+    unsigned end = 0;
+    int result = 0;
     if (refresh_doubted(mirror, store, error) ||
         wf_store_counts(store, mirror->source->index, marks, error))
         return -1;
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (mirror->is_seeded[partition] && mirror->marks[partition] == marks[partition])
-            continue;
-        if (loaded >= LOADS_MAX)
-            return wf_fail(error, WF_AGAIN, "the list is still being read");
-        if (refresh_partition(mirror, store, partition, &loaded, error))
-            return -1;
+    for (; result == 0 && end < WF_PARTITIONS && g_hash_table_size(changed) < LOADS_MAX; end++) {
+        if (!mirror->is_seeded[end] || mirror->marks[end] != marks[end])
+            result = find_changed(mirror, store, end, changed, error);
+    }
+    if (result || load_all(mirror, store, changed, error))
+        return -1;
+    for (unsigned partition = 0; partition < end; partition++) {
         mirror->is_seeded[partition] = true;
         mirror->marks[partition] = marks[partition];
     }
-    return 0;
+    return end < WF_PARTITIONS ? wf_fail(error, WF_AGAIN, "the list is still being read") : 0;
 }

@@ -2,6 +2,7 @@
  * steps, which have the same keys, get their first answers. */
 #include "bulk.h"
 
+#include "person_directory.h"
 #include "wf_bulk_key.h"
 #include "wf_results.h"
 #include "wf_say.h"
@@ -14,7 +15,9 @@
 #define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
 
 enum {
-    AT_ONCE = 25, /* items; other people's questions wait behind these */
+    AT_ONCE = 10, /* items; other people's questions wait behind these */
+    QUIET_MS = 5, /* between two questions of one page */
+    YIELD_MOST_MS = 60,
     PAUSE_LEAST_MS = 4,
     PAUSE_MOST_MS = 1000,
     TEXT_MOST = 600
@@ -40,6 +43,7 @@ struct bulk_run {
     struct wf_arena arena;
     struct task *tasks;
     size_t count;
+    wf_time sent_at; /* monotonic */
     bool is_reported;
 };
 
@@ -225,6 +229,11 @@ static wf_time advance(struct bulk_run *run, wf_time now)
 {
     wf_time next = WF_NEVER;
     size_t open = 0;
+    /* A page asks several times in a row, and each question would wait for a commit.  So it goes first, for a while. */
+    wf_time yields_until = MIN(run->intake->page_asked_at + QUIET_MS, run->sent_at + YIELD_MOST_MS);
+    if (now < yields_until)
+        return yields_until;
+    run->sent_at = now;
     for (size_t i = 0; i < run->count && open < AT_ONCE; i++) {
         struct task *task = &run->tasks[i];
         if (task->phase == PENDING && task->due <= now)
@@ -290,10 +299,13 @@ void bulk_perform(struct intake *intake, const char *id, const struct bulk *bulk
     }
     struct bulk_run *run = g_new(struct bulk_run, 1);
     *run = (struct bulk_run){intake->runs, intake, .bulk = *bulk};
+    run->sent_at = monotonic(run);
     intake->runs = run;
     (void)g_strlcpy(run->id, id, sizeof run->id);
     wf_arena_init(&run->arena, BULK_ARENA);
-    if (load(run, &error))
+    /* Otherwise the next page would have to read all that the parts since the last one have changed. */
+    if (load(run, &error) ||
+        (intake->directory && person_directory_refresh(intake, &error) && error.code != WF_AGAIN))
         free_run(&intake->runs);
     else
         (void)advance(run, monotonic(run));

@@ -26,7 +26,7 @@ enum { JOINED_MOST = 64 };
 struct person_directory {
     struct wf_mirror *mirror;
     GHashTable *entries;   /* by ID; owns them */
-    GPtrArray *sorted;     /* empty when it is out of date */
+    GPtrArray *sorted;     /* empty until it is first needed */
     GHashTable *addresses; /* lower case -> list of entries */
     struct wf_names *names, *former_names, *ended_names;
     wf_time refresh_at;
@@ -437,6 +437,31 @@ static void copy_lists(struct person_entry *entry, const struct person_state *st
     }
 }
 
+/* The place in the sorted list that the entry has, or would get. */
+static guint place_of(const GPtrArray *sorted, const struct person_entry *entry)
+{
+    guint low = 0;
+    for (guint high = sorted->len; low < high;) {
+        guint middle = low + (high - low) / 2;
+        if (person_entry_order(&sorted->pdata[middle], &entry) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+/* Sorting all again after each change would slow every page during an import. */
+static void keep_sorted(GPtrArray *sorted, const struct person_entry *old,
+                        struct person_entry *entry)
+{
+    if (sorted->len == 0)
+        return;
+    if (old)
+        (void)g_ptr_array_remove_index(sorted, place_of(sorted, old));
+    g_ptr_array_insert(sorted, (gint)place_of(sorted, entry), entry);
+}
+
 static void put_entry(const struct intake *intake, const struct wf_person_card *card,
                       struct wf_bytes profile, GPtrArray *addresses, struct person_ended *ended)
 {
@@ -470,8 +495,8 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     }
     file_addresses(directory, entry, g_slist_prepend);
     entry->name_id = wf_names_add(directory->names, entry->name, entry);
+    keep_sorted(directory->sorted, old, entry);
     (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
-    g_ptr_array_set_size(directory->sorted, 0);
 }
 
 /* A damaged record keeps its name, but is on no association's list. */

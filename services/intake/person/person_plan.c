@@ -648,7 +648,8 @@ static void list_person(const char *person, bool is_listed, struct wf_plan *plan
 
 /* Updates the credential index for each changed standing (SPEC 9.2).  Increments `name-mark` when
  * someone with a standing is renamed, and when someone gains a standing, because their name may have
- * arrived before the gateway knew of it. */
+ * arrived before the gateway knew of it.  An import passes the record first, so from then on a new name
+ * counts as a renaming, and a long list does not have the gateway read all names again and again. */
 static void person_registry_plan(const struct person_state *before,
                                  const struct person_state *after, const char *person,
                                  struct wf_plan *plan)
@@ -656,8 +657,11 @@ static void person_registry_plan(const struct person_state *before,
     index_standings(before, after, person, plan);
     if (before->is_listed != after->is_listed)
         list_person(person, after->is_listed, plan);
-    bool renamed = after->standing_count > 0 && name_changed(before, after);
-    if (!renamed && after->standing_count <= before->standing_count)
+    bool renamed =
+        (after->standing_count > 0 || after->unreleased[0]) && name_changed(before, after);
+    if (!renamed &&
+        (after->standing_count <= before->standing_count ||
+         strcmp(after->standings[after->standing_count - 1].association, after->unreleased) == 0))
         return;
     struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("name-mark")};
     wf_plan_index(plan, &mark);

@@ -1,9 +1,11 @@
 #include "import_trial.h"
 
+#include "wf_validate.h"
+
 #include "import_page_texts.def"
 #include "import_row_texts.def"
 
-enum { ROWS_AT_ONCE = 40 };
+enum { ROWS_AT_ONCE = 20 };
 enum { FILE_MOST = 5600 * 1024 }; /* in base64, it must still fit the next form */
 
 struct import_row *trial_row(const struct trial *trial, size_t index)
@@ -128,10 +130,10 @@ struct some_rows {
     size_t count;
 };
 
-/* The page asks about a few ready rows at a time, so that other people's questions come between. */
-static bool judge_in_page(struct trial *trial, page_work_call_f *judge)
+/* The page asks about a few ready rows at a time, so that other people's questions come between.  Takes the rows. */
+static bool judge_in_page(struct trial *trial, GPtrArray *rows, page_work_call_f *judge)
 {
-    g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);
+    g_autoptr(GPtrArray) ready = rows;
     for (guint from = 0; from < ready->len; from += ROWS_AT_ONCE) {
         struct some_rows some = {trial, (struct import_row **)ready->pdata + from,
                                  MIN(ready->len - from, (guint)ROWS_AT_ONCE)};
@@ -168,10 +170,7 @@ static const struct page_answer *try_row(struct page *page, const struct trial *
 {
     const struct page_answer *first = NULL;
     struct import_act act;
-    /* An ID of our own making has no record yet, so nothing refuses its name and address. */
-    bool is_fresh = !row->is_there && strcmp(row->id, row->given_id) != 0;
-    for (enum import_part part = is_fresh ? IMPORT_PART_ADDRESS + 1 : 0; part < IMPORT_PARTS;
-         part++) {
+    for (enum import_part part = 0; part < IMPORT_PARTS; part++) {
         if (!import_has_part(row, part))
             continue;
         import_act_fill(&act, row, part, &trial->terms);
@@ -203,6 +202,30 @@ static void judge_dry_runs(struct page *page, void *argument)
     }
 }
 
+/* An ID of our own making has no record yet, so only the form of its events can be wrong. */
+static GPtrArray *rows_to_try(struct trial *trial)
+{
+    g_autoptr(GPtrArray) ready = import_ready_rows(&trial->list);
+    GPtrArray *rows = g_ptr_array_new();
+    for (guint i = 0; i < ready->len; i++) {
+        struct import_row *row = ready->pdata[i];
+        bool is_fresh = !row->is_there && strcmp(row->id, row->given_id) != 0;
+        struct wf_error error = {0};
+        struct import_act act;
+        char path[WF_PATH_MAX];
+        if (!is_fresh)
+            g_ptr_array_add(rows, row);
+        for (enum import_part part = 0; is_fresh && part < IMPORT_PARTS; part++) {
+            if (!import_has_part(row, part))
+                continue;
+            import_act_fill(&act, row, part, &trial->terms);
+            if (wf_validate_subject(&act.payload.base, act.kind, path, &error))
+                import_leave_out(row, kept(trial, error.text));
+        }
+    }
+    return rows;
+}
+
 static bool judge(struct trial *trial, const struct wf_bulk_port *port)
 {
     const struct import_answers *answers = &trial->answers;
@@ -210,7 +233,8 @@ static bool judge(struct trial *trial, const struct wf_bulk_port *port)
     const struct import_source source = {port->ask, port->context, answers->policy,
                                          trial->terms.currency, trial->table};
     if (!import_judge_people(&source, answers, list) ||
-        !import_judge_standings(&source, answers, list) || !judge_in_page(trial, judge_askers) ||
+        !import_judge_standings(&source, answers, list) ||
+        !judge_in_page(trial, import_ready_rows(list), judge_askers) ||
         !import_judge_entries(&source, answers, list))
         return false;
     for (size_t i = 0; i < list->rows->len; i++) {
@@ -218,7 +242,7 @@ static bool judge(struct trial *trial, const struct wf_bulk_port *port)
             import_leave_out(trial_row(trial, i), TEXT_OUT_HERE);
     }
     import_add_notes(list);
-    if (!judge_in_page(trial, judge_dry_runs))
+    if (!judge_in_page(trial, rows_to_try(trial), judge_dry_runs))
         return false;
     import_judge_overlaps(list);
     return import_judge_fees(&source, answers, list);

@@ -30,8 +30,7 @@ def check_figures_outlive_the_next_renewal(office):
 
 
 def finished(office, progress):
-    office.system.wait_quiet()
-    return sees(office.robin.get(progress.path), "2000 of 2000 went through")
+    return sees(office.finished(progress), "2000 of 2000 went through")
 
 
 def check_ten_thousand(office):

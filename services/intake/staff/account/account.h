@@ -26,6 +26,7 @@ struct account_member {
 };
 /* All members by ID, until the next call of this or account_team.  NULL on failure. */
 GHashTable *account_members(struct intake *intake, struct wf_error *error);
+GHashTable *account_members_read(const struct intake *intake); /* as that last read them */
 
 /* A new array of the account's roles: {account, association, role, person, since}. */
 json_t *account_grants(const char *id, const struct account_state *account);

@@ -117,6 +117,11 @@ GHashTable *account_members(struct intake *intake, struct wf_error *error)
     }
     if (wf_mirror_refresh(intake->accounts->mirror, wf_worker_store(intake->worker), error))
         return NULL;
+    return account_members_read(intake);
+}
+
+GHashTable *account_members_read(const struct intake *intake)
+{
     return intake->accounts->members;
 }
 

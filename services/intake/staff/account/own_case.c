@@ -145,17 +145,31 @@ void own_open_beside(struct own *own, const struct own *beside, const struct acc
         own->served = coordinators_records(own);
 }
 
+int own_refresh(struct intake *intake, struct wf_error *error)
+{
+    return !account_members(intake, error) || person_directory_refresh(intake, error) ||
+                   own_names_refresh(intake, error)
+               ? -1
+               : 0;
+}
+
+void own_open_as_read(struct own *own, struct intake *intake, const char *account,
+                      const char *place)
+{
+    static const struct account_member no_one;
+    const struct own read = {
+        .intake = intake, .place = place, .members = account_members_read(intake)};
+    const struct account_member *member = g_hash_table_lookup(read.members, account);
+    own_open_beside(own, &read, member ? member : &no_one, place);
+}
+
 int own_open(struct own *own, struct intake *intake, const char *account, const char *place,
              struct wf_error *error)
 {
-    static const struct account_member no_one;
-    const struct own read = *own =
-        (struct own){.intake = intake, .place = place, .members = account_members(intake, error)};
-    if (!read.members || person_directory_refresh(intake, error) ||
-        own_names_refresh(intake, error))
+    *own = (struct own){.intake = intake, .place = place};
+    if (own_refresh(intake, error))
         return -1;
-    const struct account_member *member = g_hash_table_lookup(read.members, account);
-    own_open_beside(own, &read, member ? member : &no_one, place);
+    own_open_as_read(own, intake, account, place);
     return 0;
 }
 

@@ -34,6 +34,10 @@ int own_open(struct own *own, struct intake *intake, const char *account, const 
 /* Another member or place, from what `beside` has read. */
 void own_open_beside(struct own *own, const struct own *beside, const struct account_member *member,
                      const char *place);
+/* The two halves of own_open(), for many requests in a row. */
+int own_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+void own_open_as_read(struct own *own, struct intake *intake, const char *account,
+                      const char *place);
 void own_close(struct own *own);
 /* Call it before judging many people: one search then replaces a comparison for each. */
 void own_find_namesakes(struct own *own);

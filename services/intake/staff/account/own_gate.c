@@ -340,19 +340,40 @@ static int judge_portal_set(const Endorse__V1__PortalSet *set, struct wf_error *
                : refuse(error, TEXT_OWN_TERMINAL_ONLY);
 }
 
+/* Reading what has changed costs more than a step of a bulk act, so those go by what was read in the last second, and
+ * since their bulk act began.  Dry runs that arrive together share one reading. */
+static int refresh(struct intake *intake, const struct wf_staff_request *request,
+                   struct wf_error *error)
+{
+    wf_time now = wf_worker_now(intake->worker), age = now - intake->gate_read_at;
+    if ((request->is_bulk_step && age >= 0 && age < WF_SECOND) || (request->is_dry && age == 0))
+        return 0;
+    if (own_refresh(intake, error))
+        return -1;
+    intake->gate_read_at = now;
+    return 0;
+}
+
 int own_admit(void *service, struct wf_staff_request *request, struct wf_error *error)
 {
     char place[STAFF_PLACE_MAX + 1];
     struct own own;
+    struct intake *intake = service;
+    struct wf_clock *clock = wf_worker_clock(intake->worker);
+    if (!request->is_bulk_step)
+        intake->page_asked_at = clock->monotonic(clock);
+    if (request->message == WF_MESSAGE_BULK_BEGUN)
+        intake->gate_read_at = 0;
     if (needs_no_judgement(request))
         return 0;
     if (request->message == WF_MESSAGE_PORTAL_SET)
         return judge_portal_set((const void *)request->payload, error);
+    if (refresh(service, request, error))
+        return -1;
     json_auto_t *arguments = json_loads(text_field(request->payload, "json"), 0, NULL);
-    int result = own_open(&own, service, wf_staff_account(request->actor),
-                          wf_staff_association(request->actor, place), error);
-    if (result == 0)
-        result = judge(&own, request, arguments, error);
+    own_open_as_read(&own, service, wf_staff_account(request->actor),
+                     wf_staff_association(request->actor, place));
+    int result = judge(&own, request, arguments, error);
     if (result == 0)
         result = judge_helpers(&own, request, error);
     if (result == 0 && request->to.service != WF_INTAKE)
