@@ -231,6 +231,17 @@ static void put_hours(const struct style *style, struct line *line)
             flaw == 1 ? PICK("No show", "Registered", "Cancelled") : PICK("Attended", "Completed"));
 }
 
+/* Under a heading that no table knows, words may say what a row is for, and an amount that it is not paid. */
+static const char *strange_cell(const struct style *style, struct line *line)
+{
+    if (style->kind < IMPORT_PAYMENTS || roll(8))
+        return PICK("", "", "A-1204", "2026-01-05");
+    line->has_note = true;
+    return style->kind == IMPORT_HOURS
+               ? PICK("Registered", "No", "Signed up only")
+               : PICK("Annual dues", "T-shirt", "Family", "25.00", "Not yet");
+}
+
 /* Someone else's columns, and a note that may take the row back. */
 static void put_others(struct line *line)
 {
@@ -271,6 +282,7 @@ static void put_headings(struct style *style)
     }
     if (style->has_status)
         put(line, "Status");
+    put(line, PICK("Bucket", "Plan name", "Ledger line", "Stage"));
     put(line, PICK("Supervisor's Email Address", "To Email Address", "Do Not Email"));
     put(line, PICK("Date of birth", "License expiration date", "Hire date"));
     put(line, PICK("Name of Employer", "Agency name", "License type"));
@@ -313,6 +325,7 @@ static GString *make_list(struct style *style, struct line lines[static ROWS])
         lines[i] = (struct line){.number = ++number, .count = 1};
         put_person(style, &lines[i], i);
         puts_of[style->kind](style, &lines[i]);
+        put(&lines[i], strange_cell(style, &lines[i]));
         put_others(&lines[i]);
         lines[i].is_void |= i >= section;
         write_line(file, &lines[i], order, separator);

@@ -240,6 +240,63 @@ static const struct {
      "; 4 - This payment is for*; 5 ? For: Renewal processing fee"},
     {IMPORT_PAYMENTS, PAYMENTS ",For\nB" PAID ",pending",
      "For: pending=late|status For: pending=import", "2 B late" TAKEN},
+    /* Columns that are not used */
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",How,Item ID\nB" PAID ",No payment,\nC" PAID ",,Gala\nD" PAID ",25,\nE" PAID
+              ",Check no. 104,prod_Nffr",
+     NULL, "2 ? How: No payment; 3 ? Item ID: Gala; 4 ? How: 25; 5 E" TAKEN " # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Origin,Origin details\nB" PAID ",Member renewal,Individual\nC" PAID
+              ",Member application,\nD" PAID ",Online store order,",
+     NULL,
+     "2 ? Origin: Member renewal ? Origin details: Individual; 3 ? Origin: Member application; 4 ? "
+     "Origin: Online store order # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Line Item,Balance\nB" PAID ",Endorsement renewal,25.00\nC" PAID
+              ",Annual dues,0\nD" PAID ",T-shirt,0\nE" PAID ",Renewal,$0.00",
+     NULL,
+     "2 ? Balance: #.#; 3 - This payment is for*; 4 - This payment is for*; 5 E renewal" TAKEN
+     " # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Fund name\nB" PAID ",Gala\nC" PAID ",Family\nD" PAID ",Renewal\nE" PAID
+              ",DUES-2027\nF" PAID ",TRUE\nG" PAID ",Check 104\nH" PAID ",A-17\nI" PAID
+              ",\"Dec 2, 2026\"",
+     NULL,
+     "2 ? Fund name: Gala; 3 ? Fund name: Family; 4 ? Fund name: Renewal; 5 ? Fund name: DUES-#; 6 "
+     "? Fund name: TRUE; 7 G" TAKEN "; 8 H" TAKEN "; 9 I" TAKEN " # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Fund,Owed\nB" PAID ",Gala,5\nC" PAID ",bounced,\nD" PAID ",Renewal for Ben Mock,",
+     "Fund=import-all|Owed=import-all",
+     "2 B" TAKEN "; 3 ? Fund: bounced; 4 ? whose Fund: Renewal for Ben Mock # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Amount due,Saldo,Dues,Cleared\nB" PAID ",25,,,\nC" PAID ",,25.00,,\nD" PAID
+              ",,,25,\nE" PAID ",,,,0\nF" PAID ",0,0.00,0,1",
+     NULL, "2 ? Amount due: 25; 3 ? Saldo: #.#; 4 ? Dues: 25; 5 ? Cleared: 0; 6 F" TAKEN " # *"},
+    {IMPORT_PAYMENTS, "Name,Date,Amount paid,Amount due\nB" PAID ",25\nC" PAID ",50", NULL,
+     "2 B" TAKEN "; 3 ? Amount due: 50 # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Customer ID,Card Brand,Card Address State,Seller Message,Statement "
+              "Descriptor,Mode,Converted Currency,Payment Source Type,Town/City,Country,Balance "
+              "Impact,Sales Tax\nB" PAID ",cus_NffrFeUf,Visa,Ohio,Payment complete.,EXAMPLE "
+              "ORG,Live,usd,card,Salem,United States,Credit,1.50",
+     NULL, "2 B" TAKEN " # *"},
+    {IMPORT_PAYMENTS, "Name,Invoice date,Invoice Amount\nB" PAID "\nC" PAID, NULL,
+     "2 ? invoices; 3 ? invoices"},
+    {IMPORT_PAYMENTS, "Name,Invoice date,Invoice Amount\nB" PAID, "invoices=import", "2 B" TAKEN},
+    {IMPORT_PAYMENTS, "Name,Invoice date,Amount,Balance\nB" PAID ",0.00\nC" PAID ",", NULL,
+     "2 B" TAKEN "; 3 ? invoices # *"},
+    {IMPORT_PAYMENTS, "Name,Date,Invoice Amount,Status\nB" PAID ",Paid", NULL, "2 B" TAKEN},
+    {IMPORT_PAYMENTS, "Name,Paid,Amount,Invoice date\nB" PAID ",2026-11-01", NULL,
+     "2 B" TAKEN " # *"},
+    {IMPORT_HOURS,
+     "Name,Kind,Date,Hours,Employer,Came\nB,Training,2026-12-01,1,Clinic,Registered\nC,Training,"
+     "2026-12-01,1,Clinic,No\nD,Training,2026-12-01,1,Clinic,0\nE,Training,2026-12-01,1,Clinic,"
+     "Attended",
+     NULL, "2 ? Came: Registered; 3 ? Came: No; 4 ? Came: 0; 5 E Training 2026-12-01 100 # *"},
+    {IMPORT_MEMBERSHIPS,
+     "Name,Until,Group,Balance\nB,2027-08-01,Prospect,0\nC,2027-08-01,Student,60\nD,2027-08-01,"
+     "Student,0",
+     NULL, "2 ? Group: Prospect; 3 ? Balance: 60; 4 D 2027-08-01 # *"},
     /* Whose payment it is */
     {IMPORT_PAYMENTS,
      PAYMENTS ",For,Note\nAda Mock" PAID ",Renewal for Ben Mock,\nAda Mock" PAID

@@ -79,16 +79,22 @@ static const struct rule {
 #undef IMPORT_HEADING
 };
 
-static bool is_close(const char *words, const struct rule *rule)
+bool import_has_only(const char *words, const char *keys, const char *harmless)
 {
-    if (!import_has_any(words, rule->keys))
+    if (!import_has_any(words, keys))
         return false;
     g_auto(GStrv) each = g_strsplit(words, " ", 0);
     for (size_t i = 0; each[i]; i++) {
-        if (*each[i] && !import_rank(each[i], rule->keys) && !import_rank(each[i], rule->harmless))
+        if (*each[i] && !import_rank(each[i], keys) && !import_rank(each[i], harmless))
             return false;
     }
-    return g_strv_length(each) > 3; /* a key alone is exact, or says too little */
+    return true;
+}
+
+static bool is_close(const char *words, const struct rule *rule)
+{
+    /* A key alone is exact, or says too little. */
+    return import_has_only(words, rule->keys, rule->harmless) && strchr(words + 1, ' ')[1];
 }
 
 static unsigned score_of(const char *words, const struct rule *rule)
@@ -180,7 +186,14 @@ static struct match by_words(const char *heading, enum import_kind kind, bool is
     return match.score || kind != IMPORT_ENDORSEMENTS ? match : by_pair(words);
 }
 
-/* "Paid" can hold the day or the amount, if no other column does. */
+static bool is_open(const struct wf_table *table, size_t header, int32_t place)
+{
+    g_autofree char *words =
+        import_words(place < 0 ? "" : wf_table_cell(table, header, (size_t)place));
+    return place < 0 || import_has_any(words, "invoice");
+}
+
+/* "Paid" can hold the day or the amount, if no other column does, or only the invoice's. */
 static void share_paid(const struct wf_table *table, size_t header, int32_t *columns)
 {
     const char *cell = "";
@@ -189,7 +202,8 @@ static void share_paid(const struct wf_table *table, size_t header, int32_t *col
          row++)
         cell = wf_table_cell(table, row, (size_t)columns[IMPORT_PAID]);
     enum import_day read = import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other);
-    if (columns[IMPORT_DATE] < 0 && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
+    if (is_open(table, header, columns[IMPORT_DATE]) &&
+        (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
         columns[IMPORT_DATE] = columns[IMPORT_PAID];
     else if (columns[IMPORT_AMOUNT] < 0 && import_hundredths(cell) > 100)
         columns[IMPORT_AMOUNT] = columns[IMPORT_PAID];

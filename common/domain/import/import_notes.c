@@ -1,5 +1,8 @@
 /* No list of words catches all that a note can mean, so a note is a question.  One answer can settle the notes of a
- * whole column.  It does not reach those with a word such as "deceased", which import_status.c asks about. */
+ * whole column.  It does not reach those with a word such as "deceased", which import_status.c asks about.
+ *
+ * No list of headings is complete either.  So in payments and hours, a cell of any unused column is a note, unless
+ * its heading or its form shows that it cannot say what the row is for or whether it counts. */
 #include "import_reading.h"
 
 #include "import_acts.h"
@@ -25,20 +28,94 @@ static void survey_answers(struct import_reading *reading)
     }
 }
 
-/* People also write their notes beside the list, without a heading. */
+enum content {
+    IGNORED, /* used, or about who, where, and how */
+    NOTES,
+    CODES,
+    STOCK,   /* a processor's own texts */
+    FIGURES, /* amounts that are no debt */
+    BILLED,  /* what was asked for, in a list that has the amount paid too */
+    BALANCE,
+    OWED,     /* or paid for something else */
+    RECEIVED, /* where zero is the bad news */
+    UNKNOWN
+};
+
+static bool has_heading(const struct import_reading *reading, const char *phrases)
+{
+    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
+        g_autofree char *words =
+            import_words(wf_table_cell(reading->table, reading->list->header, place));
+        if (import_rank(words, phrases))
+            return true;
+    }
+    return false;
+}
+
+/* Every word has to be known, since "Plan name" is no one's name.  A "State" without a city may be a status. */
+static bool is_about_person(const struct import_reading *reading, const char *words)
+{
+    return import_has_only(
+               words,
+               "name|surname|email|mail|address|street|city|town|suburb|province|county|country|"
+               "zip|"
+               "postal|postcode|phone|telephone|mobile|employer|agency|organization|company|job|"
+               "license|credentials|pronouns|birth|card|cvc|avs|currency|supervisor|trainer|"
+               "presenter|instructor|location",
+               "first|middle|last|full|given|display|member|contact|customer|payer|business|s|of|"
+               "to|"
+               "from|e|do|not|home|work|primary|billing|shipping|mailing|line|1|2|line1|line2|"
+               "state|"
+               "region|territory|prefecture|republic|district|neighborhood|code|number|status|type|"
+               "title|date|brand|funding|issue|fingerprint|tokenization|method|converted") ||
+           (import_rank(words, "state") && has_heading(reading, "city|town|suburb|zip|zipcode"));
+}
+
+/* People also write their notes beside the list, without a heading.  Beside Gross and Net, a Balance is PayPal's
+ * running one. */
+static enum content content_of(const struct import_reading *reading, const char *words)
+{
+    if (!words[1] || import_has_any(words, "note|notes|comment|comments|remark|remarks|"
+                                           "description|memo|subject|notas|comentarios"))
+        return NOTES;
+    if (reading->answers->kind == IMPORT_ENDORSEMENTS || is_about_person(reading, words) ||
+        (import_rank(words, "balance") && has_heading(reading, "gross") &&
+         has_heading(reading, "net")))
+        return IGNORED;
+    g_autofree char *amount = import_words(import_heading(reading, IMPORT_AMOUNT));
+    if (import_rank(words, "amountdue|totaldue|amount|total|invoiceamount|invoicetotal") &&
+        import_has_any(amount, "paid|received"))
+        return BILLED;
+    if (import_has_any(words, "balance|outstanding|owed|owing|owes|remaining|unpaid") ||
+        import_rank(words, "amountdue|openamount"))
+        return BALANCE;
+    if (import_has_any(words, "id|number|ref|reference") || import_rank(words, "transfer"))
+        return CODES;
+    if (import_rank(words, "statementdescriptor|sellermessage|islink"))
+        return STOCK;
+    if (import_has_any(words, "due|open|left|pay|overdue|arrears") ||
+        (reading->answers->kind == IMPORT_PAYMENTS && import_names_other(words) &&
+         !import_has_any(words, "no|since|member")))
+        return OWED;
+    if (import_has_only(words, "fee|fees|net|gross|tax|taxes|converted|shipping|insurance",
+                        "amount|on|sales|and|handling|paypal|stripe|processing|transaction"))
+        return FIGURES;
+    return import_has_any(words, "paid|received|captured|cleared|settled|collected|deposited")
+               ? RECEIVED
+               : UNKNOWN;
+}
+
 void import_notes_survey(struct import_reading *reading)
 {
     const struct import_list *list = reading->list;
     survey_answers(reading);
     for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++) {
         g_autofree char *words = import_words(wf_table_cell(reading->table, list->header, place));
-        reading->has_notes[place] =
-            !words[1] || import_has_any(words, "note|notes|comment|comments|remark|remarks|"
-                                               "description|memo|subject|notas|comentarios");
+        reading->contents[place] = (uint8_t)content_of(reading, words);
     }
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         if (list->columns[column] >= 0 && list->columns[column] < WF_TABLE_COLUMNS_MAX)
-            reading->has_notes[list->columns[column]] = false;
+            reading->contents[list->columns[column]] = IGNORED;
     }
 }
 
@@ -61,8 +138,21 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
             strcmp(answer, standings[i].name) == 0 ? (enum import_standing)i : row->standing;
 }
 
-void import_note_judge(const struct import_reading *reading, struct import_row *row,
-                       const char *heading, const char *text)
+/* Under a heading that we do not know, "Renewal" or "Family" may be a membership's.  There it can only repeat the
+ * row's fee. */
+static bool is_purpose(const struct import_reading *reading, struct import_row *row,
+                       const char *heading, const char *text, bool is_note)
+{
+    g_autofree char *words = import_words(text);
+    bool repeats = row->purpose && import_names_fee(words);
+    const char *meant_for = row->meant_for;
+    return (is_note || import_names_fee(words)) &&
+           import_purpose_takes_note(reading, row, heading, text) &&
+           (is_note || repeats || row->meant_for != meant_for);
+}
+
+static void judge(const struct import_reading *reading, struct import_row *row, const char *heading,
+                  const char *text, bool is_note)
 {
     enum import_kind kind = reading->answers->kind;
     g_autofree char *words = import_words(text), *column = g_ascii_strdown(heading, -1);
@@ -70,13 +160,103 @@ void import_note_judge(const struct import_reading *reading, struct import_row *
     if (strcmp(text, "-") == 0 || import_rank(words, "na|none|nonotes"))
         return;
     import_add_note(reading->list, row, seen);
-    if (import_has_alarm(text, kind) || import_status_agrees(text, row, kind) ||
-        (kind == IMPORT_PAYMENTS && import_purpose_takes_note(reading, row, heading, text)))
+    if (import_has_alarm(text, kind) || (is_note && import_status_agrees(text, row, kind)) ||
+        (kind == IMPORT_PAYMENTS && is_purpose(reading, row, heading, text, is_note)))
         return;
     const char *about = import_form(reading, heading, text);
     if (!row->is_left_out &&
         (import_meant(reading, about) || !g_hash_table_contains(reading->harmless, column)))
         ask(reading, row, about, seen);
+}
+
+void import_note_judge(const struct import_reading *reading, struct import_row *row,
+                       const char *heading, const char *text)
+{
+    judge(reading, row, heading, text, true);
+}
+
+/* ---- columns that are not for notes ---- */
+
+static bool is_number(const char *text)
+{
+    return strpbrk(text, "0123456789") && !text[strspn(text, "0123456789.,-−+()$€£ USAD")];
+}
+
+static bool number_matters(const struct import_row *row, enum import_kind kind,
+                           enum content content, const char *text)
+{
+    const char *point = strrchr(text, '.');
+    bool is_money = strchr(text, '$') ||
+                    (point && point == strchr(text, '.') && strspn(point + 1, "0123456789") <= 2);
+    if (content == CODES || content == FIGURES)
+        return false;
+    if (!strpbrk(text, "123456789"))
+        return kind == IMPORT_HOURS ? content >= RECEIVED && !is_money : content == RECEIVED;
+    if (content == BILLED || (content == RECEIVED && is_money))
+        return kind == IMPORT_PAYMENTS && import_hundredths(text) != row->hundredths;
+    if (kind != IMPORT_PAYMENTS)
+        return kind == IMPORT_MEMBERSHIPS && (content == BALANCE || (content == OWED && is_money));
+    return content == BALANCE || content == OWED || is_money ||
+           import_hundredths(text) == row->hundredths;
+}
+
+/* "A-1204" and "10:30 AM" have no word in them, and "DUES-2027" has. */
+static bool is_code(const char *text, const char *words)
+{
+    unsigned run = 0;
+    for (const char *at = words; *at && run < 4; at++)
+        run = *at == ' ' || g_ascii_isdigit(*at) ? 0 : run + 1;
+    return run < 4 && strpbrk(text, "0123456789") &&
+           (!strchr(text, ' ') || import_has_any(words, "am|pm")) &&
+           !import_has_any(words, "due|owe|not");
+}
+
+/* "Check no. 104", but not "No check". */
+static bool is_method(const char *words)
+{
+    g_autofree char *rest = g_strdelimit(g_strdup(words), "0123456789", ' ');
+    return (!import_has_any(words, "no") ||
+            (strcmp(rest, words) != 0 && !g_str_has_prefix(words, " no "))) &&
+           import_has_only(
+               rest,
+               "check|cheque|cash|card|credit|debit|visa|mastercard|amex|express|discover|paypal|"
+               "stripe|square|venmo|zelle|ach|eft|wire|bank|online|website|charge|payment|live",
+               "transfer|american|checkout|mobile|general|by|no|ending|in");
+}
+
+/* A membership program's export has many columns of words, so there only a status matters. */
+static bool cell_matters(const struct import_reading *reading, const struct import_row *row,
+                         size_t place, const char *text)
+{
+    enum import_kind kind = reading->answers->kind;
+    enum content content = reading->contents[place];
+    wf_date day = 0, other = 0;
+    if (import_status_covers(reading, row, place) || (strchr(text, '@') && !strchr(text, ' ')))
+        return false;
+    enum import_day read = import_day_read(text, reading->dates, &day, &other);
+    if (strpbrk(text + 1, "-/ ") && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
+        return false;
+    if (is_number(text))
+        return number_matters(row, kind, content, text);
+    g_autofree char *words = import_words(text);
+    bool is_mark = import_rank(words, "true|false"),
+         agrees = !is_mark && import_status_agrees(text, row, kind);
+    if (kind == IMPORT_MEMBERSHIPS)
+        return !is_mark && !agrees && import_is_status(text, kind);
+    if (content == STOCK ||
+        (content == CODES && !strchr(text, ' ') && strpbrk(text, "0123456789_")))
+        return import_names_other(words);
+    return !agrees && !is_method(words) && (content == BALANCE || !is_code(text, words));
+}
+
+bool import_has_balance(const struct import_reading *reading, const struct import_row *row)
+{
+    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+        if (reading->contents[place] == BALANCE &&
+            is_number(wf_table_cell(reading->table, row->place, place)))
+            return true;
+    }
+    return false;
 }
 
 /* Where "25 (cash)" has its note, or NULL.  "(25.00)" and "$(25.00)" are an accountant's negative amounts. */
@@ -111,8 +291,10 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
         import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), topic);
     for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
         const char *text = wf_table_cell(reading->table, row->place, place);
-        if (reading->has_notes[place] && *text)
-            import_note_judge(reading, row,
-                              import_column_title(reading->table, reading->list, place), text);
+        bool is_note = reading->contents[place] == NOTES;
+        if (*text && reading->contents[place] != IGNORED &&
+            (is_note || cell_matters(reading, row, place, text)))
+            judge(reading, row, import_column_title(reading->table, reading->list, place), text,
+                  is_note);
     }
 }

@@ -133,6 +133,17 @@ static bool says_returned(const struct import_reading *reading, const struct imp
     return false;
 }
 
+/* An invoice has its date and amount before anyone pays it. */
+static void judge_invoice(const struct import_reading *reading, struct import_row *row)
+{
+    g_autofree char *date = import_words(import_heading(reading, IMPORT_DATE)),
+                    *amount = import_words(import_heading(reading, IMPORT_AMOUNT));
+    if ((import_has_any(date, "invoice") || import_has_any(amount, "invoice")) &&
+        !import_has_any(amount, "paid|received") && reading->list->columns[IMPORT_PAID] < 0 &&
+        !*import_cell(reading, row->place, IMPORT_STATUS) && !import_has_balance(reading, row))
+        (void)import_confirm(reading, row, "status-unclear", "invoices", TEXT_ONLY_INVOICED);
+}
+
 void import_payment_read(struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_amount_cell(reading, row);
@@ -146,6 +157,7 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
     read_currency(reading, row);
     bool is_refunded = read_refund(reading, row), is_fee = import_purpose_read(reading, row);
     judge_returns(reading, row);
+    judge_invoice(reading, row);
     import_status_read(reading, row);
     if (row->is_left_out && row->title[0])
         row->fate = IMPORT_UNPAID;

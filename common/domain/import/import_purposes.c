@@ -13,7 +13,7 @@ static const char *const fees[] = {[IMPORT_FOR_RENEWAL] = "renewal|renewals|rene
                                    [IMPORT_FOR_REGISTRATION] = "registration",
                                    [IMPORT_FOR_PROCESSING] = "processing"};
 static const char others[] = "conference|ticket|tickets|donation|gift|workshop|training|webinar|"
-                             "sponsor|sponsorship|book|shirt|membership|dues";
+                             "sponsor|sponsorship|book|shirt|member|membership|dues";
 /* These say nothing about whether a fee counts, or for whom. */
 static const char fillers[] =
     "fee|fees|payment|paid|check|cheque|cash|card|credit|online|website|invoice|order|annual|"
@@ -36,6 +36,17 @@ static unsigned fees_in(const char *words, enum import_purpose *purpose)
         *purpose = (enum import_purpose)fee;
     }
     return count;
+}
+
+bool import_names_fee(const char *words)
+{
+    enum import_purpose purpose = IMPORT_FOR_UNSAID;
+    return fees_in(words, &purpose) > 0;
+}
+
+bool import_names_other(const char *words)
+{
+    return import_has_any(words, others);
 }
 
 /* ---- the words that are left ---- */

@@ -18,8 +18,8 @@ struct import_reading {
     GHashTable *sharings; /* those answers */
     int dates;            /* the order of month and day, as answered or as other rows show */
     bool is_last_first;   /* the heading or most names say "Sample, Blake" */
-    uint8_t watches[WF_TABLE_COLUMNS_MAX]; /* how import_status.c looks at each column */
-    bool has_notes[WF_TABLE_COLUMNS_MAX];
+    uint8_t watches[WF_TABLE_COLUMNS_MAX];  /* how import_status.c looks at each column */
+    uint8_t contents[WF_TABLE_COLUMNS_MAX]; /* what import_notes.c expects in each column */
     GHashTable
         *harmless; /* the headings, in lower case, of which someone said that no note matters */
     bool needs_mark[2];  /* by status and paid: an empty cell there is not good enough */
@@ -67,6 +67,8 @@ const char *import_column_title(const struct wf_table *table, struct import_list
 void import_remark_sheets_and_columns(const struct wf_table *table, struct import_list *list);
 
 /* ---- import_columns.c ---- */
+/* Whether the words have one of the keys, and otherwise only harmless ones. */
+bool import_has_only(const char *words, const char *keys, const char *harmless);
 /* Chooses the sheet, and finds the header and what its columns hold. */
 int import_columns_find(struct wf_table *table, const struct import_answers *answers,
                         struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
@@ -108,20 +110,28 @@ const char *import_column_says(const struct import_reading *reading, const char 
                                const char *text);
 /* Whether the text is a status that says no more than the row does already. */
 bool import_status_agrees(const char *text, const struct import_row *row, enum import_kind kind);
+/* Whether import_status_read() asks about this cell itself, or knows it as a good status. */
+bool import_status_covers(const struct import_reading *reading, const struct import_row *row,
+                          size_t place);
 
 /* ---- import_notes.c ---- */
 void import_notes_survey(struct import_reading *reading);
-/* Asks about the cells of columns for notes, and about what an amount or a kind of hours has in parentheses. */
+/* Asks about the cells of unused columns, and about what an amount or a kind of hours has in parentheses. */
 void import_notes_read(const struct import_reading *reading, struct import_row *row);
 /* Asks about a text that we do not understand, unless an answer says that it does not matter. */
 void import_note_judge(const struct import_reading *reading, struct import_row *row,
                        const char *heading, const char *text);
+/* Whether the row has a cell for what is still owed. */
+bool import_has_balance(const struct import_reading *reading, const struct import_row *row);
 /* The cell of an amount, without a note in parentheses after it. */
 const char *import_amount_cell(const struct import_reading *reading, const struct import_row *row);
 
 /* ---- import_purposes.c ---- */
 /* Which fee a payment is for, and whose.  False: it is for something else. */
 bool import_purpose_read(const struct import_reading *reading, struct import_row *row);
+/* Whether the words name a fee, and whether they name something else that people pay for. */
+bool import_names_fee(const char *words);
+bool import_names_other(const char *words);
 /* True if a payment's note needs no question as a note: it only repeats the row, or is asked about as whose it is. */
 bool import_purpose_takes_note(const struct import_reading *reading, struct import_row *row,
                                const char *heading, const char *text);

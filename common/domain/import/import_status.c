@@ -296,6 +296,16 @@ static bool is_alarming(const struct import_row *row, enum import_kind kind, enu
     return watch == STATUS && !is_good_anywhere(text) && !strpbrk(text, "123456789");
 }
 
+bool import_status_covers(const struct import_reading *reading, const struct import_row *row,
+                          size_t place)
+{
+    const char *text = wf_table_cell(reading->table, row->place, place);
+    enum watch watch = reading->watches[place];
+    return watch == FLAG || (watch == STATUS && is_good_anywhere(text)) ||
+           is_alarming(row, reading->answers->kind, watch, text) ||
+           names_other_purpose(reading, place, text);
+}
+
 /* One open question of these is enough for a row.  The next comes with its answer. */
 static void watch_cells(const struct import_reading *reading, struct import_row *row)
 {
