@@ -5,6 +5,7 @@
 #define STANDING_CORE_H
 
 #include "wf_policy.h"
+#include "wf_removed.h"
 #include "wf_sealed_text.h"
 #include "wf_step.h"
 
@@ -311,6 +312,7 @@ struct standing {
         replaced[STANDING_DESIGNATIONS_MAX];                      /* as their grants found them */
     struct standing_activity activities[STANDING_ACTIVITIES_MAX]; /* by first day, then id */
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
+    struct wf_removed removed_payments;
 };
 
 enum { STANDING_FORMER_MAX = 608 }; /* an email address, sealed and in hexadecimal */

@@ -195,6 +195,7 @@ static const struct record_member sanction[] = {
     RECORD(7, INT, standing_sanction, lift),
     RECORD(8, BOOL, standing_sanction, dates_arrivals),
 };
+static const struct record_member removed[] = {WF_REMOVED_RECORD};
 
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("designation", standing, designation_count, designations,
@@ -209,6 +210,8 @@ static const struct record_collection collections[] = {
                       sanction, NULL),
     RECORD_COLLECTION("replaced", standing, replaced_count, replaced, STANDING_DESIGNATIONS_MAX,
                       designation, NULL),
+    RECORD_COLLECTION("removed", standing, removed_payments.count, removed_payments.entries,
+                      WF_REMOVED_MAX, removed, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 

@@ -36,6 +36,7 @@ void standing_give_up(struct standing_work *work)
     }
     standing_rest_again(work);
     memset(after->payments, 0, sizeof after->payments);
+    memset(&after->removed_payments, 0, sizeof after->removed_payments);
     memset(after->exceptions, 0, sizeof after->exceptions);
     memset(&after->cycle, 0, sizeof after->cycle);
     memset(&after->last, 0, sizeof after->last);
@@ -278,6 +279,7 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     take_state(work, theirs);
     take_cycles(work, theirs);
     take_payments(after, theirs);
+    wf_removed_take(&after->removed_payments, &theirs->removed_payments);
     take_exceptions(after, theirs);
     take_audit(after, theirs);
     after->gives_rsc |= theirs->gives_rsc;

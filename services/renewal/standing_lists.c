@@ -311,7 +311,7 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
 }
 
 /* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {payable}, the {last} payment, and those of
- * that amount, or without one of any, from those days as {alike}. */
+ * that amount, or without one of any, from those days as {alike}, and as {removed}. */
 static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -335,6 +335,9 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         (void)json_array_append_new(answers, json_pack("{s:o s:O* s:O*}", "alike", alike, "last",
                                                        json_array_get(all, 0), "payable",
                                                        json_object_get(shown, "payable")));
+        if (shown)
+            wf_view_removed(json_array_get(answers, i), &roster->at.standing->removed_payments, row,
+                            false);
     }
     return json_pack("{s:o}", "rows", answers);
 }

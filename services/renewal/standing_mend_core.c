@@ -1,6 +1,7 @@
 /* Corrections, which undo a mistake completely, and the association's extensions and exceptions.
  * SPEC 2.15, 2.16. */
 #include "standing_rules.h"
+#include "wf_bulk_key.h"
 
 #include <string.h>
 
@@ -90,6 +91,11 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
     struct standing_payment *payment = payment_of(work);
     if (payment == NULL)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
+    if (!wf_is_bulk_step(work->event->fact_portal, work->event->fact_event)) /* an import's Undo */
+        wf_removed_add(&after->removed_payments, payment->id,
+                       (struct wf_removed_entry){.on = payment->paid_on,
+                                                 .until = payment->paid_on,
+                                                 .amount = payment->amount_minor});
     struct standing_payment *end = &after->payments[--after->payment_count];
     memmove(payment, payment + 1, (size_t)(end - payment) * sizeof *payment);
     memset(end, 0, sizeof *end);

@@ -185,7 +185,7 @@ def check_whose_rows(system):
     head = "Name,Email,Endorsement,Endorsed on,Renewed until\n"
     dana = '"Dana Beth Whose, MSW, IMH-E",{}@whose.example,IFA,2015-02-03,2027-12-31\n'
     terminal("endorsed", head + dana.format("boss") + "Rob Whose,rob@whose.example,IFA,2015-02-03,2027-12-31\n")
-    asked = trial("endorsed", head + dana.format("dana").replace("IFA", "IFS"))
+    asked = trial("endorsed", head + dana.format("dana").replace("IFA", "IFA & IFS"))
     sees(answered(asked, "Keep the address"), "The list's address, dana@whose.example, is not taken")
     sees(answered(trial("endorsed", head + dana.format("dana")), "Change the address"), "1 row imported", "changes the email address")
     assert "boss@" not in sees(page_of("Dana Beth Whose"), "dana@whose.example").text

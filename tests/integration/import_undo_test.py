@@ -8,7 +8,7 @@ import random
 import re
 import signal
 
-from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, email_of, open_office, sees
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, open_office, sees
 from system import wait_until
 
 FIRST = "Ada Bertram Cleo Dmitri Esperanza Fumiko Gustav Hyacinth".split()
@@ -85,6 +85,42 @@ def check_later_changes_stay(office):
     sees(undo(office, number), "What stays", f"{one}: The membership was changed after the import")
     sees(office.person(one), "June 30, 2072")
     sees(office.person(two), "None on record")
+    name = "Isolde Juniper"
+    number = bring(office, False, "endorsed", [[*HEADINGS, "Member through", "Phone"], [*office.row(name), "2071-06-30", "555-0142"]])
+    office.get(f"/import/{number}/release").submit("Release the import")
+    office.person(name).follow("Enter a payment").submit("Save", amount="5")
+    sees(undo(office, number), f"{name}: This entry was changed after the import")
+    sees(office.person(name), "June 30, 2071", "555-0142")
+
+
+def check_removed_entries(office):
+    """A later export still has what was removed by hand, whatever else it has."""
+    name = NAMES[0]
+    for kind, act, rows in [
+            ("payments", "payment", [["Name", "Amount", "Paid on", "Transaction ID"], [name, "7.00", f"{office.year}-10-02", "2AA"]]),
+            ("hours", "hours", [["Name", "Kind", "Hours", "Date"], [name, "Training", "6", f"{office.year}-06-15"]])]:
+        undo(office, bring(office, False, kind, rows))
+        sees(office.trial(*rows, kind=kind), "1 ready").submit("Import")
+        link = next(link for link in office.person(name).all("a") if f"undo-{act}" in link.attributes.get("href", ""))
+        office.robin.get(link.attributes["href"]).submit(f"Remove the {act}", reason="It went back.")
+        for later in rows, [rows[0], [NAMES[1], *rows[1][1:]], rows[1]]:
+            sees(office.trial(*later, kind=kind), "1 with a question", f"was removed from the record of {name}")
+
+
+def check_corrected_category(office):
+    name = NAMES[7]
+    number = bring(office, False, "endorsed", [HEADINGS, office.row(name, "IFS")])
+    sees(office.trial(HEADINGS, office.row(name, "IFA")), "0 ready", "a correction of that, or a second endorsement?")
+    sees(office.trial(HEADINGS, office.row(name, "IFA & IFS")), "1 ready", "is added, and the others stay")
+    undo(office, number)
+    sees(office.trial(HEADINGS, [*office.row(NAMES[0], "IMHS")[:3], "2001-02-13", office.due]), "with other days. On record: endorsed on")
+
+
+def check_sheets(office):
+    book = as_workbook(First=[HEADINGS, office.row("Jasper Kestrel")], Second=[HEADINGS, office.row("Lumi Marigold")])
+    trial = office.get("/import").submit("Start the trial run", file=("list.xlsx", book))
+    pages = trial.submit('Try "Second"').submit("Import"), trial.submit("Import")
+    assert len({re.search(r"import/([^/]+)/undo", page.html)[1] for page in pages}) == 2, "each sheet has its own Undo"
 
 
 def check_letters(office):
@@ -127,6 +163,9 @@ def main():
     with open_office() as office:
         check_random_lists(office)
         check_later_changes_stay(office)
+        check_removed_entries(office)
+        check_corrected_category(office)
+        check_sheets(office)
         check_letters(office)
         check_crashes(office)
 

@@ -1,6 +1,8 @@
 #include "import_ask.h"
 
+#include "import_entries.h"
 #include "wf_category_names.h"
+#include "wf_locale.h"
 #include "wf_member.h"
 #include "wf_names.h"
 #include "wf_people.h"
@@ -224,9 +226,10 @@ static void note_replaced(struct import_list *list, struct import_row *row, cons
                                                               : IMPORT_ACTIVE;
 }
 
-static void judge_endorsement(struct import_list *list, struct import_row *row, const json_t *held,
-                              const struct wf_association *policy, wf_date today)
+static void judge_endorsement(const struct import_source *source, struct import_list *list,
+                              struct import_row *row, const json_t *held, wf_date today)
 {
+    const struct wf_association *policy = source->policy;
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i), *was = json_object_get(one, "granted");
         if (wf_number_in(was, "category") == row->category &&
@@ -247,6 +250,11 @@ static void judge_endorsement(struct import_list *list, struct import_row *row, 
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
         else
             import_leave_out(row, is_same && until > row->until ? TEXT_OUT_HERE : TEXT_OUT_KNOWN);
+        if (strcmp(row->why, TEXT_OUT_KNOWN) == 0)
+            row->whose.hint = import_say(
+                list, TEXT_HAS_DAYS,
+                {"date", wf_day(import_locale(source), (wf_date)wf_number_in(one, "endorsedOn"))},
+                {"until", wf_day(import_locale(source), (wf_date)until)});
     }
     if (policy && row->standing == IMPORT_EMERITUS && !wf_policy_edition(policy, today)->emeritus)
         import_leave_out(row, TEXT_OUT_NO_EMERITUS);
@@ -255,6 +263,54 @@ static void judge_endorsement(struct import_list *list, struct import_row *row, 
         import_leave_out(row, TEXT_OUT_OVER);
     if (row->until < YEAR_2000)
         import_leave_out(row, TEXT_OUT_TOO_OLD);
+    if (strcmp(row->why, TEXT_OUT_OVER) == 0)
+        row->whose.hint = TEXT_COULD_BE_LAPSED;
+}
+
+static char *kind_key(const struct import_row *row, int64_t category, int64_t age_line)
+{
+    return g_strdup_printf("%s %d %d", row->id, (int)category, (int)age_line);
+}
+
+static void ask_correction(const struct import_source *source, const struct import_answers *answers,
+                           struct import_list *list, struct import_row *row, const json_t *one)
+{
+    g_autofree char *option =
+        g_strdup_printf("--on-record %u=skip (or %u=take)", row->number, row->number);
+    import_list_ask(
+        list, row, "on-record", option,
+        import_say(
+            list, TEXT_MAY_BE_CORRECTION, {"person", import_row_person(list, row)},
+            {"endorsement", import_title(source, answers, one)},
+            {"date", wf_day(import_locale(source), (wf_date)wf_number_in(one, "endorsedOn"))}));
+    import_offer(list, row, "skip", TEXT_IS_CORRECTION);
+    import_offer(list, row, "take", TEXT_IS_SECOND);
+}
+
+/* A new category may be meant in place of one that the list no longer has: of the same day, or from a list that is not
+ * released yet.  `listed` has the kind_key() of every row. */
+static void judge_addition(const struct import_source *source, const struct import_answers *answers,
+                           struct import_list *list, struct import_row *row, const json_t *held,
+                           GHashTable *listed)
+{
+    const json_t *dropped = NULL;
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        int64_t category = wf_number_in(one, "category"), age_line = wf_number_in(one, "ageLine");
+        g_autofree char *key = kind_key(row, category, age_line);
+        if (category == row->category && age_line == row->age_line)
+            return;
+        if (!g_hash_table_contains(listed, key) &&
+            (wf_number_in(one, "endorsedOn") == row->endorsed || wf_flag_in(one, "isReplaceable")))
+            dropped = one;
+    }
+    const char *answer = dropped ? import_row_answer(answers->on_record, row->number) : "take";
+    if (g_strcmp0(answer, "skip") == 0)
+        import_leave_out(row, TEXT_OUT_CORRECTION);
+    else if (g_strcmp0(answer, "take") != 0)
+        ask_correction(source, answers, list, row, dropped);
+    else if (json_array_size(held) > 0)
+        import_add_note(list, row, TEXT_COMES_BESIDE);
 }
 
 static void note_standing(const struct import_source *source, const struct import_answers *answers,
@@ -303,12 +359,20 @@ bool import_judge_standings(const struct import_source *source,
                             const struct import_answers *answers, struct import_list *list)
 {
     json_auto_t *all = ask_standings(source, list);
+    g_autoptr(GHashTable) listed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        if (row->is_there)
+            (void)g_hash_table_add(listed, kind_key(row, row->category, row->age_line));
+    }
     for (guint i = 0; all && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         const json_t *held = json_object_get(json_object_get(all, row->id), "endorsements");
         note_standing(source, answers, list, row, json_object_get(all, row->id));
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
-            judge_endorsement(list, row, held, source->policy, answers->today);
+            judge_endorsement(source, list, row, held, answers->today);
+        if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
+            judge_addition(source, answers, list, row, held, listed);
     }
     return all != NULL;
 }

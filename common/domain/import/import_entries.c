@@ -53,21 +53,25 @@ static const char *amount(const struct comparing *at, int64_t hundredths)
 /* ---- a row that may be on record ---- */
 
 /* True if the row is to come in.  Otherwise it is left out, or has the question. */
-static bool is_said_to_count(const struct comparing *at, struct import_row *row, const char *text)
+static bool is_said_to_count(const struct comparing *at, struct import_row *row, const char *text,
+                             bool was_removed)
 {
     const char *answer = import_indexed_answer(at->on_record, row->number);
     bool is_membership = at->answers->kind == IMPORT_MEMBERSHIPS;
     if (g_strcmp0(answer, "take") == 0)
         return true;
     if (g_strcmp0(answer, "skip") == 0 || at->skips_all) {
-        import_leave_out(row, TEXT_OUT_HERE);
+        import_leave_out(row, was_removed ? TEXT_OUT_REMOVED : TEXT_OUT_HERE);
         return false;
     }
     g_autofree char *option =
         g_strdup_printf("--on-record %u=skip (or %u=take, or rest=skip)", row->number, row->number);
     import_list_ask(at->list, row, "on-record", option, text);
     import_offer(at->list, row, "skip", is_membership ? TEXT_RECORD_IS_RIGHT : TEXT_SAME_ONE);
-    import_offer(at->list, row, "take", is_membership ? TEXT_ROW_IS_RIGHT : TEXT_ANOTHER_ONE);
+    import_offer(at->list, row, "take",
+                 is_membership ? TEXT_ROW_IS_RIGHT
+                 : was_removed ? TEXT_COUNTS_AFTER_ALL
+                               : TEXT_ANOTHER_ONE);
     import_offer(at->list, row, "skip-rest", is_membership ? TEXT_RECORD_ALL : TEXT_SAME_ALL);
     return false;
 }
@@ -93,12 +97,13 @@ static void compare_membership(const struct comparing *at, struct import_row *ro
     wf_date until = membership_of(at, row);
     if (at->answers->kind != IMPORT_MEMBERSHIPS) {
         row->whose.takes_membership = until > kept;
+        const char *note =
+            import_say(at->list, until > kept ? TEXT_MEMBERSHIP_TAKEN : TEXT_MEMBERSHIP_NOT_TAKEN,
+                       {"date", day(at, MAX(until, kept))});
         if (until != kept)
-            import_add_note(
-                at->list, row,
-                import_say(at->list,
-                           until > kept ? TEXT_MEMBERSHIP_TAKEN : TEXT_MEMBERSHIP_NOT_TAKEN,
-                           {"date", day(at, MAX(until, kept))}));
+            import_add_note(at->list, row, note);
+        if (until < kept)
+            row->whose.hint = note;
         return;
     }
     if (kept)
@@ -109,7 +114,8 @@ static void compare_membership(const struct comparing *at, struct import_row *ro
         row->whose.shortens_membership = is_said_to_count(
             at, row,
             import_say(at->list, TEXT_LASTS_LONGER, {"person", import_row_person(at->list, row)},
-                       {"date", day(at, kept)}, {"earlier", day(at, until)}));
+                       {"date", day(at, kept)}, {"earlier", day(at, until)}),
+            false);
 }
 
 static void compare_memberships(const struct comparing *at)
@@ -302,32 +308,54 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
                                                   g_checksum_get_string(sum), (int)MARK_DIGITS);
 }
 
-/* What another row of this list stands for is no reason to ask.  True if the row is to come in. */
-static bool compare_entry(const struct comparing *at, struct import_row *row, const json_t *alike)
+/* What another row of this list stands for is no reason to ask. */
+static const json_t *find_other(const struct comparing *at, const struct import_row *row,
+                                const json_t *entries)
 {
     const json_t *other = NULL;
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        const json_t *one = json_array_get(entries, i);
+        g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
+        if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
+            return one;
+        if (!json_object_get(at->own, key) && is_near(at->answers->kind, row, one))
+            other = one;
+    }
+    return other;
+}
+
+/* `found` and `standing` are the owners' answers.  True if the row is to come in. */
+static bool compare_entry(const struct comparing *at, struct import_row *row, const json_t *found,
+                          const json_t *standing)
+{
+    static const char *const questions[2][2] = {
+        {TEXT_MAY_BE_PAID, TEXT_MAY_BE_ENTERED},
+        {TEXT_PAYMENT_WAS_REMOVED, TEXT_HOURS_WERE_REMOVED}};
+    json_auto_t *alike = import_both_alike(found, standing), *removed = json_array();
+    (void)json_array_extend(removed, json_object_get(found, "removed"));
+    (void)json_array_extend(removed, json_object_get(standing, "removed"));
     for (size_t i = 0; i < json_array_size(alike); i++) {
         const json_t *one = json_array_get(alike, i);
-        g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
             import_leave_out(row, TEXT_OUT_HERE);
         else if (wf_flag_in(one, "isSameProvider"))
             import_leave_out(row, TEXT_OUT_SUPERVISED);
-        else if (!json_object_get(at->own, key) && is_near(at->answers->kind, row, one))
-            other = one;
     }
+    const json_t *kept = find_other(at, row, alike),
+                 *other = kept ? kept : find_other(at, row, removed);
     if (row->is_left_out || (!other && !row->same_as))
         return !row->is_left_out;
     if (!other)
         return is_said_to_count(
-            at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}));
-    return is_said_to_count(
-        at, row,
-        import_say(at->list,
-                   at->answers->kind == IMPORT_HOURS ? TEXT_MAY_BE_ENTERED : TEXT_MAY_BE_PAID,
-                   {"person", import_row_person(at->list, row)},
-                   {"amount", amount(at, wf_number_in(other, "amount"))},
-                   {"date", day(at, wf_number_in(other, "on"))}));
+            at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}),
+            false);
+    return is_said_to_count(at, row,
+                            import_say(at->list,
+                                       questions[!kept][at->answers->kind == IMPORT_HOURS],
+                                       {"person", import_row_person(at->list, row)},
+                                       {"amount", amount(at, wf_number_in(other, "amount"))},
+                                       {"date", day(at, wf_number_in(other, "on"))}),
+                            !kept);
 }
 
 static void compare_hours(const struct comparing *at, struct import_row *row, const json_t *found)
@@ -337,7 +365,7 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
         row->whose.has = import_say(at->list, TEXT_HAS_HOURS,
                                     {"entries", wf_counted(count, TEXT_ENTRY, TEXT_ENTRIES)},
                                     {"date", day(at, wf_number_in(found, "last"))});
-    (void)compare_entry(at, row, json_object_get(found, "alike"));
+    (void)compare_entry(at, row, found, NULL);
 }
 
 /* ---- which fee a payment is for ---- */
@@ -488,12 +516,11 @@ static void compare_payment(const struct comparing *at, struct import_row *row, 
                             const json_t *standing)
 {
     const json_t *last = json_object_get(standing, "last");
-    json_auto_t *alike = import_both_alike(found, standing);
     if (last)
         row->whose.has = import_say(at->list, TEXT_HAS_PAYMENT,
                                     {"amount", amount(at, wf_number_in(last, "amount"))},
                                     {"date", day(at, wf_number_in(last, "on"))});
-    if (compare_entry(at, row, alike))
+    if (compare_entry(at, row, found, standing))
         choose_fee(at, row, json_object_get(found, "fees"), standing);
 }
 

@@ -149,7 +149,7 @@ static bool brings_back(const json_t *step)
            WF_MESSAGE_STANDING_IMPORTED;
 }
 
-/* What the list replaced comes back only if its own endorsements went.  Someone new goes last. */
+/* If the endorsement stays, so does all that came with it.  Someone new goes last. */
 static void add_endorsements_undo(const struct planning *plan, const json_t *record)
 {
     Endorse__V1__ImportWithdrawn withdrawn = ENDORSE__V1__IMPORT_WITHDRAWN__INIT;
@@ -157,6 +157,7 @@ static void add_endorsements_undo(const struct planning *plan, const json_t *rec
     const json_t *steps = json_object_get(record, "steps");
     struct wf_bulk *bulk = plan->undo->bulk;
     bool is_endorsed = wf_flag_in(record, "isEndorsed");
+    Endorse__V1__BulkWhen when = is_endorsed ? WF_BULK_WHEN(AFTER_FIRST) : WF_BULK_WHEN(ALWAYS);
     withdrawn.association = added.association = (char *)plan->association;
     withdrawn.import_id = added.import_id = (char *)plan->import;
     withdrawn.reason = (char *)TEXT_UNDONE_BECAUSE;
@@ -171,10 +172,10 @@ static void add_endorsements_undo(const struct planning *plan, const json_t *rec
     }
     for (size_t i = 0; i < json_array_size(steps); i++) {
         if (!brings_back(json_array_get(steps, i)))
-            add_stored(bulk, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
+            add_stored(bulk, json_array_get(steps, i), when);
     }
-    wf_bulk_add_step(bulk, &(struct wf_bulk_step){WF_MESSAGE_IMPORT_UNDONE, &added.base,
-                                                  .when = WF_BULK_WHEN(ALWAYS)});
+    wf_bulk_add_step(bulk,
+                     &(struct wf_bulk_step){WF_MESSAGE_IMPORT_UNDONE, &added.base, .when = when});
 }
 
 static void add_undo(const struct planning *plan, const json_t *record)

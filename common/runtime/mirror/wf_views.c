@@ -46,3 +46,20 @@ json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count)
         (void)json_array_append_new(slice.rows, json_string(ids[i]));
     return slice.answer;
 }
+
+void wf_view_removed(json_t *answer, const struct wf_removed *list, const json_t *row,
+                     bool is_hours)
+{
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct wf_removed_entry *one = &list->entries[i];
+        json_int_t amount = wf_flag_in(row, "isSupervision") ? one->supervision : one->amount;
+        if (one->on > wf_number_in(row, "until") || one->until < wf_number_in(row, "on") ||
+            (is_hours ? amount == 0 : amount != wf_number_in(row, "amount")))
+            continue;
+        if (!json_object_get(answer, "removed"))
+            wf_put(answer, "removed", json_array());
+        (void)json_array_append_new(
+            json_object_get(answer, "removed"),
+            json_pack("{s:s s:i s:I}", "id", one->id, "on", one->on, "amount", amount));
+    }
+}

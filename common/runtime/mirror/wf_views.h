@@ -5,6 +5,7 @@
 #include "wf_bytes.h"
 #include "wf_error.h"
 #include "wf_member.h"
+#include "wf_removed.h"
 
 #include "endorse/v1/staff.pb-c.h"
 
@@ -23,5 +24,9 @@ int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error)
 
 /* A slice (wf_slice.h) whose rows are as many of the IDs as fit a frame. */
 json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count);
+/* Adds to an answer's {removed} the entries that share a day with an import's row {on, until}, and are of its sort of
+ * hours {isSupervision}, or else payments of its {amount}. */
+void wf_view_removed(json_t *answer, const struct wf_removed *list, const json_t *row,
+                     bool is_hours);
 
 #endif

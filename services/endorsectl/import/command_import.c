@@ -134,6 +134,7 @@ static json_t *rows_of(struct import_list *list, enum import_kind kind, bool lef
         json_t *object = json_pack("{s:i,s:s}", "row", (int)row->number, "name", row->name);
         if (left_out) {
             wf_put_text(object, "why", row->why);
+            wf_put_optional(object, "note", row->whose.hint ? row->whose.hint : "");
         } else {
             wf_put_text(object, "person", row->id);
             wf_put_optional(object, "note", import_row_note(list, row));

@@ -243,6 +243,7 @@ static struct record_table held_content(const void *item)
 }
 
 static const struct record_member opposed[] = {RECORD(1, TEXT, application_person_named, id)};
+static const struct record_member removed[] = {WF_REMOVED_RECORD};
 
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("opposed", application_state, opposed.count, opposed.files,
@@ -272,6 +273,8 @@ static const struct record_collection collections[] = {
                       early, NULL),
     RECORD_COLLECTION("held", application_state, held_count, held, APPLICATION_HELD_EVENTS, held,
                       held_content),
+    RECORD_COLLECTION("removed", application_state, removed_fees.count, removed_fees.entries,
+                      WF_REMOVED_MAX, removed, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 

@@ -7,6 +7,7 @@
 
 #include "intake_policy.h"
 #include "sanction.h"
+#include "wf_removed.h"
 #include "wf_sealed_text.h"
 #include "wf_step.h"
 
@@ -493,6 +494,7 @@ struct application_state {
     struct application_exception exceptions[APPLICATION_EXCEPTIONS];
     struct application_transcript transcripts[APPLICATION_TRANSCRIPTS];
     struct application_fee fees[APPLICATION_FEES];
+    struct wf_removed removed_fees;
     struct application_rater raters[APPLICATION_RATERS];
     struct application_foretold foretold[APPLICATION_RATERS];
     struct application_reviewer reviewers[APPLICATION_REVIEWERS];

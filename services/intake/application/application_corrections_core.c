@@ -1,6 +1,7 @@
 /* Corrections undo a mistake as if it had never been reported (SPEC 2.12).  Exceptions and extensions record
  * what staff decided beyond the rules (SPEC 2.13). */
 #include "application_rules.h"
+#include "wf_bulk_key.h"
 
 #include "application_judge.h"
 
@@ -36,6 +37,12 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     int32_t place = find_fee(after, work->event->is.correction.id);
     if (place < 0)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
+    const struct application_fee *fee = &after->fees[place];
+    if (!wf_is_bulk_step(work->event->meta.actor,
+                         work->event->meta.message_id)) /* an import's Undo */
+        wf_removed_add(&after->removed_fees, fee->payment,
+                       (struct wf_removed_entry){
+                           .on = fee->paid_on, .until = fee->paid_on, .amount = fee->amount_minor});
     after->fee_count--;
     memmove(&after->fees[place], &after->fees[place + 1],
             (size_t)(after->fee_count - place) * sizeof after->fees[0]);

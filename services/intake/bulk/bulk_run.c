@@ -31,6 +31,7 @@ struct task { /* an item on its way */
     enum { TO_SEND, SENT, PENDING, FINISHED } phase;
     wf_time due, pause, gives_up_at;
     bool has_failed, has_changed; /* the step before */
+    bool has_first_failed;
     Endorse__V1__BulkResult result;
     char reason[WF_ID_MAX + 1], text[TEXT_MOST];
 };
@@ -75,6 +76,8 @@ static void try_later(struct task *task, int phase)
 static bool is_due(const struct task *task)
 {
     Endorse__V1__BulkWhen when = task->item->steps[task->step]->when;
+    if (when == WHEN(AFTER_FIRST))
+        return !task->has_first_failed;
     return when == WHEN(ALWAYS) ||
            (!task->has_failed && (when == WHEN(AFTER_SUCCESS) || task->has_changed));
 }
@@ -96,6 +99,7 @@ static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char
         strcmp(reason, task->item->steps[task->step]->tolerates) == 0)
         kind = RESULT(UNCHANGED);
     task->has_failed = kind == RESULT(REFUSED);
+    task->has_first_failed |= task->has_failed && task->step == 0;
     task->has_changed = !task->has_failed && kind != RESULT(UNCHANGED);
     task->result.changed |= (uint32_t)task->has_changed << task->step;
     task->result.is_refused |= task->has_failed;

@@ -132,8 +132,11 @@ static const struct record_member change_rows[] = {
     RECORD(9, LONG, person_change, membership.cut_at),
     RECORD(10, INT, person_change, membership.cut_until),
 };
+static const struct record_member removed_rows[] = {WF_REMOVED_RECORD};
 
 static const struct record_collection collections[] = {
+    RECORD_COLLECTION("removed", person_state, removed_hours.count, removed_hours.entries,
+                      WF_REMOVED_MAX, removed_rows, NULL),
     RECORD_COLLECTION("change", person_state, change_count, changes, PERSON_CHANGES, change_rows,
                       NULL),
     RECORD_COLLECTION("erasure", person_state, erasure_count, erasures, PERSON_ERASURES,

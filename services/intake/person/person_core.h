@@ -6,6 +6,7 @@
 
 #include "intake_policy.h"
 #include "sanction.h"
+#include "wf_removed.h"
 #include "wf_sealed_text.h"
 #include "wf_step.h"
 
@@ -255,6 +256,7 @@ struct person_state {
     struct person_link closed[PERSON_CLOSED];
     int32_t change_count;
     struct person_change changes[PERSON_CHANGES]; /* oldest first */
+    struct wf_removed removed_hours;
 };
 
 enum { /* the protocol's LinkRole */

@@ -7,7 +7,7 @@
 #include "person_check.h"
 #include "person_directory.h"
 #include "person_opened.h"
-#include "wf_member.h"
+#include "wf_views.h"
 
 #include <glib.h>
 #include <string.h>
@@ -50,6 +50,7 @@ static void put_hours(const struct looking *at, json_t *answer)
             strcmp(one->provider, wf_text_in(at->row, "provider")) == 0)
             wf_put_flag(entry, "isSameProvider", true);
     }
+    wf_view_removed(answer, &at->person.removed_hours, at->row, true);
     wf_put_number(answer, "count", at->person.activity_count);
     wf_put_number(answer, "last", last);
 }
@@ -117,6 +118,7 @@ static int add_application(struct looking *at, const char *id, bool is_hours, js
                           (json_int_t)fee->amount_minor, "refunded",
                           (json_int_t)fee->refunded_minor, "application", id, "kind", fee->kind));
     }
+    wf_view_removed(answer, &at->file.removed_fees, at->row, false);
     add_fees(at, id, json_object_get(answer, "fees"));
     return 0;
 }

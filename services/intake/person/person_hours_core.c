@@ -2,6 +2,7 @@
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
+#include "wf_bulk_key.h"
 #include "wf_id_numbered.h"
 #include "wf_staff.h"
 
@@ -139,6 +140,7 @@ void person_forget_activities(struct person_work *work)
 {
     while (work->after->activity_count > 0)
         cut_activity(work, work->after->activity_count - 1);
+    memset(&work->after->removed_hours, 0, sizeof work->after->removed_hours);
 }
 
 /* No cycle is longer than three years and its grace. */
@@ -247,6 +249,14 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
     if (!may_withdraw(work, &after->activities[place]))
         return person_refuse(wf_is_staff(work->event->meta.actor) ? PERSON_REASON_OTHER_ASSOCIATION
                                                                   : PERSON_REASON_OTHER_PORTAL);
+    const struct person_activity *one = &after->activities[place];
+    if (!wf_is_bulk_step(work->event->meta.actor,
+                         work->event->meta.message_id)) /* an import's Undo */
+        wf_removed_add(&after->removed_hours, one->id,
+                       (struct wf_removed_entry){.on = one->from,
+                                                 .until = one->until,
+                                                 .amount = one->training,
+                                                 .supervision = one->rsc});
     cut_activity(work, place);
     if (after->standing_count > 0)
         person_push(work, PERSON_PASS_WITHDRAWN, 0);

@@ -142,6 +142,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     }
     for (int32_t i = 0; i < said->activity_count; i++)
         person_take_activity(work, &said->activities[i]);
+    wf_removed_take(&after->removed_hours, &said->removed_hours);
     tell_everybody(work);
     return wf_applied();
 }

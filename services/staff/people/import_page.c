@@ -164,11 +164,11 @@ static void show_columns(struct page *page, struct trial *trial)
 
 static json_t *row_model(struct trial *trial, const struct import_row *row)
 {
-    const char *note = import_row_note(&trial->list, row);
+    const char *note = row->is_left_out ? row->whose.hint : import_row_note(&trial->list, row);
     return json_pack("{s:i s:s* s:s s:s s:s* s:s s:b}", "row", (int)row->number, "way_back",
                      row->whose.way_back, "name", row->name[0] ? row->name : row->email, "record",
                      row->is_left_out ? "" : import_row_record(&trial->list, row), "note",
-                     note[0] ? note : NULL, "text",
+                     note && note[0] ? note : NULL, "text",
                      row->is_left_out ? row->why : trial_reading(trial, row), "is_leftover",
                      strcmp(row->why, TEXT_OUT_HERE) != 0);
 }

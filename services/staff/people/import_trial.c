@@ -108,13 +108,15 @@ static int read_file(struct wf_bytes file, struct trial *trial)
     return wf_fail(&trial->error, WF_INVALID, "%s", rows > 1 ? TEXT_TOO_MANY_ROWS : TEXT_NO_ROWS);
 }
 
-/* The same file is the same import, also when its last rows are answered later. */
+/* The same sheet of the same file is the same import, also when its last rows are answered later. */
 static void name_import(struct trial *trial)
 {
-    g_autofree char *digest =
-        g_compute_checksum_for_data(G_CHECKSUM_SHA256, trial->file.data, trial->file.length);
+    const char *sheet = wf_table_sheet(trial->table, wf_table_chosen(trial->table))->name;
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    g_checksum_update(sum, trial->file.data, (gssize)trial->file.length);
+    g_checksum_update(sum, (const guchar *)sheet, -1);
     (void)g_snprintf(trial->import_id, sizeof trial->import_id, "%s-%.8s", trial->work.association,
-                     digest);
+                     g_checksum_get_string(sum));
 }
 
 /* ---- what the import would do ---- */
@@ -274,8 +276,9 @@ static void work_on(struct page_work *thread, void *context)
 {
     struct trial *trial = context;
     struct wf_bulk_port port = staff_work_port(&trial->work, thread);
-    name_import(trial);
     (void)read_file(trial->file, trial);
+    if (trial->table)
+        name_import(trial);
     bool is_judged = trial->list.rows && trial->step != TRIAL_COLUMNS && judge(trial, &port);
     if (is_judged && trial->step == TRIAL_IMPORT && !trial->is_sent_before)
         import_rows(trial);

@@ -1,0 +1,52 @@
+/* wf_removed.h - the payments or hours that were last removed from a record.  A later export often still has them, so
+ * an import asks before it brings one back.  Pure. */
+#ifndef WF_REMOVED_H
+#define WF_REMOVED_H
+
+#include "wf_address.h"
+#include "wf_time.h"
+
+#include <stdbool.h>
+#include <string.h>
+
+enum { WF_REMOVED_MAX = 16 };
+
+struct wf_removed_entry {
+    char id[WF_ID_MAX + 1];
+    wf_date on, until;
+    int64_t amount;      /* hundredths of the currency, or of hours of training */
+    int32_t supervision; /* hundredths of hours */
+};
+struct wf_removed {
+    int32_t count;
+    struct wf_removed_entry entries[WF_REMOVED_MAX]; /* oldest first */
+};
+
+/* The members of an entry, for record.h. */
+#define WF_REMOVED_RECORD                                                                          \
+    RECORD(1, TEXT, wf_removed_entry, id), RECORD(2, INT, wf_removed_entry, on),                   \
+        RECORD(3, INT, wf_removed_entry, until), RECORD(4, LONG, wf_removed_entry, amount),        \
+        RECORD(5, INT, wf_removed_entry, supervision)
+
+/* When the list is full, the oldest entry goes. */
+static inline void wf_removed_add(struct wf_removed *list, const char id[static WF_ID_MAX + 1],
+                                  struct wf_removed_entry entry)
+{
+    if (list->count == WF_REMOVED_MAX)
+        memmove(list->entries, list->entries + 1, (size_t)--list->count * sizeof entry);
+    /* States are compared whole, so the padding stays zero. */
+    struct wf_removed_entry *last = memset(&list->entries[list->count++], 0, sizeof *last);
+    memcpy(last->id, id, strlen(id));
+    last->on = entry.on;
+    last->until = entry.until;
+    last->amount = entry.amount;
+    last->supervision = entry.supervision;
+}
+
+static inline void wf_removed_take(struct wf_removed *list, const struct wf_removed *joined)
+{
+    for (int32_t i = 0; i < joined->count; i++)
+        wf_removed_add(list, joined->entries[i].id, joined->entries[i]);
+}
+
+#endif
