@@ -421,6 +421,8 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
     event->kind = fact->kind;
     event->gives_back = from->gives_back;
     event->hands_all = from->hands_all;
+    if (from->awaits_renewal)
+        PAYLOAD_TEXT(reader, event->mover, from, portal);
     event->activity.provider_categories = from->provider_categories;
     ProtobufCMessage *inner =
         wf_unpack(wf_message_row(fact->message)->descriptor, data, &service->arena);
@@ -446,6 +448,8 @@ static void read_granted(struct wf_payload_reader *reader,
     READ_DAY(reader, event->until, from, renewed_until_on);
     READ_DAY(reader, event->extended_until, from, extended_until_on);
     PAYLOAD_TEXT(reader, event->target, from, transferred_from);
+    PAYLOAD_TEXT(reader, event->mover, from, transferred_by);
+    event->is_audited = from->is_audited;
     event->is_return = from->is_return;
     event->is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&

@@ -132,6 +132,12 @@ static bool take_extension(struct standing_work *work)
     return true;
 }
 
+/* True if the audit that a transfer left behind opens here.  It does not if one is open already. */
+static bool take_audit(struct standing_work *work)
+{
+    return work->event->is_audited && standing_audit_order(work).step == WF_APPLIED;
+}
+
 static struct wf_verdict standing_grant(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -142,11 +148,12 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
+        bool audits = take_audit(work);
         if (strcmp(one->application, event->reference) == 0)
-            return event->asked != 0 ? wf_applied() : wf_ignored();
+            return event->asked != 0 || audits ? wf_applied() : wf_ignored();
         if (event->until != 0) { /* a duplicate from the person's other record */
             struct wf_verdict verdict = standing_keep_older(work, one);
-            return take_extension(work) ? wf_applied() : verdict;
+            return take_extension(work) || audits ? wf_applied() : verdict;
         }
         application_note(one, event);
         standing_report(work, one);
@@ -172,6 +179,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (event->is_transfer && event->until != 0 && one->term.due == after->cycle.due)
         standing_give_time(work, work->today);
     (void)take_extension(work);
+    (void)take_audit(work);
     standing_cycle_try(work);
     return wf_applied();
 }

@@ -347,6 +347,9 @@ struct standing_event {
     bool is_bounced;        /* MAIL */
     bool spares_changed;    /* IMPORT_WITHDRAWN, and an IMPORTED that allows for it */
     bool gives_back;        /* false in facts of earlier releases, whose undo gave less back */
+    bool is_audited;        /* GRANTED: the transfer left an open or failed audit behind */
+    char mover[WF_ID_MAX +
+               1]; /* TRANSFERRED, GRANTED: who asked for the transfer; "" in earlier releases */
     enum standing_status imported_as;                    /* IMPORTED */
     enum standing_change change;                         /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: to; GRANTED: from */

@@ -47,6 +47,15 @@ static void report(const struct standing *standing, const struct standing_event 
         corrects.corrected_on = right;
         message.corrects = &corrects;
     }
+    /* Both standings say so, since either report may reach the person's record first. */
+    Endorse__V1__TransferMade transfer = ENDORSE__V1__TRANSFER_MADE__INIT;
+    if (event->mover[0] != '\0' && event->target[0] != '\0') {
+        bool leaves = event->kind == STANDING_ON_TRANSFERRED;
+        transfer.from_association = (char *)(leaves ? standing->association : event->target);
+        transfer.to_association = (char *)(leaves ? event->target : standing->association);
+        transfer.sender = (char *)event->mover;
+        message.transfer = &transfer;
+    }
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
 }
 
@@ -192,6 +201,10 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.renewed_until_on = until;
         if (!is_joined && one->moved.on != 0)
             message.transferred_from = (char *)after->association;
+        if (!is_joined && event->mover[0] != '\0') {
+            message.transferred_by = (char *)event->mover;
+            message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;
+        }
         char extended[WF_DATE_TEXT] = "";
         if (is_joined && before->cycle.due == due && before->cycle.extended_until != 0)
             wf_date_format(before->cycle.extended_until, extended);

@@ -2,6 +2,8 @@
  * one.  SPEC 2.10, 2.13 to 2.15. */
 #include "standing_rules.h"
 
+#include "wf_staff.h"
+
 #include <string.h>
 
 /* The event's date, or today if it has none or a later one. */
@@ -249,6 +251,9 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     if (work->today > standing_in_time_until(work, after->cycle.due) ||
         (work->event->gives_back && work->today > after->cycle.due))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
+    /* Portals have always been able to transfer during an audit, so theirs takes it along. */
+    if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(work->event->mover))
+        return standing_refuse(STANDING_BECAUSE_AUDIT_UNSETTLED);
     wf_date since = since_of(work);
     unsigned moves = 0;
     for (int32_t i = 0; i < after->designation_count; i++) {

@@ -359,8 +359,16 @@ def endings_and_corrections(office):
     wait_until("both names", lambda: ada in registry().text and ben in registry().text)
     assert "has died" not in office.get("/today").text
 
-    sees(office.get(f"/people/{ben_id}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY), "ask the coordinator there")
+    def transfer():
+        return office.get(f"/people/{ben_id}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY)
+
     sam = office.workspace.add("coordinator", "VAIMH")
+    audited = sees(office.get(f"/people/{ben_id}").follow("Start an audit").submit("Start", reason=WHY), "An audit is open")
+    refused = transfer()
+    assert refused.status == 422 and "An audit is open or has failed" in refused.text, refused.text
+    assert sam.get(f"/staff/VAIMH/people/{ben_id}").status == 404, "a refused transfer shows nothing to the other association"
+    sees(audited.follow("Undo the audit").submit("Undo", reason=WHY))
+    sees(transfer(), "ask the coordinator there", "Moved to another association since")
     arrived = wait_until("the transfer", lambda: (there := sam.get(f"/staff/VAIMH/people/{ben_id}")) and "Undo the transfer" in there.text and there)
     assert "recently transferred" not in sees(arrived.follow("Undo the transfer").submit("Undo", reason=WHY)).text
     wait_until("the way back", lambda: "Active since May 20, 2019" in office.get(f"/people/{ben_id}").text)

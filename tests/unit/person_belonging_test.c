@@ -361,7 +361,7 @@ START_TEST(an_erasure_at_the_first_association_proves_nothing_for_the_second)
 }
 END_TEST
 
-START_TEST(a_transfer_brings_the_person_along)
+START_TEST(a_transfer_of_an_earlier_release_replays_with_its_tie)
 {
     enter_alice(BY_STAFF);
     begin(PERSON_EVENT_TRANSFERRED, STAFF_ONE);
@@ -369,6 +369,47 @@ START_TEST(a_transfer_brings_the_person_along)
     strcpy(event->is.fact.target, "Two");
     ck_assert_str_eq(step(), "none");
     ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
+}
+END_TEST
+
+START_TEST(what_renewal_may_refuse_gives_the_person_to_no_one)
+{
+    static const struct {
+        const char *actor, *association, *target;
+    } acts[] = {{STAFF_ONE, "One", "Two"}, {OPERATOR, "One", "Two"}, {BOTH, "One", "Two"},
+                {OPERATOR, "Two", "One"},  {BOTH, "Two", "One"},     {OPERATOR, "Two", ""},
+                {BOTH, "Two", ""}};
+    for (size_t i = 0; i < sizeof acts / sizeof acts[0]; i++) {
+        if (_i == RATER && strcmp(acts[i].actor, BOTH) == 0)
+            continue; /* it cannot open a case for another portal's rater */
+        enter_alice(_i);
+        begin(acts[i].target[0] ? PERSON_EVENT_TRANSFERRED : PERSON_EVENT_STANDING_FACT,
+              acts[i].actor);
+        event->sender.awaits_renewal = true;
+        strcpy(event->is.fact.association, acts[i].association);
+        strcpy(event->is.fact.target, acts[i].target);
+        ck_assert_str_eq(step(), "none");
+        ck_assert_msg(!person_belongs_to(state, "Two") &&
+                          person_association_finding(state, "Two") == PERSON_OPEN,
+                      "act %zu", i);
+    }
+}
+END_TEST
+
+/* The report of either standing may come first. */
+START_TEST(an_accepted_transfer_brings_the_person_along)
+{
+    enter_alice(KEPT);
+    begin(PERSON_EVENT_STANDING_CHANGED, "");
+    event->is.standing = (struct person_standing){.category = 1, .age_line = 1, .since = 20000};
+    event->is.standing.status = STANDING_ACTIVE;
+    strcpy(event->is.standing.association, _i ? "Two" : "One");
+    strcpy(event->transfer.from, "One");
+    strcpy(event->transfer.to, "Two");
+    strcpy(event->transfer.sender, BOTH);
+    ck_assert_str_eq(step(), "none");
+    ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
+    ck_assert(person_has_portal(state, BOTH, "Two"));
 }
 END_TEST
 
@@ -414,7 +455,9 @@ int main(void)
     tcase_add_loop_test(tests, a_case_that_came_without_proof_is_a_doubt, 0, WAYS);
     tcase_add_loop_test(tests, an_erasure_at_the_first_association_proves_nothing_for_the_second, 0,
                         2);
-    tcase_add_test(tests, a_transfer_brings_the_person_along);
+    tcase_add_test(tests, a_transfer_of_an_earlier_release_replays_with_its_tie);
+    tcase_add_loop_test(tests, what_renewal_may_refuse_gives_the_person_to_no_one, KEPT, WAYS);
+    tcase_add_loop_test(tests, an_accepted_transfer_brings_the_person_along, 0, 2);
     tcase_add_test(tests, a_portal_of_two_associations_enters_a_rater_for_one);
     tcase_add_test(tests, many_mistaken_portals_do_not_overflow_the_record);
     suite_add_tcase(suite, tests);

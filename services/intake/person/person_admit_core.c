@@ -176,12 +176,22 @@ enum person_reason_id person_admit(const struct person_state *state,
     return may ? PERSON_REASON_NONE : foreign;
 }
 
+bool person_needs_case(const struct person_event *event)
+{
+    return event->sender.awaits_renewal && (event->kind == PERSON_EVENT_TRANSFERRED ||
+                                            (event->kind == PERSON_EVENT_STANDING_FACT &&
+                                             !event->is.fact.imports && !event->is.fact.sanctions));
+}
+
 void person_note_admitted(struct person_work *work, const struct person_state *before)
 {
     const struct person_event *event = work->event;
     const char *actor = person_actor_of(event), *association = association_of(event);
     if (!event->sender.is_checked || before->state != PERSON_KNOWN ||
         needs[event->kind] != NEEDS_CASE || !association[0] || strcmp(before->keeper, actor) == 0)
+        return;
+    if (person_needs_case(event) && (!person_belongs_to(before, association) ||
+                                     (!wf_is_staff(actor) && !person_is_portal(actor))))
         return;
     /* An operator's import has compared the name and the address. */
     if (!wf_is_staff(actor) && !person_is_portal(actor))
@@ -192,7 +202,7 @@ void person_note_admitted(struct person_work *work, const struct person_state *b
     if (person_is_portal(actor) && strcmp(work->after->keeper, actor) != 0 &&
         !person_associations_have(&event->sender.keeper_serves, association))
         person_remember_portal(work->after, association, actor);
-    if (event->kind == PERSON_EVENT_TRANSFERRED &&
+    if (event->kind == PERSON_EVENT_TRANSFERRED && !event->sender.awaits_renewal &&
         person_tie_to(before, association, &event->sender.keeper_serves) == PERSON_OWN)
         person_vouch(work, event->is.fact.target);
 }

@@ -323,6 +323,14 @@ static int check_report(struct checking *checking, struct wf_error *error)
         return 0;
     if (read_record(checking->intake, &person_machine, checking->meta->self.id, person, error))
         return -1;
+    /* A transfer is proof only if the person was the first association's own, which may be through the keeper. */
+    if (checking->meta->message == WF_MESSAGE_STANDING_CHANGED &&
+        ((const Endorse__V1__StandingChanged *)checking->message)->transfer) {
+        if (look_up(checking, "", error))
+            return -1;
+        checking->found.keeper_serves = checking->keeper_serves;
+        checking->found.n_keeper_serves = list_of(serves, checking->keeper_serves);
+    }
     if (!person->keeper[0] || person_has_portal(person, person->keeper, association))
         return 0;
     /* On a day of many lapses, reading the cards for each would be most of the work. */
@@ -353,6 +361,7 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     }
     checking->found.orders_memberships =
         message == WF_MESSAGE_MEMBERSHIP_VERIFIED || message == WF_MESSAGE_MEMBERSHIP_EXPIRED;
+    checking->found.awaits_renewal = true;
     if (message == WF_MESSAGE_ACTIVITY_ADDED && check_provider(checking, actor, event, error))
         return -1;
     /* Whether a sender may say who the person is cannot be judged by a damaged record, so the sender must keep the event. */

@@ -360,6 +360,11 @@ static void decode_standing(struct wf_payload_reader *reader, const ProtobufCMes
     if (from->held_from_on[0])
         PAYLOAD_DATE(reader, event->held_from, from, held_from_on);
     event->is.standing.ended_by = (int32_t)from->ended_by;
+    if (from->transfer) {
+        PAYLOAD_TEXT(reader, event->transfer.from, from->transfer, from_association);
+        PAYLOAD_TEXT(reader, event->transfer.to, from->transfer, to_association);
+        PAYLOAD_TEXT(reader, event->transfer.sender, from->transfer, sender);
+    }
     if (!from->corrects)
         return;
     event->mistake.category = (int32_t)from->corrects->category;
@@ -860,6 +865,7 @@ static int decode_as(enum wf_message message, const ProtobufCMessage *payload,
     if (event->kind == PERSON_EVENT_STANDING_FACT) {
         event->is.fact.imports = event->meta.message == WF_MESSAGE_STANDING_IMPORTED;
         event->is.fact.releases = event->meta.message == WF_MESSAGE_IMPORT_RELEASED;
+        event->is.fact.sanctions = event->meta.message == WF_MESSAGE_SANCTION_REPORTED;
     }
     return reader.bad ? -1 : 0;
 }
@@ -899,6 +905,7 @@ static void decode_sender(const ProtobufCMessage *payload, enum wf_message messa
     sender->passes_keeper = found->passes_keeper;
     sender->is_alike = found->is_alike;
     sender->orders_memberships = found->orders_memberships;
+    sender->awaits_renewal = found->awaits_renewal;
     sender->names_different = found->is_different;
     for (size_t i = 0; i < found->n_serves; i++)
         person_associations_add(&sender->serves, found->serves[i]);

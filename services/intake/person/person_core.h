@@ -282,6 +282,7 @@ struct person_sender {
     bool passes_keeper;   /* the event is about an association that the keeper does not serve */
     bool names_different; /* it means someone else by the ID of the hours' provider */
     bool orders_memberships; /* false in journal lines of earlier releases */
+    bool awaits_renewal;     /* the same */
     struct person_associations serves, keeper_serves;
 };
 
@@ -292,6 +293,9 @@ struct person_event {
     wf_date held_from;             /* STANDING_CHANGED of what was imported as ended; else 0 */
     struct person_mistake mistake; /* STANDING_CHANGED */
     bool keeps_clashes;            /* SAID: false in journal lines of earlier releases */
+    struct {                       /* STANDING_CHANGED by a transfer; else "" */
+        char from[32], to[32], sender[WF_ID_MAX + 1];
+    } transfer;
     uint32_t raw_size;
     uint8_t raw[PERSON_PROFILE + 256]; /* an external event, packed for forwarding */
     union {
@@ -330,7 +334,7 @@ struct person_event {
             char target[32];        /* TRANSFERRED */
             wf_date until, bought;  /* membership */
             bool imports, releases; /* an endorsement is imported, or an import released */
-            bool undoes_import;
+            bool undoes_import, sanctions;
             char import[WF_ID_MAX + 1]; /* IMPORT_UNDONE, and which part */
             int32_t part;
             uint32_t size;

@@ -345,6 +345,7 @@ static void send(struct person_planning *person, const char *association, enum w
     message.provider_categories = provider_categories;
     message.gives_back = true;
     message.hands_all = as == WF_MESSAGE_PERSON_JOINED;
+    message.awaits_renewal = as == WF_MESSAGE_TRANSFERRED && person->event->sender.awaits_renewal;
     message.event_id = (char *)(is_its_event ? person->event->meta.message_id : "");
     message.portal = (char *)(is_its_event ? person->event->meta.actor : "");
     standing_id(person, association, standing);

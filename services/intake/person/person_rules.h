@@ -78,6 +78,8 @@ enum person_reason_id person_admit(const struct person_state *state,
 bool person_may_keep(const struct person_state *state, const struct person_event *event);
 /* Remembers the grounds on which an applied event brought in an association. */
 void person_note_admitted(struct person_work *work, const struct person_state *before);
+/* True if renewal refuses the fact unless the person has a case there, so that it must not open one. */
+bool person_needs_case(const struct person_event *event);
 
 /* ---- person_claims_core.c ---- */
 /* A portal that has shown that it means this person opens a case at the association. */

@@ -31,7 +31,8 @@ struct wf_verdict person_rule_standing_fact(struct person_work *work)
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
-    if (!person_is_portal(work->event->meta.actor) && !wf_is_staff(work->event->meta.actor))
+    if (!person_is_portal(work->event->meta.actor) && !wf_is_staff(work->event->meta.actor) &&
+        !person_needs_case(work->event))
         person_remember_portal(work->after, work->event->is.fact.association,
                                work->event->meta.actor);
     person_meet(work);
@@ -39,7 +40,7 @@ struct wf_verdict person_rule_standing_fact(struct person_work *work)
     return wf_applied();
 }
 
-/* The portal serves both associations, and from now on gets outcomes from the new one too. */
+/* The new association gets the person only once renewal has accepted.  Earlier releases did not wait for that. */
 struct wf_verdict person_rule_transferred(struct person_work *work)
 {
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
@@ -53,7 +54,8 @@ struct wf_verdict person_rule_transferred(struct person_work *work)
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
     person_meet(work);
-    person_remember_portal(work->after, work->event->is.fact.target, work->event->meta.actor);
+    if (!work->event->sender.awaits_renewal)
+        person_remember_portal(work->after, work->event->is.fact.target, work->event->meta.actor);
     person_push(work, PERSON_PASS_ON, 0);
     return wf_applied();
 }
@@ -307,6 +309,19 @@ keep_standing(struct person_state *after, const struct person_standing *standing
     return PERSON_REASON_NONE;
 }
 
+/* A portal that sent the transfer serves both associations, and from now on gets outcomes from the new one too. */
+static void follow_transfer(struct person_work *work)
+{
+    const struct person_event *event = work->event;
+    struct person_state *after = work->after;
+    if (!event->transfer.to[0] || after->state != PERSON_KNOWN ||
+        person_is_erased_at(after, event->transfer.to))
+        return;
+    person_remember_portal(after, event->transfer.to, event->transfer.sender);
+    if (person_tie_to(after, event->transfer.from, &event->sender.keeper_serves) == PERSON_OWN)
+        person_vouch(work, event->transfer.to);
+}
+
 struct wf_verdict person_rule_standing_changed(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -318,6 +333,7 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
         return person_refuse(reason);
     if (after->state == PERSON_NONE)
         after->state = PERSON_KNOWN;
+    follow_transfer(work);
     if (work->event->mistake.category != 0)
         correct_spans(work, standing);
     if (!person_is_erased_at(after, standing->association))

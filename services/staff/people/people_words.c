@@ -86,6 +86,8 @@ const char *people_status(const json_t *endorsement)
     size_t status = (size_t)people_int(endorsement, "status");
     if (people_ending(endorsement))
         return people_ending(endorsement);
+    if (wf_flag_in(endorsement, "hasMoved"))
+        return TEXT_TRANSFERRED_AWAY;
     if (wf_flag_in(endorsement, "isLifted"))
         return TEXT_INACTIVE;
     return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";

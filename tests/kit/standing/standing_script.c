@@ -1,6 +1,6 @@
 /* Words of an event (CAT is FA FS FRS ERS MHS MHM_C MHM_P MHM_RF, LINE is IMH ECMH; both may be left out: FS IMH):
  *   tick
- *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back] [asked] [transferred]    endorsed today, applied 40 days before
+ *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back] [asked] [transferred] [audited]    endorsed today, applied 40 days before
  *   submit CAT LINE [gives] [on DATE]
  *   fee renewal|late|reinstatement|registration AMOUNT [ID] [in CURRENCY]
  *   ethics [on DATE]      attest [on DATE]
@@ -10,7 +10,7 @@
  *   sanction [on DATE]    lift [on DATE]     retire [on DATE]     return [on DATE]
  *   leave UNTIL [on DATE]
  *   audit yes|no [on DATE]
- *   transfer ASSOCIATION [on DATE]
+ *   transfer ASSOCIATION [on DATE] [by SENDER]
  *   erase
  * and what takes back or decides:
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
@@ -391,6 +391,10 @@ static struct standing_event read_event(const char *text, const char *today)
             event.age_line = line;
         else if (strcmp(word, "earlier") == 0)
             event.gives_back = false;
+        else if (event.kind == STANDING_ON_TRANSFERRED && strcmp(word, "by") == 0)
+            strcpy(event.mover, follow(&reading));
+        else if (event.kind == STANDING_ON_GRANTED && strcmp(word, "audited") == 0)
+            event.is_audited = true;
         else if (!read_date(&reading, word) &&
                  !((event.kind == STANDING_ON_FEE || event.kind == STANDING_ON_FEE_REFUNDED) &&
                    read_fee(&reading, word)) &&
