@@ -89,13 +89,14 @@ bool staff_is_own_case(const struct page_answer *answer);
  * form's problems say who did what. */
 struct staff_record_entry {
     const char *what;     /* "Gave more time"; no names, since operations reads it */
-    const char *about;    /* "application/N", "person/N", or NULL */
+    const char *about;    /* "application/N", "person/N", "import/N", or NULL */
     const char *reason;   /* or NULL */
     const json_t *people; /* or NULL: rows with the "id" of each person whom the reason may name */
     const char
         *undoes; /* the `what` of the latest entry about the same, which is then marked; or NULL */
     const char *association; /* under /staff/ops: whose Record also gets it; or NULL */
 };
+#define STAFF_IMPORT "import/"
 void staff_record(struct page *page, const struct staff_record_entry *logged);
 /* After the acts: the Record of this association gets the entry too. */
 void staff_record_also(struct page *page, const char *association);

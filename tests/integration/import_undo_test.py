@@ -123,6 +123,28 @@ def check_sheets(office):
     assert len({re.search(r"import/([^/]+)/undo", page.html)[1] for page in pages}) == 2, "each sheet has its own Undo"
 
 
+def check_overlapping_files(office):
+    head, rows = ["Name", "Amount", "Paid on", "Transaction ID"], [[name, "9", f"{office.year}-10-03", f"T{n}"] for n, name in enumerate(NAMES[:3])]
+    first, second = (bring(office, False, "payments", [head, *some]) for some in (rows[:2], rows[1:]))
+    assert "A later file" in office.get(f"/import/{first}/undo").text and "A later file" not in office.get(f"/import/{second}/undo").text
+    undo(office, first)
+    marked = re.findall(rf"Undone .*? ({ASSOCIATION}-\w+)", office.get("/record").text)
+    assert first in marked and second not in marked, marked
+    office.system.wait_quiet()
+    sees(office.trial(head, *rows[1:], kind="payments"), "1 ready")
+
+
+def check_list_behind_the_record(office):
+    """Its endorsement has more time by now, and its phone number is still news."""
+    name = NAMES[2]
+    office.get("/renewals").submit("Give more time", person=[office.person(name).path.rpartition("/")[2]]).submit(
+        "Give", until=f"{office.year + 1}-02-15", reason="Illness.")
+    rows = [[*HEADINGS, "Phone"], [*office.row(name, "IMHS"), "555-0177"]]
+    sees(office.trial(*rows).submit("Import"), "1 row imported")
+    sees(office.person(name), "555-0177")
+    sees(office.trial(*rows), "already on record")
+
+
 def check_letters(office):
     name = NAMES[6]
     number = bring(office, False, "endorsed", [HEADINGS, office.row(name)])
@@ -166,6 +188,8 @@ def main():
         check_removed_entries(office)
         check_corrected_category(office)
         check_sheets(office)
+        check_overlapping_files(office)
+        check_list_behind_the_record(office)
         check_letters(office)
         check_crashes(office)
 

@@ -179,6 +179,8 @@ def check_lists_of_facts(office):
              "hours": [["Name", "Title", "Kind", "Hours", "Date"], *([CASEY, title, "Training", "2", day] for title in "AB")]}
     for kind, rows in lists.items():
         trial = sees(office.trial(*rows, kind=kind), f"For the record of {rows[1][0]} ({email_of(rows[1][0])})")
+        if kind == "payments":
+            trial = answer(sees(trial, f"was removed from the record of {AVERY}"), "Try again", {3: "take"})
         sees(trial.submit("Import 2 rows"), "2 rows imported")
         sees(office.trial(*rows, kind=kind), "nothing to import", "already on record")
     office.system.wait_quiet()

@@ -80,6 +80,10 @@ enum import_part {
 };
 /* False for every part of a row that is left out or in question. */
 bool import_has_part(const struct import_row *row, enum import_part part);
+static inline bool import_sends_part(const struct import_row *row, enum import_part part)
+{
+    return import_has_part(row, part) && !(part == IMPORT_PART_FACT && row->is_outdated);
+}
 /* Whether a row is worth sending even if its endorsement is on record. */
 bool import_brings_more(const struct import_row *row);
 

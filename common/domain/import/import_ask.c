@@ -248,8 +248,12 @@ static void judge_endorsement(const struct import_source *source, struct import_
             note_replaced(list, row, one);
         else if (!has_status(row, one))
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
+        else if (is_same && until > row->until)
+            row->is_held = row->is_outdated = true;
         else
-            import_leave_out(row, is_same && until > row->until ? TEXT_OUT_HERE : TEXT_OUT_KNOWN);
+            import_leave_out(row, TEXT_OUT_KNOWN);
+        if (row->is_held)
+            return;
         if (strcmp(row->why, TEXT_OUT_KNOWN) == 0)
             row->whose.hint = import_say(
                 list, TEXT_HAS_DAYS,
@@ -385,6 +389,8 @@ void import_add_notes(struct import_list *list)
                                             [IMPORT_EMERITUS] = TEXT_COMES_EMERITUS};
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
+        if (row->is_outdated && !import_brings_more(row))
+            import_leave_out(row, TEXT_OUT_HERE);
         import_add_note(list, row, row->is_held ? TEXT_ENDORSEMENT_HERE : standings[row->standing]);
     }
 }

@@ -116,7 +116,7 @@ static void add_row(struct wf_bulk *bulk, const struct import_row *row,
     bool is_first = true;
     claim.association = (char *)terms->association;
     for (enum import_part part = 0; part < IMPORT_PARTS; part++) {
-        if (!import_has_part(row, part))
+        if (!import_sends_part(row, part))
             continue;
         import_act_fill(&act, row, part, terms);
         if (begins_item(row, part, is_first))
@@ -150,7 +150,7 @@ static size_t take_result(struct import_list *list, struct import_row *row,
     const json_t *item = NULL, *refused = NULL;
     bool has_changed = false, takes_address = false;
     for (unsigned part = 0, step = 0; part < IMPORT_PARTS; part++) {
-        if (!import_has_part(row, part))
+        if (!import_sends_part(row, part))
             continue;
         if (begins_item(row, part, item == NULL)) {
             step = !item && needs_claim(row, terms);

@@ -164,6 +164,7 @@ struct import_row { /* texts live as long as the list and its table */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_endorsed; /* the person holds some endorsement here */
     bool is_held;     /* this endorsement is on record as the row has it */
+    bool is_outdated; /* or with a later date, so only the rest of the row is sent */
     bool is_left_out; /* with the reason in `why` */
     const char *why;
     const char *note; /* about a row that comes in, or NULL */

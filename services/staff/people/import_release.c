@@ -102,6 +102,7 @@ static void record(struct page *page, void *context)
         (void)staff_name(page, wf_text_in(json_array_get(taking->plan.items, i), "id"));
     staff_record(page, &(struct staff_record_entry){
                            .what = title_of(taking),
+                           .about = page_format(page, STAFF_IMPORT "%s", taking->import),
                            .reason = taking->is_undo ? staff_reason(page) : NULL,
                            .people = taking->plan.items,
                            .undoes = taking->is_undo ? import_kind_title(people_list_kind(
@@ -202,6 +203,22 @@ static json_t *letters_of(struct page *page, const struct taking *taking)
     return all;
 }
 
+static bool has_later_import(struct page *page, const struct taking *taking)
+{
+    const char *id = NULL;
+    const json_t *other = NULL;
+    json_t *all = histories_of(page);
+    bool has = false;
+    json_object_foreach(all, id, other)
+    {
+        has |=
+            json_array_size(json_object_get(other, "runs")) > 0 &&
+            json_equal(json_object_get(other, "kind"), json_object_get(taking->history, "kind")) &&
+            wf_number_in(other, "at") > wf_number_in(taking->history, "at");
+    }
+    return has;
+}
+
 static void show_check(struct page *page, const struct taking *taking)
 {
     enum import_kind kind = people_list_kind(wf_text_in(taking->history, "kind"));
@@ -219,6 +236,7 @@ static void show_check(struct page *page, const struct taking *taking)
             page_problem(page, NULL, wf_text_in(taking->barred, id));
     }
     wf_put(model, "out", out);
+    wf_put_flag(model, "has_later", has_later_import(page, taking));
     page_show(page, "people_import_act.html",
               taking->is_undo ? TEXT_UNDO_TITLE : TEXT_RELEASE_TITLE, model);
 }

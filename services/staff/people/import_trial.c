@@ -173,7 +173,7 @@ static const struct page_answer *try_row(struct page *page, const struct trial *
     const struct page_answer *first = NULL;
     struct import_act act;
     for (enum import_part part = 0; part < IMPORT_PARTS; part++) {
-        if (!import_has_part(row, part))
+        if (!import_sends_part(row, part))
             continue;
         import_act_fill(&act, row, part, &trial->terms);
         const struct page_answer *answer = page_act(
@@ -218,7 +218,7 @@ static GPtrArray *rows_to_try(struct trial *trial)
         if (!is_fresh)
             g_ptr_array_add(rows, row);
         for (enum import_part part = 0; is_fresh && part < IMPORT_PARTS; part++) {
-            if (!import_has_part(row, part))
+            if (!import_sends_part(row, part))
                 continue;
             import_act_fill(&act, row, part, &trial->terms);
             if (wf_validate_subject(&act.payload.base, act.kind, path, &error))
@@ -255,7 +255,9 @@ static bool judge(struct trial *trial, const struct wf_bulk_port *port)
 static void record(struct page *page, void *context)
 {
     const struct trial *trial = context;
-    staff_record(page, &(struct staff_record_entry){.what = import_kind_title(trial->terms.kind)});
+    staff_record(page, &(struct staff_record_entry){
+                           .what = import_kind_title(trial->terms.kind),
+                           .about = page_format(page, STAFF_IMPORT "%s", trial->import_id)});
 }
 
 static void import_rows(struct trial *trial)
