@@ -74,7 +74,7 @@ def main():
             case.event("exam.part.resulted", {"examId": "EX-1", "part": 1, "correct": 55, "items": 60}),
             case.event("exam.essay.submitted", {"examId": "EX-1", "form": "mentor-policy-1", "language": "en",
                                                 "answers": identity.ESSAYS})])
-        handle = identity.check_redaction(system)
+        handle = identity.check_redaction(system, case)
         first, second = wait_until("two readers", lambda: len(asked(system, (1, 2, 4))) == 2 and asked(system, (1, 2, 4)))
         third, = {1, 2, 4} - {first, second}
         codes = []

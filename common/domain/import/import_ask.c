@@ -276,19 +276,18 @@ static char *kind_key(const struct import_row *row, int64_t category, int64_t ag
     return g_strdup_printf("%s %d %d", row->id, (int)category, (int)age_line);
 }
 
-static void ask_correction(const struct import_source *source, const struct import_answers *answers,
-                           struct import_list *list, struct import_row *row, const json_t *one)
+void import_ask_corrections(struct import_list *list)
 {
-    g_autofree char *option =
-        g_strdup_printf("--on-record %u=skip (or %u=take)", row->number, row->number);
-    import_list_ask(
-        list, row, "on-record", option,
-        import_say(
-            list, TEXT_MAY_BE_CORRECTION, {"person", import_row_person(list, row)},
-            {"endorsement", import_title(source, answers, one)},
-            {"date", wf_day(import_locale(source), (wf_date)wf_number_in(one, "endorsedOn"))}));
-    import_offer(list, row, "skip", TEXT_IS_CORRECTION);
-    import_offer(list, row, "take", TEXT_IS_SECOND);
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        if (!row->whose.doubt || !import_has_part(row, IMPORT_PART_FACT))
+            continue;
+        g_autofree char *option =
+            g_strdup_printf("--on-record %u=skip (or %u=take)", row->number, row->number);
+        import_list_ask(list, row, "on-record", option, row->whose.doubt);
+        import_offer(list, row, "skip", TEXT_IS_CORRECTION);
+        import_offer(list, row, "take", TEXT_IS_SECOND);
+    }
 }
 
 /* A new category may be meant in place of one that the list no longer has: of the same day, or from a list that is not
@@ -312,7 +311,10 @@ static void judge_addition(const struct import_source *source, const struct impo
     if (g_strcmp0(answer, "skip") == 0)
         import_leave_out(row, TEXT_OUT_CORRECTION);
     else if (g_strcmp0(answer, "take") != 0)
-        ask_correction(source, answers, list, row, dropped);
+        row->whose.doubt = import_say(
+            list, TEXT_MAY_BE_CORRECTION, {"person", import_row_person(list, row)},
+            {"endorsement", import_title(source, answers, dropped)},
+            {"date", wf_day(import_locale(source), (wf_date)wf_number_in(dropped, "endorsedOn"))});
     else if (json_array_size(held) > 0)
         import_add_note(list, row, TEXT_COMES_BESIDE);
 }

@@ -44,6 +44,8 @@ import_judge_f import_judge_standings;
 import_judge_f import_judge_entries;
 /* Leaves out the payments that renewal would refuse. */
 import_judge_f import_judge_fees;
+/* Asks about the doubts of import_judge_standings().  It comes last, so that no row is asked about and then refused. */
+void import_ask_corrections(struct import_list *list);
 
 /* Adds to the note of each row what its reading does not show. */
 void import_add_notes(struct import_list *list);

@@ -329,6 +329,7 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
         !import_judge_fees(&source, &job->answers, &job->list))
         return -1;
     import_judge_overlaps(&job->list);
+    import_ask_corrections(&job->list);
     import_add_notes(&job->list);
     /* One unclear row stops the whole import, unless --without-unclear is given. */
     struct counts counts = count(&job->list);

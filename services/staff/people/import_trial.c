@@ -247,6 +247,7 @@ static bool judge(struct trial *trial, const struct wf_bulk_port *port)
     if (!judge_in_page(trial, rows_to_try(trial), judge_dry_runs))
         return false;
     import_judge_overlaps(list);
+    import_ask_corrections(list);
     return import_judge_fees(&source, answers, list);
 }
 
