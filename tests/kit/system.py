@@ -19,6 +19,7 @@ from doors import Doors  # noqa: E402
 
 PATIENCE = 300  # seconds for a command that only a fault would keep from ending
 REGISTRY_SLICE = "{renewal:0}:x:h:registry-ended"
+CLAIMS = []  # of ports, held until the test ends
 
 
 def skip(reason):
@@ -28,20 +29,18 @@ def skip(reason):
 
 
 def free_ports():
-    """A port N with N+1 to N+3 free too."""
+    """A port N with N+1 to N+3 free too, which no other test gets until this one ends.  A port that looks free may be that
+    of an installation that is starting or restarting, so each test also holds a name that the kernel gives to one only."""
     for _ in range(200):
-        port = random.randrange(15000, 32000)  # below those that the system gives to whoever connects
-        sockets = []
-        try:
+        port = random.randrange(15000, 32000, 4)  # below those that the system gives to whoever connects
+        with contextlib.suppress(OSError), contextlib.ExitStack() as unless_free:
+            claim = unless_free.enter_context(socket.socket(socket.AF_UNIX))
+            claim.bind(f"\0endorse-test-ports-{port}")
             for offset in range(4):
-                sockets.append(socket.socket())
-                sockets[-1].bind(("127.0.0.1", port + offset))
+                with socket.socket() as probe:
+                    probe.bind(("127.0.0.1", port + offset))
+            CLAIMS.append(unless_free.pop_all())
             return port
-        except OSError:
-            continue
-        finally:
-            for each in sockets:
-                each.close()
     raise RuntimeError("no four free ports in a row")
 
 
