@@ -425,23 +425,25 @@ int redis_parked_first(struct wf_store *store, const char *kind, const char *id,
     return 0;
 }
 
+/* Every page asks this several times, and one command costs Redis a tenth of one for each partition. */
 int redis_counts(struct wf_store *store, const char *name, uint64_t *counts, struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
+    struct redis_link *link = redis_link_of(redis, 0);
+    redis_put_head(link, 1 + WF_PARTITIONS);
+    redis_put_text(link, "MGET");
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        struct redis_link *link = redis_link_of(redis, partition);
-        redis_put_head(link, 2);
-        redis_put_text(link, "GET");
-        redis_put_key(redis, partition, "x:n:", name);
+        struct redis_prefix prefix = redis_prefix_make(store->service, partition, "x:n:");
+        redis_put_pair(link, redis_prefix_bytes(&prefix), wf_bytes_of(name));
     }
-    redis_send_all(redis);
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        redisReply *reply = redis_expect(redis, partition, REDIS_REPLY_STRING, true,
-                                         "read the change marks", error);
-        if (!reply)
-            return -1;
-        counts[partition] = reply->type == REDIS_REPLY_STRING ? strtoull(reply->str, NULL, 10) : 0;
-        freeReplyObject(reply);
+    redisReply *reply =
+        redis_expect(redis, 0, REDIS_REPLY_ARRAY, false, "read the change marks", error);
+    if (!reply)
+        return -1;
+    for (size_t i = 0; i < WF_PARTITIONS; i++) {
+        bool is_set = i < reply->elements && reply->element[i]->type == REDIS_REPLY_STRING;
+        counts[i] = is_set ? strtoull(reply->element[i]->str, NULL, 10) : 0;
     }
+    freeReplyObject(reply);
     return 0;
 }
