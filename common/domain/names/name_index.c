@@ -57,12 +57,16 @@ void wf_names_destroy(struct wf_names **names)
 }
 
 /* FNV-1a. */
+static uint32_t key_with(uint32_t hash, struct name_span more)
+{
+    for (size_t i = 0; i < more.length; i++)
+        hash = (hash ^ (uint8_t)more.text[i]) * 16777619u;
+    return hash;
+}
+
 static uint32_t key_of(enum key_kind kind, struct name_span span)
 {
-    uint32_t hash = (2166136261u ^ (uint32_t)kind) * 16777619u;
-    for (size_t i = 0; i < span.length; i++)
-        hash = (hash ^ (uint8_t)span.text[i]) * 16777619u;
-    return hash;
+    return key_with((2166136261u ^ (uint32_t)kind) * 16777619u, span);
 }
 
 static struct postings *postings_of(const struct wf_names *names, uint32_t key)
@@ -182,13 +186,11 @@ static void choose_rarest_gram(struct choice *choice, struct name_span word)
 static void choose_edit(struct choice *choice, struct name_span word, size_t at, size_t cut,
                         struct name_span put)
 {
-    char text[NAME_TYPO_LETTERS_MAX + 1];
     if (at + cut > word.length || (cut == put.length && memcmp(word.text + at, put.text, cut) == 0))
         return;
-    memcpy(text, word.text, at);
-    memcpy(text + at, put.text, put.length);
-    memcpy(text + at + put.length, word.text + at + cut, word.length - at - cut);
-    choose_word(choice, (struct name_span){text, word.length - cut + put.length});
+    uint32_t key = key_with(key_of(KEY_WORD, (struct name_span){word.text, at}), put);
+    key = key_with(key, (struct name_span){word.text + at + cut, word.length - at - cut});
+    choose(choice, postings_of(choice->names, key));
 }
 
 static void choose_corrections(struct choice *choice, struct name_span word)
@@ -260,6 +262,8 @@ size_t wf_names_search(const struct wf_names *names, const char *search, wf_name
 {
     struct name_search typed;
     size_t blocks = names->count / 64 + 1, judged = 0;
+    if (names->count == 0)
+        return 0;
     name_search_read(&typed, search);
     uint64_t *candidates = candidates_of(names, &typed, blocks);
     for (size_t block = 0; block < blocks; block++) {
