@@ -83,6 +83,7 @@ int main(int argc, char **argv)
         .policy = policy,
         .rules = &wf_policy_rules_with_fees,
         .use_rules = use_rules,
+        .turn = roster_turn,
     };
     return wf_program_main(&domain, argc, argv);
 }

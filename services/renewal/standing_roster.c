@@ -2,6 +2,7 @@
 
 #include "wf_member.h"
 #include "wf_mirror.h"
+#include "wf_worker.h"
 
 #include <string.h>
 
@@ -9,6 +10,8 @@ struct standing_rosters {
     struct wf_mirror *mirror;
     GHashTable *associations; /* code -> its entries */
     struct standing standing; /* room to read one */
+    char changed[32];         /* the association that changed last */
+    wf_time read_at;          /* monotonic: when roster_turn reads next */
 };
 
 static void free_entry(void *item)
@@ -83,6 +86,7 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
             continue;
         }
         struct roster_entry *entry = make_entry(&rosters->standing);
+        memcpy(rosters->changed, rosters->standing.association, sizeof rosters->changed);
         (void)g_hash_table_replace(entries_of(rosters, rosters->standing.association),
                                    entry->person, entry);
     }
@@ -116,6 +120,7 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
         return wf_fail(error, WF_NOT_FOUND, "there is no such association");
     if (service->rosters == NULL) {
         service->rosters = g_new0(struct standing_rosters, 1);
+        (void)g_strlcpy(service->rosters->changed, association, sizeof service->rosters->changed);
         service->rosters->mirror = wf_mirror_create(&source, service->rosters);
         service->rosters->associations =
             g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_entries);
@@ -129,6 +134,19 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
         return -1;
     g_hash_table_foreach(roster->entries, summarize, roster);
     return 0;
+}
+
+wf_time roster_turn(void *service, struct wf_worker *worker, wf_time now)
+{
+    struct standing_rosters *rosters = ((struct standing_service *)service)->rosters;
+    struct wf_error for_the_next_question = {0};
+    struct roster roster;
+    if (rosters && now >= rosters->read_at && !wf_worker_is_busy(worker)) {
+        int failed = roster_read(service, wf_worker_store(worker), wf_worker_now(worker),
+                                 rosters->changed, &roster, &for_the_next_question);
+        rosters->read_at = now + (failed ? WF_MINUTE : WF_SECOND);
+    }
+    return WF_NEVER;
 }
 
 void roster_forget(struct standing_service *service)

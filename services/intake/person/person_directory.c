@@ -5,6 +5,7 @@
 #include "person_belonging_core.h"
 #include "person_check.h"
 #include "person_codec.h"
+#include "person_doubts.h"
 #include "wf_arena.h"
 #include "wf_log.h"
 #include "wf_mirror.h"
@@ -514,6 +515,8 @@ static int take_person(struct intake *intake, const struct wf_load *load,
         wf_mirror_doubt(intake->directory->mirror, load->id);
         if (strcmp(person_directory_get(intake, load->id)->name, card->name) == 0)
             return 0;
+    } else {
+        person_doubts_note(intake, load->id, state);
     }
     g_autoptr(GPtrArray) addresses = g_ptr_array_new_with_free_func(free_address);
     add_address(addresses, card->email);

@@ -24,6 +24,8 @@ struct person_doubts {
     struct person_state state; /* room to read one record */
 };
 
+static struct person_doubts *doubts_of(struct intake *intake);
+
 static json_t *cases_at(const struct person_state *state, const char *association)
 {
     json_t *cases = json_array();
@@ -78,6 +80,15 @@ static json_t *rows_of(const struct intake *intake, const char *id,
     return rows;
 }
 
+void person_doubts_note(struct intake *intake, const char *id, const struct person_state *state)
+{
+    json_auto_t *rows = rows_of(intake, id, state);
+    if (json_array_size(rows) > 0)
+        g_tree_insert(doubts_of(intake)->records, g_strdup(id), json_incref(rows));
+    else
+        (void)g_tree_remove(doubts_of(intake)->records, id);
+}
+
 static int take_people(void *context, const struct wf_load *loads, size_t count,
                        struct wf_error *error)
 {
@@ -88,15 +99,10 @@ static int take_people(void *context, const struct wf_load *loads, size_t count,
     for (size_t i = 0; i < count; i++) {
         struct wf_error damage = {0};
         memset(&doubts->state, 0, sizeof doubts->state);
-        if (person_read(&loads[i].fields, &doubts->state, &damage)) {
+        if (person_read(&loads[i].fields, &doubts->state, &damage))
             wf_mirror_doubt(doubts->mirror, loads[i].id);
-            continue;
-        }
-        json_auto_t *rows = rows_of(intake, loads[i].id, &doubts->state);
-        if (json_array_size(rows) > 0)
-            g_tree_insert(doubts->records, g_strdup(loads[i].id), json_incref(rows));
         else
-            (void)g_tree_remove(doubts->records, loads[i].id);
+            person_doubts_note(intake, loads[i].id, &doubts->state);
     }
     return 0;
 }
@@ -145,9 +151,12 @@ static void tell_condition(struct intake *intake)
     wf_buffer_fini(&ids);
 }
 
+/* Once the workspace has needed the directory, that reads the same records, and tells of each. */
 static int refresh(struct intake *intake, struct wf_error *error)
 {
-    if (wf_mirror_refresh(doubts_of(intake)->mirror, wf_worker_store(intake->worker), error))
+    struct wf_mirror *own = doubts_of(intake)->mirror;
+    if (intake->directory ? person_directory_refresh(intake, error)
+                          : wf_mirror_refresh(own, wf_worker_store(intake->worker), error))
         return -1;
     if (wf_config_number(wf_worker_config(intake->worker), "instance") == 0)
         tell_condition(intake);

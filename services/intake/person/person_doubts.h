@@ -5,7 +5,10 @@
 #include "wf_domain.h"
 
 struct intake;
+struct person_state;
 
+/* Takes in a record that was read anew. */
+void person_doubts_note(struct intake *intake, const char *id, const struct person_state *state);
 /* Keeps the condition up to date, in one instance.  Returns the monotonic time of its next turn. */
 wf_time person_doubts_turn(struct intake *intake, wf_time now);
 int person_doubts_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
