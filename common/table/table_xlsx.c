@@ -447,7 +447,9 @@ static void read_sheets(struct book *book, bool are_hidden)
         table_begin(book->table, i);
         int result = read_part(book, target_of(book, book->sheets->pdata[i], ""), begin_sheet,
                                end_sheet, take_text);
-        table_end(book->table, result ? fault.text : NULL)->has_comments = book->has_comments;
+        struct wf_table_sheet *ended = table_end(book->table, result ? fault.text : NULL);
+        ended->has_comments = book->has_comments;
+        ended->has_1904 = book->has_1904;
     }
     book->error = whole;
 }

@@ -47,6 +47,8 @@ struct wf_table_sheet {
     const char *fault; /* why it cannot be read, or NULL */
     size_t rows;
     bool is_hidden, has_comments;
+    bool
+        has_1904; /* its workbook counts days from 1904, which only a cell that is formatted as a date shows */
 };
 size_t wf_table_sheets(const struct wf_table *table);
 const struct wf_table_sheet *wf_table_sheet(const struct wf_table *table, size_t sheet);

@@ -92,6 +92,8 @@ static GString *read_list(enum import_kind kind, const char *csv, const char *re
 #define DAYS ",2019-05-20,2026-12-31"
 #define READ " 2019-05-20 2026-12-31"
 #define PAYMENTS "Name,Date,Amount"
+#define ZOOM "Name (Original Name),User Email,Total Duration (Minutes),Guest"
+#define CEUS "Name,Kind,Date,CEUs\nB,Training,2026-12-01,0.3\nC,Training,2026-12-01,2 hours"
 #define PAID ",2026-12-01,25"
 #define TAKEN " 2026-12-01 2500"
 
@@ -113,7 +115,8 @@ static const struct {
      "12/02/2026,09:00:00,PST,Ben Mock,Payment "
      "Refund,Completed,USD,-25.00,0,-25.00,us@x.example,b@x.example,T3,,,,T2,22.56,,\n",
      NULL,
-     "2 Ada Mock a@x.example renewal T1 2026-12-01 2500; 3 ? row 3 returned; 4 - money that went "
+     "2 Ada Mock a@x.example renewal T1 2026-12-01 2500; 3 - Row 4 pays this payment back.; 4 - "
+     "money that went "
      "out* # *\"Fee\", \"Net\", \"To Email*"},
     {IMPORT_PAYMENTS,
      "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Converted Amount,Converted "
@@ -297,6 +300,44 @@ static const struct {
      "Name,Until,Group,Balance\nB,2027-08-01,Prospect,0\nC,2027-08-01,Student,60\nD,2027-08-01,"
      "Student,0",
      NULL, "2 ? Group: Prospect; 3 ? Balance: 60; 4 D 2027-08-01 # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Saldo,Balance due\nB" PAID ",15,0\nC" PAID ",0,15\nD" PAID ",\"15,50\",\nE" PAID
+              ",0,$0.00",
+     NULL, "2 ? Saldo: 15; 3 ? Balance due: 15; 4 ? Saldo: #,#; 5 E" TAKEN " # *"},
+    /* PayPal's references and days */
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Type,Transaction ID,Reference Txn ID\nB" PAID ",Payment,T1,\nB" PAID
+              ",Payment,T2,\nC" PAID ",Payment,T3,\nD" PAID
+              ",Payment,T4,\nB,2026-12-02,-25,Payment Refund,R1,T1\n"
+              "C,2026-12-02,-10,Payment Refund,R2,T3\nD,2026-12-02,-25,Payment Hold,R3,T4",
+     NULL, "2 - Row 6 pays*; 3 B T2" TAKEN "; 4 ? row 4 returned; 5 ? row 5 returned; 6 - *"},
+    {IMPORT_PAYMENTS, "Name,Date,Time,TimeZone,Gross\nB,12/01/2026,09:00:00,PST,25", NULL,
+     "2 B" TAKEN},
+    {IMPORT_PAYMENTS, "Name,Date,Time,TimeZone,Gross\nB,12/01/2026,09:00:00,GMT,25", NULL,
+     "2 ? month-or-day-first"},
+    {IMPORT_PAYMENTS, "Name,Date,TimeZone,Gross\nB,01/12/2026,PST,25\nC,13/11/2026,PST,25", NULL,
+     "2 B" TAKEN "; 3 C*"},
+    /* Zoom's reports, and CEUs */
+    {IMPORT_HOURS, ZOOM "\nB,b@x.example,90,Yes", "kind of hours=Training",
+     "2 ? day of the meeting # *"},
+    {IMPORT_HOURS, ZOOM "\nB,b@x.example,90,Yes",
+     "kind of hours=Training|day of the meeting=2026-12-01",
+     "2 B b@x.example Training 2026-12-01 150 # *"},
+    {IMPORT_HOURS,
+     "Meeting ID,Topic,Start Time,End Time,User Email,Duration (Minutes),Participants\n"
+     "123,Play,11/30/2026 09:00:00 AM,11/30/2026 10:30:00 AM,us@x.example,90,1\n\n" ZOOM
+     "\nB,b@x.example,90,No",
+     "Play=Training", "5 B b@x.example Training Play 2026-11-30 150 # *"},
+    {IMPORT_HOURS,
+     "Name (Original Name),User Email,Join Time,Leave Time,Duration (Minutes),Guest,In Waiting "
+     "Room\n"
+     "B,,11/30/2026 09:00:00 AM,11/30/2026 10:00:00 AM,60,Yes,No\n"
+     "C,,11/30/2026 09:00:00 AM,11/30/2026 09:05:00 AM,5,Yes,Yes",
+     "kind of hours=Training", "2 B Training 2026-11-30 100; 3 ? In Waiting Room: Yes # *"},
+    {IMPORT_HOURS, CEUS, NULL, "2 ? hours per unit; 3 C Training 2026-12-01 200"},
+    {IMPORT_HOURS, CEUS, "hours per unit=10",
+     "2 B Training 2026-12-01 300; 3 C Training 2026-12-01 200"},
+    {IMPORT_HOURS, CEUS, "hours per unit=1", "2 B Training 2026-12-01 30; *"},
     /* Whose payment it is */
     {IMPORT_PAYMENTS,
      PAYMENTS ",For,Note\nAda Mock" PAID ",Renewal for Ben Mock,\nAda Mock" PAID

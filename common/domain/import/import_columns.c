@@ -50,12 +50,13 @@ bool import_column_is_of(enum import_column column, enum import_kind kind)
 enum import_column import_column_missing(const struct import_list *list, enum import_kind kind)
 {
     const int32_t *at = list->columns;
+    uint64_t needed =
+        (kinds[kind].needed & ~(list->is_of_meeting ? BIT(DATE) : 0)) | list->undecided;
     int column = 0;
     if (at[IMPORT_NAME] < 0 && (at[IMPORT_FIRST] < 0 || at[IMPORT_LAST] < 0) &&
         (kind == IMPORT_ENDORSEMENTS || at[IMPORT_EMAIL] < 0))
         return IMPORT_NAME;
-    while (column < IMPORT_COLUMN_COUNT &&
-           (at[column] >= 0 || !((kinds[kind].needed | list->undecided) >> column & 1)))
+    while (column < IMPORT_COLUMN_COUNT && (at[column] >= 0 || !(needed >> column & 1)))
         column++;
     return (enum import_column)column;
 }
@@ -236,6 +237,8 @@ static unsigned name_columns(const struct wf_table *table, const struct import_a
                                      : "renewaldatelastchanged|membershiplevel|profileid|namelast");
     unsigned scores[IMPORT_COLUMN_COUNT] = {0}, found = 0;
     uint64_t tied = 0;
+    list->is_of_meeting =
+        answers->kind == IMPORT_HOURS && has_heading(table, list->header, "nameoriginalname");
     memset(list->columns, -1, sizeof list->columns);
     for (size_t place = 0; place < wf_table_cells(table, list->header); place++) {
         const char *heading = wf_table_cell(table, list->header, place);
@@ -278,6 +281,7 @@ static unsigned find_header(const struct wf_table *table, const struct import_an
         best = score;
         list->header = tried.header;
         list->undecided = tried.undecided;
+        list->is_of_meeting = tried.is_of_meeting;
         memcpy(list->columns, tried.columns, sizeof tried.columns);
     }
     return best;

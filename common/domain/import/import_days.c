@@ -227,6 +227,19 @@ enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_da
 
 /* ---- the days of a list ---- */
 
+/* PayPal names a zone in each row.  It also gives accounts abroad its own, so the association has to be American too. */
+static bool is_american(const struct import_reading *reading)
+{
+    const struct wf_association *policy = reading->answers->policy;
+    bool is = policy && g_str_has_suffix(policy->locale, "-US"), has_zone = false;
+    for (size_t row = reading->list->header + 1; is && row < wf_table_rows(reading->table); row++) {
+        g_autofree char *zone = import_words(import_cell(reading, row, IMPORT_ZONE));
+        has_zone |= zone[1] != '\0';
+        is = !zone[1] || import_rank(zone, "est|edt|cst|cdt|mst|mdt|pst|pdt|akst|akdt|hst");
+    }
+    return is && has_zone;
+}
+
 /* A date that can be read only one way settles the order for all, unless another contradicts it. */
 void import_days_survey(struct import_reading *reading)
 {
@@ -247,6 +260,8 @@ void import_days_survey(struct import_reading *reading)
             if (is_month_first != is_day_first)
                 seen[is_month_first ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST] = true;
         }
+    if (!seen[IMPORT_DAY_FIRST] && is_american(reading))
+        seen[IMPORT_MONTH_FIRST] = true;
     reading->dates = reading->answers->dates;
     if (reading->dates == IMPORT_DATES_UNKNOWN &&
         seen[IMPORT_MONTH_FIRST] != seen[IMPORT_DAY_FIRST])
@@ -283,6 +298,27 @@ static void take_zone(const struct import_reading *reading, struct import_row *r
                          import_say(reading->list, TEXT_UNKNOWN_ZONE, {"zone", zone}));
 }
 
+/* In a workbook that counts from 1904, a date without its format may be its own, or pasted from one that does not. */
+static void take_epoch(const struct import_reading *reading, struct import_row *row,
+                       const char *what, const char *text, wf_date *day)
+{
+    enum { DAYS_TO_1904 = 1462 };
+    if (text[strspn(text, "0123456789")] ||
+        !wf_table_sheet(reading->table, wf_table_chosen(reading->table))->has_1904)
+        return;
+    const char *answer =
+        import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "no-such-day",
+                          .about = "dates as numbers",
+                          .text = import_say(reading->list, TEXT_WHICH_DATE, {"column", what},
+                                             {"text", text}, {"first", wf_day("en-US", *day)},
+                                             {"second", wf_day("en-US", *day + DAYS_TO_1904)}),
+                          .choices = {{"earlier", TEXT_EARLIER_DAY}, {"later", TEXT_LATER_DAY}}});
+    if (g_strcmp0(answer, "later") == 0)
+        *day += DAYS_TO_1904;
+}
+
 /* "2019" and "May 2019" get one question for the column. */
 static bool read_part_of_day(const struct import_reading *reading, struct import_row *row,
                              enum import_column column, wf_date *day)
@@ -316,11 +352,16 @@ void import_day_cell(const struct import_reading *reading, struct import_row *ro
     if ((is_end || column == IMPORT_MEMBER_UNTIL) && *text && strcmp(text, "-") != 0 &&
         !strpbrk(text, "0123456789"))
         about = import_form(reading, import_heading(reading, column), text);
+    bool is_for_all = column == IMPORT_DATE && reading->list->columns[column] < 0 && !*text;
+    if (is_for_all)
+        about = "day of the meeting";
     const char *meant = about ? import_meant(reading, about) : NULL;
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
-    switch (import_day_read(meant ? meant : text, reading->dates, day, &other)) {
+    enum import_day read = import_day_read(meant ? meant : text, reading->dates, day, &other);
+    switch (is_for_all && read == IMPORT_DAY_NONE ? IMPORT_DAY_WRONG : read) {
     case IMPORT_DAY_GOOD:
+        take_epoch(reading, row, what, meant ? meant : text, day);
         take_zone(reading, row, column, day);
         break;
     case IMPORT_DAY_EITHER:
@@ -345,7 +386,9 @@ void import_day_cell(const struct import_reading *reading, struct import_row *ro
             reading, row, column, "no-such-day",
             about ? import_say(reading->list, "--read \"{{about}}=YYYY-MM-DD\"", {"about", about})
                   : import_correct_or_skip(reading, row),
-            import_say(reading->list, TEXT_BAD_DATE, {"column", what}, {"text", text}));
+            is_for_all
+                ? TEXT_WHICH_MEETING_DAY
+                : import_say(reading->list, TEXT_BAD_DATE, {"column", what}, {"text", text}));
         import_last_question(reading->list)->about = about;
         break;
     }

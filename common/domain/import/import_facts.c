@@ -1,6 +1,8 @@
 /* A row of a list of memberships, payments, or hours. */
 #include "import_reading.h"
 
+#include <string.h>
+
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
@@ -48,6 +50,27 @@ static void read_topic(const struct import_reading *reading, struct import_row *
         import_remark(reading->list, row->number, TEXT_UNUSED_PROVIDER);
 }
 
+/* A CEU is 10 hours by the standard, and 1 hour to many who award it.  A cell that names its own unit is clear. */
+static void read_unit(const struct import_reading *reading, struct import_row *row,
+                      const char *words, const char *text)
+{
+    const char *heading = import_heading(reading, IMPORT_AMOUNT);
+    bool is_units = import_has_any(words, "ceu|ceus|c e u") ||
+                    (import_has_any(words, "unit|units|credit|credits|points|ce|ces") &&
+                     !import_has_any(words, "hour|hours|hrs|minutes"));
+    if (!is_units || text[strspn(text, "0123456789.,/ ")])
+        return;
+    const char *answer =
+        import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "unit-unclear",
+                          .about = "hours per unit",
+                          .text = import_say(reading->list, TEXT_WHICH_UNIT, {"column", heading}),
+                          .choices = {{"1", TEXT_ONE_HOUR}, {"10", TEXT_TEN_HOURS}}});
+    if (g_strcmp0(answer, "10") == 0)
+        row->hundredths *= 10;
+}
+
 static void read_hours(const struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_amount_cell(reading, row);
@@ -57,6 +80,8 @@ static void read_hours(const struct import_reading *reading, struct import_row *
         import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
                         import_say(reading->list, TEXT_BAD_NUMBER,
                                    {"text", import_short(reading->list, text, 200)}));
+    else
+        read_unit(reading, row, heading, text);
     read_topic(reading, row);
 }
 

@@ -153,7 +153,12 @@ const char *import_cell(const struct import_reading *reading, size_t row, enum i
         if (corrected)
             return corrected;
     }
-    return place < 0 ? "" : wf_table_cell(reading->table, row, (size_t)place);
+    const char *for_all = column == IMPORT_DATE    ? reading->meeting_day
+                          : column == IMPORT_TITLE ? reading->meeting_title
+                                                   : NULL;
+    if (place < 0)
+        return for_all ? for_all : "";
+    return wf_table_cell(reading->table, row, (size_t)place);
 }
 
 const char *import_heading(const struct import_reading *reading, enum import_column column)
@@ -253,6 +258,26 @@ static void read_row(struct import_reading *reading, size_t at)
         import_fact_read(reading, &row);
 }
 
+/* Zoom can put the meeting above its people, as a row of headings and a row of cells. */
+static const char *find_above(const struct import_reading *reading, enum import_column column,
+                              const char *heading)
+{
+    const struct import_list *list = reading->list;
+    if (!list->is_of_meeting || list->header < 2 || list->columns[column] >= 0)
+        return NULL;
+    for (size_t place = 0; place < wf_table_cells(reading->table, 0); place++) {
+        const char *title = wf_table_cell(reading->table, 0, place),
+                   *cell = wf_table_cell(reading->table, 1, place);
+        if (g_ascii_strcasecmp(title, heading) != 0 || !*cell)
+            continue;
+        import_remark(reading->list, 0,
+                      import_say(reading->list, TEXT_FOR_ALL_ROWS, {"column", title},
+                                 {"text", import_short(reading->list, cell, 200)}));
+        return cell;
+    }
+    return NULL;
+}
+
 static void free_remark(void *remark)
 {
     g_array_unref(((struct import_remark *)remark)->rows);
@@ -309,12 +334,25 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
                           corrections = import_answers_index(answers->cells),
                           left_out = index_rows(answers->left_out), persons = new_table(NULL),
                           emails = new_table(NULL), ids = new_table(g_free),
-                          returns = new_table(NULL), harmless = new_table(NULL),
+                          returns = new_table(NULL), paybacks = new_table(g_free),
+                          harmless = new_table(NULL),
                           sharings = import_answers_index(answers->sharings);
-    struct import_reading reading = {
-        table,   answers, list, meanings,           corrections,          left_out,
-        persons, emails,  ids,  .returns = returns, .sharings = sharings, .harmless = harmless};
+    struct import_reading reading = {table,
+                                     answers,
+                                     list,
+                                     meanings,
+                                     corrections,
+                                     left_out,
+                                     persons,
+                                     emails,
+                                     ids,
+                                     .returns = returns,
+                                     .paybacks = paybacks,
+                                     .sharings = sharings,
+                                     .harmless = harmless};
     import_remark_sheets_and_columns(table, list);
+    reading.meeting_day = find_above(&reading, IMPORT_DATE, "Start Time");
+    reading.meeting_title = find_above(&reading, IMPORT_TITLE, "Topic");
     import_days_survey(&reading);
     import_names_survey(&reading);
     import_ids_survey(&reading);

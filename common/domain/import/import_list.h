@@ -117,6 +117,8 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     const char *hint;         /* a sentence that is shown if the row is left out */
     const char *choices;      /* the answers to the row's question: lines of "value\tlabel" */
     const char *application;  /* that a payment is for */
+    const char *shared;       /* what it found on record: the words of import_share() */
+    const char *shared_with;  /* the application that has that */
     const char
         *way_back; /* of a payment that went back: the page that removes it, under /staff/A */
     int32_t fee_kind;
@@ -161,6 +163,7 @@ struct import_row { /* texts live as long as the list and its table */
     const char *provider; /* as the list names them */
     char provider_id[WF_ID_MAX + 1];
     struct import_whose whose;
+    bool says_died;   /* a cell or a heading may say that the person has died */
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_endorsed; /* the person holds some endorsement here */
@@ -189,7 +192,8 @@ struct import_question {
 /* Something in the file that the import does not use. */
 struct import_remark {
     const char *text;
-    GArray *rows; /* unsigned; empty if it is about the whole list */
+    const char *died; /* the ID of the person whose death it asks to record, or NULL */
+    GArray *rows;     /* unsigned; empty if it is about the whole list */
 };
 struct import_list {
     int32_t columns[IMPORT_COLUMN_COUNT]; /* place, or -1 */
@@ -197,6 +201,7 @@ struct import_list {
     GArray *rows;                         /* struct import_row */
     GArray *questions;                    /* struct import_question */
     uint64_t undecided; /* as bits, the columns that two headings fit equally well */
+    bool is_of_meeting; /* Zoom's report, which may have no column for the day */
     GPtrArray *remarks; /* struct import_remark */
     GHashTable *remarked;
     GStringChunk *texts;

@@ -79,6 +79,7 @@ static enum content content_of(const struct import_reading *reading, const char 
                                            "description|memo|subject|notas|comentarios"))
         return NOTES;
     if (reading->answers->kind == IMPORT_ENDORSEMENTS || is_about_person(reading, words) ||
+        (reading->list->is_of_meeting && import_has_any(words, "guest|recording")) ||
         (import_rank(words, "balance") && has_heading(reading, "gross") &&
          has_heading(reading, "net")))
         return IGNORED;
@@ -86,7 +87,8 @@ static enum content content_of(const struct import_reading *reading, const char 
     if (import_rank(words, "amountdue|totaldue|amount|total|invoiceamount|invoicetotal") &&
         import_has_any(amount, "paid|received"))
         return BILLED;
-    if (import_has_any(words, "balance|outstanding|owed|owing|owes|remaining|unpaid") ||
+    if (import_has_any(words, "balance|outstanding|owed|owing|owes|remaining|unpaid|bal|saldo|"
+                              "adeudo|pendiente|debe") ||
         import_rank(words, "amountdue|openamount"))
         return BALANCE;
     if (import_has_any(words, "id|number|ref|reference") || import_rank(words, "transfer"))

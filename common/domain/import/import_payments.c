@@ -25,34 +25,115 @@ static bool is_zero(const char *amount)
     return strchr(amount, '0') && !amount[strspn(amount, "0.,$ ")];
 }
 
+/* The association's own currency may stand beside the number, as "USD" or "US$".  Any other makes it no amount. */
+static int32_t amount_of(const struct import_reading *reading, const char *text)
+{
+    const char *currency = currency_of(reading);
+    g_autoptr(GString) rest = g_string_new(text);
+    (void)g_string_replace(rest, currency, "", 1);
+    (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
+    return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
+}
+
+/* "-25.00" and "(25.00)" without their signs. */
+static int32_t size_of(const struct import_reading *reading, const char *text)
+{
+    g_autoptr(GString) rest = g_string_new(text);
+    for (const char *const *sign = (const char *const[]){"-", "−", "(", ")", NULL}; *sign; sign++)
+        (void)g_string_replace(rest, *sign, "", 1);
+    return amount_of(reading, rest->str);
+}
+
+/* The ID of the payment that a row is about, if the list gives payments their IDs, or "". */
+static const char *reference_of(const struct import_reading *reading, size_t row)
+{
+    return reading->reference < 0 ? ""
+                                  : wf_table_cell(reading->table, row, (size_t)reading->reference);
+}
+
+/* A hold takes money too, and a refund can fail. */
+static bool is_sure_refund(const struct import_reading *reading, size_t row)
+{
+    const char *status = import_cell(reading, row, IMPORT_STATUS);
+    bool is = false;
+    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
+        g_autofree char *words = import_words(wf_table_cell(reading->table, row, place));
+        is |= import_has_any(words, "refund");
+    }
+    return is &&
+           (!*status || import_status_agrees(status, &(struct import_row){0}, IMPORT_PAYMENTS));
+}
+
+static struct import_payback *payback_of(const struct import_reading *reading, const char *id)
+{
+    return *id ? g_hash_table_lookup(reading->paybacks, id) : NULL;
+}
+
+static void add_payback(struct import_reading *reading, size_t row)
+{
+    const char *id = reference_of(reading, row);
+    if (!payback_of(reading, id))
+        (void)g_hash_table_insert(reading->paybacks, g_strdup(id),
+                                  g_new0(struct import_payback, 1));
+    struct import_payback *back = payback_of(reading, id);
+    back->row = wf_table_row_number(reading->table, row);
+    if (is_sure_refund(reading, row))
+        back->refunded += size_of(reading, import_cell(reading, row, IMPORT_AMOUNT));
+}
+
 /* PayPal lists a refund as a row of its own, and may still call the payment completed. */
 void import_payments_survey(struct import_reading *reading)
 {
     const struct wf_table *table = reading->table;
-    for (size_t row = reading->list->header + 1; row < wf_table_rows(table); row++) {
+    size_t header = reading->list->header;
+    reading->reference = -1;
+    for (size_t place = 0;
+         reading->list->columns[IMPORT_TITLE] >= 0 && place < wf_table_cells(table, header);
+         place++) {
+        g_autofree char *words = import_words(wf_table_cell(table, header, place));
+        if (import_rank(words, "referencetxnid|referencetransactionid"))
+            reading->reference = (int32_t)place;
+    }
+    for (size_t row = header + 1; row < wf_table_rows(table); row++) {
         if (!is_negative(import_cell(reading, row, IMPORT_AMOUNT)))
             continue;
+        if (*reference_of(reading, row)) {
+            add_payback(reading, row);
+            continue;
+        }
         for (size_t place = 0; place < wf_table_cells(table, row); place++)
             (void)g_hash_table_insert(reading->returns,
                                       g_ascii_strdown(wf_table_cell(table, row, place), -1),
                                       GUINT_TO_POINTER(wf_table_row_number(table, row)));
     }
+    for (size_t row = header + 1; row < wf_table_rows(table); row++) {
+        struct import_payback *back = payback_of(reading, import_cell(reading, row, IMPORT_TITLE));
+        if (back)
+            back->is_listed = true;
+    }
 }
 
-static void judge_returns(const struct import_reading *reading, struct import_row *row)
+/* True if a row takes money back from this very payment. */
+static bool judge_returns(const struct import_reading *reading, struct import_row *row)
 {
     static const enum import_column columns[] = {IMPORT_TITLE, IMPORT_EMAIL, IMPORT_NAME,
                                                  IMPORT_LAST};
-    unsigned back = 0;
+    const struct import_payback *own = payback_of(reading, row->title);
+    unsigned back = own ? own->row : 0;
     for (size_t i = 0; !back && i < G_N_ELEMENTS(columns); i++) {
         g_autofree char *text = g_ascii_strdown(import_cell(reading, row->place, columns[i]), -1);
         back = *text ? GPOINTER_TO_UINT(g_hash_table_lookup(reading->returns, text)) : 0;
     }
-    if (back)
+    if (own && row->hundredths && own->refunded >= row->hundredths)
+        import_leave_out(row,
+                         import_say(reading->list, TEXT_PAID_BACK_IN, {"row", wf_number(back)}));
+    else if (back)
         (void)import_confirm(
             reading, row, "payment-returned",
             import_say(reading->list, "row {{row}} returned", {"row", wf_number(row->number)}),
-            import_say(reading->list, TEXT_RETURNED, {"row", wf_number(back)}));
+            import_say(reading->list, own ? TEXT_PARTLY_PAID_BACK : TEXT_RETURNED,
+                       {"row", wf_number(back)}));
+    return own != NULL;
 }
 
 /* True if the row says that some of it went back. */
@@ -89,25 +170,6 @@ static void read_currency(const struct import_reading *reading, struct import_ro
         (void)import_confirm(reading, row, "currency-unclear",
                              import_form(reading, import_heading(reading, IMPORT_CURRENCY), text),
                              seen);
-}
-
-/* The association's own currency may stand beside the number, as "USD" or "US$".  Any other makes it no amount. */
-static int32_t amount_of(const struct import_reading *reading, const char *text)
-{
-    const char *currency = currency_of(reading);
-    g_autoptr(GString) rest = g_string_new(text);
-    (void)g_string_replace(rest, currency, "", 1);
-    (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
-    return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
-}
-
-/* "-25.00" and "(25.00)" without their signs. */
-static int32_t size_of(const struct import_reading *reading, const char *text)
-{
-    g_autoptr(GString) rest = g_string_new(text);
-    for (const char *const *sign = (const char *const[]){"-", "−", "(", ")", NULL}; *sign; sign++)
-        (void)g_string_replace(rest, *sign, "", 1);
-    return amount_of(reading, rest->str);
 }
 
 /* In PayPal's row of a refund, the sender is the association. */
@@ -156,12 +218,15 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
                                    {"text", import_short(reading->list, text, 200)}));
     read_currency(reading, row);
     bool is_refunded = read_refund(reading, row), is_fee = import_purpose_read(reading, row);
-    judge_returns(reading, row);
+    is_refunded |= judge_returns(reading, row);
     judge_invoice(reading, row);
     import_status_read(reading, row);
     if (row->is_left_out && row->title[0])
         row->fate = IMPORT_UNPAID;
-    if (is_fee && is_negative(text)) {
+    const struct import_payback *back = payback_of(reading, reference_of(reading, row->place));
+    if (is_negative(text) && back && back->is_listed) {
+        row->fate = IMPORT_KEPT; /* the payment's own row says what is on record */
+    } else if (is_fee && is_negative(text)) {
         row->fate = IMPORT_PAID_BACK;
         read_receiver(reading, row);
     } else if (is_fee && (row->is_left_out || row->questions) &&

@@ -15,6 +15,8 @@ struct import_reading {
     GHashTable *emails;   /* -> first name seen with it */
     GHashTable *ids;      /* -> struct import_holders */
     GHashTable *returns;  /* a text in a row with a negative amount -> that row's number */
+    GHashTable *paybacks; /* the ID of a payment -> struct import_payback */
+    int32_t reference;    /* the column in which a refund has that ID, or -1 */
     GHashTable *sharings; /* those answers */
     int dates;            /* the order of month and day, as answered or as other rows show */
     bool is_last_first;   /* the heading or most names say "Sample, Blake" */
@@ -26,8 +28,14 @@ struct import_reading {
     const char *section; /* the heading that the row stands under, or NULL */
     bool is_title;       /* the section is the whole list's title, which may mean anything */
     int32_t section_ages;
-    bool is_said_active;  /* the row's own status column says so */
+    const char *meeting_day, *meeting_title; /* from above the headings of Zoom's report, or NULL */
+    bool is_said_active;                     /* the row's own status column says so */
     const char *addition; /* what follows the row's name, such as "(deceased)", or NULL */
+};
+struct import_payback {
+    unsigned row;     /* the last that takes money back from the payment */
+    int64_t refunded; /* for certain */
+    bool is_listed;   /* the payment is in this list too */
 };
 struct import_holders {
     const char *names[2];

@@ -100,5 +100,6 @@ void import_remark_sheets_and_columns(const struct wf_table *table, struct impor
     if (titles->len)
         import_remark(list, 0, import_say(list, TEXT_UNUSED_COLUMNS, {"columns", titles->str}));
     for (size_t row = 0; row < list->header; row++)
-        import_remark(list, wf_table_row_number(table, row), TEXT_ABOVE_HEADINGS);
+        import_remark(list, wf_table_row_number(table, row),
+                      list->is_of_meeting ? TEXT_ABOVE_PEOPLE : TEXT_ABOVE_HEADINGS);
 }

@@ -9,6 +9,8 @@
 enum verdict { FINE = IMPORT_ACTIVE, LAPSED, INACTIVE, EMERITUS, OUT, UNSURE };
 
 #define YES "yes|y|x|true|1|ok"
+#define DEATHS                                                                                     \
+    "deceased|died|dead|death|passed away|rip|r i p|dec d|in memoriam|fallecida|fallecido"
 #define NO "no|n|false|0|000|none|na"
 static const struct {
     const char *verdicts[UNSURE]; /* whole cells, without spaces */
@@ -57,7 +59,7 @@ static const struct {
         {{YES "|attended|completed|complete|approved|verified|present|checkedin|passed", "", "", "",
           NO "|noshow|absent|didnotattend|canceled|cancelled|waitlisted|denied|rejected"},
          "no show|absent|not attend|left "
-         "early|canceled|cancelled|pending|waitlist|waitlisted|denied|rejected|"
+         "early|canceled|cancelled|pending|waitlist|waitlisted|denied|rejected|waiting room|"
          "incomplete|not approved|duplicate|deceased|do not import"},
 };
 
@@ -105,7 +107,7 @@ static enum watch watch_of(const char *heading, enum import_kind kind)
     g_autofree char *words = import_words(heading);
     if (import_has_any(words, "name|email|address|card|cvc|avs|marital|employment"))
         return WORDS;
-    if (import_has_any(words, kinds[kind].alarms))
+    if (import_has_any(words, kinds[kind].alarms) || import_has_any(words, DEATHS))
         return FLAG;
     return import_has_any(words, "status|standing|paid|active|captured|renewed|attended|enabled")
                ? STATUS
@@ -344,8 +346,37 @@ static void read_mark(const struct import_reading *reading, struct import_row *r
                              is_hidden ? TEXT_ROW_HIDDEN : TEXT_ROW_STRUCK);
 }
 
+static bool names_death(const char *text)
+{
+    if (!text || (strchr(text, '@') && !strchr(text, ' ')))
+        return false;
+    g_autofree char *words = import_words(text);
+    return strstr(text, "†") || import_has_any(words, DEATHS);
+}
+
+/* A name can be Rip, and a training can be about death. */
+static bool says_died(const struct import_reading *reading, const struct import_row *row)
+{
+    const int32_t *at = reading->list->columns;
+    bool does =
+        names_death(reading->addition) || (!reading->is_title && names_death(reading->section));
+    for (int32_t place = 0; !does && (size_t)place < wf_table_cells(reading->table, row->place);
+         place++) {
+        const char *text = wf_table_cell(reading->table, row->place, (size_t)place);
+        if (!*text || place == at[IMPORT_NAME] || place == at[IMPORT_FIRST] ||
+            place == at[IMPORT_LAST] || place == at[IMPORT_TITLE] || place == at[IMPORT_TOPIC])
+            continue;
+        does = names_death(text) ||
+               (reading->watches[place] == FLAG &&
+                is_alarming(row, reading->answers->kind, FLAG, text) &&
+                names_death(wf_table_cell(reading->table, reading->list->header, (size_t)place)));
+    }
+    return does;
+}
+
 void import_status_read(struct import_reading *reading, struct import_row *row)
 {
+    row->says_died = says_died(reading, row);
     read_mark(reading, row, WF_TABLE_HIDDEN);
     read_mark(reading, row, WF_TABLE_STRUCK);
     read_columns(reading, row);
