@@ -87,9 +87,9 @@ void staff_work_do(struct staff_work *work, const struct wf_bulk *bulk, struct w
     struct wf_bulk_port port = staff_work_port(work, work->thread);
     head.id = work->id;
     head.association = work->association;
-    if (wf_bulk_items(bulk) == 0 || !wf_bulk_begin(bulk, &port, &head))
+    if (wf_bulk_is_idle(bulk, &head) || !wf_bulk_begin(bulk, &port, &head))
         return;
-    work->begun = wf_bulk_items(bulk);
+    work->begun = MAX(wf_bulk_items(bulk), 1);
     if (work->begun <= AWAITED_MOST && wf_bulk_wait(&port, work->id, PATIENCE_MS))
         work->results = wf_bulk_rows(&port, WF_MESSAGE_BULKS_READ, "items",
                                      json_pack("{s:s}", "bulk", work->id));

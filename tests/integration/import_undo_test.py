@@ -43,14 +43,14 @@ def random_list(office, dice, kind, names):
     return [HEADINGS[:2] + headings] + [[written(name), email_of(name), *cells()] for name in dice.sample(names, dice.randint(2, len(names)))]
 
 
-def bring(office, in_terminal, kind, rows):
+def bring(office, in_terminal, kind, rows, *answers):
     """Returns the import's ID."""
     if not in_terminal:
         return re.search(r"import/([^/]+)/undo", office.trial(*rows, kind=kind).submit("Import").html)[1]
     path = os.path.join(office.system.state, "list.csv")
     with open(path, "wb") as file:
         file.write(as_csv(*rows))
-    return office.system.doors.ctl("import", kind, path, "--association", ASSOCIATION, "--without-unclear")["import"]
+    return office.system.doors.ctl("import", kind, path, "--association", ASSOCIATION, "--without-unclear", *answers)["import"]
 
 
 def undo(office, number):
@@ -112,6 +112,9 @@ def check_corrected_category(office):
     number = bring(office, False, "endorsed", [HEADINGS, office.row(name, "IFS")])
     sees(office.trial(HEADINGS, office.row(name, "IFA")), "0 ready", "a correction of that, or a second endorsement?")
     sees(office.trial(HEADINGS, office.row(name, "IFA & IFS")), "1 ready", "is added, and the others stay")
+    second = bring(office, True, "endorsed", [HEADINGS, office.row(name, "IFA")], "--on-record", "2=take")
+    sees(office.person(name), "Infant Family Associate", "Infant Family Specialist")
+    undo(office, second)
     undo(office, number)
     sees(office.trial(HEADINGS, [*office.row(NAMES[0], "IMHS")[:3], "2001-02-13", office.due]), "with other days. On record: endorsed on")
 
@@ -121,17 +124,56 @@ def check_sheets(office):
     trial = office.get("/import").submit("Start the trial run", file=("list.xlsx", book))
     pages = trial.submit('Try "Second"').submit("Import"), trial.submit("Import")
     assert len({re.search(r"import/([^/]+)/undo", page.html)[1] for page in pages}) == 2, "each sheet has its own Undo"
+    book = as_workbook('<workbookPr date1904="1"/>', Mac=[HEADINGS, [*office.row("Milo Nettle")[:3], 42143, office.due]])
+    sees(office.get("/import").submit("Start the trial run", file=("list.xlsx", book)), "0 ready", "May 19, 2015 or May 20, 2019?")
 
 
 def check_overlapping_files(office):
-    head, rows = ["Name", "Amount", "Paid on", "Transaction ID"], [[name, "9", f"{office.year}-10-03", f"T{n}"] for n, name in enumerate(NAMES[:3])]
-    first, second = (bring(office, False, "payments", [head, *some]) for some in (rows[:2], rows[1:]))
-    assert "A later file" in office.get(f"/import/{first}/undo").text and "A later file" not in office.get(f"/import/{second}/undo").text
-    undo(office, first)
-    marked = re.findall(rf"Undone .*? ({ASSOCIATION}-\w+)", office.get("/record").text)
-    assert first in marked and second not in marked, marked
+    """Both files have the second row.  It outlasts the Undo of the first file, and goes with that of the second."""
+    day, new = f"{office.year}-10-03", ["Nico Oleander", "Opal Primrose", "Pax Quillwort"]
+    for in_terminal, kind, head, rows in [
+            (False, "payments", ["Name", "Amount", "Paid on", "Transaction ID"], [[name, "9", day, f"T{n}"] for n, name in enumerate(NAMES[:3])]),
+            (True, "hours", ["Name", "Kind", "Hours", "Date", "Title"], [[name, "Training", "3", day, "Play"] for name in NAMES[:3]]),
+            (False, "memberships", ["Name", "Member through"], [[name, "2081-06-30"] for name in NAMES[:3]]),
+            (True, "endorsed", [*HEADINGS, "Phone"], [[*office.row(name), "555-0188"] for name in new])]:
+        before = snapshot(office)
+        first, second = (bring(office, in_terminal, kind, [head, *some]) for some in (rows[:2], rows[1:]))
+        whom, _, stays = office.get(f"/import/{first}/undo").text.partition("Stays")
+        assert rows[0][0] in whom and rows[1][0] not in whom and rows[1][0] in stays, (whom, stays)
+        sees(undo(office, first), f"undone for {rows[0][0]}.", f"{rows[1][0]}: What a later import also has stays")
+        marked = re.findall(rf"Undone .*? ({ASSOCIATION}-\w+)", office.get("/record").text)
+        assert (in_terminal or first in marked) and second not in marked, marked
+        office.system.wait_quiet()
+        sees(office.trial(head, *rows, kind=kind), "1 ready", f"{rows[1][0]}: already on record")
+        office.system.doors.ctl("import", "undo", second, "--reason", "The wrong file.")
+        assert snapshot(office) == before, kind
+
+
+def check_corrections_undone_in_order(office):
+    """The Undo of a correcting list brings back the one before, which must not outlast its own Undo."""
+    before, row = snapshot(office), office.row("Quinn Rosehip")
+    numbers = [bring(office, False, "endorsed", [HEADINGS, [*row[:3], f"{year}-05-20", row[4]]]) for year in (2017, 2018, 2019)]
+    sees(office.get("/import"), "Endorsed people, 1 row. On record from it now: 0 endorsements.")
+    for number in numbers:
+        assert "Quinn Rosehip" in office.get("/people").text
+        sees(undo(office, number), "The import is undone")
+    assert snapshot(office) == before
+
+
+def check_repeated_undo(office):
+    """No one undoes their own row, so a colleague does the rest.  What another file has brought back since stays."""
+    head, rows = ["Name", "Amount", "Paid on", "Transaction ID"], [[name, "11", f"{office.year}-10-04", f"U{n}"] for n, name in enumerate(NAMES[:2])]
+    number = bring(office, False, "payments", [head, *rows])
+    ada = office.workspace.add("coordinator", ASSOCIATION, "Ada Colleague", person=office.person(NAMES[0]).path.rpartition("/")[2])
+    sees(ada.get(f"{BASE}/import/{number}/undo").submit("Undo the import", reason="The wrong file."), "For 1, something stays")
     office.system.wait_quiet()
-    sees(office.trial(head, *rows[1:], kind="payments"), "1 ready")
+    bring(office, False, "payments", [head, rows[1]])
+    assert f"{number}/undo" in sees(office.get("/import"), "undone only in part").html
+    sees(undo(office, number), f"undone for {NAMES[0]}.")
+    office.system.wait_quiet()
+    sees(office.trial(head, *rows, kind="payments"), "1 ready", f"{NAMES[1]}: already on record")
+    assert f"{number}/undo" not in office.get("/import").html
+    sees(office.get("/import/MassAIMH-0123abcd/undo"), status=404)
 
 
 def check_list_behind_the_record(office):
@@ -189,6 +231,8 @@ def main():
         check_corrected_category(office)
         check_sheets(office)
         check_overlapping_files(office)
+        check_corrections_undone_in_order(office)
+        check_repeated_undo(office)
         check_list_behind_the_record(office)
         check_letters(office)
         check_crashes(office)

@@ -247,7 +247,8 @@ def check_joining_and_undoing_an_import(office):
     wait_until("both endorsements", lambda: "Early Childhood Family Associate" in office.get(f"/people/{ended}").text)
     sees(office.search(email_of(MENTOR)), "1 person found")
     office.person("Kai Sample").follow("Enter a payment").submit("Save")
-    sees(imported.follow("Undo").submit("Undo the import", reason=WHY), "undone for Lane Sample", "Kai Sample: This entry was changed")
+    sees(imported.follow("Undo").submit("Undo the import", reason=WHY), "undone for Lane Sample", "Kai Sample: This entry was changed",
+         f"{MENTOR}: This record was joined")
 
 
 def check_more_time(office):
@@ -405,7 +406,9 @@ def an_ended_record_leads_to_the_one_that_goes_on(office):
     office.go_to(office.year, 10, 10)
     office.robin.sign_in()
     old, new, public = "Odile Maiden", "Odile Wedded", stranger(office)
-    office.endorse(office.row(old, "ECFA"), office.row(new))
+    imported = office.trial(HEADINGS, office.row(old, "ECFA"), office.row(new)).submit("Import")
+    number = imported.follow("Release").path.split("/")[-2]
+    imported.follow("Release").submit("Release the import")
     ended, stays = id_of(office, old), id_of(office, new)
     entry = wait_until("the entry", lambda: public.get(f"/registry/{ASSOCIATION}?name=Maiden").html.partition("/entry/")[2][:32])
     page = office.person(old).follow("Enter a payment").submit("Save").submit("Save the note", note="Called about a name change.")
@@ -418,6 +421,7 @@ def an_ended_record_leads_to_the_one_that_goes_on(office):
     assert "Early Childhood Family" in result and "$25 on" in result and "Missing: Code of Ethics" not in result, result
     check.submit("Join", stays=stays, reason=WHY)
     wait_until("the payment", lambda: "Remove the payment" in office.get(f"/people/{stays}").text)
+    sees(office.get(f"/import/{number}/undo"), f"For {new} Emails")
     page = sees(office.get(f"/people/{stays}"), f"Earlier record {old}", "555-0142", "Called about a name change.",
                 "Payment of $25 reported.", "Code of Ethics signed.", "Joined with another record", "Renewal link", "To the former address")
     wait_until("the letter of the join", lambda: office.letters(old, "We joined your two records"))

@@ -15,10 +15,10 @@ BASE = f"/staff/{ASSOCIATION}"
 HEADINGS = ["Name", "Email", "Endorsement", "Endorsed on", "Renewed through"]
 
 
-def as_workbook(**sheets):
+def as_workbook(before="", /, **sheets):
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as book:
-        book.writestr("xl/workbook.xml", '<workbook xmlns:r="r"><sheets>%s</sheets></workbook>' % "".join(
+        book.writestr("xl/workbook.xml", f'<workbook xmlns:r="r">{before}<sheets>%s</sheets></workbook>' % "".join(
             f'<sheet name="{name}" r:id="{name}"/>' for name in sheets))
         book.writestr("xl/_rels/workbook.xml.rels", "<Relationships>%s</Relationships>" % "".join(
             f'<Relationship Id="{name}" Target="{name}.xml"/>' for name in sheets))

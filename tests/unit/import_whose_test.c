@@ -76,6 +76,22 @@ static const struct test {
      "- holds this endorsement here already, with another status", .matches = ANA_AT,
      .row.standing = IMPORT_LAPSED},
 
+    {"a status of death", IMPORT_MEMBERSHIPS, "Name,Until,Status\nAna Sample,2027-12-31,Deceased",
+     "- Under \"Status\", the list says \"Deceased\". † p1", .matches = ANA},
+    {"a note of one", IMPORT_ENDORSEMENTS,
+     "Name,Endorsement,Since,Until,Notes\nAna Sample,IFA,2019-05-20,2026-12-31,passed away",
+     "? person-known p1 p2 new † p1", .matches = ANA "," DANA},
+    {"a mark for one", IMPORT_PAYMENTS,
+     "Name,Amount,Date,Date of death\nAna Sample,25,2026-12-10,2026-12-11", "? status-unclear † p1",
+     .matches = ANA},
+    {"a heading for one", HOURS("Deceased\nAna Sample,Training,8,2026-12-10"),
+     "? status-unclear † p1", .matches = ANA},
+    {"one that is recorded", HOURS("Ana Sample (deceased),Training,8,2026-12-10"),
+     "? status-unclear", .matches = "'p1':{'name':'Ana Sample','hasDied':true}"},
+    {"a training about death", IMPORT_HOURS,
+     "Name,Kind,Hours,Date,Title\nAna Sample,Training,8,2026-12-10,Death and grief",
+     "p1 renewal.activity.added", .matches = ANA},
+
     {"the latest membership", MEMBERSHIPS("Ana Sample,2025-12-31\nAna Sample,2027-12-31"),
      "- row 3 has this person's latest date; p1 membership.verified", .matches = ANA},
     {"one that is on record", MEMBERSHIPS("Ana Sample,2027-12-31"), "- already on record",
@@ -122,7 +138,8 @@ static const struct test {
      "A1 application.fee.paid 1", .entries = OWES, .row.purpose = IMPORT_FOR_REGISTRATION},
     {"someone lapsed pays", PAYMENT, "? which-fee reinstatement skip", .payments = RETURNS("")},
     {"whose way back is an application", PAYMENT,
-     "- not active, and a reinstatement takes an application, so please enter that first",
+     "- not active, and a reinstatement takes an application, so please enter one first, marked as "
+     "a reinstatement",
      .payments = RETURNS(",'isByApplication':true")},
     {"for a reinstatement", PAYMENT, "p1 renewal.fee.paid 5", .payments = RETURNS(""),
      .row.purpose = IMPORT_FOR_REINSTATEMENT},
@@ -231,6 +248,11 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
         g_string_append(said, i ? "; " : "");
         say_row(said, &list, import_row_at(&list, i), test->kind);
         memcpy(entry, import_row_at(&list, i)->whose.entry, WF_ID_MAX + 1);
+    }
+    for (guint i = 0; i < list.remarks->len; i++) {
+        const struct import_remark *remark = list.remarks->pdata[i];
+        if (remark->died)
+            g_string_append_printf(said, " † %s", remark->died);
     }
     import_list_free(&list);
     wf_table_free(&table);

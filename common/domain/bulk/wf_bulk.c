@@ -7,11 +7,21 @@
 #include <string.h>
 
 enum { PART_ITEMS = 50, PART_BYTES = 40 * 1024 }; /* with the largest item, within messages.def */
+enum { PART_SHARED = 200 };
 enum { PAUSE_LEAST_MS = 4, PAUSE_MOST_MS = 100 };
 
 struct wf_bulk {
-    GPtrArray *items;
+    GPtrArray *items, *shared;
 };
+
+static void free_undo(Endorse__V1__BulkUndo **undo, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        free(undo[i]->payload.data);
+        g_free(undo[i]);
+    }
+    g_free(undo);
+}
 
 static void free_steps(Endorse__V1__BulkStep **steps, size_t count)
 {
@@ -19,11 +29,7 @@ static void free_steps(Endorse__V1__BulkStep **steps, size_t count)
         if (steps[i]->payload.data)
             explicit_bzero(steps[i]->payload.data, steps[i]->payload.len);
         free(steps[i]->payload.data);
-        for (size_t k = 0; k < steps[i]->n_undo; k++) {
-            free(steps[i]->undo[k]->payload.data);
-            g_free(steps[i]->undo[k]);
-        }
-        g_free(steps[i]->undo);
+        free_undo(steps[i]->undo, steps[i]->n_undo);
         g_free(steps[i]);
     }
     g_free(steps);
@@ -37,17 +43,29 @@ static void free_item(void *pointer)
     g_free(item);
 }
 
+static void free_shared(void *pointer)
+{
+    Endorse__V1__BulkShared *shared = pointer;
+    free_undo(shared->undo, shared->n_undo);
+    g_strfreev(shared->what);
+    g_free(shared->id);
+    g_free(shared);
+}
+
 struct wf_bulk *wf_bulk_create(void)
 {
     struct wf_bulk *bulk = g_new(struct wf_bulk, 1);
     bulk->items = g_ptr_array_new_with_free_func(free_item);
+    bulk->shared = g_ptr_array_new_with_free_func(free_shared);
     return bulk;
 }
 
 void wf_bulk_free(struct wf_bulk **bulk)
 {
-    if (*bulk)
-        g_ptr_array_unref((*bulk)->items);
+    if (!*bulk)
+        return;
+    g_ptr_array_unref((*bulk)->items);
+    g_ptr_array_unref((*bulk)->shared);
     g_clear_pointer(bulk, g_free);
 }
 
@@ -83,17 +101,42 @@ void wf_bulk_add_step(struct wf_bulk *bulk, const struct wf_bulk_step *step)
     item->steps[item->n_steps++] = added;
 }
 
-void wf_bulk_add_undo(struct wf_bulk *bulk, const struct wf_bulk_step *step)
+static void append_undo(Endorse__V1__BulkUndo ***undo, size_t *count,
+                        const struct wf_bulk_step *step)
 {
-    const Endorse__V1__BulkItem *item = bulk->items->pdata[bulk->items->len - 1];
-    Endorse__V1__BulkStep *last = item->steps[item->n_steps - 1];
     Endorse__V1__BulkUndo *added = g_new(Endorse__V1__BulkUndo, 1);
     endorse__v1__bulk_undo__init(added);
     added->type = (char *)wf_message_row(step->message)->type;
     added->payload = payload_of(step);
     added->tolerates = (char *)g_intern_string(step->tolerates ? step->tolerates : "");
-    last->undo = g_renew(Endorse__V1__BulkUndo *, last->undo, last->n_undo + 1);
-    last->undo[last->n_undo++] = added;
+    *undo = g_renew(Endorse__V1__BulkUndo *, *undo, *count + 1);
+    (*undo)[(*count)++] = added;
+}
+
+void wf_bulk_add_undo(struct wf_bulk *bulk, const struct wf_bulk_step *step)
+{
+    const Endorse__V1__BulkItem *item = bulk->items->pdata[bulk->items->len - 1];
+    Endorse__V1__BulkStep *last = item->steps[item->n_steps - 1];
+    append_undo(&last->undo, &last->n_undo, step);
+}
+
+void wf_bulk_add_shared(struct wf_bulk *bulk, const char *id, unsigned row, const char *what,
+                        wf_time since)
+{
+    Endorse__V1__BulkShared *shared = g_new(Endorse__V1__BulkShared, 1);
+    endorse__v1__bulk_shared__init(shared);
+    shared->id = g_strdup(id);
+    shared->row = row;
+    shared->what = g_strsplit(what, " ", 0);
+    shared->n_what = g_strv_length(shared->what);
+    shared->since_ms = since;
+    g_ptr_array_add(bulk->shared, shared);
+}
+
+void wf_bulk_add_shared_undo(struct wf_bulk *bulk, const struct wf_bulk_step *step)
+{
+    Endorse__V1__BulkShared *last = bulk->shared->pdata[bulk->shared->len - 1];
+    append_undo(&last->undo, &last->n_undo, step);
 }
 
 size_t wf_bulk_items(const struct wf_bulk *bulk)
@@ -106,6 +149,15 @@ static const json_t *ask_progress(const struct wf_bulk_port *port, const char *i
     return port->ask(port->context, WF_MESSAGE_BULKS_READ, "one", json_pack("{s:s}", "bulk", id));
 }
 
+/* How many of the messages from `from` on go into a part that has *bytes already. */
+static size_t fill(const GPtrArray *messages, size_t from, size_t most, size_t *bytes)
+{
+    size_t count = 0;
+    while (*bytes < PART_BYTES && count < MIN(most, messages->len - from))
+        *bytes += protobuf_c_message_get_packed_size(messages->pdata[from + count++]);
+    return count;
+}
+
 bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
                    const struct wf_bulk_head *head)
 {
@@ -116,12 +168,15 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
     if (!known || json_object_size(known) > 0)
         return known != NULL;
     part.association = begun.association = (char *)head->association;
-    for (size_t from = 0; from < bulk->items->len; from += part.n_items, part.number++) {
-        part.items = (Endorse__V1__BulkItem **)bulk->items->pdata + from;
-        part.n_items = 0;
-        for (size_t bytes = 0;
-             bytes < PART_BYTES && part.n_items < MIN((size_t)PART_ITEMS, bulk->items->len - from);)
-            bytes += protobuf_c_message_get_packed_size(&part.items[part.n_items++]->base);
+    for (size_t items = 0, shared = 0;
+         part.number == 0 || items < bulk->items->len || shared < bulk->shared->len;
+         items += part.n_items, shared += part.n_shared, part.number++) {
+        size_t bytes = 0;
+        part.n_items = fill(bulk->items, items, PART_ITEMS, &bytes);
+        part.n_shared = fill(bulk->shared, shared, PART_SHARED, &bytes);
+        part.items = part.n_items ? (Endorse__V1__BulkItem **)bulk->items->pdata + items : NULL;
+        part.shared =
+            part.n_shared ? (Endorse__V1__BulkShared **)bulk->shared->pdata + shared : NULL;
         if (!port->send(port->context, WF_MESSAGE_BULK_PART, to, &part.base))
             return false;
     }

@@ -36,12 +36,21 @@ struct wf_bulk_step {
 void wf_bulk_add_item(struct wf_bulk *bulk, const char *id, unsigned row);
 void wf_bulk_add_step(struct wf_bulk *bulk, const struct wf_bulk_step *step);
 void wf_bulk_add_undo(struct wf_bulk *bulk, const struct wf_bulk_step *step);
+/* A BulkShared, which is only stored.  `what` has spaces between its words, and an undo belongs to the last one. */
+void wf_bulk_add_shared(struct wf_bulk *bulk, const char *id, unsigned row, const char *what,
+                        wf_time since);
+void wf_bulk_add_shared_undo(struct wf_bulk *bulk, const struct wf_bulk_step *step);
 size_t wf_bulk_items(const struct wf_bulk *bulk);
 
 struct wf_bulk_head {
     const char *id, *association, *kind, *title, *import;
-    size_t unanswered; /* rows of an import that have a question, and so are not among the items */
+    size_t unanswered;  /* rows of an import that have a question, and so are not among the items */
+    bool needs_no_item; /* an Undo ends its import even if it takes nothing back */
 };
+static inline bool wf_bulk_is_idle(const struct wf_bulk *bulk, const struct wf_bulk_head *head)
+{
+    return wf_bulk_items(bulk) == 0 && !head->needs_no_item;
+}
 /* Stores it, unless one with this ID has begun.  After true, it finishes whatever becomes of the caller. */
 bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
                    const struct wf_bulk_head *head);

@@ -40,6 +40,11 @@ void import_add_note(struct import_list *list, struct import_row *row, const cha
         row->note = joined(list, row->note, " ", text);
 }
 
+void import_share(struct import_list *list, struct import_row *row, const char *what)
+{
+    row->whose.shared = joined(list, row->whose.shared, " ", keep(list, what));
+}
+
 static const char *say_person(struct import_list *list, const char *text, const char *name,
                               const char *email)
 {

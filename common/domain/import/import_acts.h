@@ -37,6 +37,14 @@ void import_offer(struct import_list *list, struct import_row *row, const char *
                   const char *label);
 /* Adds a sentence, which may be "", to the row's note. */
 void import_add_note(struct import_list *list, struct import_row *row, const char *text);
+/* Notes that the row needs something that is on record, so that the Undo of an earlier import leaves it.  `what` is the
+ * ID of an entry, that of the import whose endorsement the row corrects, or one of these words. */
+void import_share(struct import_list *list, struct import_row *row, const char *what);
+#define IMPORT_SHARES_ENDORSEMENT "endorsement"
+#define IMPORT_SHARES_MEMBERSHIP "membership"
+#define IMPORT_SHARES_PHONE "phone"
+#define IMPORT_SHARES_POSTAL "postal"
+#define IMPORT_SHARES_EMAIL "email"
 /* The name and the address that the row's person has on record. */
 const char *import_row_person(struct import_list *list, const struct import_row *row);
 /* Whose record a row goes to, what that has, and what becomes of its address; "" if there is nothing to say. */

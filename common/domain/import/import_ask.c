@@ -361,6 +361,18 @@ static json_t *ask_standings(const struct import_source *source, const struct im
     return have_come ? json_incref(all) : NULL;
 }
 
+static void note_shared(const struct import_answers *answers, struct import_list *list,
+                        struct import_row *row)
+{
+    if (answers->kind != IMPORT_ENDORSEMENTS || !import_has_part(row, IMPORT_PART_FACT))
+        return;
+    if (row->is_held || row->whose.replaces.import)
+        import_share(list, row,
+                     row->is_held ? IMPORT_SHARES_ENDORSEMENT : row->whose.replaces.import);
+    if (row->email[0] && row->whose.email && g_ascii_strcasecmp(row->email, row->whose.email) == 0)
+        import_share(list, row, IMPORT_SHARES_EMAIL);
+}
+
 bool import_judge_standings(const struct import_source *source,
                             const struct import_answers *answers, struct import_list *list)
 {
@@ -379,6 +391,7 @@ bool import_judge_standings(const struct import_source *source,
             judge_endorsement(source, list, row, held, answers->today);
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
             judge_addition(source, answers, list, row, held, listed);
+        note_shared(answers, list, row);
     }
     return all != NULL;
 }

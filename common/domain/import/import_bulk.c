@@ -137,8 +137,13 @@ static void add_row(struct wf_bulk *bulk, const struct import_row *row,
 struct wf_bulk *import_bulk_of(const struct import_list *list, const struct import_terms *terms)
 {
     struct wf_bulk *bulk = wf_bulk_create();
-    for (guint i = 0; i < list->rows->len; i++)
-        add_row(bulk, import_row_at(list, i), terms);
+    for (guint i = 0; i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        add_row(bulk, row, terms);
+        if (row->whose.shared)
+            wf_bulk_add_shared(bulk, row->whose.shared_with ? row->whose.shared_with : row->id,
+                               row->number, row->whose.shared, 0);
+    }
     return bulk;
 }
 

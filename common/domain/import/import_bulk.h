@@ -23,20 +23,36 @@ void import_take_results(struct import_list *list, const struct import_terms *te
 
 /* ---- import_undo.c ---- */
 /* A new object, from the association's "list" of bulk acts.  For each import it has:
- *   kind, at, rows   of its last runs
+ *   kind, at, rows   of its last runs, the latest of which began `lastAt`
  *   runs             the IDs of those that began from `since` on and have not been undone
+ *   undos            [{id, at}]
+ *   rest             the ID of its last Undo, if that was refused for some and can be repeated
  *   last             the ID of its last bulk act of any kind, or of one that `isRunning`, with its `done` and `items`
  *   isUndone         no run came after its last Undo */
 json_t *import_histories(const json_t *bulks, wf_time since);
+static inline bool import_can_undo(const json_t *history)
+{
+    return json_array_size(json_object_get(history, "runs")) > 0 ||
+           json_object_get(history, "rest");
+}
 
 struct import_undo {
     struct wf_bulk *bulk;
     json_t *items;   /* [{id, isApplication}], whom it is for */
     json_t *letters; /* by template: the IDs of those who have got it since the import */
+    json_t *
+        kept; /* by later import: the IDs of those for whom something stays, because that has it too */
+    json_t *joined;       /* for import_whom() */
+    json_t *applications; /* as keys, those of all these IDs that are no person's */
+    bool ends_import;     /* so it is to be sent even without items */
 };
-/* `history` is the import's, and may be NULL.  False: an owner did not answer. */
+/* The ID of the record in which one has ended, or else its own.  The members above have only such IDs. */
+const char *import_whom(const struct import_undo *undo, const char *id);
+/* Of a stored step, which may be NULL. */
+bool import_is_for_application(const json_t *step);
+/* False: an owner did not answer. */
 bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
-                      const json_t *history, struct import_undo *undo);
+                      json_t *histories, struct import_undo *undo);
 /* The same for the release, which has no letters yet. */
 bool import_plan_release(const struct wf_bulk_port *port, const char *association,
                          const char *import, struct import_undo *release);

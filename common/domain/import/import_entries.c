@@ -24,6 +24,7 @@ struct comparing {
     json_t *people;               /* intake's answer for each */
     json_t *own;                  /* "<person> <ID>" of every entry that this list makes */
     json_t *paid;                 /* the fees of applications that an earlier row pays */
+    json_t *shared;               /* "<person> <ID>" of the entries that an earlier row may be */
     GHashTable *on_record, *fees; /* those answers */
     bool skips_all;
 };
@@ -128,12 +129,15 @@ static void compare_memberships(const struct comparing *at)
     }
     for (guint i = 0; i < at->rows->len; i++) {
         struct import_row *row = at->rows->pdata[i], *best = g_hash_table_lookup(latest, row->id);
-        if (row == best && membership_of(at, row))
-            compare_membership(at, row,
-                               (wf_date)wf_number_in(json_array_get(at->people, i), "memberUntil"));
-        else if (at->answers->kind == IMPORT_MEMBERSHIPS)
+        wf_date kept = (wf_date)wf_number_in(json_array_get(at->people, i), "memberUntil");
+        if (row == best && membership_of(at, row)) {
+            compare_membership(at, row, kept);
+            if (membership_of(at, row) <= kept && !row->whose.shortens_membership)
+                import_share(at->list, row, IMPORT_SHARES_MEMBERSHIP);
+        } else if (at->answers->kind == IMPORT_MEMBERSHIPS) {
             import_leave_out(
                 row, import_say(at->list, TEXT_OUT_LATER_ROW, {"row", wf_number(best->number)}));
+        }
     }
 }
 
@@ -172,6 +176,10 @@ static void compare_contacts(const struct comparing *at)
         const json_t *kept = json_array_get(at->people, i);
         if (!import_has_part(row, IMPORT_PART_FACT))
             continue;
+        if (row->phone[0] && strcmp(row->phone, wf_text_in(kept, "phone")) == 0)
+            import_share(at->list, row, IMPORT_SHARES_PHONE);
+        if (row->postal[0] && strcmp(row->postal, wf_text_in(kept, "postal")) == 0)
+            import_share(at->list, row, IMPORT_SHARES_POSTAL);
         row->phone =
             compare_contact(at, row, TEXT_PHONE, row->phone, PHONE_MAX, wf_text_in(kept, "phone"));
         row->postal = compare_contact(at, row, TEXT_POSTAL, row->postal, POSTAL_MAX,
@@ -308,20 +316,38 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
                                                   g_checksum_get_string(sum), (int)MARK_DIGITS);
 }
 
-/* What another row of this list stands for is no reason to ask. */
+/* What another row of this list stands for is no reason to ask.  Of several, it is the nearest that no row before has
+ * been taken for. */
 static const json_t *find_other(const struct comparing *at, const struct import_row *row,
                                 const json_t *entries)
 {
     const json_t *other = NULL;
+    int64_t least = INT64_MAX;
     for (size_t i = 0; i < json_array_size(entries); i++) {
         const json_t *one = json_array_get(entries, i);
         g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
+        int64_t distance = (json_object_get(at->shared, key) ? INT32_MAX : 0) +
+                           2 * ABS(wf_number_in(one, "on") - row->on) +
+                           (wf_number_in(one, "amount") != row->hundredths);
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
             return one;
-        if (!json_object_get(at->own, key) && is_near(at->answers->kind, row, one))
-            other = one;
+        if (json_object_get(at->own, key) || !is_near(at->answers->kind, row, one) ||
+            distance > least)
+            continue;
+        other = one;
+        least = distance;
     }
     return other;
+}
+
+static void share_entry(const struct comparing *at, struct import_row *row, const json_t *one)
+{
+    g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
+    wf_put_flag(at->shared, key, true);
+    import_share(at->list, row, wf_text_in(one, "id"));
+    if (json_object_get(one, "application"))
+        row->whose.shared_with =
+            g_string_chunk_insert_const(at->list->texts, wf_text_in(one, "application"));
 }
 
 /* `found` and `standing` are the owners' answers.  True if the row is to come in. */
@@ -340,6 +366,9 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
             import_leave_out(row, TEXT_OUT_HERE);
         else if (wf_flag_in(one, "isSameProvider"))
             import_leave_out(row, TEXT_OUT_SUPERVISED);
+        else
+            continue;
+        share_entry(at, row, one);
     }
     const json_t *kept = find_other(at, row, alike),
                  *other = kept ? kept : find_other(at, row, removed);
@@ -349,13 +378,19 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
         return is_said_to_count(
             at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}),
             false);
-    return is_said_to_count(at, row,
-                            import_say(at->list,
-                                       questions[!kept][at->answers->kind == IMPORT_HOURS],
-                                       {"person", import_row_person(at->list, row)},
-                                       {"amount", amount(at, wf_number_in(other, "amount"))},
-                                       {"date", day(at, wf_number_in(other, "on"))}),
-                            !kept);
+    bool counts =
+        is_said_to_count(at, row,
+                         import_say(at->list, questions[!kept][at->answers->kind == IMPORT_HOURS],
+                                    {"person", import_row_person(at->list, row)},
+                                    {"amount", amount(at, wf_number_in(other, "amount"))},
+                                    {"date", day(at, wf_number_in(other, "on"))}),
+                         !kept);
+    /* Until the question is answered, the row may be that entry.  The answer "another" takes that back. */
+    if (kept && counts)
+        import_share(at->list, row, row->whose.entry);
+    else if (kept)
+        share_entry(at, row, kept);
+    return counts;
 }
 
 static void compare_hours(const struct comparing *at, struct import_row *row, const json_t *found)
@@ -541,13 +576,22 @@ bool import_judge_entries(const struct import_source *source, const struct impor
         (void)json_array_append_new(asked, entry_asked(answers->kind, row));
     }
     if (!import_ask_entries(source, answers->kind, asked, &people, &standings) ||
-        !import_judge_returns(source, list))
+        !import_judge_returns(source, list) || !import_judge_deaths(source, list))
         return false;
-    json_auto_t *own = json_object(), *paid = json_object();
+    json_auto_t *own = json_object(), *paid = json_object(), *shared = json_object();
     g_autoptr(GHashTable) on_record = import_answers_index(answers->on_record),
                           fees = import_answers_index(answers->fees);
-    struct comparing at = {source, answers, list,      rows, people,
-                           own,    paid,    on_record, fees, skips_all(answers->on_record)};
+    struct comparing at = {source,
+                           answers,
+                           list,
+                           rows,
+                           people,
+                           own,
+                           paid,
+                           shared,
+                           on_record,
+                           fees,
+                           skips_all(answers->on_record)};
     if (!is_payments && !is_hours) {
         compare_memberships(&at);
         compare_contacts(&at);

@@ -34,5 +34,7 @@ bool import_ask_entries(const struct import_source *source, enum import_kind kin
 json_t *import_both_alike(const json_t *found, const json_t *standing);
 /* Tells each row of money that went back which payment on record still counts.  As import_judge_f. */
 bool import_judge_returns(const struct import_source *source, struct import_list *list);
+/* Names those on record whom a row calls dead, unless their death is recorded.  As import_judge_f. */
+bool import_judge_deaths(const struct import_source *source, struct import_list *list);
 
 #endif

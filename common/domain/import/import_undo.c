@@ -2,6 +2,8 @@
  * bulk acts know the rest. */
 #include "import_bulk.h"
 
+#include "wf_arena.h"
+
 #include <string.h>
 
 #include "import_bulk_texts.def"
@@ -19,10 +21,18 @@ static void add_bulk(json_t *history, const json_t *bulk, wf_time since)
     if (strcmp(kind, IMPORT_RELEASE) == 0)
         return;
     wf_put_flag(history, "isUndone", strcmp(kind, IMPORT_UNDO) == 0);
-    if (wf_flag_in(history, "isUndone"))
+    if (wf_flag_in(history, "isUndone")) {
         (void)json_array_clear(runs);
+        (void)json_array_append_new(json_object_get(history, "undos"),
+                                    json_pack("{s:s s:I}", "id", wf_text_in(bulk, "id"), "at",
+                                              (json_int_t)wf_number_in(bulk, "begunAt")));
+        (void)json_object_del(history, "rest");
+        if (wf_number_in(bulk, "refused") && wf_number_in(history, "at"))
+            wf_put_text(history, "rest", wf_text_in(bulk, "id"));
+    }
     if (wf_flag_in(history, "isUndone") || wf_number_in(bulk, "begunAt") < since)
         return;
+    wf_put_number(history, "lastAt", wf_number_in(bulk, "begunAt"));
     if (json_array_size(runs) == 0) {
         wf_put_text(history, "kind", kind);
         wf_put_number(history, "at", wf_number_in(bulk, "begunAt"));
@@ -40,51 +50,102 @@ json_t *import_histories(const json_t *bulks, wf_time since)
     for (size_t i = 0; i < json_array_size(bulks); i++) {
         const char *import = wf_text_in(json_array_get(bulks, i), "import");
         if (import[0] && !json_object_get(all, import))
-            wf_put(all, import, json_pack("{s:[]}", "runs"));
+            wf_put(all, import, json_pack("{s:[] s:[]}", "runs", "undos"));
         if (import[0])
             add_bulk(json_object_get(all, import), json_array_get(bulks, i), since);
     }
     return all;
 }
 
+/* A step is [type, payload, tolerates].  A record is {id, since, steps, isEndorsed}: what an import that began at `since`
+ * has brought to one person or application. */
 struct planning {
     const struct wf_bulk_port *port;
-    const char *association, *import;
-    bool adds_people; /* it is a list of endorsed people */
-    json_t *records; /* "person/ID" or "application/ID" -> {id, isApplication, isEndorsed, steps} */
+    const char *import;
+    wf_time since;
+    json_t *histories;
+    json_t *records; /* this import's by ID */
+    json_t *handed;  /* those that the Undo of an earlier one has left to it */
+    json_t *shared;  /* by import, then by ID: the words of what its rows found on record */
+    json_t *named;   /* the IDs in the Undo's items */
+    json_t *heirs;   /* by ID: the import that a person's endorsements are left to */
+    json_t *withdrawal, *removal; /* its steps for an endorsement, and for someone whom it added */
     struct import_undo *undo;
 };
 
-static json_t *record_of(const struct planning *plan, const char *id, bool is_application)
+const char *import_whom(const struct import_undo *undo, const char *id)
 {
-    g_autofree char *key = g_strconcat(is_application ? "application/" : "person/", id, NULL);
-    if (!json_object_get(plan->records, key)) {
-        wf_put(plan->records, key, json_pack("{s:s s:[]}", "id", id, "steps"));
-        (void)json_array_append_new(
-            plan->undo->items, json_pack("{s:s s:b}", "id", id, "isApplication", is_application));
-    }
-    return json_object_get(plan->records, key);
+    return json_object_get(undo->joined, id) ? wf_text_in(undo->joined, id) : id;
 }
 
-static void add_letters(struct import_undo *undo, const char *id, const json_t *letters)
+static json_t *object_in(json_t *parent, const char *name)
 {
-    for (size_t i = 0; i < json_array_size(letters); i++) {
-        const char *letter = json_string_value(json_array_get(letters, i));
-        if (!json_object_get(undo->letters, letter))
-            wf_put(undo->letters, letter, json_object());
-        wf_put_flag(json_object_get(undo->letters, letter), id, true);
-    }
+    if (!json_object_get(parent, name))
+        wf_put(parent, name, json_object());
+    return json_object_get(parent, name);
 }
 
-static bool add_endorsed(const struct planning *plan, bool only_unreleased)
+/* ---- steps ---- */
+
+static json_t *step_of(enum wf_message message, const ProtobufCMessage *payload)
 {
-    json_auto_t *ids = wf_bulk_rows(
-        plan->port, WF_MESSAGE_RENEWALS_READ, "ids",
-        json_pack("{s:s s:b}", "import", plan->import, "onlyUnreleased", only_unreleased));
-    for (size_t i = 0; i < json_array_size(ids); i++)
-        wf_put_flag(record_of(plan, json_string_value(json_array_get(ids, i)), false), "isEndorsed",
-                    true);
-    return ids != NULL;
+    struct wf_buffer packed = {0};
+    wf_pack(payload, &packed);
+    g_autofree char *text = g_base64_encode(packed.data, packed.length);
+    wf_buffer_fini(&packed);
+    return json_pack("[s s s]", wf_message_row(message)->type, text, "");
+}
+
+static enum wf_message message_of(const json_t *step)
+{
+    return wf_message_find(json_string_value(json_array_get(step, 0)));
+}
+
+bool import_is_for_application(const json_t *step)
+{
+    return step && message_of(step) == WF_MESSAGE_APPLICATION_FEE_WITHDRAWN;
+}
+
+/* The caller frees *payload. */
+static struct wf_bulk_step read_step(const json_t *step, guchar **payload)
+{
+    gsize length = 0;
+    *payload = g_base64_decode(json_string_value(json_array_get(step, 1)), &length);
+    return (struct wf_bulk_step){message_of(step), .packed = {*payload, length},
+                                 .tolerates = json_string_value(json_array_get(step, 2))};
+}
+
+/* What the step takes back, as import_share() calls it, or "".  A withdrawal gives the ID of its import. */
+static void name_step(const json_t *step, char what[static WF_ID_MAX + 1])
+{
+    static const char *const parts[] = {"", IMPORT_SHARES_MEMBERSHIP, IMPORT_SHARES_PHONE,
+                                        IMPORT_SHARES_POSTAL, IMPORT_SHARES_EMAIL};
+    g_autofree guchar *payload = NULL;
+    struct wf_bulk_step read = read_step(step, &payload);
+    ProtobufCMessage *act = protobuf_c_message_unpack(wf_message_row(read.message)->descriptor,
+                                                      NULL, read.packed.length, payload);
+    const char *name = "";
+    if (act && act->descriptor == &endorse__v1__fee_withdrawn__descriptor)
+        name = ((Endorse__V1__FeeWithdrawn *)act)->payment_id;
+    else if (act && read.message == WF_MESSAGE_ACTIVITY_WITHDRAWN)
+        name = ((Endorse__V1__ActivityWithdrawn *)act)->activity_id;
+    else if (act && read.message == WF_MESSAGE_IMPORT_WITHDRAWN)
+        name = ((Endorse__V1__ImportWithdrawn *)act)->import_id;
+    else if (act && read.message == WF_MESSAGE_IMPORT_UNDONE &&
+             (size_t)((Endorse__V1__ImportUndone *)act)->part < G_N_ELEMENTS(parts))
+        name = parts[((Endorse__V1__ImportUndone *)act)->part];
+    (void)g_strlcpy(what, name, WF_ID_MAX + 1);
+    protobuf_c_message_free_unpacked(act, NULL);
+}
+
+/* The first step of that kind, or NULL. */
+static json_t *find_step(const json_t *steps, enum wf_message message)
+{
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        if (message_of(json_array_get(steps, i)) == message)
+            return json_array_get(steps, i);
+    }
+    return NULL;
 }
 
 /* Two rows of one person can both have changed the same thing. */
@@ -97,6 +158,46 @@ static void add_once(json_t *steps, json_t *step)
     (void)json_array_append(steps, step);
 }
 
+/* ---- what the import has brought ---- */
+
+static json_t *record_in(json_t *records, const char *id, wf_time since, const json_t *steps)
+{
+    g_autofree char *key = g_strdup_printf("%s %lld %d", id, (long long)since,
+                                           import_is_for_application(json_array_get(steps, 0)));
+    if (!json_object_get(records, key))
+        wf_put(records, key,
+               json_pack("{s:s s:I s:[]}", "id", id, "since", (json_int_t)since, "steps"));
+    json_t *record = json_object_get(records, key);
+    for (size_t i = 0; i < json_array_size(steps); i++)
+        add_once(json_object_get(record, "steps"), json_array_get(steps, i));
+    return record;
+}
+
+static void add_letters(struct import_undo *undo, const char *id, const json_t *letters)
+{
+    for (size_t i = 0; i < json_array_size(letters); i++)
+        wf_put_flag(object_in(undo->letters, json_string_value(json_array_get(letters, i))),
+                    import_whom(undo, id), true);
+}
+
+static json_t *ask_endorsed(const struct wf_bulk_port *port, const char *import,
+                            bool only_unreleased)
+{
+    return wf_bulk_rows(
+        port, WF_MESSAGE_RENEWALS_READ, "ids",
+        json_pack("{s:s s:b}", "import", import, "onlyUnreleased", only_unreleased));
+}
+
+static bool add_endorsed(const struct planning *plan)
+{
+    json_auto_t *ids = ask_endorsed(plan->port, plan->import, false);
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        wf_put_flag(
+            record_in(plan->records, json_string_value(json_array_get(ids, i)), plan->since, NULL),
+            "isEndorsed", true);
+    return ids != NULL;
+}
+
 static bool add_run(const struct planning *plan, const char *run)
 {
     json_auto_t *items = wf_bulk_rows(plan->port, WF_MESSAGE_BULKS_READ, "items",
@@ -105,15 +206,30 @@ static bool add_run(const struct planning *plan, const char *run)
         const json_t *item = json_array_get(items, i), *steps = json_object_get(item, "undo");
         if (!steps)
             continue;
-        json_t *record = record_of(plan, wf_text_in(item, "id"), wf_flag_in(item, "isApplication"));
-        for (size_t k = 0; k < json_array_size(steps); k++)
-            add_once(json_object_get(record, "steps"), json_array_get(steps, k));
+        (void)record_in(plan->records, wf_text_in(item, "id"), plan->since, steps);
         add_letters(plan->undo, wf_text_in(item, "id"), json_object_get(item, "letters"));
     }
     return items != NULL;
 }
 
-static bool add_renewals_letters(const struct planning *plan, wf_time since)
+/* Only what was refused is tried again, since another list may have brought the same entries back by now. */
+static bool add_rest(const struct planning *plan, const char *undo)
+{
+    json_auto_t *items =
+        wf_bulk_rows(plan->port, WF_MESSAGE_BULKS_READ, "items",
+                     json_pack("{s:s s:b s:b}", "bulk", undo, "onlyNoted", true, "withRest", true));
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const json_t *item = json_array_get(items, i), *steps = json_object_get(item, "undo"),
+                     *withdrawal = find_step(steps, WF_MESSAGE_IMPORT_WITHDRAWN);
+        if (json_array_size(steps) > 0)
+            (void)record_in(withdrawal && !json_equal(withdrawal, plan->withdrawal) ? plan->handed
+                                                                                    : plan->records,
+                            wf_text_in(item, "id"), plan->since, steps);
+    }
+    return items != NULL;
+}
+
+static bool add_renewals_letters(const struct planning *plan)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
     json_auto_t *people = json_array();
@@ -124,112 +240,336 @@ static bool add_renewals_letters(const struct planning *plan, wf_time since)
     }
     json_auto_t *all =
         import_ask_rows(&source, WF_MESSAGE_RENEWALS_READ, "letters",
-                        json_pack("{s:O s:I}", "rows", people, "since", (json_int_t)since));
+                        json_pack("{s:O s:I}", "rows", people, "since", (json_int_t)plan->since));
     for (size_t i = 0; i < json_array_size(all); i++)
         add_letters(plan->undo, json_string_value(json_array_get(people, i)),
                     json_array_get(all, i));
     return all != NULL;
 }
 
-/* `step` is [type, payload, tolerates]. */
-static void add_stored(struct wf_bulk *bulk, const json_t *step, Endorse__V1__BulkWhen when)
+static bool add_joined(const struct planning *plan)
 {
-    gsize length = 0;
-    g_autofree guchar *payload =
-        g_base64_decode(json_string_value(json_array_get(step, 1)), &length);
-    wf_bulk_add_step(
-        bulk, &(struct wf_bulk_step){wf_message_find(json_string_value(json_array_get(step, 0))),
-                                     .packed = {payload, length}, .when = when,
-                                     .tolerates = json_string_value(json_array_get(step, 2))});
+    json_auto_t *rows = wf_bulk_rows(plan->port, WF_MESSAGE_PEOPLE_READ, "ended", json_object());
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        wf_put_text(plan->undo->joined, wf_text_in(json_array_get(rows, i), "id"),
+                    wf_text_in(json_array_get(rows, i), "into"));
+    return rows != NULL;
 }
 
-static bool brings_back(const json_t *step)
+/* ---- what it shares with other imports ---- */
+
+static json_t *ask_shared(const struct planning *plan, const char *bulk)
 {
-    return wf_message_find(json_string_value(json_array_get(step, 0))) ==
-           WF_MESSAGE_STANDING_IMPORTED;
+    return wf_bulk_rows(plan->port, WF_MESSAGE_BULKS_READ, "shared",
+                        json_pack("{s:s}", "bulk", bulk));
+}
+
+/* What a later run of the same file says of a row replaces what an earlier one said. */
+static bool add_shared(const struct planning *plan, const char *import, const json_t *runs)
+{
+    json_auto_t *seen = json_object();
+    for (size_t run = json_array_size(runs); run-- > 0;) {
+        json_auto_t *rows = ask_shared(plan, json_string_value(json_array_get(runs, run)));
+        if (!rows)
+            return false;
+        for (size_t i = 0; i < json_array_size(rows); i++) {
+            const json_t *row = json_array_get(rows, i), *what = json_object_get(row, "what");
+            const char *number = wf_number(wf_number_in(row, "row"));
+            if (wf_number_in(seen, number) > (int64_t)run)
+                continue;
+            wf_put_number(seen, number, (int64_t)run);
+            json_t *words = object_in(object_in(plan->shared, import),
+                                      import_whom(plan->undo, wf_text_in(row, "id")));
+            for (size_t k = 0; k < json_array_size(what); k++)
+                wf_put_flag(words, json_string_value(json_array_get(what, k)), true);
+        }
+    }
+    return true;
+}
+
+/* Whether the import ran after the record's own, and found on record what the step takes back. */
+static bool shares(const struct planning *plan, const char *import, const json_t *record,
+                   const json_t *step)
+{
+    const json_t *words = json_object_get(json_object_get(plan->shared, import),
+                                          import_whom(plan->undo, wf_text_in(record, "id")));
+    char what[WF_ID_MAX + 1];
+    if (!words || !step ||
+        wf_number_in(json_object_get(plan->histories, import), "lastAt") <=
+            wf_number_in(record, "since"))
+        return false;
+    name_step(step, what);
+    return json_object_get(words, what) || (message_of(step) == WF_MESSAGE_IMPORT_WITHDRAWN &&
+                                            json_object_get(words, IMPORT_SHARES_ENDORSEMENT));
+}
+
+/* Another import that shares it, or NULL. */
+static const char *heir_of(const struct planning *plan, const json_t *record, const json_t *step)
+{
+    for (void *at = json_object_iter(plan->shared); at;
+         at = json_object_iter_next(plan->shared, at)) {
+        const char *import = json_object_iter_key(at);
+        if (strcmp(import, plan->import) != 0 && shares(plan, import, record, step))
+            return import;
+    }
+    return NULL;
+}
+
+/* The step that a record was left for is its first.  An endorsement comes with those that it corrected. */
+static bool add_handed(const struct planning *plan, const json_t *undos)
+{
+    for (size_t i = 0; i < json_array_size(undos); i++) {
+        if (wf_number_in(json_array_get(undos, i), "at") < plan->since)
+            continue;
+        json_auto_t *rows = ask_shared(plan, wf_text_in(json_array_get(undos, i), "id"));
+        if (!rows)
+            return false;
+        json_auto_t *endorsed = json_object();
+        for (size_t k = 0; k < json_array_size(rows); k++) {
+            const json_t *row = json_array_get(rows, k), *steps = json_object_get(row, "undo");
+            const char *id = wf_text_in(row, "id");
+            bool withdraws = find_step(steps, WF_MESSAGE_IMPORT_WITHDRAWN) != NULL;
+            if (!shares(plan, plan->import, row, json_array_get(steps, 0)) &&
+                !(withdraws && json_object_get(endorsed, id)))
+                continue;
+            (void)record_in(plan->handed, id, wf_number_in(row, "since"), steps);
+            if (withdraws)
+                wf_put_flag(endorsed, id, true);
+        }
+    }
+    return true;
+}
+
+/* An import before this one can share only what was left to this one. */
+static bool add_other_imports(const struct planning *plan)
+{
+    const char *import = NULL;
+    const json_t *history = json_object_get(plan->histories, plan->import);
+    bool have_come = add_shared(plan, plan->import, json_object_get(history, "runs"));
+    json_object_foreach(plan->histories, import, history)
+    {
+        if (have_come && json_object_get(plan->shared, plan->import))
+            have_come = add_handed(plan, json_object_get(history, "undos"));
+    }
+    json_object_foreach(plan->histories, import, history)
+    {
+        if (have_come && strcmp(import, plan->import) != 0 &&
+            (wf_number_in(history, "lastAt") > plan->since || json_object_size(plan->handed) > 0))
+            have_come = add_shared(plan, import, json_object_get(history, "runs"));
+    }
+    return have_come;
+}
+
+/* ---- the bulk act ---- */
+
+static void add_item(const struct planning *plan, const json_t *record, const json_t *step)
+{
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    wf_bulk_add_item(plan->undo->bulk, wf_text_in(record, "id"), 0);
+    if (!json_object_get(plan->named, id))
+        (void)json_array_append_new(
+            plan->undo->items,
+            json_pack("{s:s s:b}", "id", id, "isApplication", import_is_for_application(step)));
+    wf_put_flag(plan->named, id, true);
+    if (import_is_for_application(step))
+        wf_put_flag(plan->undo->applications, id, true);
+}
+
+/* Its stored undo is the step itself, for the next Undo if this one is refused. */
+static void add_step(const struct planning *plan, const json_t *step, Endorse__V1__BulkWhen when)
+{
+    g_autofree guchar *payload = NULL;
+    struct wf_bulk_step read = read_step(step, &payload);
+    read.when = when;
+    wf_bulk_add_step(plan->undo->bulk, &read);
+    wf_bulk_add_undo(plan->undo->bulk, &read);
+}
+
+static void hand_on(const struct planning *plan, const json_t *record, const char *heir,
+                    const json_t *steps)
+{
+    const char *id = wf_text_in(record, "id");
+    wf_put_flag(object_in(plan->undo->kept, heir), import_whom(plan->undo, id), true);
+    if (import_is_for_application(json_array_get(steps, 0)))
+        wf_put_flag(plan->undo->applications, id, true);
+    wf_bulk_add_shared(plan->undo->bulk, id, 0, "", wf_number_in(record, "since"));
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        g_autofree guchar *payload = NULL;
+        struct wf_bulk_step read = read_step(json_array_get(steps, i), &payload);
+        wf_bulk_add_shared_undo(plan->undo->bulk, &read);
+    }
+}
+
+static bool removes_person(const json_t *step)
+{
+    g_autofree guchar *payload = NULL;
+    struct wf_bulk_step read = read_step(step, &payload);
+    Endorse__V1__ImportUndone *undone =
+        read.message == WF_MESSAGE_IMPORT_UNDONE
+            ? endorse__v1__import_undone__unpack(NULL, read.packed.length, payload)
+            : NULL;
+    bool does = undone && undone->part == ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
+    endorse__v1__import_undone__free_unpacked(undone, NULL);
+    return does;
 }
 
 /* If the endorsement stays, so does all that came with it.  Someone new goes last. */
-static void add_endorsements_undo(const struct planning *plan, const json_t *record)
+static void add_endorsements_undo(const struct planning *plan, const json_t *record,
+                                  const json_t *steps, const json_t *withdrawal,
+                                  const json_t *removal)
 {
-    Endorse__V1__ImportWithdrawn withdrawn = ENDORSE__V1__IMPORT_WITHDRAWN__INIT;
-    Endorse__V1__ImportUndone added = ENDORSE__V1__IMPORT_UNDONE__INIT;
-    const json_t *steps = json_object_get(record, "steps");
-    struct wf_bulk *bulk = plan->undo->bulk;
-    bool is_endorsed = wf_flag_in(record, "isEndorsed");
-    Endorse__V1__BulkWhen when = is_endorsed ? WF_BULK_WHEN(AFTER_FIRST) : WF_BULK_WHEN(ALWAYS);
-    withdrawn.association = added.association = (char *)plan->association;
-    withdrawn.import_id = added.import_id = (char *)plan->import;
-    withdrawn.reason = (char *)TEXT_UNDONE_BECAUSE;
-    added.part = ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
-    wf_bulk_add_item(bulk, wf_text_in(record, "id"), 0);
-    if (is_endorsed)
-        wf_bulk_add_step(
-            bulk, &(struct wf_bulk_step){WF_MESSAGE_IMPORT_WITHDRAWN, .payload = &withdrawn.base});
-    for (size_t i = 0; is_endorsed && i < json_array_size(steps); i++) {
-        if (brings_back(json_array_get(steps, i)))
-            add_stored(bulk, json_array_get(steps, i), WF_BULK_WHEN(AFTER_SUCCESS));
+    Endorse__V1__BulkWhen when = withdrawal ? WF_BULK_WHEN(AFTER_FIRST) : WF_BULK_WHEN(ALWAYS);
+    add_item(plan, record, NULL);
+    if (withdrawal)
+        add_step(plan, withdrawal, WF_BULK_WHEN(ALWAYS));
+    for (size_t i = 0; withdrawal && i < json_array_size(steps); i++) {
+        if (message_of(json_array_get(steps, i)) == WF_MESSAGE_STANDING_IMPORTED)
+            add_step(plan, json_array_get(steps, i), WF_BULK_WHEN(AFTER_SUCCESS));
     }
     for (size_t i = 0; i < json_array_size(steps); i++) {
-        if (!brings_back(json_array_get(steps, i)))
-            add_stored(bulk, json_array_get(steps, i), when);
+        if (message_of(json_array_get(steps, i)) != WF_MESSAGE_STANDING_IMPORTED)
+            add_step(plan, json_array_get(steps, i), when);
     }
-    wf_bulk_add_step(bulk,
-                     &(struct wf_bulk_step){WF_MESSAGE_IMPORT_UNDONE, &added.base, .when = when});
+    if (removal)
+        add_step(plan, removal, when);
 }
 
-static void add_undo(const struct planning *plan, const json_t *record)
+/* `withdrawal` and `removal` may be NULL, and replace any among the record's steps. */
+static void add_undo(const struct planning *plan, const json_t *record, json_t *withdrawal,
+                     json_t *removal)
 {
-    const json_t *steps = json_object_get(record, "steps");
-    if (plan->adds_people || wf_flag_in(record, "isEndorsed")) {
-        add_endorsements_undo(plan, record);
+    const json_t *all = json_object_get(record, "steps");
+    const char *id = wf_text_in(record, "id"), *heir = heir_of(plan, record, withdrawal);
+    json_auto_t *steps = json_array();
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *step = json_array_get(all, i);
+        if (removes_person(step))
+            removal = removal ? removal : step;
+        else if (message_of(step) != WF_MESSAGE_IMPORT_WITHDRAWN)
+            (void)json_array_append(steps, step);
+    }
+    if (withdrawal && json_object_get(plan->heirs, id))
+        heir = wf_text_in(plan->heirs, id);
+    if (heir) {
+        if (!json_object_get(plan->heirs, id))
+            wf_put_text(plan->heirs, id, heir);
+        (void)json_array_insert(steps, 0, withdrawal);
+        (void)json_array_append(steps, removal);
+        hand_on(plan, record, heir, steps);
         return;
     }
     for (size_t i = json_array_size(steps); i-- > 0;) {
-        wf_bulk_add_item(plan->undo->bulk, wf_text_in(record, "id"), 0);
-        add_stored(plan->undo->bulk, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
+        json_auto_t *one = json_pack("[O O*]", json_array_get(steps, i), removal);
+        if ((heir = heir_of(plan, record, json_array_get(steps, i)))) {
+            hand_on(plan, record, heir, one);
+            (void)json_array_remove(steps, i);
+        } else if (!withdrawal && !removal) {
+            add_item(plan, record, json_array_get(steps, i));
+            add_step(plan, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
+        }
+    }
+    if (withdrawal || removal)
+        add_endorsements_undo(plan, record, steps, withdrawal, removal);
+}
+
+/* An endorsement that a later list has corrected comes back with the Undo of that list, and has to go then. */
+static bool is_corrected(const struct planning *plan, const json_t *record)
+{
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    for (void *at = json_object_iter(plan->shared); at;
+         at = json_object_iter_next(plan->shared, at)) {
+        if (json_object_get(json_object_get(json_object_iter_value(at), id), plan->import))
+            return heir_of(plan, record, plan->withdrawal) != NULL;
+    }
+    return false;
+}
+
+static int latest_first(const void *left, const void *right)
+{
+    int64_t ahead = wf_number_in(*(json_t *const *)right, "since") -
+                    wf_number_in(*(json_t *const *)left, "since");
+    return (ahead > 0) - (ahead < 0);
+}
+
+static void add_undos(const struct planning *plan, bool adds_people)
+{
+    const char *key = NULL;
+    const json_t *record = NULL;
+    json_object_foreach(plan->records, key, record)
+    {
+        bool is_endorsed = wf_flag_in(record, "isEndorsed") || is_corrected(plan, record);
+        add_undo(plan, record, is_endorsed ? plan->withdrawal : NULL,
+                 is_endorsed || adds_people ? plan->removal : NULL);
+    }
+    g_autoptr(GPtrArray) handed = g_ptr_array_new();
+    json_object_foreach(plan->handed, key, record) g_ptr_array_add(handed, (void *)record);
+    g_ptr_array_sort(handed, latest_first);
+    for (guint i = 0; i < handed->len; i++) {
+        record = handed->pdata[i];
+        add_undo(plan, record,
+                 find_step(json_object_get(record, "steps"), WF_MESSAGE_IMPORT_WITHDRAWN), NULL);
     }
 }
 
-bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
-                      const json_t *history, struct import_undo *undo)
+static struct import_undo new_undo(void)
 {
-    json_auto_t *records = json_object();
-    const json_t *runs = json_object_get(history, "runs"), *record = NULL;
-    const char *key = NULL;
-    const struct planning plan = {
-        port,    association,
-        import,  strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0,
-        records, undo};
-    *undo = (struct import_undo){wf_bulk_create(), json_array(), json_object()};
+    return (struct import_undo){wf_bulk_create(),        json_array(),
+                                json_object(),           json_object(),
+                                .joined = json_object(), .applications = json_object()};
+}
+
+bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
+                      json_t *histories, struct import_undo *undo)
+{
+    Endorse__V1__ImportWithdrawn withdrawn = ENDORSE__V1__IMPORT_WITHDRAWN__INIT;
+    Endorse__V1__ImportUndone added = ENDORSE__V1__IMPORT_UNDONE__INIT;
+    withdrawn.association = added.association = (char *)association;
+    withdrawn.import_id = added.import_id = (char *)import;
+    withdrawn.reason = (char *)TEXT_UNDONE_BECAUSE;
+    added.part = ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
+    json_auto_t *records = json_object(), *handed = json_object(), *shared = json_object(),
+                *named = json_object(), *heirs = json_object(),
+                *removal = step_of(WF_MESSAGE_IMPORT_UNDONE, &added.base),
+                *withdrawal = step_of(WF_MESSAGE_IMPORT_WITHDRAWN, &withdrawn.base);
+    const json_t *history = json_object_get(histories, import),
+                 *runs = json_object_get(history, "runs");
+    *undo = new_undo();
+    undo->ends_import = json_array_size(runs) > 0;
     const json_t *known = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
                                     json_pack("{s:s}", "import", import));
-    wf_time since = wf_number_in(json_array_size(runs) ? history : known, "at");
-    bool have_come = known != NULL;
+    const struct planning plan = {
+        port,       import,  wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
+        histories,  records, handed,
+        shared,     named,   heirs,
+        withdrawal, removal, undo};
+    bool have_come =
+        known && add_joined(&plan) &&
+        (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
     for (size_t i = 0; have_come && i < json_array_size(runs); i++)
         have_come = add_run(&plan, json_string_value(json_array_get(runs, i)));
-    if (!have_come || !add_endorsed(&plan, false) || !add_renewals_letters(&plan, since))
+    if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan))
         return false;
-    json_object_foreach(records, key, record) add_undo(&plan, record);
-    return true;
+    add_undos(&plan,
+              strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
+    return add_renewals_letters(&plan);
 }
 
 bool import_plan_release(const struct wf_bulk_port *port, const char *association,
                          const char *import, struct import_undo *release)
 {
     Endorse__V1__ImportReleased released = ENDORSE__V1__IMPORT_RELEASED__INIT;
-    json_auto_t *records = json_object();
-    *release = (struct import_undo){wf_bulk_create(), json_array(), json_object()};
+    json_auto_t *ids = ask_endorsed(port, import, true);
+    *release = new_undo();
     released.association = (char *)association;
     released.import_id = (char *)import;
-    bool have_come =
-        add_endorsed(&(struct planning){port, association, import, false, records, release}, true);
-    for (size_t i = 0; i < json_array_size(release->items); i++) {
-        wf_bulk_add_item(release->bulk, wf_text_in(json_array_get(release->items, i), "id"), 0);
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        (void)json_array_append_new(release->items,
+                                    json_pack("{s:O}", "id", json_array_get(ids, i)));
+        wf_bulk_add_item(release->bulk, json_string_value(json_array_get(ids, i)), 0);
         wf_bulk_add_step(release->bulk, &(struct wf_bulk_step){WF_MESSAGE_IMPORT_RELEASED,
                                                                .payload = &released.base});
     }
-    return have_come;
+    return ids != NULL;
 }
 
 void import_undo_free(struct import_undo *undo)
@@ -237,5 +577,8 @@ void import_undo_free(struct import_undo *undo)
     wf_bulk_free(&undo->bulk);
     json_decref(undo->items);
     json_decref(undo->letters);
+    json_decref(undo->kept);
+    json_decref(undo->joined);
+    json_decref(undo->applications);
     *undo = (struct import_undo){0};
 }

@@ -291,8 +291,8 @@ static int send_rows(struct job *job)
     struct import_run *run = &job->run;
     const struct import_terms terms = {run->kind, run->association, run->id, run->currency, true};
     struct wf_bulk *bulk = import_bulk_of(&job->list, &terms);
-    json_auto_t *items =
-        import_carry_out(run, bulk, import_kind_name(run->kind), import_kind_title(run->kind));
+    json_auto_t *items = import_carry_out(run, bulk, import_kind_name(run->kind),
+                                          import_kind_title(run->kind), false);
     wf_bulk_free(&bulk);
     if (items)
         import_take_results(&job->list, &terms, items, TEXT_ERASE_BY_COMMAND);
@@ -393,7 +393,8 @@ static int import_file(struct ctl *ctl, struct import_answers answers)
 
 int ctl_import_endorsed(struct ctl *ctl)
 {
-    struct import_answers answers = {.kind = IMPORT_ENDORSEMENTS};
+    g_autoptr(GPtrArray) on_record = take_all(ctl, "--on-record");
+    struct import_answers answers = {.kind = IMPORT_ENDORSEMENTS, .on_record = on_record};
     return take_endorsed_answers(ctl, &answers) ? import_file(ctl, answers) : ctl_usage(ctl);
 }
 

@@ -100,9 +100,10 @@ static json_t *row_of_entries(const struct import_run *run, const json_t *histor
     return json_pack("{s:s s:s s:O s:O s:i s:s s:O}", "import", run->id, "association",
                      run->association, "at", json_object_get(history, "at"), "count",
                      json_object_get(history, "rows"), "endorsements", 0, "state",
-                     wf_flag_in(history, "isRunning")  ? "in progress"
-                     : wf_flag_in(history, "isUndone") ? "undone"
-                                                       : "imported",
+                     wf_flag_in(history, "isRunning")   ? "in progress"
+                     : !wf_flag_in(history, "isUndone") ? "imported"
+                     : import_can_undo(history)         ? "partly undone"
+                                                        : "undone",
                      "kind", json_object_get(history, "kind"));
 }
 
@@ -144,16 +145,20 @@ static void add_rows(struct import_run *run, json_t *rows)
             continue;
         wf_put_flag(seen, id, true);
         (void)g_strlcpy(run->id, id, sizeof run->id);
-        (void)json_array_append_new(rows, row_of(run, json_object_get(histories, id)));
+        json_t *history = json_object_get(histories, id), *row = row_of(run, history);
+        /* The other counts are of what is on record, so a join or an erasure lowers them. */
+        if (row)
+            wf_put(row, "rows", json_incref(json_object_get(history, "rows")));
+        (void)json_array_append_new(rows, row);
     }
 }
 
 int ctl_import_list(struct ctl *ctl)
 {
     static const char *const columns[] = {
-        "import",   "import", "association", "association",  "at",
-        "imported", "count",  "people",      "endorsements", "endorsements",
-        "state",    "state",  "kind",        "list of",      NULL};
+        "import", "import",  "association", "association",  "at",           "imported", "rows",
+        "rows",   "count",   "people",      "endorsements", "endorsements", "state",    "state",
+        "kind",   "list of", NULL};
     struct import_run run = {.ctl = ctl};
     json_auto_t *rows = json_array();
     if (visit_associations(&run, add_rows, rows))
@@ -199,7 +204,7 @@ static int check_import(struct import_run *run, const json_t *history, bool is_u
         return -1;
     if (wf_flag_in(history, "isRunning"))
         return wf_fail(&run->error, WF_AGAIN, "%s", ctl_fill(TEXT_GOES_ON, {"id", run->id}));
-    if (is_undo && json_array_size(json_object_get(history, "runs")) > 0)
+    if (is_undo && import_can_undo(history))
         return 0;
     if (!wf_number_in(import, "endorsements"))
         return wf_fail(&run->error, WF_INVALID, "%s",
@@ -232,6 +237,19 @@ static void say_letters(const struct import_run *run, json_t *letters)
         ctl_prose(run->ctl->json ? stderr : stdout, 0,
                   ctl_fill(TEXT_LETTER_LEFT, {"letter", letter},
                            {"people", wf_counted(json_object_size(people), "person", "people")}));
+    }
+}
+
+static void say_kept(const struct import_run *run, json_t *kept)
+{
+    const char *import = NULL;
+    json_t *people = NULL;
+    json_object_foreach(kept, import, people)
+    {
+        for (void *at = json_object_iter(people); at; at = json_object_iter_next(people, at))
+            ctl_prose(
+                run->ctl->json ? stderr : stdout, 0,
+                ctl_fill(TEXT_LATER_HAS_IT, {"id", json_object_iter_key(at)}, {"import", import}));
     }
 }
 
@@ -268,12 +286,14 @@ static int tell_people(struct import_run *run, const char *reason)
     const json_t *history = json_object_get(histories, run->id);
     if (check_import(run, history, reason != NULL))
         return -1;
-    if (reason && import_plan_undo(&port, run->association, run->id, history, &plan)) {
-        items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT);
-        record_undo(run, &plan, reason);
+    if (reason && import_plan_undo(&port, run->association, run->id, histories, &plan)) {
+        items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT, plan.ends_import);
+        if (plan.ends_import || json_array_size(plan.items) > 0)
+            record_undo(run, &plan, reason);
+        say_kept(run, plan.kept);
         say_letters(run, plan.letters);
     } else if (!reason && import_plan_release(&port, run->association, run->id, &plan)) {
-        items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT);
+        items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT, false);
     }
     import_undo_free(&plan);
     return judge_results(run, items);

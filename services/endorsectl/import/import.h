@@ -25,7 +25,7 @@ json_t *import_ask(void *run, enum wf_message owner, const char *view, json_t *a
 struct wf_bulk_port import_port(struct import_run *run);
 /* Hands intake the bulk act, and waits for it.  Returns a new array of its "items", or NULL with the run's error. */
 json_t *import_carry_out(struct import_run *run, const struct wf_bulk *bulk, const char *kind,
-                         const char *title);
+                         const char *title, bool needs_no_item);
 
 /* ---- import_people.c ---- */
 int import_key_read(struct import_run *run) WF_MUST_CHECK;

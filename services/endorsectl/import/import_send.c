@@ -40,11 +40,16 @@ struct wf_bulk_port import_port(struct import_run *run)
 }
 
 json_t *import_carry_out(struct import_run *run, const struct wf_bulk *bulk, const char *kind,
-                         const char *title)
+                         const char *title, bool needs_no_item)
 {
     struct wf_bulk_port port = import_port(run);
-    struct wf_bulk_head head = {ctl_random_key(), run->association, kind, title, .import = run->id};
-    if (wf_bulk_items(bulk) == 0)
+    struct wf_bulk_head head = {ctl_random_key(),
+                                run->association,
+                                kind,
+                                title,
+                                .import = run->id,
+                                .needs_no_item = needs_no_item};
+    if (wf_bulk_is_idle(bulk, &head))
         return json_array();
     if (!wf_bulk_begin(bulk, &port, &head))
         return NULL;

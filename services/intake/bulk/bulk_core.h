@@ -30,7 +30,7 @@ enum bulk_reason_id {
 
 struct bulk_head {
     char association[32], kind[16], title[101], import[WF_ID_MAX + 1];
-    int32_t parts, items; /* no items: it was abandoned before it began */
+    int32_t parts, items; /* no parts: it was abandoned before it began */
     int32_t unanswered;   /* rows of an import that are not among its items */
 };
 struct bulk {

@@ -270,7 +270,7 @@ static int load(struct bulk_run *run, struct wf_error *error)
     Endorse__V1__BulkPart *part = NULL;
     if (bulk_read_part(run->intake, run->id, run->bulk.parts_done, &run->arena, &part, error))
         return -1;
-    bool is_lost = part && bulk_open_part(run->intake, part, &run->arena, error);
+    bool is_lost = part && part->n_items && bulk_open_part(run->intake, part, &run->arena, error);
     if (is_lost && error->code != WF_NOT_FOUND)
         return -1;
     run->count = part ? part->n_items : 0;

@@ -30,7 +30,7 @@ static int take_bulks(void *context, const struct wf_load *loads, size_t count,
         struct bulk bulk = {0};
         if (bulk_machine.read(&loads[i].fields, &bulk, &(struct wf_error){0}))
             wf_mirror_doubt(list->mirror, loads[i].id);
-        if (bulk.head.items)
+        if (bulk.begun_at)
             (void)g_hash_table_replace(list->bulks, g_strdup(loads[i].id),
                                        g_memdup2(&bulk, sizeof bulk));
         else
@@ -102,19 +102,25 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     return bulk ? head_json(wf_text_in(asked, "bulk"), bulk) : json_object();
 }
 
-/* ---- "items" {bulk, onlyNoted, withUndo}: a slice of those that are done, with their results ---- */
+/* ---- "items" {bulk, onlyNoted, withUndo, withRest}: a slice of those that are done, with their results.  `undo` is that
+ * of the steps that changed something, or `withRest` of the other steps of a refused item. ---- */
+
+static void add_undo(json_t *steps, Endorse__V1__BulkUndo *const *undo, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        g_autofree char *payload = g_base64_encode(undo[i]->payload.data, undo[i]->payload.len);
+        (void)json_array_append_new(
+            steps, json_pack("[s s s]", undo[i]->type, payload, undo[i]->tolerates));
+    }
+}
 
 /* Last step first. */
-static json_t *undo_json(const Endorse__V1__BulkItem *item, uint32_t changed)
+static json_t *undo_json(const Endorse__V1__BulkItem *item, uint32_t wanted)
 {
     json_t *steps = json_array();
     for (size_t i = item->n_steps; i-- > 0;) {
-        for (size_t k = 0; changed >> i & 1 && k < item->steps[i]->n_undo; k++) {
-            const Endorse__V1__BulkUndo *step = item->steps[i]->undo[k];
-            g_autofree char *payload = g_base64_encode(step->payload.data, step->payload.len);
-            (void)json_array_append_new(steps,
-                                        json_pack("[s s s]", step->type, payload, step->tolerates));
-        }
+        if (wanted >> i & 1)
+            add_undo(steps, item->steps[i]->undo, item->steps[i]->n_undo);
     }
     return steps;
 }
@@ -163,6 +169,8 @@ static int add_items(const struct viewing *viewing, const json_t *asked, int32_t
             break;
         json_t *row = item_json(part->items[i], result);
         (void)json_array_append_new(rows, row);
+        if (wf_flag_in(asked, "withRest") && result->is_refused)
+            wf_put(row, "undo", undo_json(part->items[i], ~result->changed));
         if (wf_flag_in(asked, "withUndo") && result->changed) {
             wf_put(row, "undo", undo_json(part->items[i], result->changed));
             failed = add_letters(viewing, find(viewing, asked, id), row, error);
@@ -172,8 +180,32 @@ static int add_items(const struct viewing *viewing, const json_t *asked, int32_t
     return failed;
 }
 
-static json_t *view_items(void *context, const json_t *asked, struct wf_error *error)
+/* "shared" {bulk}: a slice of {id, row, what, since, undo}, also while it runs */
+static int add_shared(const struct viewing *viewing, const json_t *asked, int32_t number,
+                      json_t *rows, struct wf_error *error)
 {
+    Endorse__V1__BulkPart *part = NULL;
+    struct wf_arena arena;
+    wf_arena_init(&arena, BULK_ARENA);
+    int failed =
+        bulk_read_part(viewing->intake, wf_text_in(asked, "bulk"), number, &arena, &part, error);
+    for (size_t i = 0; part && i < part->n_shared; i++) {
+        const Endorse__V1__BulkShared *shared = part->shared[i];
+        json_t *what = json_array(), *undo = json_array();
+        for (size_t k = 0; k < shared->n_what; k++)
+            (void)json_array_append_new(what, json_string(shared->what[k]));
+        add_undo(undo, shared->undo, shared->n_undo);
+        (void)json_array_append_new(rows, json_pack("{s:s s:i s:o s:I s:o}", "id", shared->id,
+                                                    "row", (int)shared->row, "what", what, "since",
+                                                    (json_int_t)shared->since_ms, "undo", undo));
+    }
+    wf_arena_fini(&arena);
+    return failed;
+}
+
+static json_t *view_parts(void *context, const json_t *asked, struct wf_error *error)
+{
+    bool is_shared = strcmp(wf_text_in(asked, "view"), "shared") == 0;
     const struct bulk *bulk = find(context, asked, wf_text_in(asked, "bulk"));
     int32_t number = (int32_t)CLAMP(wf_number_in(asked, "after"), 0, INT16_MAX);
     json_auto_t *rows = json_array();
@@ -181,13 +213,14 @@ static json_t *view_items(void *context, const json_t *asked, struct wf_error *e
         (void)wf_fail(error, WF_NOT_FOUND, "the association has no such bulk act");
         return NULL;
     }
-    for (int32_t end = MIN(number + PARTS_AT_ONCE, bulk->parts_done);
+    int32_t parts = is_shared ? bulk->head.parts : bulk->parts_done;
+    for (int32_t end = MIN(number + PARTS_AT_ONCE, parts);
          number < end && json_array_size(rows) < ROWS_ENOUGH; number++) {
-        if (add_items(context, asked, number, rows, error))
+        if ((is_shared ? add_shared : add_items)(context, asked, number, rows, error))
             return NULL;
     }
     return json_pack("{s:O s:o*}", "rows", rows, "next",
-                     number < bulk->parts_done ? json_integer(number) : NULL);
+                     number < parts ? json_integer(number) : NULL);
 }
 
 int bulk_views_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -195,7 +228,7 @@ int bulk_views_answer(void *service, struct wf_worker *worker, const ProtobufCMe
                       struct wf_error *error)
 {
     static const struct wf_view views[] = {
-        {"list", view_list}, {"one", view_one}, {"items", view_items}, {0}};
+        {"list", view_list}, {"one", view_one}, {"items", view_parts}, {"shared", view_parts}, {0}};
     struct viewing viewing = {service, (const void *)payload};
     struct intake *intake = service;
     (void)id, (void)state;

@@ -12,13 +12,14 @@
 #include "person_opened.h"
 #include "read_view.h"
 #include "wf_people.h"
+#include "wf_slice.h"
 #include "wf_views.h"
 
 #include <glib.h>
 #include <string.h>
 
 enum { NEAR_MAX = 10, DOUBLES_MAX = 20, MATCHES_MAX = 5, PROVIDERS_MAX = 50 };
-enum { ERASURES_MAX = 200 };
+enum { ERASURES_MAX = 200, ENDED_AT_ONCE = 200 };
 
 struct viewing {
     struct intake *intake;
@@ -202,6 +203,32 @@ static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error 
         (void)g_hash_table_insert(seen, email, (void *)entry);
     }
     return json_pack("{s:o}", "pairs", pairs);
+}
+
+/* "ended": a slice of {id, into}, of the records that ended in one of the association's */
+static json_t *view_ended(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    g_autoptr(GPtrArray) entries = own_entries(context);
+    json_auto_t *all = json_array();
+    (void)error;
+    for (guint i = 0; i < entries->len; i++) {
+        const struct person_entry *entry = entries->pdata[i];
+        g_autoptr(GPtrArray) ended =
+            entry->others
+                ? person_directory_joined(viewing->intake, entry->id, viewing->association)
+                : NULL;
+        for (guint k = 0; ended && k < ended->len; k++)
+            (void)json_array_append_new(
+                all,
+                json_pack("{s:s s:s}", "id", ((const struct person_entry *)ended->pdata[k])->id,
+                          "into", entry->id));
+    }
+    struct wf_slice slice =
+        wf_slice_of(asked, json_array_size(all), ENDED_AT_ONCE, (uint32_t)json_array_size(all));
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append(slice.rows, json_array_get(all, i));
+    return slice.answer;
 }
 
 /* ---- one person ---- */
@@ -425,6 +452,13 @@ static void add_without_middle(struct matching *matching)
     add_matches(matching, ends);
 }
 
+/* A death that another association recorded ends nothing here. */
+static bool has_died_here(const struct viewing *viewing, const struct person_entry *entry)
+{
+    return entry && entry->has_died && load_state(viewing, entry->id, &(struct wf_error){0}) == 0 &&
+           person_died_on(viewing->state, viewing->association) != WF_NO_DATE;
+}
+
 static json_t *matches_json(const struct viewing *viewing, const json_t *row)
 {
     struct matching matching = {viewing, person_row_name(row), .email = wf_text_in(row, "email")};
@@ -443,6 +477,8 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row)
                          fit & FITS_LISTED));
         if (person_directory_ended_as(viewing->intake, entry, viewing->association, matching.name))
             wf_put_flag(json_object_get(matches, entry->id), "hadName", true);
+        if (has_died_here(viewing, entry))
+            wf_put_flag(json_object_get(matches, entry->id), "hasDied", true);
     }
     return matches;
 }
@@ -455,11 +491,12 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row,
     const struct person_entry *there = page_entry(viewing, id);
     /* A portal of several associations has not said for which of them it entered this person. */
     bool is_portals = number->is_of_number && numbered->name[0];
-    return json_pack("{s:s s:b s:b s:b s:o s:s* s:s*}", "id", id, "isOfNumber",
+    return json_pack("{s:s s:b s:b s:b s:o s:s* s:s* s:o*}", "id", id, "isOfNumber",
                      number->is_of_number, "isThere", there || is_portals, "isIncomplete",
                      there && (!there->name[0] || !there->email[0]), "matches",
                      matches_json(viewing, row), "name", there ? there->name : NULL, "email",
-                     there ? email_of(viewing, there) : NULL);
+                     there ? email_of(viewing, there) : NULL, "hasDied",
+                     has_died_here(viewing, there) ? json_true() : NULL);
 }
 
 /* "entries": person_entries.h */
@@ -489,11 +526,19 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"ids", view_ids},           {"rows", view_rows},     {"doubles", view_doubles},
-        {"one", view_one},           {"held", view_held},     {"erasures", view_erasures},
-        {"provider", view_provider}, {"match", view_match},   {"entries", view_entries},
-        {"log", view_log},           {"joined", view_joined}, {0}};
+    static const struct wf_view views[] = {{"ids", view_ids},
+                                           {"rows", view_rows},
+                                           {"doubles", view_doubles},
+                                           {"one", view_one},
+                                           {"held", view_held},
+                                           {"erasures", view_erasures},
+                                           {"provider", view_provider},
+                                           {"match", view_match},
+                                           {"entries", view_entries},
+                                           {"log", view_log},
+                                           {"joined", view_joined},
+                                           {"ended", view_ended},
+                                           {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     (void)worker, (void)id, (void)state;
     if (person_directory_refresh(service, error))

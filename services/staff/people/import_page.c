@@ -113,9 +113,13 @@ static void add_what_is_unused(struct page *page, struct trial *trial, json_t *m
             (void)json_array_append_new(
                 sheets, json_pack("{s:s s:s*}", "name", sheet->name, "fault", sheet->fault));
     }
-    for (size_t i = 0; i < MIN(count, REMARKS_MAX); i++)
+    for (size_t i = 0; i < MIN(count, REMARKS_MAX); i++) {
+        const struct import_remark *remark = trial->list.remarks->pdata[i];
         (void)json_array_append_new(
-            remarks, json_string(import_remark_said(&trial->list, trial->list.remarks->pdata[i])));
+            remarks,
+            json_pack("{s:s s:s}", "text", import_remark_said(&trial->list, remark), "death",
+                      remark->died ? staff_url(page, "/people/%s/death", remark->died) : ""));
+    }
     json_t *part = page_keep(
         page,
         json_pack("{s:s s:b s:o s:b s:o s:s}", "sheet", wf_table_sheet(trial->table, chosen)->name,

@@ -21,23 +21,27 @@ static json_t *histories_of(struct page *page)
 static json_t *offers_of(struct page *page, const char *id, const json_t *held,
                          const json_t *history)
 {
-    bool has_runs = json_array_size(json_object_get(history, "runs")) > 0;
+    bool has_runs = import_can_undo(history);
     bool is_running = wf_flag_in(history, "isRunning");
     wf_date on =
         has_runs ? staff_date_of(page, wf_number_in(history, "at")) : people_int(held, "on");
     wf_date until = has_runs ? on + IMPORT_UNDO_DAYS : people_int(held, "undoUntil");
-    int64_t rows = held ? people_int(held, "endorsements") : wf_number_in(history, "rows");
+    int64_t left = people_int(held, "endorsements"), rows = wf_number_in(history, "rows");
     const char *kind = has_runs ? wf_text_in(history, "kind") : "";
     if (!held && !has_runs && !is_running)
         return NULL;
-    return json_pack("{s:s s:i s:s s:s s:s s:b s:b s:b s:s s:s s:s}", "id", id, "on", on, "day",
-                     on ? staff_day(page, on) : "", "kind", people_list_label(kind), "rows",
-                     wf_counted(rows, TEXT_ROW, TEXT_ROWS), "is_held", held != NULL, "is_running",
-                     is_running, "is_unreleased", !is_running && people_int(held, "unreleased") > 0,
-                     "undo_until",
-                     !is_running && until >= page->today ? staff_day(page, until) : "", "result",
-                     history ? staff_progress_url(page, wf_text_in(history, "last")) : "",
-                     "how_far", staff_how_far(page, history));
+    return json_pack(
+        "{s:s s:b s:s s:i s:s s:s s:s s:b s:b s:b s:s s:s s:s}", "id", id, "is_partly_undone",
+        wf_flag_in(history, "isUndone"), "left",
+        rows != left && people_list_kind(kind) == IMPORT_ENDORSEMENTS
+            ? wf_counted(left, TEXT_ONE_ENDORSEMENT, TEXT_ENDORSEMENTS)
+            : "",
+        "on", on, "day", on ? staff_day(page, on) : "", "kind", people_list_label(kind), "rows",
+        rows ? wf_counted(rows, TEXT_ROW, TEXT_ROWS) : "", "is_held", held != NULL, "is_running",
+        is_running, "is_unreleased", !is_running && people_int(held, "unreleased") > 0,
+        "undo_until", !is_running && until >= page->today ? staff_day(page, until) : "", "result",
+        history ? staff_progress_url(page, wf_text_in(history, "last")) : "", "how_far",
+        staff_how_far(page, history));
 }
 
 json_t *people_import_offers(struct page *page, const char *id)
@@ -73,8 +77,8 @@ struct taking {
     struct staff_work work;
     char import[WF_ID_MAX + 1];
     bool is_undo, is_sent;
-    json_t *history, *barred;
-    json_t *left_out; /* the IDs of those in `barred` whom it would be for */
+    json_t *histories, *history, *barred; /* `history` is among the first, or NULL */
+    json_t *left_out;                     /* the IDs of those in `barred` whom it would be for */
     struct import_undo plan;
 };
 
@@ -82,7 +86,7 @@ static void free_taking(void *thing)
 {
     struct taking *taking = thing;
     staff_work_close(&taking->work);
-    json_decref(taking->history);
+    json_decref(taking->histories);
     json_decref(taking->barred);
     json_decref(taking->left_out);
     import_undo_free(&taking->plan);
@@ -117,7 +121,7 @@ static void take(struct page_work *thread, void *context)
     const char *association = taking->work.association;
     bool is_planned =
         taking->is_undo
-            ? import_plan_undo(&port, association, taking->import, taking->history, &taking->plan)
+            ? import_plan_undo(&port, association, taking->import, taking->histories, &taking->plan)
             : import_plan_release(&port, association, taking->import, &taking->plan);
     for (size_t i = 0; i < json_array_size(taking->plan.items); i++) {
         const json_t *item = json_array_get(taking->plan.items, i);
@@ -127,16 +131,17 @@ static void take(struct page_work *thread, void *context)
     }
     /* Among others, the asker's own record is refused by intake, and so stands in the result. */
     if (is_planned && taking->is_sent &&
-        json_array_size(taking->left_out) < json_array_size(taking->plan.items))
+        json_array_size(taking->left_out) < MAX(json_array_size(taking->plan.items), 1))
         staff_work_do(&taking->work, taking->plan.bulk,
                       (struct wf_bulk_head){.kind = taking->is_undo ? IMPORT_UNDO : IMPORT_RELEASE,
                                             .title = title_of(taking),
-                                            .import = taking->import});
+                                            .import = taking->import,
+                                            .needs_no_item = taking->plan.ends_import});
     wf_bulk_free(&taking->plan.bulk);
     staff_work_end(&taking->work);
 }
 
-static struct taking *open_taking(struct page *page, json_t *history, json_t *barred)
+static struct taking *open_taking(struct page *page, json_t *histories, json_t *barred)
 {
     if (page_stashed(page))
         return page_stashed(page);
@@ -147,7 +152,8 @@ static struct taking *open_taking(struct page *page, json_t *history, json_t *ba
     (void)g_strlcpy(taking->import, page->id, sizeof taking->import);
     taking->is_undo = g_str_has_suffix(page->web.path, "/undo");
     taking->is_sent = page->web.is_post && !page_has_problems(page);
-    taking->history = json_deep_copy(history);
+    taking->histories = json_deep_copy(histories);
+    taking->history = json_object_get(taking->histories, taking->import);
     taking->barred = json_deep_copy(barred);
     taking->left_out = json_array();
     page_stash(page, taking, free_taking);
@@ -156,12 +162,10 @@ static struct taking *open_taking(struct page *page, json_t *history, json_t *ba
 
 static const char *name_of(struct page *page, const struct taking *taking, const char *id)
 {
+    if (json_object_get(taking->plan.applications, id))
+        return page_say(page, TEXT_APPLICATION_NUMBER, {"id", id});
     const char *name = staff_name(page, id);
-    if (name[0])
-        return name;
-    return people_list_kind(wf_text_in(taking->history, "kind")) == IMPORT_PAYMENTS
-               ? page_say(page, TEXT_APPLICATION_NUMBER, {"id", id})
-               : id;
+    return name[0] ? name : page_say(page, TEXT_PERSON_NUMBER, {"id", id});
 }
 
 /* The model of people_named.html.  `ids` are the first of `count`. */
@@ -186,37 +190,43 @@ static json_t *whom(struct page *page, const struct taking *taking)
     return ids->len ? named(page, taking, ids, json_array_size(items)) : json_false();
 }
 
+/* `people` has their IDs as its keys. */
+static json_t *named_in(struct page *page, const struct taking *taking, json_t *people)
+{
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    for (void *at = json_object_iter(people); at && ids->len < NAMES_SHOWN;
+         at = json_object_iter_next(people, at))
+        g_ptr_array_add(ids, (char *)json_object_iter_key(at));
+    return named(page, taking, ids, json_object_size(people));
+}
+
 static json_t *letters_of(struct page *page, const struct taking *taking)
 {
     json_t *all = json_array(), *got = NULL;
     const char *letter = NULL;
     json_object_foreach(taking->plan.letters, letter, got)
     {
-        g_autoptr(GPtrArray) ids = g_ptr_array_new();
-        for (void *at = json_object_iter(got); at && ids->len < NAMES_SHOWN;
-             at = json_object_iter_next(got, at))
-            g_ptr_array_add(ids, (char *)json_object_iter_key(at));
-        json_t *row = named(page, taking, ids, json_object_size(got));
+        json_t *row = named_in(page, taking, got);
         wf_put_text(row, "letter", people_letter_title(letter));
         (void)json_array_append_new(all, row);
     }
     return all;
 }
 
-static bool has_later_import(struct page *page, const struct taking *taking)
+static json_t *kept_of(struct page *page, const struct taking *taking)
 {
-    const char *id = NULL;
-    const json_t *other = NULL;
-    json_t *all = histories_of(page);
-    bool has = false;
-    json_object_foreach(all, id, other)
+    json_t *all = json_array(), *people = NULL;
+    const char *import = NULL;
+    json_object_foreach(taking->plan.kept, import, people)
     {
-        has |=
-            json_array_size(json_object_get(other, "runs")) > 0 &&
-            json_equal(json_object_get(other, "kind"), json_object_get(taking->history, "kind")) &&
-            wf_number_in(other, "at") > wf_number_in(taking->history, "at");
+        const json_t *later = json_object_get(taking->histories, import);
+        json_t *row = named_in(page, taking, people);
+        wf_put_text(row, "kind", people_list_label(wf_text_in(later, "kind")));
+        wf_put_text(row, "day", staff_day(page, staff_date_of(page, wf_number_in(later, "at"))));
+        wf_put_text(row, "time", staff_clock(page, wf_number_in(later, "at")));
+        (void)json_array_append_new(all, row);
     }
-    return has;
+    return all;
 }
 
 static void show_check(struct page *page, const struct taking *taking)
@@ -236,7 +246,11 @@ static void show_check(struct page *page, const struct taking *taking)
             page_problem(page, NULL, wf_text_in(taking->barred, id));
     }
     wf_put(model, "out", out);
-    wf_put_flag(model, "has_later", has_later_import(page, taking));
+    wf_put(model, "kept", kept_of(page, taking));
+    wf_put_flag(model, "has_kept", json_object_size(taking->plan.kept) > 0);
+    wf_put_flag(model, "is_again", wf_flag_in(taking->history, "isUndone"));
+    wf_put_flag(model, "can_send",
+                json_array_size(taking->plan.items) > 0 || taking->plan.ends_import);
     page_show(page, "people_import_act.html",
               taking->is_undo ? TEXT_UNDO_TITLE : TEXT_RELEASE_TITLE, model);
 }
@@ -246,7 +260,8 @@ static void show_result(struct page *page, const struct taking *taking)
     json_t *done = page_keep(page, json_object()), *stays = page_keep(page, json_object());
     for (size_t i = 0; i < json_array_size(taking->work.results); i++) {
         const json_t *item = json_array_get(taking->work.results, i);
-        wf_put_flag(wf_text_in(item, "text")[0] ? stays : done, wf_text_in(item, "id"), true);
+        wf_put_flag(wf_text_in(item, "text")[0] ? stays : done,
+                    import_whom(&taking->plan, wf_text_in(item, "id")), true);
     }
     for (void *at = json_object_iter(stays); at; at = json_object_iter_next(stays, at))
         (void)json_object_del(done, json_object_iter_key(at));
@@ -255,26 +270,36 @@ static void show_result(struct page *page, const struct taking *taking)
                              ? name_of(page, taking, json_object_iter_key(json_object_iter(done)))
                          : count > 0 ? people_counted(page, (int64_t)count)
                                      : "";
-    page_done(
-        page,
-        json_object_size(stays) ? staff_progress_url(page, taking->work.id)
-                                : staff_url(page, "/import"),
-        page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED, {"people", people}));
+    const char *said = taking->is_undo && !count && !json_object_size(stays)
+                           ? TEXT_IS_ENDED
+                           : page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
+                                      {"people", people});
+    page_done(page,
+              json_object_size(stays) || json_object_size(taking->plan.kept)
+                  ? staff_progress_url(page, taking->work.id)
+                  : staff_url(page, "/import"),
+              said);
 }
 
 void import_act_page(struct page *page)
 {
     json_t *histories = histories_of(page), *history = json_object_get(histories, page->id);
     json_t *barred = people_barred(page);
-    if (!histories || !barred)
+    const json_t *known = page_ask(page, WF_MESSAGE_RENEWALS_READ, "renewal",
+                                   json_pack("{s:s s:s}", "view", "imports", "import", page->id));
+    if (!histories || !barred || !known)
         return;
+    if (!history && !wf_number_in(known, "at")) {
+        page_not_found(page);
+        return;
+    }
     if (wf_flag_in(history, "isRunning")) {
         page_done(page, staff_progress_url(page, wf_text_in(history, "last")), TEXT_STILL_RUNNING);
         return;
     }
     if (page->web.is_post && g_str_has_suffix(page->web.path, "/undo"))
         (void)staff_reason(page);
-    struct taking *taking = open_taking(page, history, barred);
+    struct taking *taking = open_taking(page, histories, barred);
     if (!page_await_work(page, take, taking) || !staff_work_settle(page, &taking->work))
         return;
     if (taking->work.results)

@@ -30,6 +30,26 @@ static json_t *noted_row(struct page *page, const json_t *item)
                      "name", name[0] ? name : id, "text", wf_text_in(item, "text"));
 }
 
+/* What an Undo has left to a later import. */
+static void add_kept(struct page *page, json_t *rows)
+{
+    const json_t *all = json_object_get(
+        staff_ask_list(page, WF_MESSAGE_BULKS_READ, "intake",
+                       json_pack("{s:s s:s s:b s:i}", "view", "shared", "bulk", page->id, "isOwn",
+                                 page->is_stand_in, "limit", NOTED_SHOWN)),
+        "rows");
+    json_t *seen = page_keep(page, json_object());
+    for (size_t i = 0; i < json_array_size(all) && json_array_size(rows) < NOTED_SHOWN; i++) {
+        json_t *item = page_keep(page, json_copy(json_array_get(all, i)));
+        wf_put_text(item, "text", TEXT_LATER_HAS_IT);
+        wf_put_flag(item, "isApplication",
+                    import_is_for_application(json_array_get(json_object_get(item, "undo"), 0)));
+        if (!json_object_get(seen, wf_text_in(item, "id")))
+            (void)json_array_append_new(rows, noted_row(page, item));
+        wf_put_flag(seen, wf_text_in(item, "id"), true);
+    }
+}
+
 static void add_noted(struct page *page, json_t *model)
 {
     const json_t *items =
@@ -41,9 +61,11 @@ static void add_noted(struct page *page, json_t *model)
     json_t *rows = json_array();
     for (size_t i = 0; i < json_array_size(items); i++)
         (void)json_array_append_new(rows, noted_row(page, json_array_get(items, i)));
+    if (wf_flag_in(model, "is_undo"))
+        add_kept(page, rows);
     wf_put(model, "noted", rows);
-    wf_put_flag(model, "has_noted", json_array_size(items) > 0);
-    wf_put_flag(model, "has_more", json_array_size(items) >= NOTED_SHOWN);
+    wf_put_flag(model, "has_noted", json_array_size(rows) > 0);
+    wf_put_flag(model, "has_more", json_array_size(rows) >= NOTED_SHOWN);
 }
 
 static void show_progress(struct page *page)
@@ -79,7 +101,7 @@ static void show_progress(struct page *page)
     wf_put_flag(model, "is_reminding", strcmp(wf_text_in(bulk, "title"), TEXT_RECORD_REMIND) == 0);
     if (is_done)
         add_noted(page, model);
-    if (is_done && is_import(bulk))
+    if (is_done && (is_import(bulk) || (wf_flag_in(model, "is_undo") && refused)))
         wf_put(model, "import", people_import_offers(page, wf_text_in(bulk, "import")));
     page_show(page, "progress.html", wf_text_in(bulk, "title"), model);
     if (refreshes && page->web.run.response.status == 200)
