@@ -105,6 +105,14 @@ def stored_fields():
             yield f"application_fields.def: nothing shows or judges {content}.{field}"
 
 
+def stored_numbers():
+    """Of two members with one number, the first reads what the second wrote."""
+    for path, text in FILES.items():
+        for table, body in re.findall(r"struct record_member (\w+)\[\] = \{(.*?)\};", text, re.S):
+            numbers = re.findall(r"\bRECORD(?:_ENUM)?\((\d+),", body)
+            yield from (f"{path}: {table} has the number {n} twice" for n in sorted(set(numbers)) if numbers.count(n) > 1)
+
+
 @functools.cache
 def members(record):
     """(view, name, audiences) for each member of a record's table, and for the words that the workspace adds."""
@@ -288,6 +296,6 @@ def commands():
 
 
 if __name__ == "__main__":
-    checks = (policy_keys, requirements, event_fields, stored_fields, views, facts, members_read, people_read,
+    checks = (policy_keys, requirements, event_fields, stored_fields, stored_numbers, views, facts, members_read, people_read,
               values, metrics, messages, personal_texts, machines, commands)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)
