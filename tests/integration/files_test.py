@@ -134,14 +134,14 @@ def a_request_has_the_reviewers_words(house):
     sees(form.submit("Send my review", **asks), "Write what the applicant should do", status=422)
     sees(form.submit("Send my review", **asks, words=f"We hear: {REMARK.upper()}"), "repeats what a rater wrote", status=422)
     sees(form.submit("Send my review", **asks, words="Please send the titles, Zephyrine."), "Your review is in")
-    umber.get(case.review_url).submit("Send my review", **asks, words="Words that were undone.").submit("Undo")
-    umber.get(case.review_url).submit("Send my review", **asks | {"about": "references-question"}, words="Please name one more rater.")
+    umber.get(case.review_url).submit("Send my review", decision="more", words="Words that were undone.").submit("Undo")
+    umber.get(case.review_url).submit("Send my review", **asks | {"about": ["references-question", "another-reason"]}, words="Please name one more rater.")
     person = next(link for link in vale.get(case.url).all("a") if "/people/" in link.attributes["href"]).attributes["href"]
     assert "the titles" not in sees(vale.get(person + "/download/file?format=json")).html
     house.pass_time()
     letter = house.letter(case.email, "Please send the titles, Zephyrine.")
     assert "Please name one more rater." in letter and "questions about training" in letter, letter
-    assert not any(words in letter for words in ("not enough", "did not show", "Quillfeather", "undone", "Lane")), letter
+    assert not any(words in letter for words in ("not enough", "did not show", "Quillfeather", "undone", "Lane", "something else")), letter
     copy = vale.get(person + "/download/file?format=json").html
     assert "the titles" in copy and "one more rater" in copy and "undone" not in copy and "Quillfeather" not in copy, copy
 
@@ -259,7 +259,7 @@ def an_application_on_paper(house, robin):
     assert "José Ejemplo" in sees(form.submit("Open the file", **fields | {"category": ""}), "Endorsement", status=422).html
     page = sees(form.submit("Open the file", **fields), "Enter what arrived", "Nothing yet")
     assert form.submit("Open the file", **fields).path == page.path
-    sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo is not submitted yet")
+    sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo is not submitted yet", "we do not remind the applicant")
     sees(page.follow("Submit").submit("Submit it"), "not met", status=422)
     sees(page.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="1e3"), "enter a number", status=422)
     rating = {"recommended": "yes", "endorsedCategory": "MHS-IMH"}

@@ -105,8 +105,9 @@ static void put_next_review(struct draft *draft)
         put_day(draft, "review-on", wf_policy_review_opens(edition, draft->today + 1));
 }
 
-/* True if the ratings are a reason too; the list leaves that one out. */
-static bool put_reasons(struct draft *draft)
+/* True if the ratings are a reason too; the list leaves that one out.  Where the letter has someone's own words, those
+ * say what "another-reason" stands for. */
+static bool put_reasons(struct draft *draft, bool has_words)
 {
     json_t *codes = application_told_reasons(draft->policy, draft->state, NULL);
     bool has_ratings = false;
@@ -114,7 +115,7 @@ static bool put_reasons(struct draft *draft)
         const char *code = json_string_value(json_array_get(codes, i));
         if (strcmp(code, REASON_RATING) == 0)
             has_ratings = true;
-        else
+        else if (!has_words || strcmp(code, "another-reason") != 0)
             application_say_reason(code, next_item(draft));
     }
     json_decref(codes);
@@ -140,7 +141,9 @@ static void put_sent_back(struct draft *draft)
     static const char *const names[APPLICATION_VOICES] = {"sealed-words", "sealed-words-2",
                                                           "sealed-words-3", "sealed-words-4"};
     const char *words[APPLICATION_VOICES];
-    if (put_reasons(draft)) {
+    int32_t voices = application_words_told(draft->state, words);
+    /* A ruling always has words, but its preview gets them only afterward. */
+    if (put_reasons(draft, voices > 0 || draft->state->ruling.decision != DECIDES_NOTHING)) {
         wf_buffer_text(&draft->text, TEXT_RATINGS_LOW);
         if (application_waived_any(draft->state))
             wf_buffer_format(&draft->text, " %s", TEXT_RATINGS_WAIVED);
@@ -149,7 +152,7 @@ static void put_sent_back(struct draft *draft)
     put_missing(draft);
     put_day(draft, "ratings-until", ratings_valid_through(draft));
     put(draft, "advisor", draft->state->advisor[0] ? TEXT_ASK_ADVISOR : "");
-    for (int32_t i = application_words_told(draft->state, words); i-- > 0;)
+    for (int32_t i = voices; i-- > 0;)
         put(draft, names[i], words[i]);
     if (!draft->state->portal[0])
         put(draft, "by-hand", TEXT_SEND_TO_US);
@@ -345,14 +348,14 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_EXAM_ELIGIBLE:
         put_day(draft, "eligible-until", effect->day);
-        (void)put_reasons(draft);
+        (void)put_reasons(draft, false);
         break;
     case APPLICATION_MAIL_EXAM_FEEDBACK:
         put_exam(draft);
         break;
     case APPLICATION_MAIL_ENDORSED:
         put_day(draft, "endorsed-on", effect->day);
-        (void)put_reasons(draft);
+        (void)put_reasons(draft, false);
         if (!state->grant.was_emerging) /* else renewals have been running since then */
             put_day(draft, "renew-by", first_renewal(draft));
         if (state->registration.transfer_from[0])
@@ -361,7 +364,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_EMERGING:
         put_day(draft, "endorsed-on", state->decided_on);
         put_day(draft, "emerging-until", effect->day);
-        (void)put_reasons(draft);
+        (void)put_reasons(draft, false);
         put_missing(draft);
         break;
     case APPLICATION_MAIL_EMERGING_ENDED:

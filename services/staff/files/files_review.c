@@ -73,10 +73,11 @@ static json_t *read_review(struct page *page, json_t *file, bool is_draft)
     json_t *act = files_read_verdict(page, file, is_draft ? "FILE_DRAFT" : "FILE_REVIEW");
     bool objects = !is_draft && json_object_get(act, "decision") &&
                    !files_is(act, "decision", "DECISION_APPROVE");
-    if (objects && !wf_flag_in(file, "coordinator_decides") &&
-        json_array_size(json_object_get(act, "reasons")) == 0)
-        page_problem(page, "about", TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one */
     const char *words = objects || is_draft ? read_words(page, file, objects) : "";
+    if (objects && !wf_flag_in(file, "coordinator_decides") && !words[0] &&
+        json_array_size(json_object_get(act, "reasons")) == 0)
+        page_problem(page, "about",
+                     TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one or the other */
     wf_put_optional(act, "words", words);
     wf_put_text(
         act, "why",
