@@ -149,8 +149,7 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
         fail(work);
         return wf_applied();
     }
-    if (after->audit == STANDING_AUDIT_FAILED)
-        tell(work, STANDING_MAIL_AUDIT_CLEARED);
+    tell(work, STANDING_MAIL_AUDIT_CLEARED);
     after->audit = STANDING_AUDIT_NONE;
     memset(&after->ordered, 0, sizeof after->ordered);
     standing_cycle_try(work);

@@ -21,6 +21,7 @@ enum {
     STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
     STANDING_HOLD_MINUTES = 30, /* time to undo a reminder */
     STANDING_REMIND_DAYS = 7,   /* between two reminders */
+    STANDING_QUIET_DAYS = 4,    /* from any other letter that asks, to a scheduled reminder */
     STANDING_UNDO_DAYS = 30,    /* time to withdraw an import */
     STANDING_LEAVE_DAYS = 30,   /* from the reminder to the end of a leave */
     STANDING_EDITION_MAX = 31,
@@ -93,6 +94,15 @@ enum standing_ending {
     STANDING_ENDED_BY_MOVE
 };
 
+/* What was withdrawn from a renewal that was complete; stored.  SPEC 2.15. */
+enum standing_loss {
+    STANDING_LOST_HOURS,
+    STANDING_LOST_PAYMENT,
+    STANDING_LOST_FORM,
+    STANDING_LOST_EXCEPTION,
+    STANDING_LOST_SIGNATURE
+};
+
 /* Of an activity; the numbers of the protocol's TrainingTopic. */
 enum standing_topic { STANDING_TOPIC_IMH = 1, STANDING_TOPIC_DEI, STANDING_TOPIC_GIVING_RSC };
 
@@ -155,6 +165,12 @@ struct standing_designation {
         wf_date since, return_on;
         bool was_overdue;
     } ended;
+    struct {         /* the last time that a complete renewal opened again.  SPEC 2.15 */
+        wf_date due; /* of that renewal; 0: none did */
+        wf_date on;
+        enum standing_loss lost;
+        bool is_told; /* the letter that corrects the confirmation is written */
+    } reopened;
 };
 
 struct standing_payment {
@@ -291,6 +307,8 @@ struct standing {
     wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
     wf_time bounced_at;  /* the last letter came back; 0: it did not */
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
+    wf_date
+        asked_on; /* the last letter that asked for the renewal, other than a scheduled reminder */
     wf_date died_on;
     struct { /* of an audit that staff started, until it is over */
         bool is_so;
@@ -404,7 +422,8 @@ _Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and cop
     X(AUDIT_WITHDRAWN, "audit-withdrawn")                                                          \
     X(AUDIT_FAILED, "audit-failed")                                                                \
     X(AUDIT_CLEARED, "audit-cleared")                                                              \
-    X(REDATED, "renewal-redated")
+    X(REDATED, "renewal-redated")                                                                  \
+    X(REOPENED, "renewal-reopened")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)
@@ -526,6 +545,8 @@ uint16_t standing_missing(const struct standing_policy *policy, const struct sta
 bool standing_signature_waits(const struct standing *standing, wf_date due);
 /* Whether the next deadline waits, because nothing is missing but the decision on that signature. */
 bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing);
+/* Whether its renewal was complete, and is open again.  SPEC 2.15. */
+bool standing_is_reopened(const struct standing_designation *one);
 /* Whether the inactive registry lists a designation.  SPEC 5.1. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
 /* Whether the person died, or nothing is left of what they held since staff recorded an ending.  SPEC 2.21. */

@@ -254,8 +254,10 @@ static struct wf_verdict time_open(struct standing_work *work)
     if (past <= after->cycle.reminders)
         return wf_ignored();
     after->cycle.reminders = past;
-    if (!renews_now(work) && work->today - after->reminded_by_hand_on >= STANDING_REMIND_DAYS)
-        (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, after->cycle.due);
+    if (!renews_now(work) && work->today - after->reminded_by_hand_on >= STANDING_REMIND_DAYS &&
+        work->today - after->asked_on >= STANDING_QUIET_DAYS)
+        work->is_scheduled =
+            standing_cycle_mail(work, STANDING_MAIL_REMINDER, after->cycle.due) != NULL;
     return wf_applied();
 }
 

@@ -102,6 +102,7 @@ static const struct record_member head[] = {
     RECORD(121, BOOL, standing, ordered.is_so),
     RECORD(122, BOOL, standing, ordered.was_owed),
     RECORD(123, BOOL, standing, ordered.was_short),
+    RECORD(124, INT, standing, asked_on),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -159,6 +160,10 @@ static const struct record_member designation[] = {
     RECORD(61, INT, standing_designation, granted.due),
     RECORD(62, TEXT, standing_designation, moved.association),
     RECORD(63, INT, standing_designation, moved.on),
+    RECORD(64, INT, standing_designation, reopened.due),
+    RECORD(65, INT, standing_designation, reopened.on),
+    RECORD(66, INT, standing_designation, reopened.lost),
+    RECORD(67, BOOL, standing_designation, reopened.is_told),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -96,7 +96,7 @@ struct wf_verdict standing_activity_drop(struct standing_work *work)
     drop(work->after, place);
     if (work->association != NULL) {
         standing_audit_mind(work, &work->before->activities[place]);
-        standing_judge_last(work);
+        standing_judge_last(work, STANDING_LOST_HOURS);
     }
     return wf_applied();
 }

@@ -285,6 +285,7 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     after->gives_rsc |= theirs->gives_rsc;
     after->member_until = later(after->member_until, theirs->member_until);
     after->reminded_on = later(after->reminded_on, theirs->reminded_on);
+    after->asked_on = later(after->asked_on, theirs->asked_on);
     after->reminded_by_hand_on = later(after->reminded_by_hand_on, theirs->reminded_by_hand_on);
     if (standing_is_unreleased(theirs))
         standing_give_time(work, work->today);

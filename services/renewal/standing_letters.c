@@ -93,6 +93,18 @@ static void fill_open(struct letter *letter)
         put_late_fee(letter); /* not owed once form and fee are in */
 }
 
+/* Hours count at every association, so the letter does not say who removed them. */
+static void fill_reopened(struct letter *letter)
+{
+    static const char *const causes[] = {[STANDING_LOST_HOURS] = TEXT_CAUSE_NO_HOURS,
+                                         [STANDING_LOST_PAYMENT] = TEXT_CAUSE_NO_PAYMENT,
+                                         [STANDING_LOST_FORM] = TEXT_CAUSE_NO_FORM,
+                                         [STANDING_LOST_EXCEPTION] = TEXT_CAUSE_NO_EXCEPTION,
+                                         [STANDING_LOST_SIGNATURE] = TEXT_CAUSE_NO_SIGNATURE};
+    fill_open(letter);
+    put_text(letter, "cause", causes[letter->first->reopened.lost]);
+}
+
 static void fill_late(struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;
@@ -101,6 +113,22 @@ static void fill_late(struct letter *letter)
     put_items(letter, standing_renewal_items(letter->at, mail));
     if ((mail->missing & WF_NEED_FEE) != 0)
         put_late_fee(letter);
+}
+
+/* An earlier letter may have been the receipt for the same money: that of another endorsement, or the one before the
+ * renewal opened again. */
+static bool was_confirmed(const struct letter *letter)
+{
+    const struct standing *standing = letter->at->standing;
+    wf_date due = letter->first->last.due;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        bool is_other = (letter->mail->designations >> i & 1) == 0;
+        if ((is_other && one->last.due == due) ||
+            (one->reopened.due == due && one->reopened.lost != STANDING_LOST_PAYMENT))
+            return true;
+    }
+    return false;
 }
 
 static void fill_accepted(struct letter *letter)
@@ -112,7 +140,8 @@ static void fill_accepted(struct letter *letter)
     put_date(letter, "next_due_on", letter->mail->due);
     if (letter->mail->until != 0)
         put_date(letter, "lapsed_on", letter->mail->until);
-    put_money(letter, "paid", standing_edition(at->association, letter->first->last.due),
+    put_money(letter, was_confirmed(letter) ? "paid-in-all" : "paid",
+              standing_edition(at->association, letter->first->last.due),
               standing_paid(at->policy, &renewed, place));
 }
 
@@ -238,6 +267,7 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_REMINDER] = fill_open,
     [STANDING_MAIL_RECEIVED] = fill_open,
     [STANDING_MAIL_EXTENDED] = fill_open,
+    [STANDING_MAIL_REOPENED] = fill_reopened,
     [STANDING_MAIL_OVERDUE] = fill_late,
     [STANDING_MAIL_LATE] = fill_late,
     [STANDING_MAIL_ACCEPTED] = fill_accepted,

@@ -50,7 +50,20 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
     }
 }
 
-/* Renewals and lapses follow from other facts, so no event says them. */
+void standing_say_reopened(const struct standing_case *at, const struct standing_designation *one,
+                           struct wf_buffer *out)
+{
+    static const char *const losses[] = {[STANDING_LOST_HOURS] = TEXT_LOST_HOURS,
+                                         [STANDING_LOST_PAYMENT] = TEXT_LOST_PAYMENT,
+                                         [STANDING_LOST_FORM] = TEXT_LOST_FORM,
+                                         [STANDING_LOST_EXCEPTION] = TEXT_LOST_EXCEPTION,
+                                         [STANDING_LOST_SIGNATURE] = TEXT_LOST_SIGNATURE};
+    wf_say(out, TEXT_REOPENED, {"category", wf_category_name(one->category, one->age_line)},
+           {"date", wf_day(at->association->locale, one->reopened.on)},
+           {"loss", losses[one->reopened.lost]});
+}
+
+/* Renewals, reopenings, and lapses follow from other facts, so no event says them. */
 static void say_change(const struct standing_case *at, const struct standing_designation *was,
                        const struct standing_designation *is, struct wf_buffer *out)
 {
@@ -62,6 +75,8 @@ static void say_change(const struct standing_case *at, const struct standing_des
         text = TEXT_LOG_RENEWED;
     else if (is_active && was->status != STANDING_IS_ACTIVE && was->status != STANDING_IS_NOTHING)
         text = TEXT_LOG_ACTIVE;
+    else if (standing_is_reopened(is) && is->term.due == was->last.due)
+        standing_say_reopened(at, is, out);
     if (text[0])
         wf_say(out, text, {"category", wf_category_name(is->category, is->age_line)},
                {"until", wf_day(at->association->locale, is->term.due)});

@@ -16,5 +16,8 @@ json_t *standing_log_answer(struct wf_store *store, const struct standing *stand
 json_t *standing_view_joined(void *roster, const json_t *asked, struct wf_error *error);
 /* "letters" {rows: [person], since}: {rows}, with the letters that each has got since then. */
 json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error);
+/* When and why the designation's renewal opened again.  The association must have a policy. */
+void standing_say_reopened(const struct standing_case *at, const struct standing_designation *one,
+                           struct wf_buffer *out);
 
 #endif

@@ -7,7 +7,29 @@
 
 /* ---- a renewal that is open again ---- */
 
-static void reopen(struct standing_work *work, unsigned designations)
+bool standing_is_reopened(const struct standing_designation *one)
+{
+    return one->reopened.due != 0 && standing_is_open(one, one->reopened.due);
+}
+
+bool standing_tell_reopened(struct standing_work *work, wf_date due)
+{
+    unsigned untold = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        if (standing_is_reopened(one) && one->term.due == due && !one->reopened.is_told)
+            untold |= 1u << i;
+    }
+    struct standing_mail *mail =
+        untold != 0 ? standing_cycle_mail(work, STANDING_MAIL_REOPENED, due) : NULL;
+    for (int32_t i = 0; mail != NULL && i < work->after->designation_count; i++)
+        work->after->designations[i].reopened.is_told |= (untold >> i & 1) != 0;
+    if (mail != NULL) /* another one that is open was never confirmed */
+        mail->designations = (uint16_t)untold;
+    return mail != NULL;
+}
+
+static void reopen(struct standing_work *work, unsigned designations, enum standing_loss lost)
 {
     struct standing *after = work->after;
     for (int32_t i = 0; i < after->designation_count; i++) {
@@ -16,6 +38,10 @@ static void reopen(struct standing_work *work, unsigned designations)
             continue;
         one->term = one->last;
         one->last = (struct standing_term){0};
+        one->reopened.due = one->term.due;
+        one->reopened.on = work->today;
+        one->reopened.lost = lost;
+        one->reopened.is_told = false;
         standing_report(work, one);
     }
     standing_cycle_settle(work);
@@ -24,8 +50,9 @@ static void reopen(struct standing_work *work, unsigned designations)
         standing_audit_put_off(after);
     standing_give_time(work, work->today);
     standing_cycle_open(work);
-    if (work->event->kind == STANDING_ON_FORM_WITHDRAWN)
-        (void)standing_cycle_mail(work, STANDING_MAIL_OPENED, after->cycle.due);
+    if (lost == STANDING_LOST_FORM)
+        (void)standing_tell_reopened(work,
+                                     after->designations[__builtin_ctz(designations)].term.due);
     else
         standing_ask_later(work);
 }
@@ -43,7 +70,7 @@ static bool lacks_for_last(const struct standing_work *work, const struct standi
 
 /* A renewal reopens only if this event removed something it needed, never because a rule
  * changed. */
-void standing_judge_last(struct standing_work *work)
+void standing_judge_last(struct standing_work *work, enum standing_loss lost)
 {
     unsigned lacking = 0;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
@@ -53,7 +80,7 @@ void standing_judge_last(struct standing_work *work)
             lacking |= 1u << i;
     }
     if (lacking != 0)
-        reopen(work, lacking);
+        reopen(work, lacking, lost);
 }
 
 struct wf_verdict standing_withdraw_form(struct standing_work *work)
@@ -69,7 +96,7 @@ struct wf_verdict standing_withdraw_form(struct standing_work *work)
     if (one->status != STANDING_IS_ACTIVE)
         return standing_refuse(STANDING_BECAUSE_FORM_UNKNOWN);
     one->last.renewal_on = 0;
-    reopen(work, 1u << (one - work->after->designations));
+    reopen(work, 1u << (one - work->after->designations), STANDING_LOST_FORM);
     return wf_applied();
 }
 
@@ -99,7 +126,7 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
     struct standing_payment *end = &after->payments[--after->payment_count];
     memmove(payment, payment + 1, (size_t)(end - payment) * sizeof *payment);
     memset(end, 0, sizeof *end);
-    standing_judge_last(work);
+    standing_judge_last(work, STANDING_LOST_PAYMENT);
     return wf_applied();
 }
 
@@ -412,6 +439,6 @@ struct wf_verdict standing_withdraw_exception(struct standing_work *work)
     if (place < 0)
         return standing_refuse(STANDING_BECAUSE_EXCEPTION_UNKNOWN);
     drop_exception(work->after, place);
-    standing_judge_last(work);
+    standing_judge_last(work, STANDING_LOST_EXCEPTION);
     return wf_applied();
 }

@@ -314,10 +314,11 @@ struct wf_verdict standing_ask(struct standing_work *work)
         standing_return_mail(work);
     for (int32_t i = 0; i < after->designation_count; i++) {
         const struct standing_designation *one = &after->designations[i];
-        if (one->term.renewal_on != 0 && standing_is_open(one, one->term.due))
+        if ((one->term.renewal_on != 0 && standing_is_open(one, one->term.due)) ||
+            (standing_is_reopened(one) && !one->reopened.is_told))
             due = one->term.due;
     }
-    if (due != 0 && after->phase != STANDING_SANCTIONED)
+    if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_tell_reopened(work, due))
         (void)standing_cycle_mail(work, STANDING_MAIL_RECEIVED, due);
     return wf_applied();
 }

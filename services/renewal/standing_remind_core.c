@@ -102,5 +102,9 @@ void standing_note_letters(struct standing_work *work)
         if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
             letter == STANDING_MAIL_LATE)
             work->after->reminded_on = work->today;
+        if (letter == STANDING_MAIL_OPENED || letter == STANDING_MAIL_RECEIVED ||
+            letter == STANDING_MAIL_EXTENDED || letter == STANDING_MAIL_REOPENED ||
+            (letter == STANDING_MAIL_REMINDER && !work->is_scheduled))
+            work->after->asked_on = work->today;
     }
 }

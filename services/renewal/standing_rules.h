@@ -14,6 +14,7 @@ struct standing_work {
     const struct standing *before;
     struct standing *after;
     struct standing_effects *effects;
+    bool is_scheduled; /* the step's letter is one of the policy's reminders */
 };
 
 /* For asking the rules about a state outside a step.  It has no event, and nothing may change `after`. */
@@ -239,7 +240,9 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work);
 struct wf_verdict standing_except(struct standing_work *work);
 struct wf_verdict standing_withdraw_exception(struct standing_work *work);
 /* Reopens a renewal that depended on something just withdrawn. */
-void standing_judge_last(struct standing_work *work);
+void standing_judge_last(struct standing_work *work, enum standing_loss lost);
+/* Writes the letter that takes back the confirmation of the renewal due on a day.  False: none is owed. */
+bool standing_tell_reopened(struct standing_work *work, wf_date due);
 
 /* ---- standing_import_core.c: SPEC 2.17, 2.18 ---- */
 /* Moves the active designations to the person's other record. */

@@ -1,4 +1,5 @@
 /* Shows a standing by standing_members.def, and makes the values that do not fit a row.  SPEC 4.3. */
+#include "standing_log.h"
 #include "standing_payable.h"
 #include "standing_registry.h"
 #include "standing_rules.h"
@@ -65,6 +66,13 @@ static json_t *waiting(const SHOWING *at)
 {
     struct wf_buffer words = {0};
     standing_say_waiting_on(at->of, &words);
+    return said(&words);
+}
+
+static json_t *reopened(const SHOWING *at, const struct standing_designation *one)
+{
+    struct wf_buffer words = {0};
+    standing_say_reopened(at->of, one, &words);
     return said(&words);
 }
 

@@ -183,6 +183,6 @@ struct wf_verdict standing_decide_signature(struct standing_work *work)
         return wf_applied();
     }
     ask_for_another(work, cycle);
-    standing_judge_last(work);
+    standing_judge_last(work, STANDING_LOST_SIGNATURE);
     return wf_applied();
 }

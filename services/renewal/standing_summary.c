@@ -73,8 +73,13 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     const struct standing_cycle *doubted = standing_to_decide(&view);
     bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
     bool is_inactive = false;
-    for (int32_t i = 0; i < standing->designation_count; i++)
+    wf_date reopened_on = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
         is_inactive |= standing_is_inactive(standing, i);
+        if (standing_is_reopened(one) && one->term.due == owed && one->reopened.on > reopened_on)
+            reopened_on = one->reopened.on;
+    }
     struct standing_summary summary = {
         .stage = stage_of(at, &needs),
         .due = owed != 0 ? owed : standing->cycle.due,
@@ -92,6 +97,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_inactive = is_inactive,
         .is_unindexed = standing_is_unindexed(standing),
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,
+        .reopened_on = reopened_on,
         .reminded_on = standing->reminded_on,
         .audit_until = standing->audit_until,
         .form_on = form_on,

@@ -102,6 +102,8 @@ void staff_record(struct page *page, const struct staff_record_entry *logged);
 void staff_record_also(struct page *page, const char *association);
 /* Replaces the count of acts in the entry: "All 7 went through." */
 void staff_record_result(struct page *page, const char *sentence);
+/* The same after an act that its owner stored, but answered as not enough.  The entry counts it as done. */
+void staff_record_kept(struct page *page, const char *sentence);
 
 const char *staff_actor_name(struct page *page, const char *actor);
 const char *staff_reason(struct page *page); /* the field that {{&reason_field}} draws */

@@ -69,6 +69,12 @@ void staff_record_result(struct page *page, const char *sentence)
     visit_of(page)->run.record_result = cut(page, sentence, WORDS_MOST);
 }
 
+void staff_record_kept(struct page *page, const char *sentence)
+{
+    visit_of(page)->run.acts_kept++;
+    staff_record_result(page, sentence);
+}
+
 static const struct page_answer *enter_at(struct page *page, const char *association,
                                           Endorse__V1__DeedState state, const char *result,
                                           wf_time wall)
@@ -179,6 +185,8 @@ void staff_record_end(struct page *page)
                           {"all", wf_number(acts)});
     if (!visit->record_ended)
         visit->record_ended = staff_wall(visit->server);
-    (void)enter(page, acts && !page->web.acts_ok ? RECORD_STATE(REFUSED) : RECORD_STATE(DONE),
+    (void)enter(page,
+                acts && !page->web.acts_ok && !run->acts_kept ? RECORD_STATE(REFUSED)
+                                                              : RECORD_STATE(DONE),
                 result, visit->record_ended);
 }

@@ -28,6 +28,7 @@ struct staff_run {
     bool is_download;
     struct staff_record_entry logged;
     const char *record_result;
+    unsigned acts_kept; /* answered as refused, although they are stored */
 };
 
 struct staff_visit {

@@ -20,7 +20,7 @@
 
 static struct mail_templates *templates;
 static struct wf_buffer letters;
-static unsigned letter_kinds; /* bits by template */
+static uint64_t letter_kinds; /* bits by template */
 
 /* The courier refuses a letter with an argument that its row does not list, or without one that it requires. */
 static void check_arguments(const struct mail_template *template,
@@ -91,7 +91,7 @@ static void keep_letters(const struct standing_event *event, wf_time now)
             endorse__v1__mail_requested__unpack(NULL, packed->length, packed->data);
         write_letter(mail);
         endorse__v1__mail_requested__free_unpacked(mail, NULL);
-        letter_kinds |= 1u << effects.mails[i].template;
+        letter_kinds |= UINT64_C(1) << effects.mails[i].template;
     }
     plan_recorder_end(&plan);
 }
@@ -99,7 +99,7 @@ static void keep_letters(const struct standing_event *event, wf_time now)
 START_TEST(every_letter_reads_as_it_did)
 {
     struct wf_buffer now = {0};
-    unsigned seen = 0;
+    uint64_t seen = 0;
     char *golden = NULL;
     ck_assert(g_file_get_contents(GOLDEN, &golden, NULL, NULL));
     char **lines = g_strsplit(golden, "\n", 0);
@@ -120,7 +120,7 @@ START_TEST(every_letter_reads_as_it_did)
     else
         ck_assert_msg(strcmp(golden, wf_buffer_string(&now)) == 0,
                       "the letters differ: run with TOLD_WRITE=1 and read `git diff`");
-    ck_assert_uint_eq(seen, (1u << STANDING_MAIL_COUNT) - 1);
+    ck_assert_uint_eq(seen, (UINT64_C(1) << STANDING_MAIL_COUNT) - 1);
     g_strfreev(lines);
     g_free(golden);
     wf_buffer_fini(&now);

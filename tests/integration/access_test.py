@@ -104,7 +104,7 @@ def routes():
         assert method.startswith("STAFF_") or method == "FORM", f"the route {path} has a new shape"
         found |= {f"staff {each} {path}" for each in {"FORM": ["GET", "POST"], "STAFF_GET": ["GET"]}.get(method, ["POST"])}
     forms = re.findall(r'^FORM\("(?!paper)(.*?)"', source("staff/files/files_forms.def"), re.MULTILINE)
-    acts = re.findall(r'^(?:FORM|UNDO)\("(.*?)"', source("staff/people/people_forms.def"), re.MULTILINE)
+    acts = re.findall(r'^(?:FORM|UNDO|REMOVE)\("(.*?)"', source("staff/people/people_forms.def"), re.MULTILINE)
     fees = re.findall(r'^FORM\("(.*?)"', source("staff/association/association_forms.def"), re.MULTILINE)
     for route, names in (("staff POST /A/applications/{}/do/{}", forms), ("staff POST /A/people/{}/{}", acts),
                          ("staff POST /A/more/fees/{}", fees)):

@@ -81,6 +81,17 @@ def check_all_look_alike(system, robin, names):
     return paths
 
 
+def check_the_dead_are_not_listed(system, workspace, names):
+    person = next(person for person, name in names.items() if name == LAPSED)
+    system.add_portal("both", "MassAIMH", "VAIMH")
+    HttpPortal(system, "both").post(cloud_event("member", "membership.verified", f"person/{person}", association="VAIMH", untilOn="2030-12-31"))
+    other, url = workspace.add("coordinator", "VAIMH"), f"/staff/VAIMH/people/{person}"
+    died = sees(other.get(url + "/death").submit("Record", on=str(system.doors.today()), reason="Their family called."), "no emails")
+    wait_until("the name to go", lambda: LAPSED not in html(system, "/registry/MassAIMH?status=inactive"))
+    sees(died.follow("Undo the record").submit("Undo", reason="A namesake."))
+    wait_until("the name to be back", lambda: LAPSED in html(system, "/registry/MassAIMH?status=inactive"))
+
+
 def check_nobody_hides_their_own_name(system, workspace):
     listed = workspace.add("coordinator", "MassAIMH", name="Sam Listed", person="p-0102")
     sees(listed.post(BASE + "/inactive-registry", list="hide"), "ask another coordinator", status=422)
@@ -107,6 +118,7 @@ def main():
             page = sees(page.submit("Make it public"), "The inactive registry is public")
             assert WAITS not in robin.get(BASE + "/today").text
             paths = check_all_look_alike(system, robin, names)
+            check_the_dead_are_not_listed(system, workspace, names)
             check_nobody_hides_their_own_name(system, workspace)
             check_erased_never_appear(system, names)
             sees(page.submit("Turn it off"), "The inactive registry is off")

@@ -136,11 +136,15 @@ def check_renewal_by_hand(office):
     sees(office.person(AVERY).follow("Enter a payment").submit("Save", amount="25"), "may be on record already", "$25, paid on", status=422)
     sees(page.follow("Enter a membership").submit("Save", until=office.due), "Through December 31")
     sees(page.follow("Enter a renewal").submit("Save", ethics="yes", statement="yes"), "Something missing", "0 of 15 hours")
+    assert "2 of 3" not in sees(office.get("/record"), "The form is saved, but it is short of hours.").text
     page.follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{office.year}-03-02")
     office.system.wait_quiet()
     renewed = sees(office.person(AVERY), "Up to date", f"through December 31, {office.year + 1}")
-    reopened = sees(renewed.follow("Remove the payment").submit("Remove", reason=WHY), "$25 to pay")
+    reopened = sees(renewed.follow("Remove the payment").submit("Remove", reason=WHY), "$25 to pay", "We removed the payment of $25 on")
+    assert reopened.text.count("because a payment that it needed was removed") == 2, "in a note, and in the history"
+    sees(sees(office.get("/today"), "1 person has a renewal that is open again").follow("1 person has a renewal"), AVERY)
     waived = sees(reopened.follow("Waive: Fee").submit("Waive it", reason=WHY), "Up to date", f"Robin Example: {WHY}")
+    assert "open again" not in office.get("/today").text
     sees(waived.follow("Undo the waiver").submit("Undo", reason=WHY), "$25 to pay")
 
 
@@ -312,7 +316,7 @@ def endings_and_corrections(office):
     form = office.get("/people").follow("Add a supervisor")
     supervisor = sees(form.submit("Add", name="Sol Faraway", category="MHS-IMH", fromOn="2015-01-02"), "Endorsed elsewhere")
     hours = page.follow("Enter hours").submit("Save", topic="Reflective supervision", amount="2", on=f"{office.year}-09-01", supervisor="Sol Faraway")
-    sees(hours, "with Sol Faraway")
+    sees(sees(hours, "with Sol Faraway").follow("Remove the hours").submit("Remove", reason=WHY), "We removed 2 hours from September 1")
     assert "Endorsed elsewhere" not in supervisor.follow("Remove").submit("Remove", reason=WHY).text
 
     entry = registry().follow(ben).path
@@ -339,8 +343,11 @@ def endings_and_corrections(office):
     wait_until("the name to go", lambda: ada not in registry().text)
     wait_until("the application's end", lambda: "Withdrawn" in office.person(ada).text)
     wait_until("Ben's letter", lambda: any("can no longer be asked" in letter.text for letter in office.letters(ben, "")))
-    other = office.workspace.add("coordinator", "VAIMH").get(f"/staff/VAIMH/people/{ada_id}")
-    assert "October 1," not in sees(other, "Another association has recorded").text
+    other = sees(office.workspace.add("coordinator", "VAIMH").get("/staff/VAIMH/today"), f"has recorded that {ada} died")
+    assert "October 1," not in sees(other.follow("Another association"), "Another association has recorded").text
+    assert "Another association" not in office.get("/today").text
+    sees(office.get(f"/people/{ada_id}/contact"), "your correction holds there too")
+    assert "holds there too" not in office.get(f"/people/{ben_id}/contact").text
     portal.post(registration("e4", "VA-ADA", ada_id, "VAIMH"))
     ended = sees(page.follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY), "Moved to another association since")
     wait_until("the name to go", lambda: ben not in registry().text and office.letters(ben, "has ended"))
@@ -395,10 +402,14 @@ def lapses_are_told_and_counted(office):
     missed, now = (figures_of(office.robin, f"{BASE}/figures?year={year}") for year in (office.year, office.year + 1))
     assert (missed["Lapsed"], missed["Renewed"], now["Lapsed"]) == (8, 2, 0), (missed, now)
     assert missed["End of the year"] == now["Start of the year"]
-    sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 16%", "Fees received $75")
+    sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 17%", "Fees received $75")
     assert office.get(f"/figures/lapsed?year={office.year}&format=csv").html.count("\n") == 1 + 8
     sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY)
     sees(office.get("/figures/applied"), status=404)
+    form = sees(office.person(CASEY).follow("Enter an application"), "a reinstatement may ask less")
+    sees(form.submit("Open the file", category="FA-IMH"), "Enter what arrived", "a reinstatement may ask less")
+    office.advance("35d")
+    sees(office.workspace.add("coordinator", ASSOCIATION).get(BASE + "/today"), "7 people have lapsed")
 
 
 def an_ended_record_leads_to_the_one_that_goes_on(office):

@@ -22,7 +22,7 @@ LETTERS = {  # template: as the table calls it
     "standing-lapsed": "lapsed", "standing-inactive": "inactive", "reinstatement-received": "returning",
     "standing-reinstated": "reinstated", "standing-transferred": "transferred",
     "standing-restored": "restored", "renewal-extended": "extended", "application-reopened": "reopened",
-    "application-corrected": "corrected", "sanction-lifted": "lifted"}
+    "application-corrected": "corrected", "sanction-lifted": "lifted", "renewal-reopened": "unrenewed"}
 
 
 def read_table(portal, calendar):

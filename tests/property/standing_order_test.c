@@ -121,7 +121,7 @@ static struct standing end_of(const struct life *life, const wf_date *told_on)
     }
     ticks_until(life->until);
     struct standing end = state;
-    end.phase_since = end.reminded_on = 0;
+    end.phase_since = end.reminded_on = end.asked_on = 0;
     end.cycle.reminders = end.last.reminders = 0;
     return end;
 }

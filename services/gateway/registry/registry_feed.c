@@ -157,6 +157,7 @@ static int name_entries(struct registry_list *list, const struct registry_source
         const struct registry_row *row = &entries[i]->row;
         wf_people_handle(sources->person_key, row->association, row->person, row->category,
                          row->line, entries[i]->handle);
+        registry_list_note_death(list, entries[i], cards[i].has_died);
         registry_list_name(list, entries[i], cards[i].name);
     }
     explicit_bzero(cards, count * sizeof *cards);

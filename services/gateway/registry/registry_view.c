@@ -206,13 +206,15 @@ static struct registry_entry *enter(struct slice *slice, const struct registry_r
 }
 
 /* Updates the status and dates of an existing entry. */
-static void stay(struct registry_list *list, struct registry_entry *entry,
-                 const struct registry_row *row)
+static void stay(struct registry_list *list, struct registry_entry *entry, struct registry_row row)
 {
-    bool moves = entry->place != REGISTRY_NAMELESS && strcmp(entry->row.status, row->status) != 0;
+    entry->is_spared = entry->has_died && strcmp(row.status, "inactive") == 0;
+    if (entry->is_spared)
+        (void)g_strlcpy(row.status, "ended", sizeof row.status);
+    bool moves = entry->place != REGISTRY_NAMELESS && strcmp(entry->row.status, row.status) != 0;
     if (moves)
         hide(list, entry);
-    entry->row = *row;
+    entry->row = row;
     if (moves)
         show(list, entry);
 }
@@ -249,7 +251,7 @@ void registry_list_put(struct registry_list *list, unsigned partition,
         while (at < old.count && compare_members(&old.rows[at]->row, &wanted[i]) < 0)
             leave(list, slice, old.rows[at++]);
         if (at < old.count && compare_members(&old.rows[at]->row, &wanted[i]) == 0) {
-            stay(list, old.rows[at], &wanted[i]);
+            stay(list, old.rows[at], wanted[i]);
             append(&slice->entries, old.rows[at++]);
         } else {
             append(&slice->entries, enter(slice, &wanted[i]));
@@ -308,6 +310,19 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
     entry->keys[REGISTRY_BY_LAST_NAME] = wf_name_last_first(known);
     make_known(list, entry);
     show(list, entry);
+}
+
+void registry_list_note_death(struct registry_list *list, struct registry_entry *entry,
+                              bool has_died)
+{
+    struct registry_row row = entry->row;
+    if (entry->has_died == has_died)
+        return;
+    if (entry->is_spared)
+        (void)g_strlcpy(row.status, "inactive", sizeof row.status);
+    entry->has_died = has_died;
+    stay(list, entry, row);
+    sum_up(slice_of(list, entry));
 }
 
 void registry_list_rename(struct registry_list *list, const bool homes[static WF_PARTITIONS])

@@ -60,6 +60,8 @@ struct registry_entry {
     char *keys[REGISTRY_ORDERS];  /* owned; for sorting */
     uint32_t name_id;             /* in the index of names */
     struct registry_entry *alike; /* a ring of the named entries with this name, or NULL */
+    bool has_died;                /* as any association recorded it */
+    bool is_spared;               /* so its row says "ended" in place of "inactive" */
     bool is_hit;                  /* only during a search */
 };
 
@@ -80,6 +82,9 @@ size_t registry_list_wanting(struct registry_list *list, struct registry_entry *
                              size_t most);
 /* NULL or "": unknown; the entry is then not shown. */
 void registry_list_name(struct registry_list *list, struct registry_entry *entry, const char *name);
+/* No inactive registry lists someone who has died, whichever association recorded that. */
+void registry_list_note_death(struct registry_list *list, struct registry_entry *entry,
+                              bool has_died);
 /* Marks the names of all people in these partitions for reloading. */
 void registry_list_rename(struct registry_list *list, const bool homes[static WF_PARTITIONS]);
 

@@ -93,6 +93,14 @@ static char *list_erasures(const struct person_state *state, bool is_done)
     return g_string_free(words, false);
 }
 
+static char *list_deaths(const struct person_state *state)
+{
+    GString *words = g_string_new(NULL);
+    for (int32_t i = 0; i < state->death_count; i++)
+        g_string_append_printf(words, "%s ", state->deaths[i].association);
+    return g_string_free(words, false);
+}
+
 bool person_entry_is_erased_at(const struct person_entry *entry, const char *association)
 {
     return has_word(entry->erased, association);
@@ -142,6 +150,17 @@ const char *person_entry_withheld(const struct person_entry *entry, const char *
 bool person_entry_is_at(const struct person_entry *entry, const char *association)
 {
     return has_word(entry->associations, association);
+}
+
+bool person_entry_is_shared(const struct person_entry *entry, const char *association)
+{
+    size_t own = person_entry_is_at(entry, association) ? strlen(association) + 1 : 0;
+    return strlen(entry->associations) > own;
+}
+
+bool person_entry_died_elsewhere(const struct person_entry *entry, const char *association)
+{
+    return entry->has_died && !has_word(entry->died_at, association);
 }
 
 bool person_entry_is_known_at(const struct person_entry *entry, const char *association)
@@ -371,9 +390,9 @@ static void free_entry(void *item)
 {
     struct person_entry *entry = item;
     const char *const texts[] = {
-        entry->id,      entry->name,         entry->email,   entry->sort_key, entry->place,
-        entry->postal,  entry->associations, entry->joined,  entry->open_to,  entry->erased,
-        entry->erasing, entry->held,         entry->mistaken};
+        entry->id,      entry->name,         entry->email,    entry->sort_key, entry->place,
+        entry->postal,  entry->associations, entry->joined,   entry->open_to,  entry->erased,
+        entry->erasing, entry->held,         entry->mistaken, entry->died_at};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
@@ -477,6 +496,7 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->erased = list_erasures(&directory->state, true);
     entry->erasing = list_erasures(&directory->state, false);
     entry->addressed_at = directory->state.addressed_at;
+    entry->died_at = list_deaths(&directory->state);
     entry->has_died = directory->state.death_count > 0;
     entry->joined = g_strdup(directory->state.joined);
     entry->addresses = g_ptr_array_ref(addresses);
@@ -650,8 +670,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {
-        "", "", "", "", "", "", "", "", "", NULL, 0, 0, "", "", "", "", .former = NULL};
+    static const struct person_entry unknown = {"",   "", "", "", "", "", "", "",           "",
+                                                NULL, 0,  0,  "", "", "", "", .died_at = ""};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }

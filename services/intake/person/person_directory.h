@@ -39,6 +39,7 @@ struct person_entry {
     const char *held;             /* use person_entry_withheld */
     const char *mistaken;         /* associations that mean someone else */
     GArray *former;               /* of struct person_former; NULL if the profile has none */
+    const char *died_at;          /* the associations that recorded a death */
     bool has_died;                /* as any association recorded it */
     char **others;                /* the IDs of the records that ended in this one; NULL: none */
     char **postals; /* by turns an association and its sealed mailing address; NULL: none */
@@ -77,6 +78,10 @@ const struct person_entry *const *person_directory_sorted(const struct intake *i
 /* True for those on the association's list: the people who belong to it, and the reviewers whom its portal entered.
  * False once the record is erased or joined to another. */
 bool person_entry_is_at(const struct person_entry *entry, const char *association);
+/* Whether they are on the lists of an association other than this one. */
+bool person_entry_is_shared(const struct person_entry *entry, const char *association);
+/* Whether a death is recorded, but not by this association. */
+bool person_entry_died_elsewhere(const struct person_entry *entry, const char *association);
 /* True if the association may see the email and home address: of its own people, and of all whom its portal entered. */
 bool person_entry_is_open_to(const struct person_entry *entry, const char *association);
 /* True for those on its list, and for the raters, supervisors, and advisors whom its portal entered. */

@@ -658,8 +658,9 @@ static void person_registry_plan(const struct person_state *before,
     index_standings(before, after, person, plan);
     if (before->is_listed != after->is_listed)
         list_person(person, after->is_listed, plan);
-    bool renamed =
-        (after->standing_count > 0 || after->unreleased[0]) && name_changed(before, after);
+    /* The gateway reads a death with the name. */
+    bool renamed = (after->standing_count > 0 || after->unreleased[0]) &&
+                   (name_changed(before, after) || before->death_count != after->death_count);
     if (!renamed &&
         (after->standing_count <= before->standing_count ||
          strcmp(after->standings[after->standing_count - 1].association, after->unreleased) == 0))

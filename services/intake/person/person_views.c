@@ -130,12 +130,14 @@ static GPtrArray *find(const struct viewing *viewing, const char *association, c
     return search.entries;
 }
 
-/* "ids" {}, {find}, {near}, or {withoutEmail} */
+/* "ids" {}, {find}, {near}, {withoutEmail} of the living, or {diedElsewhere} if the association has not
+ * recorded that death itself */
 static json_t *view_ids(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     const char *typed = wf_text_in(asked, "find"), *near = wf_text_in(asked, "near");
-    bool without_email = wf_flag_in(asked, "withoutEmail");
+    bool without_email = wf_flag_in(asked, "withoutEmail"),
+         died = wf_flag_in(asked, "diedElsewhere");
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     g_autoptr(GPtrArray) entries =
         typed[0]  ? find(viewing, viewing->association, typed, WF_NAME_MATCHES)
@@ -144,7 +146,8 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     (void)error;
     for (guint i = 0; i < entries->len && (!near[0] || i < NEAR_MAX); i++) {
         const struct person_entry *entry = entries->pdata[i];
-        if (!without_email || !entry->email[0] || entry->has_died)
+        if (died ? person_entry_died_elsewhere(entry, viewing->association)
+                 : !without_email || (!entry->email[0] && !entry->has_died))
             g_ptr_array_add(ids, (char *)entry->id);
     }
     return wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);

@@ -1,6 +1,8 @@
 /* A file's requirements, each with what is asked for and what is there. */
 #include "files.h"
 
+#include "people/people.h"
+
 #include "wf_labels.h"
 
 #include <glib.h>
@@ -109,6 +111,27 @@ static void name_exception(json_t *file, json_t *exception)
         wf_put(entry, "waiver", json_incref(exception));
 }
 
+/* It is only a hint, so the page does not wait long for it. */
+void files_add_lapses(struct page *page, json_t *model, const char *person)
+{
+    const char *id = page_format(page, "%s~%s", page->association, person);
+    struct page_call call = {.message = WF_MESSAGE_RENEWAL_READ,
+                             .to = page_format(page, "renewal/standing/%s", id),
+                             .is_optional = true,
+                             .patience = WF_SECOND};
+    const json_t *held =
+        wf_id_is_valid(id) ? json_object_get(page_query(page, &call)->json, "endorsements") : NULL;
+    json_t *lapses = json_array();
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (people_int(one, "status") == PEOPLE_STATUS(LAPSED))
+            files_append(lapses,
+                         json_pack("{s:s s:s s:s}", "lapsed", people_title(page, one), "lapsed_on",
+                                   people_day(page, one, "since"), "lapsed_id", person));
+    }
+    wf_put(model, "lapses", lapses);
+}
+
 bool files_add_evidence(struct page *page, json_t *file)
 {
     json_t *evidence = files_part(page, json_pack("{s:s}", "part", "evidence"));
@@ -132,6 +155,8 @@ bool files_add_evidence(struct page *page, json_t *file)
     add_tables(page, file, requirements);
     wf_put_flag(file, "can_waive", json_array_size(missing) > 0);
     wf_put(file, "missing", missing);
+    if (wf_flag_in(file, "is_new_draft"))
+        files_add_lapses(page, file, wf_text_in(file, "applicant_id"));
     wf_put_text(file, "sanction_part", page_render(page, "files_sanction.html", file));
     wf_put_text(file, "evidence_part", page_render(page, "files_evidence.html", file));
     return true;

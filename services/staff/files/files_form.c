@@ -361,7 +361,10 @@ void files_paper(struct page *page)
     wf_put_text(facts, "id",
                 page_format(page, "%.4s-%.*s", files_iso(page, page->today), FILE_DIGITS,
                             page->web.is_post ? page->web.form_id : ""));
-    if (json_object_get(facts, "person"))
+    if (json_object_get(facts, "person")) {
         wf_put_text(facts, "text", staff_name(page, person));
+        files_add_lapses(page, facts, person);
+        wf_put_text(facts, "sanction_part", page_render(page, "files_sanction.html", facts));
+    }
     serve(page, person[0] ? "paper-known" : "paper", facts);
 }

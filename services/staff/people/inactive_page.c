@@ -24,6 +24,8 @@ static json_t *names_model(struct page *page, const json_t *people)
     for (size_t i = 0; i < json_array_size(people); i++) {
         const json_t *person = json_array_get(people, i);
         const json_t *held = json_object_get(person, "endorsements");
+        if (wf_flag_in(person, "hasDied"))
+            continue;
         json_t *titles = json_array();
         for (size_t k = 0; k < json_array_size(held); k++) {
             if (wf_flag_in(json_array_get(held, k), "isInactive"))
@@ -48,14 +50,14 @@ static void show(struct page *page)
     bool is_read = read_state(page, &state);
     if (!is_read)
         page_problem(page, NULL, TEXT_INACTIVE_UNREAD);
-    json_t *model = json_pack("{s:o s:b s:b}", "rows", names_model(page, people), "narrow", true,
-                              "is_offered", page->policy->shows_inactive);
+    json_t *rows = names_model(page, people);
+    json_t *model = json_pack("{s:o s:b s:b}", "rows", rows, "narrow", true, "is_offered",
+                              page->policy->shows_inactive);
     wf_put_flag(model, "is_known", is_read);
     wf_put_flag(model, "is_shown", state == WF_INACTIVE_LIST_SHOWN);
     wf_put_flag(model, "is_undecided", state == WF_INACTIVE_LIST_UNDECIDED);
     wf_put_text(model, "people",
-                json_array_size(people) ? people_counted(page, (int64_t)json_array_size(people))
-                                        : "");
+                json_array_size(rows) ? people_counted(page, (int64_t)json_array_size(rows)) : "");
     page_show(page, "people_inactive.html", TEXT_INACTIVE_REGISTRY, model);
 }
 

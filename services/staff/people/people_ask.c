@@ -73,12 +73,15 @@ json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t
     return have_come ? rows : NULL;
 }
 
-/* Hours and a death reach renewal a moment after the person's record has taken them. */
+/* Hours, their removal, and a death reach renewal a moment after the person's record has taken them. */
 static bool lags(const json_t *person, const json_t *standing)
 {
-    const char *newest = wf_text_in(json_array_get(json_object_get(person, "hours"), 0), "id");
+    const json_t *hours = json_object_get(person, "hours"),
+                 *known = json_object_get(standing, "hoursKnown");
+    const char *newest = wf_text_in(json_array_get(hours, 0), "id");
     return json_array_size(json_object_get(standing, "endorsements")) > 0 &&
-           ((newest[0] && !wf_flag_in(json_object_get(standing, "hoursKnown"), newest)) ||
+           ((newest[0] && !wf_flag_in(known, newest)) ||
+            json_object_size(known) > json_array_size(hours) ||
             wf_number_in(person, "diedOn") != wf_number_in(standing, "deathKnown"));
 }
 
@@ -177,7 +180,7 @@ static GPtrArray *unreachable_ids(struct page *page)
     GPtrArray *ids = rows ? common_ids(without, owing) : NULL;
     for (size_t i = 0; ids && i < json_array_size(rows); i++) {
         const json_t *person = json_array_get(rows, i);
-        if (people_unreachable(person)[0])
+        if (people_unreachable(person)[0] && !wf_flag_in(person, "hasDied"))
             g_ptr_array_add(ids, (char *)wf_text_in(person, "id"));
     }
     return ids;
@@ -187,6 +190,8 @@ GPtrArray *people_list(struct page *page, const char *list)
 {
     if (strcmp(list, "unreachable") == 0)
         return unreachable_ids(page);
+    if (strcmp(list, "died") == 0)
+        return people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "diedElsewhere", true));
     g_autoptr(GPtrArray) all = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
     g_autoptr(GPtrArray) chosen = renewal_ids(page, list);
     return common_ids(all, chosen);

@@ -144,15 +144,17 @@ static const char *table_of(struct page *page, const struct year *year, const ch
                                                  totals, "rows", rows)));
 }
 
-/* "" until a renewal has come in or lapsed.  It is rounded down, so that 100% means everyone. */
+/* "" until a renewal has come in or lapsed.  100% means everyone, and 0% no one. */
 static const char *rate_of(struct page *page, const struct year *year)
 {
     int64_t renewed = count_of(page, year, RENEWED, NULL),
             settled = renewed + count_of(page, year, LAPSED, NULL);
-    return settled
-               ? page_format(page, "%d%%",
-                             (int)(100 * renewed / (settled + count_of(page, year, OPEN, NULL))))
-               : "";
+    int64_t all = settled + count_of(page, year, OPEN, NULL);
+    if (!settled)
+        return "";
+    int64_t nearest = (200 * renewed + all) / (2 * all);
+    return page_format(page, "%d%%",
+                       (int)CLAMP(nearest, renewed > 0 ? 1 : 0, renewed < all ? 99 : 100));
 }
 
 /* The oldest first.  Before the records begin, only those who stayed are known, so those years are left out. */

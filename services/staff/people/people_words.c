@@ -128,7 +128,8 @@ const char *people_list_title(struct page *page, const char *list)
         {"to-confirm", TEXT_TO_CONFIRM}, {"audited", TEXT_AUDITED},
         {"to-decide", TEXT_TO_DECIDE},   {"unreachable", TEXT_UNREACHABLE},
         {"imported", TEXT_IMPORTED},     {"renewed", TEXT_RENEWED_FOR},
-        {"lapsed-in", TEXT_LAPSED_IN},   {NULL, NULL}};
+        {"lapsed-in", TEXT_LAPSED_IN},   {"reopened", TEXT_REOPENED},
+        {"died", TEXT_DIED_ELSEWHERE},   {NULL, NULL}};
     const char *title = look_up(lists, list);
     return title ? page_say(page, title, {"year", page_format(page, "%d", (int)people_year(page))})
                  : people_deadline_title(list);
@@ -147,7 +148,8 @@ const char *people_unreachable(const json_t *person)
 static json_t *endorsement_model(struct page *page, const json_t *endorsement)
 {
     return json_pack(
-        "{s:s s:s s:s s:b s:s s:s s:s}", "endorsement", people_title(page, endorsement), "kind",
+        "{s:s s:s s:s s:s s:b s:s s:s s:s}", "reopened", wf_text_in(endorsement, "reopened"),
+        "endorsement", people_title(page, endorsement), "kind",
         people_kind(page, people_int(endorsement, "category"), people_int(endorsement, "ageLine")),
         "status", people_status(endorsement), "is_active",
         people_int(endorsement, "status") == PEOPLE_STATUS(ACTIVE), "since",

@@ -1,6 +1,7 @@
 /* The forms of people_forms.def: their own types of fields, and the acts that take more than sending. */
 #include "people.h"
 
+#include "files/files.h"
 #include "import_acts.h"
 #include "people_form.h"
 #include "person_payment.h"
@@ -145,6 +146,8 @@ static bool send_renewals(struct staff_form *form, struct page_call call)
                               json_string_value(json_array_get(kinds, call.number)));
         const struct page_answer *answer = staff_form_act(form, call);
         is_kept = is_form_kept(answer);
+        if (is_kept && !answer->is_ok)
+            staff_record_kept(form->page, TEXT_FORM_SHORT);
         if (!is_kept && answer->has_come)
             page_problem(form->page, NULL, answer->text);
     }
@@ -224,6 +227,26 @@ static json_t *forms_model(struct page *page, const json_t *person)
     return forms;
 }
 
+/* The payment or the hours that a form removes. */
+static const char *entry_words(struct page *page, const json_t *person)
+{
+    const json_t *id = page_keep(page, json_string(page_field(page, "entry")));
+    bool is_payment = strcmp(page->second_id, "undo-payment") == 0;
+    const json_t *entry =
+        files_find(json_object_get(person, is_payment ? "payments" : "hours"), "id", id);
+    if (!entry)
+        return TEXT_ENTRY_UNKNOWN;
+    if (is_payment)
+        return page_say(page, TEXT_ENTRY_PAYMENT,
+                        {"amount", people_money(page, wf_number_in(entry, "amount"))},
+                        {"day", people_day(page, entry, "on")});
+    return page_say(
+        page, TEXT_ENTRY_HOURS,
+        {"amount", wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"),
+                                 TEXT_HOUR, TEXT_HOURS)},
+        {"day", people_day(page, entry, "from")});
+}
+
 static json_t *facts_of(struct page *page, json_t *person)
 {
     const json_t *needs = json_object_get(person, "needs");
@@ -233,6 +256,7 @@ static json_t *facts_of(struct page *page, json_t *person)
     (void)json_object_update_new(facts, json_pack("{s:o s:o s:O}", "topics", topics, "forms",
                                                   forms_model(page, person), "record", person));
     wf_put_flag(facts, "has_standing", holds_endorsement(person));
+    wf_put_flag(facts, "is_shared", wf_flag_in(person, "isShared"));
     wf_put_flag(facts, "has_portal", wf_flag_in(person, "hasPortal"));
     wf_put_flag(facts, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
     wf_put_text(facts, "entry", page_field(page, "entry"));
@@ -271,7 +295,8 @@ void person_act_page(struct page *page)
     if (!staff_form_open(&form, rows, page->second_id)) {
         page_not_found(page);
     } else if (carry_out(&form)) {
-        page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")), form.done);
+        page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")),
+                  page_say(page, form.done, {"entry", entry_words(page, person)}));
     } else {
         wf_put_said(form.facts, "lead", form.row->hint, {"name", people_name(page, person)});
         wf_put_text(form.facts, "version",

@@ -162,43 +162,74 @@ static void todo_list(struct page *page, const char *list, int64_t count, struct
     staff_todo(page, &todo);
 }
 
-/* Returns how many of them could be reminded if they had an address. */
-static int64_t todo_unreachable(struct page *page, const json_t *rows, wf_date due)
+/* How many of them could be reminded, if an email reached them. */
+static int64_t count_remindable(const json_t *rows)
+{
+    int64_t remindable = 0;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *why = json_object_get(json_array_get(rows, i), "whyNoReminder");
+        remindable += why && json_string_length(why) == 0;
+    }
+    return remindable;
+}
+
+static void todo_unreachable(struct page *page, const json_t *rows, wf_date due)
 {
     size_t count = json_array_size(rows);
-    int64_t remindable = 0;
     if (count > NAMED_LINES_MAX)
         todo_list(page, "unreachable", (int64_t)count,
                   (struct staff_todo){.title = TEXT_TODO_UNREACHABLE,
                                       .detail = TEXT_TODO_UNREACHABLE_DETAIL,
                                       .button = TEXT_CORRECT,
                                       .due = due});
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; count <= NAMED_LINES_MAX && i < count; i++) {
         const json_t *person = json_array_get(rows, i);
         const char *id = wf_text_in(person, "id");
-        remindable += !wf_text_in(person, "whyNoReminder")[0];
-        if (count <= NAMED_LINES_MAX)
-            staff_todo(page, &(struct staff_todo){
-                                 .key = page_format(page, "address/%s", id),
-                                 .title = page_say(page, TEXT_TODO_NO_ADDRESS,
-                                                   {"name", people_name(page, person)}),
-                                 .detail = page_format(page, "%s %s", people_unreachable(person),
-                                                       TEXT_TODO_UNREACHABLE_DETAIL),
-                                 .url = staff_url(page, "/people/%s", id),
-                                 .button = TEXT_CORRECT,
-                                 .button_url = staff_url(page, "/people/%s/contact", id),
-                                 .due = due});
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "address/%s", id),
+                             .title = page_say(page, TEXT_TODO_NO_ADDRESS,
+                                               {"name", people_name(page, person)}),
+                             .detail = page_format(page, "%s %s", people_unreachable(person),
+                                                   TEXT_TODO_UNREACHABLE_DETAIL),
+                             .url = staff_url(page, "/people/%s", id),
+                             .button = TEXT_CORRECT,
+                             .button_url = staff_url(page, "/people/%s/contact", id),
+                             .due = due});
     }
-    return remindable;
 }
 
-static void todo_renewals(struct page *page, const json_t *summary, const json_t *unreachable)
+static void todo_deaths(struct page *page, const json_t *rows)
+{
+    size_t count = json_array_size(rows);
+    struct staff_todo todo = {
+        .title = TEXT_TODO_DEATHS, .detail = TEXT_TODO_DEATH_DETAIL, .button = TEXT_OPEN};
+    if (count > NAMED_LINES_MAX)
+        todo_list(page, "died", (int64_t)count, todo);
+    for (size_t i = 0; count <= NAMED_LINES_MAX && i < count; i++) {
+        const json_t *person = json_array_get(rows, i);
+        todo.key = page_format(page, "died/%s", wf_text_in(person, "id"));
+        todo.title = page_say(page, TEXT_TODO_DEATH, {"name", people_name(page, person)});
+        todo.url = staff_url(page, "/people/%s", wf_text_in(person, "id"));
+        staff_todo(page, &todo);
+    }
+}
+
+static void todo_renewals(struct page *page, const json_t *summary, const json_t *unreachable,
+                          const json_t *died)
 {
     const json_t *cycle = json_object_get(summary, "dates");
     wf_date due = people_int(cycle, people_int(cycle, "due") < page->today ? "lastDay" : "due");
     if (due < page->today)
         due = 0; /* only people with more time are left, each with their own date */
-    if (people_count(summary, "remindable") > todo_unreachable(page, unreachable, due))
+    todo_deaths(page, died);
+    todo_list(page, "reopened", people_count(summary, "reopened"),
+              (struct staff_todo){.title = TEXT_TODO_REOPENED,
+                                  .detail = TEXT_TODO_REOPENED_DETAIL,
+                                  .button = TEXT_OPEN,
+                                  .since = since_day(page, people_int(summary, "reopenedOn"))});
+    todo_unreachable(page, unreachable, due);
+    if (people_count(summary, "remindable") >
+        count_remindable(unreachable) + count_remindable(died))
         todo_list(page, "owing", people_count(summary, "owing"),
                   (struct staff_todo){
                       .title = TEXT_TODO_OWING,
@@ -297,9 +328,11 @@ void people_today(struct page *page)
     const json_t *doubles = people_view(page, WF_MESSAGE_PEOPLE_READ, "doubles", NULL);
     g_autoptr(GPtrArray) ids = people_list(page, "unreachable");
     const json_t *unreachable = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
-    if (!summary || !doubles || !unreachable)
+    g_autoptr(GPtrArray) died_ids = people_list(page, "died");
+    const json_t *died = people_rows(page, died_ids, 0, PEOPLE_BULK_MAX);
+    if (!summary || !doubles || !unreachable || !died)
         return;
-    todo_renewals(page, summary, unreachable);
+    todo_renewals(page, summary, unreachable, died);
     todo_imports(page, json_object_get(summary, "imports"));
     todo_doubles(page, json_object_get(doubles, "pairs"));
     inactive_today(page, summary);

@@ -3,7 +3,7 @@
 
 #include "today_texts.def"
 
-enum { SOON_DAYS = 14, LONG_DAYS = 30, FIRST_VISIT_DAYS = 7 };
+enum { SOON_DAYS = 14, LONG_DAYS = 30, FIRST_VISIT_DAYS = 7, UNSEEN_DAYS = 366 };
 
 static const char *time_left(struct page *page, wf_date due)
 {
@@ -66,11 +66,14 @@ wf_time staff_last_visit(const struct page *page)
     return visit ? visit : page->web.now - FIRST_VISIT_DAYS * WF_DAY;
 }
 
-/* A look at the page does not take a line away, so that it is still there for whoever has time for it. */
+/* A look at the page does not take a line away, so that it is still there for whoever has time for it.  A
+ * coordinator without an earlier visit has seen nothing, so theirs go back a year.  Auditors' visits are not noted. */
 struct staff_span staff_deadline_span(const struct page *page)
 {
     wf_date visit = staff_date_of(page, staff_last_visit(page));
-    return (struct staff_span){MIN(visit, page->today - SOON_DAYS), visit, page->today + SOON_DAYS};
+    bool is_first = page->role == STAFF_COORDINATOR && !today_visit_before(page);
+    return (struct staff_span){MIN(visit, page->today - (is_first ? UNSEEN_DAYS : SOON_DAYS)),
+                               visit, page->today + SOON_DAYS};
 }
 
 static const char *span_url(struct page *page, const char *url, wf_date from)
