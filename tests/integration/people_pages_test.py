@@ -453,6 +453,40 @@ def an_ended_record_leads_to_the_one_that_goes_on(office):
     assert "555-0142" not in page.text and "1 Elm St" in page.text and "Called about" not in page.text, page
 
 
+def applications_follow_a_join(office):
+    name, day = "Tobit Twofold", f"{office.year}-10-09"
+
+    def enter(form, **fields):
+        return form.submit("Open the file", category="FA-IMH", registeredOn=day, **fields)
+
+    def waits(file):
+        office.system.wait_quiet()
+        return "has to end first" in office.robin.get(file.path.removesuffix("/enter")).text
+
+    def withdraw(file):
+        office.robin.get(file.path.replace("/enter", "/do/withdraw")).submit("Withdraw", reason=WHY)
+
+    office.endorse(office.row(name, "IFS"))
+    stays = id_of(office, name)
+    asked = sees(enter(office.get("/paper"), name=name, email="tobit@work.example"), "on record already", status=422)
+    assert asked.follow("Open their record").path.endswith(stays)
+    first = enter(asked, newcomer="yes")
+    first.follow("Payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="60", paidOn=day)
+    ended = office.search("tobit@work.example").follow(name).path.rpartition("/")[2]
+    sees(office.get(f"/people/{stays}/join?other={ended}"), "Application: Infant Family Associate").submit("Join", stays=stays, reason=WHY)
+    office.system.wait_quiet()
+    for email in "tobit@work.example", email_of(name):
+        sees(office.trial(["Email", "Amount", "Date"], [email, "60", day], kind="payments"), "Is this row that payment?")
+    second = enter(office.get(f"/paper?person={stays}"))
+    assert (waits(first), waits(second)) == (False, True)
+    withdraw(first)
+    assert not waits(second)
+    third = enter(office.get(f"/paper?person={stays}"))
+    assert waits(third)
+    withdraw(second)
+    assert not waits(third)
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -467,3 +501,4 @@ if __name__ == "__main__":
         today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks
         lapses_are_told_and_counted(opened)
         an_ended_record_leads_to_the_one_that_goes_on(opened)
+        applications_follow_a_join(opened)

@@ -658,6 +658,52 @@ START_TEST(spec_3_3_a_rating_against_them_outlasts_its_application_and_a_join)
 }
 END_TEST
 
+static void link_from(const char *kind, const char *application, bool ended)
+{
+    struct person_event link = event_of(PERSON_EVENT_LINKED, "");
+    link.meta.from = wf_address_make(WF_INTAKE, kind, "x");
+    link.is.linked.link = (struct person_link){.association = "One", .role = LINKED_APPLICANT};
+    strcpy(link.is.linked.link.application, application);
+    link.is.linked.ended = ended;
+    step(&link);
+}
+
+static bool has_effect(enum person_effect_id kind)
+{
+    bool has = false;
+    for (int32_t i = 0; i < effects.count; i++)
+        has |= effects.list[i].kind == kind;
+    return has;
+}
+
+START_TEST(spec_3_8_the_applications_of_joined_records_keep_one_order)
+{
+    struct person_event said = event_of(PERSON_EVENT_SAID, "");
+    link_from("application", "own", false);
+    said.is.said = (struct person_state){PERSON_JOINED, .joined = "p1", .joint_count = 1,
+                                         .joint = {{"theirs", "One", LINKED_APPLICANT}}};
+    said.meta.from = wf_address_make(WF_INTAKE, "person", "p2");
+    step(&said);
+    link_from("application", "own-later", false);
+    ck_assert(has_effect(PERSON_SAY_OTHERS));
+    link_from("person", "theirs-later", false);
+    ck_assert_int_eq(state->link_count, 2);
+    const struct person_link last = state->joint[3];
+    const char *const order[] = {"own", "theirs", "own-later"};
+    for (size_t i = 0; i < 3; i++) {
+        ck_assert_str_eq(person_earlier_application(state, &last), order[i]);
+        link_from(i == 1 ? "person" : "application", order[i], true);
+        ck_assert(has_effect(PERSON_SAY_OTHERS));
+    }
+    ck_assert_str_eq(person_earlier_application(state, &last), "");
+
+    struct person_event ending = joining("p0");
+    step(&ending);
+    link_from("person", "theirs-later", true);
+    ck_assert(has_effect(PERSON_PASS_LINK) && state->joint_count == 0);
+}
+END_TEST
+
 START_TEST(spec_3_8_a_joined_record_reads_no_exams)
 {
     for (int i = 0; i < 4; i++) { /* bit 0: she reads, bit 1: the other record does */
@@ -750,6 +796,7 @@ int main(void)
     tcase_add_test(tests, spec_3_8_records_that_ended_in_each_other);
     tcase_add_test(tests, spec_3_8_a_record_under_a_sanction_goes_on);
     tcase_add_test(tests, spec_3_3_a_rating_against_them_outlasts_its_application_and_a_join);
+    tcase_add_test(tests, spec_3_8_the_applications_of_joined_records_keep_one_order);
     tcase_add_test(tests, spec_3_8_a_joined_record_reads_no_exams);
     tcase_add_test(tests, spec_3_2_an_import_waits_for_the_portal_of_its_association);
     tcase_add_test(tests, spec_3_12_staff_change_only_their_own_people);

@@ -169,6 +169,8 @@ static const struct record_collection collections[] = {
     RECORD_COLLECTION("death", person_state, death_count, deaths, PERSON_DEATHS, death_rows, NULL),
     RECORD_COLLECTION("closed", person_state, closed_count, closed, PERSON_CLOSED, person_link_rows,
                       NULL),
+    RECORD_COLLECTION("joint", person_state, joint_count, joint, PERSON_JOINT, person_link_rows,
+                      NULL),
     RECORD_COLLECTION("span", person_state, span_count, spans, PERSON_SPANS, span_rows, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };

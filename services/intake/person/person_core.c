@@ -214,7 +214,7 @@ bool person_holds(const void *state, const char **broken)
                    p->standing_count <= PERSON_STANDINGS && p->known.claim_count <= PERSON_CLAIMS &&
                    p->known.hold_count <= PERSON_ASSOCIATIONS &&
                    p->change_count <= PERSON_CHANGES && p->activity_count <= PERSON_ACTIVITIES &&
-                   p->span_count <= PERSON_SPANS;
+                   p->span_count <= PERSON_SPANS && p->joint_count <= PERSON_JOINT;
     bool blank = p->link_count == 0 && p->name.length == 0 && p->email.length == 0;
     if (!bounded)
         *broken = "every collection is bounded";

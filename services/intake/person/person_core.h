@@ -29,6 +29,7 @@ enum {
     PERSON_ERASURES = 16,
     PERSON_DEATHS = 16, /* associations that recorded it */
     PERSON_CLOSED = 16, /* applications that a death ended */
+    PERSON_JOINT = 16,  /* open applications of records that were joined */
     PERSON_OTHERS = 8,  /* records that ended in this one */
     PERSON_CONTACTS = 8,
     PERSON_CHANGES = 16, /* by imports, within the days of their Undo */
@@ -251,9 +252,10 @@ struct person_state {
     struct person_known known;
     int32_t erasure_count;
     struct person_erasure erasures[PERSON_ERASURES];
-    int32_t death_count, closed_count;
+    int32_t death_count, closed_count, joint_count;
     struct person_death deaths[PERSON_DEATHS];
     struct person_link closed[PERSON_CLOSED];
+    struct person_link joint[PERSON_JOINT]; /* first to last.  SPEC 3.8 */
     int32_t change_count;
     struct person_change changes[PERSON_CHANGES]; /* oldest first */
     struct wf_removed removed_hours;
@@ -427,6 +429,7 @@ enum person_effect_id {
     PERSON_JOIN_OTHER,      /* asks the other record to end in this one */
     PERSON_SAY_ALL,         /* sends the old state to the continuing record */
     PERSON_SAY_OTHERS,      /* sends the new state to joined records */
+    PERSON_PASS_LINK,       /* tells the continuing record of an application of this one */
     PERSON_FORWARD,         /* sends the event to the continuing record */
     PERSON_HAND_STANDING,   /* association: its standing moves to the other record */
     PERSON_ERASE_STANDING,  /* association */
@@ -475,8 +478,11 @@ const struct person_membership *person_membership_at(const struct person_state *
  * if its rules allow.  WF_NO_DATE means none. */
 wf_date person_member_until(const struct wf_policy_book *book, const struct person_state *state,
                             const char *association, wf_date on);
-/* Returns an application that was open at the association before the link's own, or "".  `link` must
- * point into the state. */
+/* Goes through the open applications of all the person's records, first to last.  *at starts at 0; NULL ends it. */
+const struct person_link *person_next_application(const struct person_state *state, int32_t *at);
+/* Adds those of `from` to the joint ones of `state`, which may be the same. */
+void person_take_applications(struct person_state *state, const struct person_state *from);
+/* Returns an application that was open at the association before the link's own, or "". */
 const char *person_earlier_application(const struct person_state *state,
                                        const struct person_link *link);
 /* Returns the enrollment that lasts longest, or NULL. */

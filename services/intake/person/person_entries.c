@@ -131,10 +131,9 @@ static int put_applications(struct looking *at, bool is_hours, json_t *answer,
     const char *id = NULL;
     const json_t *mark = NULL;
     wf_put(answer, "fees", json_array());
-    for (int32_t i = 0; i < at->person.link_count; i++) {
-        if (at->person.links[i].role == LINKED_APPLICANT)
-            wf_put_flag(ids, at->person.links[i].application, true);
-    }
+    const struct person_link *open = NULL;
+    for (int32_t place = 0; (open = person_next_application(&at->person, &place));)
+        wf_put_flag(ids, open->application, true);
     for (int32_t i = 0; i < at->person.standing_count; i++)
         wf_put_flag(ids, at->person.standings[i].application, true);
     json_object_foreach(ids, id, mark)

@@ -109,7 +109,8 @@ struct wf_verdict person_erase_all(struct person_work *work)
     after->span_count = after->contact_count = 0;
     memset(after->sanctions, 0, sizeof after->sanctions);
     memset(after->opposed, 0, sizeof after->opposed);
-    after->sanction_count = after->opposed_count = 0;
+    memset(after->joint, 0, sizeof after->joint);
+    after->sanction_count = after->opposed_count = after->joint_count = 0;
     while (after->death_count > 0)
         person_drop_death(after, after->deaths[0].association);
     /* Their rating links stop working, their own applications end, and other applications get empty

@@ -136,6 +136,10 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     take_enrolments(after, said);
     take_spans(after, said);
     take_opposed(after, said);
+    if (said->joint_count > 0) {
+        person_take_applications(after, after);
+        person_take_applications(after, said);
+    }
     for (int32_t i = 0; i < said->portal_count; i++) {
         if (!person_is_erased_at(said, said->portals[i].association))
             person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
@@ -234,6 +238,8 @@ static void copy(struct person_state *after, const struct person_state *said)
     memcpy(after->spans, said->spans, sizeof after->spans);
     after->sanction_count = said->sanction_count;
     memcpy(after->sanctions, said->sanctions, sizeof after->sanctions);
+    after->joint_count = said->joint_count;
+    memcpy(after->joint, said->joint, sizeof after->joint);
     take_opposed(after, said);
 }
 

@@ -125,16 +125,82 @@ bool person_note_opposed(struct person_state *state, const struct person_link *l
     return true;
 }
 
+/* ---- the open applications of records that were joined (SPEC 3.8) ---- */
+
+const struct person_link *person_next_application(const struct person_state *state, int32_t *at)
+{
+    if (*at < state->joint_count)
+        return &state->joint[(*at)++];
+    while (*at - state->joint_count < state->link_count) {
+        const struct person_link *link = &state->links[(*at)++ - state->joint_count];
+        if (link->role == LINKED_APPLICANT &&
+            person_find_link(state->joint, state->joint_count, link) < 0)
+            return link;
+    }
+    return NULL;
+}
+
+static void add_joint(struct person_state *state, const struct person_link *link)
+{
+    if (link->role == LINKED_APPLICANT && state->joint_count < PERSON_JOINT &&
+        person_find_link(state->joint, state->joint_count, link) < 0)
+        state->joint[state->joint_count++] = *link;
+}
+
+void person_take_applications(struct person_state *state, const struct person_state *from)
+{
+    for (int32_t i = 0; i < from->joint_count; i++)
+        add_joint(state, &from->joint[i]);
+    for (int32_t i = 0; i < from->link_count; i++)
+        add_joint(state, &from->links[i]);
+}
+
+/* The record that goes on keeps the order, and those that ended in it get a copy. */
+static void tell_joined(struct person_work *work, const struct person_link *link)
+{
+    struct person_state *after = work->after;
+    int32_t place = person_find_link(after->joint, after->joint_count, link);
+    if (place >= 0 && work->event->is.linked.ended)
+        person_cut_link(after->joint, &after->joint_count, place);
+    if (after->joined[0])
+        person_push(work, PERSON_PASS_LINK, 0);
+    else if (after->other_count > 0)
+        person_push(work, PERSON_SAY_OTHERS, 0);
+}
+
+/* The application still follows the record that it was made under. */
+static struct wf_verdict take_passed_link(struct person_work *work, const struct person_link *link)
+{
+    struct person_state *after = work->after;
+    if (after->state == PERSON_NONE || after->state == PERSON_ERASED)
+        return wf_ignored();
+    if (!work->event->is.linked.ended) {
+        person_take_applications(after, after);
+        add_joint(after, link);
+    }
+    (void)person_note_opposed(after, link, work->event->is.linked.is_opposed);
+    tell_joined(work, link);
+    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
+    return wf_applied();
+}
+
+/* ---- a link begins or ends ---- */
+
 struct wf_verdict person_rule_linked(struct person_work *work)
 {
     const struct person_link *link = &work->event->is.linked.link;
-    bool is_news = link->role == LINKED_APPLICANT &&
-                   (work->after->state != PERSON_NONE || !work->event->is.linked.ended) &&
+    bool is_own = link->role == LINKED_APPLICANT;
+    if (strcmp(work->event->meta.from.kind, "person") == 0)
+        return take_passed_link(work, link);
+    bool is_news = is_own && (work->after->state != PERSON_NONE || !work->event->is.linked.ended) &&
                    person_note_opposed(work->after, link, work->event->is.linked.is_opposed);
     struct wf_verdict dropped =
         work->event->is.linked.ended ? person_drop_link(work, link) : wf_ignored();
+    is_news |= is_own && dropped.step == WF_APPLIED; /* a later one may have waited for it */
     if (is_news)
         person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
+    if (is_news && work->event->is.linked.ended)
+        tell_joined(work, link);
     if (work->event->is.linked.ended && dropped.step == WF_APPLIED)
         person_note_closed(work->after, link);
     if (work->event->is.linked.ended)
@@ -142,7 +208,8 @@ struct wf_verdict person_rule_linked(struct person_work *work)
     int32_t place = person_keep_link(work, link);
     if (place == PERSON_LINKS)
         return person_refuse(PERSON_REASON_LINKS_FULL);
-    if (link->role == LINKED_APPLICANT) {
+    if (is_own) {
+        tell_joined(work, link);
         person_remember_portal(work->after, link->association, work->event->is.linked.portal);
         person_note_case(work, work->event->is.linked.portal, link->association);
     }
@@ -160,8 +227,10 @@ struct wf_verdict person_rule_linked(struct person_work *work)
 const char *person_earlier_application(const struct person_state *state,
                                        const struct person_link *link)
 {
-    for (const struct person_link *other = state->links; other < link; other++) {
-        if (other->role == LINKED_APPLICANT && strcmp(other->association, link->association) == 0)
+    const struct person_link *other = NULL;
+    for (int32_t at = 0; (other = person_next_application(state, &at)) &&
+                         strcmp(other->application, link->application) != 0;) {
+        if (strcmp(other->association, link->association) == 0)
             return other->application;
     }
     return "";

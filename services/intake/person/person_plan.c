@@ -542,13 +542,18 @@ static bool is_told(struct wf_bytes name)
     return true;
 }
 
-/* Sends the record without its links and standings. */
+/* Sends the record without its standings, and of its links only the open applications. */
 static void person_send_said(struct person_planning *person, const struct person_state *state,
                              const char *to)
 {
     Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
     struct wf_fields fields = {0};
-    person_write(state, &fields);
+    struct person_state *said = malloc(sizeof *said);
+    WF_ASSERT(said);
+    *said = *state;
+    person_take_applications(said, state);
+    person_write(said, &fields);
+    free(said);
     Endorse__V1__StoredField *rows = calloc(fields.count, sizeof *rows);
     Endorse__V1__StoredField **list = calloc(fields.count, sizeof *list);
     WF_ASSERT(rows && list);
@@ -570,6 +575,20 @@ static void person_send_said(struct person_planning *person, const struct person
     free(rows);
     free(list);
     wf_fields_fini(&fields);
+}
+
+static void person_pass_link(struct person_planning *person)
+{
+    const struct person_event *event = person->event;
+    Endorse__V1__ApplicationLinked message = ENDORSE__V1__APPLICATION_LINKED__INIT;
+    message.application_id = (char *)event->is.linked.link.application;
+    message.association = (char *)event->is.linked.link.association;
+    message.portal = (char *)event->is.linked.portal;
+    message.role = (Endorse__V1__LinkRole)event->is.linked.link.role;
+    message.ended = event->is.linked.ended;
+    message.is_opposed = event->is.linked.is_opposed;
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_APPLICATION_LINKED, person->after->joined,
+                 &message.base);
 }
 
 static void person_send_forwarded(struct person_planning *person)
@@ -918,6 +937,9 @@ static void carry_out(struct person_planning *person, const struct person_effect
     case PERSON_SAY_OTHERS:
         for (int32_t i = 0; i < person->after->other_count; i++)
             person_send_said(person, person->after, person->after->others[i].id);
+        break;
+    case PERSON_PASS_LINK:
+        person_pass_link(person);
         break;
     case PERSON_FORWARD:
         person_send_forwarded(person);

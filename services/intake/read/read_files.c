@@ -557,7 +557,7 @@ static void take_candidate(void *context, void *owner, enum wf_name_match match)
     }
 }
 
-/* {person} if exactly one of the association's people has that ID, or that name and address. */
+/* {count} of the association's people who have that ID, or that name and address, and the {person} if it is one. */
 static json_t *recognize(const struct read_asked *asked, struct wf_error *error)
 {
     struct recognizing recognizing = {asked, wf_text_in(asked->arguments, "person"), 0, 0};
@@ -569,7 +569,8 @@ static json_t *recognize(const struct read_asked *asked, struct wf_error *error)
     else
         person_directory_search(asked->intake, wf_text_in(asked->arguments, "find"), take_candidate,
                                 &recognizing);
-    return json_pack("{s:s*}", "person", recognizing.count == 1 ? recognizing.person : NULL);
+    return json_pack("{s:s* s:i}", "person", recognizing.count == 1 ? recognizing.person : NULL,
+                     "count", recognizing.count);
 }
 
 int read_files(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

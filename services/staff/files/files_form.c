@@ -214,6 +214,23 @@ static bool is_someone_else(struct staff_form *form, const json_t *newcomer, con
     return all && !page_has_problems(page) && !page_is_waiting(page);
 }
 
+/* Someone with a new email address would otherwise get a second record, without their endorsements. */
+static bool is_new_applicant(struct staff_form *form, const json_t *newcomer)
+{
+    struct page *page = form->page;
+    const char *name = wf_text_in(newcomer, "name");
+    if (page_field(page, "newcomer")[0] || json_object_get(form->facts, "asks_namesake"))
+        return true;
+    const json_t *known = files_ask_list(
+        page, json_pack("{s:s s:s s:b}", "view", "person", "find", name, "by_name", true));
+    const char *id = wf_text_in(known, "person");
+    if (!wf_number_in(known, "count") || strcmp(id, wf_text_in(newcomer, "id")) == 0)
+        return known != NULL;
+    wf_put(form->facts, "same_name", json_pack("{s:s}", "same_person", id));
+    page_problem(page, "newcomer", page_say(page, TEXT_NAME_ON_RECORD, {"name", name}));
+    return false;
+}
+
 /* No one is added for an act that would be refused. */
 static bool may_begin(struct staff_form *form, const json_t *newcomer)
 {
@@ -222,6 +239,8 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
     const char *applicant =
         trial.message == WF_MESSAGE_APPLICATION_REGISTERED ? wf_text_in(data, "personId") : "";
     if ((newcomer || applicant[0]) && !is_someone_else(form, newcomer, applicant))
+        return false;
+    if (newcomer && applicant[0] && !is_new_applicant(form, newcomer))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
     return !newcomer || form->send(form, trial)->is_ok;

@@ -313,12 +313,19 @@ static void compare(struct page *page, const json_t *person, const json_t *other
     wf_put_text(result, "payments_twice", count_twice(page, both, joined, "payments"));
     wf_put_text(result, "hours_twice", count_twice(page, both, joined, "hours"));
     json_t *model = people_row_model(page, person), *records = json_array();
+    size_t with_files = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
         json_t *record = people_row_model(page, both[i]);
         wf_put_flag(record, "has_portal", wf_flag_in(both[i], "hasPortal"));
         add_items(page, record, both[i], "payments", payment_model);
+        json_t *files = files_by(page, "person", wf_text_in(both[i], "id"));
+        wf_put(record, "files", files ? json_copy(files) : json_array());
+        add_ended(page, record, both[i]);
+        with_files += json_array_size(json_object_get(record, "files")) > 0;
         (void)json_array_append_new(records, record);
     }
+    wf_put_flag(result, "has_files", with_files > 0);
+    wf_put_flag(result, "both_have_files", with_files > 1);
     (void)json_object_update_new(model, json_pack("{s:o s:o s:s s:b}", "result", result, "records",
                                                   records, "other", wf_text_in(other, "id"),
                                                   "narrow", true));

@@ -356,11 +356,10 @@ static int find_helper(const struct own *own, const struct person_state *applica
                        const char *person, bool *does, struct wf_error *error)
 {
     int result = 0;
-    for (int32_t i = 0; i < applicant->link_count && result == 0; i++) {
-        if (applicant->links[i].role != LINKED_APPLICANT)
-            continue;
+    const struct person_link *open = NULL;
+    for (int32_t at = 0; result == 0 && (open = person_next_application(applicant, &at));) {
         struct application_state *state = g_new0(struct application_state, 1);
-        result = load_application(own, applicant->links[i].application, state, error);
+        result = load_application(own, open->application, state, error);
         *does |= result == 0 && names(own, state, person);
         g_free(state);
     }

@@ -90,10 +90,8 @@ static bool are_rows_served(const struct own *own, const json_t *rows)
 
 static bool has_own_case(const struct person_state *person)
 {
-    bool has = person->standing_count || person->membership_count;
-    for (int32_t i = 0; i < person->link_count; i++)
-        has |= person->links[i].role == LINKED_APPLICANT;
-    return has;
+    return person->standing_count || person->membership_count ||
+           person_next_application(person, &(int32_t){0});
 }
 
 /* True for someone who is just being entered, and for one who is known only as a rater or a supervisor of a
