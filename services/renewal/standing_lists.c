@@ -315,8 +315,8 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     return rows;
 }
 
-/* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {payable}, the {last} payment, and those of
- * that amount, or without one of any, from those days as {alike}, and as {removed}. */
+/* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {payable}, the {last} payment, all those
+ * from these days as {alike}, and the {removed} ones of that amount. */
 static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -331,9 +331,7 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         json_t *all = json_object_get(shown, "payments"), *alike = json_array();
         for (size_t k = 0; k < json_array_size(all); k++) {
             json_t *payment = json_array_get(all, k);
-            int64_t amount = wf_number_in(row, "amount");
-            if ((!amount || wf_number_in(payment, "amount") == amount) &&
-                wf_number_in(payment, "on") >= wf_number_in(row, "on") &&
+            if (wf_number_in(payment, "on") >= wf_number_in(row, "on") &&
                 wf_number_in(payment, "on") <= wf_number_in(row, "until"))
                 (void)json_array_append(alike, payment);
         }

@@ -235,8 +235,18 @@ def check_whose_rows(system):
     assert terminal("payments", paid, *option[:2])["imported"]
     sees(cora.get(file.path), "$1.23 for the registration fee", "$4.56 for the registration fee")
     sees(trial("payments", paid.replace("4.56", "-4.56")), "still counts").follow("Take the payment back").named("button", "Take it out")
-    for fee, status in ("FEE_REGISTRATION", 422), ("FEE_PROCESSING", 200):
-        sees(cora.get(file.path).follow("Payment").submit("Save", kind=fee, amountMinor="4.56"), "$4.56", status=status)
+    for fee in "FEE_REGISTRATION", "FEE_PROCESSING":
+        sees(cora.get(file.path).follow("Payment").submit("Save", kind=fee, amountMinor="4.56"), "$4.56, paid on", "Registration fee of", status=422)
+    whole = f"Name,Amount,Date,Item\nPia Paper,5.79,{day},Processing fee\n"
+    sees(trial("payments", whole), "has 2 payments from", "add up to $5.79")
+    assert [row["question"] for row in terminal("payments", whole)["questions"]] == ["on-record"]
+
+    # Rob has paid $25 for his renewal.  An application's payment is compared with that, and still counts once it is closed.
+    second = page_of("Rob Whose").follow("Enter an application").submit("Open the file", category="FS-IMH")
+    sees(second.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="25"), "$25, paid on", status=422)
+    sees(second.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="7.89"), "Entered a payment")
+    sees(cora.get(second.path + "/do/withdraw").submit("Withdraw", reason="He asked us to."))
+    sees(page_of("Rob Whose").follow("Enter a payment").submit("Save", amount="7.89"), "$7.89, paid on", status=422)
     for form, typed in (("Training", {"topic": "TRAINING_IMH", "completedOn": str(day)}),
                         ("Reflective supervision", {"name": "Rob Whose", "fromOn": "2025-01-06", "untilOn": str(day)})):
         sees(cora.get(file.path).follow(form).submit("Save", hoursHundredths="6.25", **typed))

@@ -25,6 +25,11 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define OWES                                                                                       \
     "{'fees':[{'application':'A1','kind':1,'owed':1500},{'application':'A1','kind':2,'owed':2500}" \
     "]}"
+#define OTHER_FEE                                                                                  \
+    "{'alike':[{'id':'x','on':20797,'amount':2500,'application':'A1','kind':1}],"                  \
+    "'fees':[{'application':'A1','kind':2,'owed':2500,'isReturn':true}]}"
+#define PAID(id, on, amount) "{'id':'" #id "','on':" #on ",'amount':" #amount "}"
+#define ASKED "? on-record skip take skip-rest"
 
 static const struct test {
     const char *what;
@@ -109,10 +114,20 @@ static const struct test {
      .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
     {"one that an application has", PAYMENT, "? on-record skip take skip-rest",
      .entries = "{'alike':[{'id':'x','on':20797,'amount':2500}]}"},
-    {"but not its other fee", PAYMENT, "A1 application.fee.paid 2",
-     .row.purpose = IMPORT_FOR_PROCESSING,
-     .entries = "{'alike':[{'id':'x','on':20797,'application':'A1','kind':1}],"
-                "'fees':[{'application':'A1','kind':2,'owed':2500}]}"},
+    {"also for another fee", PAYMENT, ASKED, .row.purpose = IMPORT_FOR_PROCESSING,
+     .entries = OTHER_FEE},
+    {"and after the fee is chosen", PAYMENT, ASKED, .row.purpose = IMPORT_FOR_REINSTATEMENT,
+     .entries = OTHER_FEE, .fee = "2=A1:processing"},
+    {"two fees that cost the same", PAYMENT, "A1 application.fee.paid 2", .on_record = "2=take",
+     .row.purpose = IMPORT_FOR_PROCESSING, .entries = OTHER_FEE},
+    {"a check that was typed in parts", PAYMENT, ASKED,
+     .entries = "{'alike':[" PAID(x, 20790, 1500) "," PAID(y, 20790, 700) "]}",
+     .payments = "{'alike':[" PAID(z, 20790, 1000) "]}"},
+    {"parts are of one day", PAYMENT, "p1 renewal.fee.paid 3",
+     .entries = "{'alike':[" PAID(x, 20790, 1500) "," PAID(y, 20791, 1000) "]}"},
+    {"a check that the list has in parts",
+     PAYMENTS("Ana Sample,,15,2026-12-10\nAna Sample,,10,2026-12-10\nAna Sample,,7,2026-12-10"),
+     ASKED "; " ASKED "; p1 renewal.fee.paid 3", .entries = "{'alike':[" PAID(x, 20790, 2500) "]}"},
     {"but not last year's", PAYMENT, "p1 renewal.fee.paid 3",
      .entries = "{'alike':[{'id':'x','on':20400,'amount':2500}]}"},
     {"hours of that day", HOURS("Ana Sample,Training,8,2026-12-10"),
@@ -345,12 +360,22 @@ static char *answer_needed(const char *payments, const char *id)
 
 START_TEST(a_form_is_asked_about_unless_it_is_the_one_on_record)
 {
-#define ONE "{'id':'x','on':20790}"
+#define ONE PAID(x, 20790, 2500)
     g_autofree char *one = answer_needed("{'alike':[" ONE "]}", "f"),
-                    *two = answer_needed("{'alike':[" ONE ",{'id':'y','on':20797}]}", "f"),
-                    *resent = answer_needed("{'alike':[" ONE ",{'id':'y','on':20797}]}", "y"),
-                    *old = answer_needed("{'alike':[{'id':'x','on':20400}]}", "f");
+                    *two = answer_needed("{'alike':[" ONE "," PAID(y, 20797, 2500) "]}", "f"),
+                    *resent = answer_needed("{'alike':[" ONE "," PAID(y, 20797, 2500) "]}", "y"),
+                    *old = answer_needed("{'alike':[" PAID(x, 20400, 2500) "]}", "f");
     ck_assert(*one && *two && strcmp(one, two) != 0 && !*resent && !*old);
+}
+END_TEST
+
+START_TEST(a_form_may_be_the_sum_of_payments_or_the_last_part_of_one)
+{
+#define PART "{'alike':[" PAID(x, 20797, 1500)
+    g_autofree char *sum = answer_needed(PART "," PAID(y, 20797, 1000) "]}", "f"),
+                    *last = answer_needed(PART "," PAID(y, 20790, 4000) "]}", "f"),
+                    *other = answer_needed(PART "," PAID(y, 20797, 3000) "]}", "f");
+    ck_assert(*sum && *last && !*other);
 }
 END_TEST
 
@@ -362,6 +387,7 @@ int main(void)
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);
+    tcase_add_test(tcase, a_form_may_be_the_sum_of_payments_or_the_last_part_of_one);
     suite_add_tcase(suite, tcase);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -15,6 +15,7 @@
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
 enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200 };
+enum { PARTS_MAX = 8 }; /* of one day's payments, since every choice of them is added up */
 
 struct comparing {
     const struct import_source *source;
@@ -25,6 +26,7 @@ struct comparing {
     json_t *own;                  /* "<person> <ID>" of every entry that this list makes */
     json_t *paid;                 /* the fees of applications that an earlier row pays */
     json_t *shared;               /* "<person> <ID>" of the entries that an earlier row may be */
+    json_t *listed;               /* by person: [{row, on, amount}] */
     GHashTable *on_record, *fees; /* those answers */
     bool skips_all;
 };
@@ -49,6 +51,13 @@ static const char *amount(const struct comparing *at, int64_t hundredths)
         at->answers->kind == IMPORT_HOURS
             ? wf_hundredths(hundredths, "hour", "hours")
             : wf_money(import_locale(at->source), at->source->currency, hundredths));
+}
+
+const char *import_fee_name(int64_t kind)
+{
+    const ProtobufCEnumValue *value =
+        protobuf_c_enum_descriptor_get_value(&endorse__v1__fee_kind__descriptor, (int)kind);
+    return wf_label("fee", value ? value->name : "", TEXT_FEE_RENEWAL);
 }
 
 /* ---- a row that may be on record ---- */
@@ -237,6 +246,11 @@ static void name_entries(const struct comparing *at)
                           row->title[0] ? (int)before : (int)row->place);
         g_autofree char *own = g_strconcat(row->id, " ", row->whose.entry, NULL);
         wf_put_flag(at->own, own, true);
+        if (!json_object_get(at->listed, row->id))
+            wf_put(at->listed, row->id, json_array());
+        (void)json_array_append_new(json_object_get(at->listed, row->id),
+                                    json_pack("{s:i s:i s:i}", "row", (int)row->number, "on",
+                                              row->on, "amount", row->hundredths));
     }
 }
 
@@ -273,42 +287,80 @@ json_t *import_both_alike(const json_t *found, const json_t *standing)
     return alike;
 }
 
-/* The fee of an application that the row's purpose names, or 0. */
-static int named_fee(const struct import_row *row)
+/* A new array of some payments of that day that add up to `sum`, or NULL. */
+static json_t *parts_of(int64_t sum, const json_t *payments, int64_t on, const json_t *other_than)
 {
-    static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
-                                [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
-                                [IMPORT_FOR_PROCESSING] = FEE(PROCESSING)};
-    return kinds[row->purpose];
+    json_t *of_day[PARTS_MAX];
+    unsigned count = 0;
+    for (size_t i = 0; i < json_array_size(payments) && count < PARTS_MAX; i++) {
+        json_t *one = json_array_get(payments, i);
+        if (one != other_than && wf_number_in(one, "on") == on)
+            of_day[count++] = one;
+    }
+    for (unsigned set = 1; set < 1u << count; set++) {
+        int64_t rest = sum;
+        for (unsigned i = 0; i < count; i++)
+            rest -= set >> i & 1 ? wf_number_in(of_day[i], "amount") : 0;
+        if (rest != 0)
+            continue;
+        json_t *parts = json_array();
+        for (unsigned i = 0; i < count; i++) {
+            if (set >> i & 1)
+                (void)json_array_append(parts, of_day[i]);
+        }
+        return parts;
+    }
+    return NULL;
 }
 
-/* The owners have compared the amount of a payment, and the days of hours.  The fees of one application can cost the
- * same and come on one day, so a payment that names one of them is no repeat of another. */
-static bool is_near(enum import_kind kind, const struct import_row *row, const json_t *one)
+/* A new array of the entries that the row may be.  The owners have compared the days of hours.  What a payment is said
+ * to be for never matters, since two people name one check differently.  Nor does how it is divided: the row may be the
+ * sum of one day's payments, or a part of one, whose other parts are on record or among `beside`.  Each
+ * part of a sum has the others as `with`. */
+static json_t *near_entries(enum import_kind kind, const struct import_row *row, json_t *entries,
+                            json_t *beside)
 {
-    int64_t said = row->whose.fee_kind ? row->whose.fee_kind : named_fee(row);
-    if (said && json_object_get(one, "application") && wf_number_in(one, "kind") != said)
-        return false;
-    return kind == IMPORT_HOURS || ABS(wf_number_in(one, "on") - row->on) <= IMPORT_NEAR_DAYS;
+    if (kind == IMPORT_HOURS)
+        return json_copy(entries);
+    json_t *near = json_array();
+    json_auto_t *others = json_array();
+    (void)json_array_extend(others, beside);
+    (void)json_array_extend(others, entries);
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        json_t *one = json_array_get(entries, i);
+        int64_t on = wf_number_in(one, "on"), rest = row->hundredths - wf_number_in(one, "amount");
+        if (ABS(on - row->on) > IMPORT_NEAR_DAYS)
+            continue;
+        json_auto_t *parts =
+            rest > 0 ? parts_of(rest, entries, on, one) : parts_of(-rest, others, row->on, one);
+        if (rest != 0 && !parts)
+            continue;
+        json_t *found = json_copy(one);
+        if (rest > 0)
+            (void)json_object_set(found, "with", parts);
+        (void)json_array_append_new(near, found);
+    }
+    return near;
 }
 
 json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
                          const struct import_row *row)
 {
     json_auto_t *asked = json_pack("[o]", entry_asked(kind, row)), *people = NULL,
-                *standings = NULL, *near = json_array();
+                *standings = NULL;
     if (!import_ask_entries(source, kind, asked, &people, &standings))
         return NULL;
-    json_auto_t *alike = import_both_alike(json_array_get(people, 0), json_array_get(standings, 0));
-    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    json_auto_t *alike = import_both_alike(json_array_get(people, 0), json_array_get(standings, 0)),
+                *near = near_entries(kind, row, alike, NULL);
     for (size_t i = 0; i < json_array_size(alike); i++) {
-        json_t *one = json_array_get(alike, i);
-        const char *id = wf_text_in(one, "id");
-        if (strcmp(id, row->whose.entry) == 0 || wf_flag_in(one, "isSameProvider"))
+        const json_t *one = json_array_get(alike, i);
+        if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 ||
+            wf_flag_in(one, "isSameProvider"))
             return json_object();
-        if (!is_near(kind, row, one))
-            continue;
-        (void)json_array_append(near, one);
+    }
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+    for (size_t i = 0; i < json_array_size(near); i++) {
+        const char *id = wf_text_in(json_array_get(near, i), "id");
         g_checksum_update(sum, (const guchar *)id, (gssize)strlen(id) + 1);
     }
     return json_array_size(near) == 0 ? json_object()
@@ -316,8 +368,26 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
                                                   g_checksum_get_string(sum), (int)MARK_DIGITS);
 }
 
-/* What another row of this list stands for is no reason to ask.  Of several, it is the nearest that no row before has
- * been taken for. */
+/* A new array of the entries that the row may be.  What another row of this list stands for is no reason to ask. */
+static json_t *near_in_list(const struct comparing *at, const struct import_row *row,
+                            const json_t *entries)
+{
+    json_auto_t *foreign = json_array(), *beside = json_array();
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        json_t *one = json_array_get(entries, i);
+        g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
+        if (!json_object_get(at->own, key) || strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
+            (void)json_array_append(foreign, one);
+    }
+    const json_t *listed = json_object_get(at->listed, row->id);
+    for (size_t i = 0; json_array_size(foreign) > 0 && i < json_array_size(listed); i++) {
+        if (wf_number_in(json_array_get(listed, i), "row") != row->number)
+            (void)json_array_append(beside, json_array_get(listed, i));
+    }
+    return near_entries(at->answers->kind, row, foreign, beside);
+}
+
+/* Of several, it is the nearest that no row before has been taken for. */
 static const json_t *find_other(const struct comparing *at, const struct import_row *row,
                                 const json_t *entries)
 {
@@ -331,8 +401,7 @@ static const json_t *find_other(const struct comparing *at, const struct import_
                            (wf_number_in(one, "amount") != row->hundredths);
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
             return one;
-        if (json_object_get(at->own, key) || !is_near(at->answers->kind, row, one) ||
-            distance > least)
+        if (distance > least)
             continue;
         other = one;
         least = distance;
@@ -350,13 +419,30 @@ static void share_entry(const struct comparing *at, struct import_row *row, cons
             g_string_chunk_insert_const(at->list->texts, wf_text_in(one, "application"));
 }
 
+static const char *question_about(const struct comparing *at, const struct import_row *row,
+                                  const json_t *other, bool was_removed)
+{
+    int64_t its = wf_number_in(other, "amount");
+    size_t more = json_array_size(json_object_get(other, "with"));
+    const char *application = wf_text_in(other, "application");
+    const char *text = was_removed ? TEXT_HOURS_WERE_REMOVED : TEXT_MAY_BE_ENTERED;
+    if (at->answers->kind == IMPORT_PAYMENTS)
+        text = was_removed             ? TEXT_PAYMENT_WAS_REMOVED
+               : more                  ? TEXT_MAY_BE_SUM
+               : its > row->hundredths ? TEXT_MAY_BE_PART
+               : application[0]        ? TEXT_MAY_BE_FEE
+                                       : TEXT_MAY_BE_PAID;
+    return import_say(at->list, text, {"person", import_row_person(at->list, row)},
+                      {"amount", amount(at, more ? row->hundredths : its)},
+                      {"date", day(at, wf_number_in(other, "on"))},
+                      {"count", wf_number((int64_t)more + 1)}, {"application", application},
+                      {"fee", import_fee_name(wf_number_in(other, "kind"))});
+}
+
 /* `found` and `standing` are the owners' answers.  True if the row is to come in. */
 static bool compare_entry(const struct comparing *at, struct import_row *row, const json_t *found,
                           const json_t *standing)
 {
-    static const char *const questions[2][2] = {
-        {TEXT_MAY_BE_PAID, TEXT_MAY_BE_ENTERED},
-        {TEXT_PAYMENT_WAS_REMOVED, TEXT_HOURS_WERE_REMOVED}};
     json_auto_t *alike = import_both_alike(found, standing), *removed = json_array();
     (void)json_array_extend(removed, json_object_get(found, "removed"));
     (void)json_array_extend(removed, json_object_get(standing, "removed"));
@@ -370,26 +456,23 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
             continue;
         share_entry(at, row, one);
     }
-    const json_t *kept = find_other(at, row, alike),
-                 *other = kept ? kept : find_other(at, row, removed);
+    json_auto_t *near = near_in_list(at, row, alike), *gone = near_in_list(at, row, removed);
+    const json_t *kept = find_other(at, row, near),
+                 *other = kept ? kept : find_other(at, row, gone);
     if (row->is_left_out || (!other && !row->same_as))
         return !row->is_left_out;
     if (!other)
         return is_said_to_count(
             at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}),
             false);
-    bool counts =
-        is_said_to_count(at, row,
-                         import_say(at->list, questions[!kept][at->answers->kind == IMPORT_HOURS],
-                                    {"person", import_row_person(at->list, row)},
-                                    {"amount", amount(at, wf_number_in(other, "amount"))},
-                                    {"date", day(at, wf_number_in(other, "on"))}),
-                         !kept);
+    bool counts = is_said_to_count(at, row, question_about(at, row, other, !kept), !kept);
     /* Until the question is answered, the row may be that entry.  The answer "another" takes that back. */
     if (kept && counts)
         import_share(at->list, row, row->whose.entry);
     else if (kept)
         share_entry(at, row, kept);
+    for (size_t i = 0; !counts && i < json_array_size(json_object_get(kept, "with")); i++)
+        share_entry(at, row, json_array_get(json_object_get(kept, "with"), i));
     return counts;
 }
 
@@ -405,11 +488,13 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
 
 /* ---- which fee a payment is for ---- */
 
-static const char *fee_name(int64_t kind)
+/* The fee of an application that the row's purpose names, or 0. */
+static int named_fee(const struct import_row *row)
 {
-    const ProtobufCEnumValue *value =
-        protobuf_c_enum_descriptor_get_value(&endorse__v1__fee_kind__descriptor, (int)kind);
-    return wf_label("fee", value ? value->name : "", TEXT_FEE_RENEWAL);
+    static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
+                                [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
+                                [IMPORT_FOR_PROCESSING] = FEE(PROCESSING)};
+    return kinds[row->purpose];
 }
 
 /* "renewal", or "A-7:processing" */
@@ -428,7 +513,7 @@ static const char *fee_value(const struct comparing *at, const json_t *fee)
 
 static const char *fee_label(const struct comparing *at, const json_t *fee)
 {
-    const char *name = fee_name(wf_number_in(fee, "kind"));
+    const char *name = import_fee_name(wf_number_in(fee, "kind"));
     if (!json_object_get(fee, "application"))
         return name;
     return import_say(at->list, TEXT_FEE_OF_APPLICATION, {"fee", name},
@@ -578,20 +663,13 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     if (!import_ask_entries(source, answers->kind, asked, &people, &standings) ||
         !import_judge_returns(source, list) || !import_judge_deaths(source, list))
         return false;
-    json_auto_t *own = json_object(), *paid = json_object(), *shared = json_object();
+    json_auto_t *own = json_object(), *paid = json_object(), *shared = json_object(),
+                *listed = json_object();
     g_autoptr(GHashTable) on_record = import_answers_index(answers->on_record),
                           fees = import_answers_index(answers->fees);
-    struct comparing at = {source,
-                           answers,
-                           list,
-                           rows,
-                           people,
-                           own,
-                           paid,
-                           shared,
-                           on_record,
-                           fees,
-                           skips_all(answers->on_record)};
+    struct comparing at = {source, answers,   list, rows,
+                           people, own,       paid, shared,
+                           listed, on_record, fees, skips_all(answers->on_record)};
     if (!is_payments && !is_hours) {
         compare_memberships(&at);
         compare_contacts(&at);

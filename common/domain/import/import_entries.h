@@ -10,8 +10,8 @@
 
 enum { IMPORT_NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
 
-/* For a form's row, with its person's `id`, its own `whose.entry`, and on an application `whose.application` and `fee_kind`.
- * Returns a new {alike: [{id, on, until, amount, application}], answer}.  The answer stands for just these entries, so
+/* For a form's row, with its person's `id`, its own `whose.entry`, and on an application `whose.application`.
+ * Returns a new {alike: [{id, on, until, amount, application, kind}], answer}.  The answer stands for just these entries, so
  * it settles no other question.  The object is empty if nothing is alike, if this very form is on record, or if the
  * owner will refuse it anyway.  NULL: an owner's answer has not come. */
 json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
@@ -21,6 +21,8 @@ static inline bool import_is_another(const json_t *found, const char *field)
 {
     return !json_object_get(found, "alike") || strcmp(wf_text_in(found, "answer"), field) == 0;
 }
+/* The name of a FeeKind. */
+const char *import_fee_name(int64_t kind);
 
 /* ---- shared by import_entries.c and import_returns.c ---- */
 

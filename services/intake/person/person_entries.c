@@ -7,6 +7,7 @@
 #include "person_check.h"
 #include "person_directory.h"
 #include "person_opened.h"
+#include "read_staff.h"
 #include "wf_views.h"
 
 #include <glib.h>
@@ -18,6 +19,7 @@ struct looking {
     struct intake *intake;
     const char *association;
     const json_t *row;
+    json_t *ended; /* by person: the IDs of their applications that have ended */
     struct person_state person;
     struct application_state file;
     struct requirement_list judged;
@@ -90,12 +92,34 @@ static void add_fees(struct looking *at, const char *id, json_t *fees)
     }
 }
 
+/* Where there are too many, those with the row's amount stay. */
+static void add_payment(const struct looking *at, const char *id, const struct application_fee *fee,
+                        json_t *alike)
+{
+    int64_t amount = wf_number_in(at->row, "amount");
+    wf_date on = fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on;
+    if (amount && (on < wf_number_in(at->row, "on") || on > wf_number_in(at->row, "until")))
+        return;
+    (void)json_array_insert_new(alike, fee->amount_minor == amount ? 0 : json_array_size(alike),
+                                json_pack("{s:s s:i s:I s:I s:s s:i}", "id", fee->payment, "on", on,
+                                          "amount", (json_int_t)fee->amount_minor, "refunded",
+                                          (json_int_t)fee->refunded_minor, "application", id,
+                                          "kind", fee->kind));
+    (void)json_array_remove(alike, ALIKE_MAX);
+}
+
+/* A person's record forgets an application that has ended, but the money was paid all the same. */
+static void note_ended(void *context, const char *id, const struct read_brief *brief)
+{
+    if (application_state_is_final(brief->state) && json_object_get(context, brief->applicant))
+        wf_put_flag(json_object_get(context, brief->applicant), id, true);
+}
+
 /* A damaged application is left out. */
 static int add_application(struct looking *at, const char *id, bool is_hours, json_t *answer,
                            struct wf_error *error)
 {
     struct wf_load load = {.kind = "application", .id = id};
-    json_t *alike = json_object_get(answer, "alike");
     int result = wf_store_load(wf_worker_store(at->intake->worker), &load, 1, error);
     memset(&at->file, 0, sizeof at->file);
     bool is_read = !result && !application_read(&load.fields, &at->file, &(struct wf_error){0}) &&
@@ -107,17 +131,8 @@ static int add_application(struct looking *at, const char *id, bool is_hours, js
         put_filed_hours(at, answer);
         return 0;
     }
-    int64_t amount = wf_number_in(at->row, "amount");
-    for (int32_t i = 0; i < at->file.fee_count; i++) {
-        const struct application_fee *fee = &at->file.fees[i];
-        if ((!amount || fee->amount_minor == amount) && json_array_size(alike) < ALIKE_MAX)
-            (void)json_array_append_new(
-                alike,
-                json_pack("{s:s s:i s:I s:I s:s s:i}", "id", fee->payment, "on",
-                          fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on, "amount",
-                          (json_int_t)fee->amount_minor, "refunded",
-                          (json_int_t)fee->refunded_minor, "application", id, "kind", fee->kind));
-    }
+    for (int32_t i = 0; i < at->file.fee_count; i++)
+        add_payment(at, id, &at->file.fees[i], json_object_get(answer, "alike"));
     wf_view_removed(answer, &at->file.removed_fees, at->row, false);
     add_fees(at, id, json_object_get(answer, "fees"));
     return 0;
@@ -136,6 +151,7 @@ static int put_applications(struct looking *at, bool is_hours, json_t *answer,
         wf_put_flag(ids, open->application, true);
     for (int32_t i = 0; i < at->person.standing_count; i++)
         wf_put_flag(ids, at->person.standings[i].application, true);
+    (void)json_object_update(ids, json_object_get(at->ended, wf_text_in(at->row, "person")));
     json_object_foreach(ids, id, mark)
     {
         bool is_meant = !is_hours || strcmp(id, wf_text_in(at->row, "application")) == 0;
@@ -183,7 +199,13 @@ json_t *person_entries(struct intake *intake, const char *association, const cha
     struct looking *at = g_new(struct looking, 1);
     at->intake = intake;
     at->association = association;
+    json_auto_t *ended = at->ended = json_object();
     int result = 0;
+    if (strcmp(wf_text_in(asked, "of"), "payments") == 0) {
+        for (size_t i = 0; i < json_array_size(rows); i++)
+            wf_put(ended, wf_text_in(json_array_get(rows, i), "person"), json_object());
+        result = read_files_each(intake, association, note_ended, ended, error);
+    }
     for (size_t i = 0; result == 0 && i < json_array_size(rows); i++) {
         at->row = json_array_get(rows, i);
         (void)json_array_append_new(answers, json_object());

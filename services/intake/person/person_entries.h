@@ -12,7 +12,7 @@
  *   "hours": {count, last, alike: [{id, on, until, amount, isSameProvider}]}, those that share a day with the row.
  *            They are the application's if the row names one.
  *   "payments": {alike: [{id, on, amount, refunded, application, kind}], fees: [{application, kind, owed, isReturn}]},
- *            of applications.  A row without an amount is like any.
+ *            of applications, also of ended ones.  They are those of the row's days, or any if it has no amount.
  * The directory must be fresh (person_directory.h). */
 json_t *person_entries(struct intake *intake, const char *association, const char *account,
                        const json_t *asked, struct wf_error *error);

@@ -11,16 +11,23 @@ static const char *describe(struct page *page, bool is_payment, const struct imp
                             const json_t *one)
 {
     const char *application = wf_text_in(one, "application"), *day = people_day(page, one, "on");
+    int64_t amount = wf_number_in(one, "amount");
     if (is_payment)
-        return page_say(page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
-                        {"amount", people_money(page, wf_number_in(one, "amount"))}, {"date", day},
-                        {"application", application});
+        return page_format(page, "%s%s%s",
+                           page_say(page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
+                                    {"amount", people_money(page, amount)}, {"date", day},
+                                    {"fee", import_fee_name(wf_number_in(one, "kind"))},
+                                    {"application", application}),
+                           amount == row->hundredths ? "" : ". ",
+                           amount < row->hundredths   ? TEXT_ALIKE_PART
+                           : amount > row->hundredths ? TEXT_ALIKE_WHOLE
+                                                      : "");
     return page_say(
         page, people_int(one, "until") > people_int(one, "on") ? TEXT_ALIKE_DAYS : TEXT_ALIKE_DAY,
         {"kind",
          import_topic_name(row->topic < IMPORT_SUPERVISION ? IMPORT_TRAINING : IMPORT_SUPERVISION)},
-        {"hours", wf_hundredths(wf_number_in(one, "amount"), TEXT_ALIKE_HOUR, TEXT_ALIKE_HOURS)},
-        {"date", day}, {"until", people_day(page, one, "until")});
+        {"hours", wf_hundredths(amount, TEXT_ALIKE_HOUR, TEXT_ALIKE_HOURS)}, {"date", day},
+        {"until", people_day(page, one, "until")});
 }
 
 void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row)
@@ -62,9 +69,6 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
         .hundredths = people_int(data, is_payment ? "amountMinor" : "hoursHundredths"),
         .topic = is_period ? IMPORT_SUPERVISION : IMPORT_TRAINING,
         .whose.application = strcmp(form->kind, "application") == 0 ? form->id : NULL};
-    const ProtobufCEnumValue *fee = protobuf_c_enum_descriptor_get_value_by_name(
-        &endorse__v1__fee_kind__descriptor, wf_text_in(data, "kind"));
-    row.whose.fee_kind = fee && row.whose.application ? fee->value : 0;
     row.until = day_in(data, "untilOn", row.on);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, field->source), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
