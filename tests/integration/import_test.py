@@ -226,6 +226,8 @@ def check_whose_rows(system):
     for name in "Lou Gone", "Quinn Gone":
         sees(page_of(name), "Lapsed", "June 30, 2032", "555-0142")
         assert name not in entries(system)
+    unpaid = sees(page_of("Lou Gone").follow("Enter a payment").submit("Save", amount="50"), "Nothing can be paid on this page", status=422)
+    unpaid.follow("enter a reinstatement application").named("button", "Open the file")
 
     file = cora.get(base + "/paper").submit("Open the file", name="Pia Paper", email="pia@whose.example", category="FS-IMH")
     paid = f"Name,Amount,Date\nPia Paper,1.23,{day}\n"
@@ -245,8 +247,10 @@ def check_whose_rows(system):
     second = page_of("Rob Whose").follow("Enter an application").submit("Open the file", category="FS-IMH")
     sees(second.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="25"), "$25, paid on", status=422)
     sees(second.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="7.89"), "Entered a payment")
-    sees(cora.get(second.path + "/do/withdraw").submit("Withdraw", reason="He asked us to."))
+    sees(cora.get(second.path.replace("/enter", "/do/withdraw")).submit("Withdraw", reason="He asked us to."))
     sees(page_of("Rob Whose").follow("Enter a payment").submit("Save", amount="7.89"), "$7.89, paid on", status=422)
+    sees(cora.get(file.path).follow("Payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="900"))
+    sees(cora.get(file.path.removesuffix("/enter")), "more than is required was paid for another fee").follow("take it out").named("a", "Correct")
     for form, typed in (("Training", {"topic": "TRAINING_IMH", "completedOn": str(day)}),
                         ("Reflective supervision", {"name": "Rob Whose", "fromOn": "2025-01-06", "untilOn": str(day)})):
         sees(cora.get(file.path).follow(form).submit("Save", hoursHundredths="6.25", **typed))

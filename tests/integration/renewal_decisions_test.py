@@ -130,7 +130,7 @@ def change_fees(office):
     form = office.get("/more").follow("Fees and how to pay").follow("Change fees")
     sees(form.submit("Save", reason=WHY, **{"from": f"{office.year}-10-10", "fee-3-0": "45"}), "only from a future day", status=422)
     sees(form.submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "lots"}), "Please enter an amount", status=422)
-    page = form.submit("Save", reason=WHY, **{"from": f"{office.year}-11-01", "fee-3-0": "45", "fee-4-0": "0", "fee-1-1": "33.50"})
+    page = form.submit("Save", reason=WHY, **{"from": f"{office.year}-11-01", "fee-3-0": "45", "fee-4-0": "0", "fee-5-0": "20", "fee-1-1": "33.50"})
     sees(page, "Renewal fee: $45", f"the one due December 31, {office.year + 1}", "Set by Robin Example", WHY)
     page = page.follow("Change fees").submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "450"})
     page = sees(page.follow("Withdraw").submit("Withdraw", reason=WHY), "Withdrawn by Robin Example")
@@ -184,11 +184,12 @@ def check_reinstatement_fee_pays_for_the_return(office):
     send("application.registered", association=ASSOCIATION, personId=person, category="FA", ageLine="IMH", registeredOn=today,
          returning=True)
     assert HOW_TO_PAY in words_of(office, FRANKIE, "application is open")
-    send("application.fee.paid", paymentId="back", kind="FEE_REINSTATEMENT", amountMinor=5000, currency="USD", paidOn=today)
+    send("application.fee.paid", paymentId="back", kind="FEE_REINSTATEMENT", amountMinor=7000, currency="USD", paidOn=today)
     judged = office.portal.get("/v1/applications/back").json["requirements"]
     assert [each["met"] for each in judged if each["requirement"] == "processing-fee"] == [True], judged
+    sees(office.get("/applications/back"), "Reinstatement fee $20 of $20", "$50 of $50 $50 of this was paid with the reinstatement fee")
     office.system.doors.ctl("decision", "explain", "back")
-    sees(office.get("/figures"), "Paid for new applications 0 applications $0", "Paid for reinstatements by application 1 application $50")
+    sees(office.get("/figures"), "Paid for new applications 0 applications $0", "Paid for reinstatements by application 1 application $70")
     figures_of(office.robin, BASE + "/figures")
 
 

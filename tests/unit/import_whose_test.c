@@ -161,6 +161,7 @@ static const struct test {
 };
 
 static json_t *lent;
+static char last_question[400];
 
 static json_t *parsed(const char *text)
 {
@@ -201,9 +202,10 @@ static void say_row(GString *said, const struct import_list *list, const struct 
             g_string_append_printf(said, " %s", row->whose.way_back);
     } else if (row->questions) {
         g_auto(GStrv) choices = g_strsplit(row->whose.choices ? row->whose.choices : "", "\n", 0);
-        g_string_append_printf(
-            said, "? %s",
-            g_array_index(list->questions, struct import_question, list->questions->len - 1).code);
+        const struct import_question *question =
+            &g_array_index(list->questions, struct import_question, list->questions->len - 1);
+        g_string_append_printf(said, "? %s", question->code);
+        (void)g_strlcpy(last_question, question->text, sizeof last_question);
         for (char **choice = choices; *choice; choice++)
             g_string_append_printf(said, " %.*s", (int)strcspn(*choice, "\t"), *choice);
     } else {
@@ -344,6 +346,23 @@ START_TEST(a_refund_names_the_payment_that_still_counts)
 }
 END_TEST
 
+START_TEST(the_question_says_how_one_check_pays_two_fees)
+{
+#define BOTH(more)                                                                                 \
+    "{'fees':[{'application':'A1','kind':2,'owed':1500" more "},"                                  \
+    "{'application':'A1','kind':5,'owed':1000" more "}]}"
+    static const struct test checks[] = {
+        {"*enter one payment for each*", PAYMENT, .entries = BOTH("")},
+        {"*Choose the reinstatement fee*", PAYMENT, .entries = BOTH(",'isReturn':true")},
+        {"*Which fee is that for?", PAYMENT, .entries = OWES}};
+    char entry[WF_ID_MAX + 1];
+    for (size_t i = 0; i < G_N_ELEMENTS(checks); i++) {
+        g_free(judged(&checks[i], entry));
+        ck_assert_msg(g_pattern_match_simple(checks[i].what, last_question), "%s", last_question);
+    }
+}
+END_TEST
+
 /* Returns the answer that a form's payment of December 10 needs, or "". */
 static char *answer_needed(const char *payments, const char *id)
 {
@@ -388,6 +407,7 @@ int main(void)
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);
     tcase_add_test(tcase, a_form_may_be_the_sum_of_payments_or_the_last_part_of_one);
+    tcase_add_test(tcase, the_question_says_how_one_check_pays_two_fees);
     suite_add_tcase(suite, tcase);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

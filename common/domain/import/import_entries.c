@@ -584,6 +584,21 @@ static const json_t *fee_meant(const struct comparing *at, const struct import_r
     return count == 1 && !answer ? meant : NULL;
 }
 
+/* A payment counts for the one fee that it names, and only a reinstatement fee also pays for processing. */
+static const char *fee_question(const struct import_row *row, const json_t *fees)
+{
+    json_auto_t *sums = json_object();
+    for (size_t i = 0; i < json_array_size(fees); i++) {
+        const json_t *fee = json_array_get(fees, i);
+        const char *application = wf_text_in(fee, "application");
+        int64_t before = wf_number_in(sums, application), owed = wf_number_in(fee, "owed");
+        if (before > 0 && owed > 0 && before + owed == row->hundredths)
+            return wf_flag_in(fee, "isReturn") ? TEXT_WHICH_FEE_OF_RETURN : TEXT_WHICH_FEE_OF_TWO;
+        wf_put_number(sums, application, before + owed);
+    }
+    return TEXT_WHICH_FEE;
+}
+
 static void ask_fee(const struct comparing *at, struct import_row *row, const json_t *fees)
 {
     g_autoptr(GString) option = g_string_new(NULL);
@@ -599,7 +614,7 @@ static void ask_fee(const struct comparing *at, struct import_row *row, const js
     }
     import_offer(at->list, row, "skip", TEXT_NO_FEE);
     import_list_ask(at->list, row, "which-fee", g_string_append(option, "skip)")->str,
-                    import_say(at->list, TEXT_WHICH_FEE,
+                    import_say(at->list, fee_question(row, fees),
                                {"person", import_row_person(at->list, row)},
                                {"amount", amount(at, row->hundredths)}));
 }

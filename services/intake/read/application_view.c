@@ -184,6 +184,18 @@ static const char *rater_for(const struct application_state *state,
     return NULL;
 }
 
+/* What payments of the reinstatement fee bring to the processing fee. */
+static int64_t carried_over(const struct application_state *state,
+                            const struct requirement_result *result)
+{
+    int64_t rest = result->have;
+    for (int32_t i = 0; i < state->fee_count; i++) {
+        if (requirement_set_has(&result->by, i) && state->fees[i].kind == FEE_KIND_PROCESSING)
+            rest -= state->fees[i].amount_minor;
+    }
+    return rest;
+}
+
 static json_t *entries_by_kind(SHOWING *at, wf_show_f *view)
 {
     json_t *list = json_array();

@@ -65,6 +65,28 @@ static void add_words(struct page *page, const json_t *file, json_t *requirement
         wf_put(requirement, "waiver", json_incref(waiver));
 }
 
+/* Money that carries over is shown once, with the fee that it pays.  No other surplus pays for a fee that is missing. */
+static void explain_fees(struct page *page, const json_t *file, const json_t *requirements)
+{
+    int64_t carried = 0, surplus = 0;
+    for (size_t i = 0; i < json_array_size(requirements); i++)
+        carried += wf_number_in(json_array_get(requirements, i), "carried");
+    for (size_t i = 0; i < json_array_size(requirements); i++) {
+        json_t *one = json_array_get(requirements, i);
+        if (files_is(one, "code", "reinstatement-fee"))
+            wf_put_number(one, "have", wf_number_in(one, "have") - carried);
+        if (wf_number_in(one, "carried") > 0)
+            wf_put_text(one, "carried_over", amount(page, file, "minor-units", carried));
+        if (files_is(one, "unit", "minor-units"))
+            surplus += MAX(0, wf_number_in(one, "have") - wf_number_in(one, "needed"));
+    }
+    for (size_t i = 0; surplus > 0 && i < json_array_size(requirements); i++) {
+        json_t *one = json_array_get(requirements, i);
+        if (files_is(one, "unit", "minor-units") && !wf_flag_in(one, "met"))
+            wf_put_text(one, "surplus", amount(page, file, "minor-units", surplus));
+    }
+}
+
 /* Such as transcripts without a degree, a fee of nothing, or a limit on providers without any. */
 static bool asks_nothing(const json_t *requirement)
 {
@@ -74,9 +96,11 @@ static bool asks_nothing(const json_t *requirement)
             files_is(requirement, "unit", "persons-at-most"));
 }
 
-static const char *table_of(struct page *page, json_t *rows, const char *caption)
+static const char *table_of(struct page *page, const json_t *file, json_t *rows,
+                            const char *caption)
 {
-    json_t *model = page_keep(page, json_pack("{s:O s:s}", "rows", rows, "caption", caption));
+    json_t *model = page_keep(page, json_pack("{s:O s:s s:s}", "rows", rows, "caption", caption,
+                                              "file_url", wf_text_in(file, "file_url")));
     return json_array_size(rows) > 0 ? page_render(page, "files_requirements.html", model) : "";
 }
 
@@ -98,8 +122,8 @@ static void add_tables(struct page *page, json_t *file, const json_t *requiremen
     wf_put_number(file, "missing_count", (int64_t)missing);
     wf_put_text(file, "folded_count",
                 wf_counted(json_array_size(folded), TEXT_MET_ONE, TEXT_MET_MANY));
-    wf_put_text(file, "open_part", table_of(page, open, TEXT_TO_LOOK_AT));
-    wf_put_text(file, "folded_part", table_of(page, folded, TEXT_ALL_MET));
+    wf_put_text(file, "open_part", table_of(page, file, open, TEXT_TO_LOOK_AT));
+    wf_put_text(file, "folded_part", table_of(page, file, folded, TEXT_ALL_MET));
 }
 
 static void name_exception(json_t *file, json_t *exception)
@@ -141,6 +165,7 @@ bool files_add_evidence(struct page *page, json_t *file)
            *exceptions = json_object_get(file, "exceptions");
     json_t *missing = json_array();
     (void)json_object_update(file, evidence);
+    explain_fees(page, file, requirements);
     for (size_t i = 0; i < json_array_size(exceptions); i++)
         name_exception(file, json_array_get(exceptions, i));
     for (size_t i = 0; i < json_array_size(requirements); i++) {

@@ -106,7 +106,9 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
     wf_date on = WF_NO_DATE;
     wf_put_number(form->data, field->name, row ? people_int(row, "kind") : FEE(RENEWAL));
     if (!row && (page_field(page, field->field)[0] || return_of(person)))
-        page_problem(page, field->field, TEXT_NO_PURPOSE);
+        page_problem(page, field->field,
+                     return_of(person) && !find(page, person, "") ? TEXT_ONLY_RETURN
+                                                                  : TEXT_NO_PURPOSE);
     if (!row || !wf_date_parse(wf_text_in(form->data, "paidOn"), &on))
         return;
     if (on < people_int(row, "from"))
