@@ -481,6 +481,7 @@ def applications_follow_a_join(office):
     assert (waits(first), waits(second)) == (False, True)
     withdraw(first)
     assert not waits(second)
+    sees(office.trial(["Email", "Amount", "Date"], [email_of(name), "60", day], kind="payments"), "Is this row that payment?")
     third = enter(office.get(f"/paper?person={stays}"))
     assert waits(third)
     withdraw(second)

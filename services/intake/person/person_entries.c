@@ -111,8 +111,10 @@ static void add_payment(const struct looking *at, const char *id, const struct a
 /* A person's record forgets an application that has ended, but the money was paid all the same. */
 static void note_ended(void *context, const char *id, const struct read_brief *brief)
 {
-    if (application_state_is_final(brief->state) && json_object_get(context, brief->applicant))
-        wf_put_flag(json_object_get(context, brief->applicant), id, true);
+    const struct looking *at = context;
+    json_t *theirs = json_object_get(at->ended, own_continued(at->intake, brief->applicant));
+    if (theirs && application_state_is_final(brief->state))
+        wf_put_flag(theirs, id, true);
 }
 
 /* A damaged application is left out. */
@@ -204,7 +206,7 @@ json_t *person_entries(struct intake *intake, const char *association, const cha
     if (strcmp(wf_text_in(asked, "of"), "payments") == 0) {
         for (size_t i = 0; i < json_array_size(rows); i++)
             wf_put(ended, wf_text_in(json_array_get(rows, i), "person"), json_object());
-        result = read_files_each(intake, association, note_ended, ended, error);
+        result = read_files_each(intake, association, note_ended, at, error);
     }
     for (size_t i = 0; result == 0 && i < json_array_size(rows); i++) {
         at->row = json_array_get(rows, i);
