@@ -124,6 +124,7 @@ int effect_decode_requested(void *service, const ProtobufCMessage *payload, void
     take_arguments(&reader, message, which, kept);
     kept->hold = which->hold;
     kept->announces = is_announcing(which->name);
+    kept->has_no_portal = message->has_no_portal;
     kept->not_before = message->not_before_ms > 0 ? message->not_before_ms : 0;
     kept->asker = event->meta.from;
     kept->link_request = message->link_request;
@@ -260,6 +261,7 @@ static const struct record_member mail[] = {
     RECORD(14, LONG, effect, mail.not_before),
     RECORD(15, TEXT, effect, mail.instead_of),
     RECORD(20, TEXT, effect, mail.language),
+    RECORD(40, BOOL, effect, mail.has_no_portal),
 };
 static const struct record_member argument[] = {
     RECORD(1, TEXT, effect_argument, name),

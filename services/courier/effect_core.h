@@ -54,6 +54,7 @@ struct effect_mail {
     bool hold;                      /* the template forbids a second mail after an unknown result */
     bool announces;                 /* a deadline: SPEC 2.11 */
     wf_time not_before;             /* 0: it leaves at once */
+    bool has_no_portal;             /* its application was entered by hand */
     char instead_of[WF_ID_MAX + 1]; /* a letter that failed, whose link may be dead; "" if none */
     char language[3];               /* "": the association's */
     struct wf_address asker;

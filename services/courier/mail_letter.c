@@ -127,6 +127,26 @@ static void write_renewal_link(const struct courier *courier, const struct mail_
     wf_buffer_format(out, "%s/renew/%s", courier->public_url, token);
 }
 
+static bool has_argument(const struct effect_mail *mail, const char *name)
+{
+    for (int32_t i = 0; i < mail->argument_count; i++) {
+        if (strcmp(mail->arguments[i].name, name) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* No application starts on a renewal page.  The placeholder itself changes, so that an association's own text is true
+ * too. */
+static void write_way_to_apply(const struct mail_look *look,
+                               struct wf_buffer out[static VALUE_COUNT])
+{
+    wf_buffer_text(&out[VALUE_RENEWAL_LINK], wf_buffer_string(&out[VALUE_NEW_APPLICATION_LINK]));
+    if (out[VALUE_RENEWAL_LINK].length == 0)
+        wf_say(&out[VALUE_HOW_TO_APPLY], wf_in(look->locale, TEXT_HOW_TO_APPLY),
+               {"contact", wf_buffer_string(&out[VALUE_CONTACT])});
+}
+
 static void write_values(const struct courier *courier, const struct mail_letter *letter,
                          struct wf_buffer out[static VALUE_COUNT])
 {
@@ -165,9 +185,12 @@ static void write_values(const struct courier *courier, const struct mail_letter
     wf_buffer_text(&out[VALUE_COORDINATOR_PHONE], contact->phone);
     wf_buffer_text(&out[VALUE_COORDINATOR_EMAIL], contact->email);
     wf_buffer_text(&out[VALUE_WEBSITE], contact->website);
-    write_portal_link(contact->application_url, mail, &out[VALUE_APPLICATION_LINK]);
+    if (!mail->has_no_portal)
+        write_portal_link(contact->application_url, mail, &out[VALUE_APPLICATION_LINK]);
     write_portal_link(contact->new_application_url, mail, &out[VALUE_NEW_APPLICATION_LINK]);
-    if (contact->renewal_url[0])
+    if (has_argument(mail, "by-application"))
+        write_way_to_apply(look, out);
+    else if (contact->renewal_url[0])
         write_portal_link(contact->renewal_url, mail, &out[VALUE_RENEWAL_LINK]);
     else if (letter->is_preview)
         wf_buffer_text(&out[VALUE_RENEWAL_LINK], wf_in(look->locale, TEXT_PERSONAL_LINK));
@@ -203,10 +226,8 @@ static void add_how_to_pay(const struct mail_look *look, const struct effect_mai
                            const char *argument, struct wf_buffer *list)
 {
     const struct wf_paying *paying = &look->branding.paying;
-    bool is_owed = false;
-    for (int32_t i = 0; i < mail->argument_count; i++)
-        is_owed |= strcmp(mail->arguments[i].name, "owes-fee") == 0;
-    if (!is_owed || !g_str_has_prefix(argument, "missing") || !(paying->text[0] || paying->link[0]))
+    if (!has_argument(mail, "owes-fee") || !g_str_has_prefix(argument, "missing") ||
+        !(paying->text[0] || paying->link[0]))
         return;
     wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_HOW_TO_PAY));
     if (paying->text[0])

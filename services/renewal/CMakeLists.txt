@@ -6,6 +6,6 @@ wf_library(standing_core SOURCES ${cores} DEPENDS wf_core wf_ethics wf_policy)
 wf_library(
   wf_renewal
   SOURCES ${shell}
-  DEPENDS standing_core wf_record wf_wire wf_port wf_mirror wf_runtime PkgConfig::GLIB
+  DEPENDS standing_core wf_language wf_record wf_wire wf_port wf_mirror wf_runtime PkgConfig::GLIB
   PRIVATE PkgConfig::JANSSON)
 wf_program(endorse-renewal LINKS wf_renewal wf_policy_rules wf_program_main)

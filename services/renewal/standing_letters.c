@@ -202,19 +202,30 @@ static void fill_categories(struct letter *letter)
     (void)letter; /* every letter with a row in `fills` has them */
 }
 
+/* With `by-application`, the courier leads to where one applies, and not to the renewal page. */
+static void put_way_back(struct letter *letter)
+{
+    struct standing_items spanish = standing_return_items(letter->at, "es");
+    struct wf_buffer sentence = {0};
+    put_items(letter, standing_return_items(letter->at, NULL));
+    standing_items_say(&spanish, &sentence, argument(letter, "missing-items-es"));
+    wf_buffer_fini(&sentence);
+    if (standing_returns_by_application(letter->at))
+        put_text(letter, "by-application", "yes");
+}
+
 static void fill_lapsed(struct letter *letter)
 {
     const char *cause = letter->effects->audit_changed ? TEXT_CAUSE_AUDIT : TEXT_CAUSE_LEAVE;
     put_date(letter, "lapsed_on", letter->mail->due);
     put_text(letter, "cause", letter->first->overdue ? TEXT_CAUSE_RENEWAL : cause);
-    if (letter->at->standing->phase == STANDING_LAPSED) /* no return while another is active */
-        put_items(letter, standing_return_items(letter->at));
+    put_way_back(letter);
 }
 
 static void fill_return(struct letter *letter)
 {
     put_date(letter, "until_on", letter->mail->until);
-    put_items(letter, standing_return_items(letter->at));
+    put_items(letter, standing_return_items(letter->at, NULL));
 }
 
 static void fill_leave(struct letter *letter)
@@ -226,7 +237,7 @@ static void fill_leave(struct letter *letter)
 static void fill_lifted(struct letter *letter)
 {
     fill_since(letter);
-    put_items(letter, standing_return_items(letter->at));
+    put_way_back(letter);
 }
 
 static void fill_redated(struct letter *letter)

@@ -58,6 +58,7 @@ struct standing_items {
     struct wf_buffer rows[STANDING_ITEMS_MAX];
     size_t count;
     bool has_fee;
+    const char *language; /* NULL: English */
 };
 /* Appends the items as "a, b, and c" and as "- a" on a line each (unless `lines` is NULL), and frees them. */
 void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,
@@ -67,7 +68,9 @@ struct standing_items standing_category_items(const struct standing_case *at,
 /* What is missing. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
                                              const struct standing_mail *about);
-struct standing_items standing_return_items(const struct standing_case *at);
+/* Whether what is lapsed or inactive comes back only by an application. */
+bool standing_returns_by_application(const struct standing_case *at);
+struct standing_items standing_return_items(const struct standing_case *at, const char *language);
 
 const char *standing_locale(const void *policy, const void *state);
 void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);

@@ -28,7 +28,7 @@ struct showing {
     /* Not in lists: that renewal and its first designation, or else the way back. */
     Endorse__V1__Judgement *judgement;
     int32_t first;
-    bool is_return;
+    bool is_return, is_by_application;
 };
 
 static const struct {
@@ -83,9 +83,18 @@ static json_t *missing_words(const SHOWING *at)
     if (at->summary.is_owing)
         items = standing_renewal_items(at->of, &at->needs);
     else if (at->standing->phase == STANDING_RETURNING)
-        items = standing_return_items(at->of);
+        items = standing_return_items(at->of, NULL);
     standing_items_say(&items, &words, NULL);
     return said(&words);
+}
+
+static json_t *return_steps(const SHOWING *at, const char *language)
+{
+    struct standing_items items = standing_return_items(at->of, language);
+    json_t *steps = json_array();
+    for (size_t i = 0; i < items.count; i++)
+        (void)json_array_append_new(steps, said(&items.rows[i]));
+    return steps;
 }
 
 /* Hours that the form attests need no entries, so they are never missing. */
@@ -191,6 +200,7 @@ static void judge(SHOWING *at)
                standing_out_since(at->standing) != 0) {
         struct standing_return needs =
             standing_return_needs(at->of->policy, at->standing, at->of->today);
+        at->is_by_application = needs.is_by_application;
         at->is_return = !needs.is_by_application;
         at->judgement = at->is_return ? standing_judge_return(at->of, &needs) : NULL;
     }

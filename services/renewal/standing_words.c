@@ -4,11 +4,13 @@
 
 #include "wf_category_names.h"
 #include "wf_ethics.h"
+#include "wf_language.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 
 #include <string.h>
 
+#include "standing_letter_texts.def"
 #include "standing_texts.def"
 
 /* A standing stores a missing date as 0. */
@@ -20,6 +22,11 @@ static struct wf_buffer *item(struct standing_items *items)
 {
     WF_ASSERT(items->count < STANDING_ITEMS_MAX);
     return &items->rows[items->count++];
+}
+
+static const char *in(const struct standing_items *items, const char *english)
+{
+    return wf_in(items->language, english);
 }
 
 void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,
@@ -74,7 +81,7 @@ static const Endorse__V1__JudgedRule *gap_of(const Endorse__V1__Judgement *judge
 static void list_text(struct standing_items *items, bool is_missing, const char *text)
 {
     if (is_missing)
-        wf_buffer_text(item(items), text);
+        wf_buffer_text(item(items), in(items, text));
 }
 
 static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRule *gap,
@@ -83,12 +90,14 @@ static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRu
     if (gap == NULL)
         return;
     if (gap->have == 0)
-        wf_say(item(items), TEXT_ALL_HOURS,
-               {"hours", wf_hundredths(gap->needed, TEXT_HOUR, TEXT_HOURS)}, {"subject", subject});
+        wf_say(item(items), in(items, TEXT_ALL_HOURS),
+               {"hours", wf_hundredths(gap->needed, in(items, TEXT_HOUR), in(items, TEXT_HOURS))},
+               {"subject", in(items, subject)});
     else
-        wf_say(item(items), TEXT_SOME_HOURS,
-               {"hours", wf_hundredths(wf_judged_short(gap), TEXT_MORE_HOUR, TEXT_MORE_HOURS)},
-               {"subject", subject}, {"have", wf_hundredths(gap->have, "", "")},
+        wf_say(item(items), in(items, TEXT_SOME_HOURS),
+               {"hours", wf_hundredths(wf_judged_short(gap), in(items, TEXT_MORE_HOUR),
+                                       in(items, TEXT_MORE_HOURS))},
+               {"subject", in(items, subject)}, {"have", wf_hundredths(gap->have, "", "")},
                {"needed", wf_hundredths(gap->needed, "", "")});
 }
 
@@ -126,7 +135,7 @@ static void list_fee(struct standing_items *items, const struct standing_case *a
     items->has_fee |= gap != NULL;
     if (gap != NULL)
         wf_say(
-            item(items), gap->have > 0 ? TEXT_FEE_REST : text,
+            item(items), in(items, gap->have > 0 ? TEXT_FEE_REST : text),
             {"amount", wf_money(at->association->locale, edition->currency, wf_judged_short(gap))});
 }
 
@@ -167,28 +176,52 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     return items;
 }
 
-struct standing_items standing_return_items(const struct standing_case *at)
+/* A request cannot bring back one endorsement while another is active. */
+bool standing_returns_by_application(const struct standing_case *at)
+{
+    return at->standing->cycle.due != 0 ||
+           standing_return_needs(at->policy, at->standing, at->today).is_by_application;
+}
+
+static size_t count_returning(const struct standing *standing)
+{
+    size_t count = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        count += standing->designations[i].status == STANDING_IS_LAPSED ||
+                 standing->designations[i].status == STANDING_IS_SANCTIONED;
+    return count;
+}
+
+/* An application has signatures of its own, whatever the standing has on record. */
+struct standing_items standing_return_items(const struct standing_case *at, const char *language)
 {
     struct standing_return needs = standing_return_needs(at->policy, at->standing, at->today);
     const struct wf_edition *edition = needs.edition;
-    struct standing_items items = {0};
+    struct standing_items items = {.language = language};
+    needs.is_by_application = standing_returns_by_application(at);
     if (at->standing->return_on == 0) {
-        const char *application = at->standing->designation_count > 1 ? TEXT_RETURN_APPLICATIONS
-                                                                      : TEXT_RETURN_APPLICATION;
-        wf_buffer_text(item(&items), needs.is_by_application ? application : TEXT_RETURN_REQUEST);
+        const char *application =
+            count_returning(at->standing) > 1 ? TEXT_RETURN_APPLICATIONS : TEXT_RETURN_APPLICATION;
+        list_text(&items, true, needs.is_by_application ? application : TEXT_RETURN_REQUEST);
         if (edition->membership_required)
             needs.missing |= WF_NEED_MEMBERSHIP; /* today's may have ended by then */
     }
     if (needs.is_by_application) {
         list_text(&items, edition->reinstate_ratings > 0,
-                  wf_counted(edition->reinstate_ratings, TEXT_RATING, TEXT_RATINGS));
+                  wf_counted(edition->reinstate_ratings, in(&items, TEXT_RATING),
+                             in(&items, TEXT_RATINGS)));
         list_text(&items, edition->reinstate_review, TEXT_RETURN_REVIEW);
         list_text(&items, edition->reinstate_exam, TEXT_RETURN_EXAM);
     }
     Endorse__V1__Judgement *judgement = standing_judge_return(at, &needs);
     list_hours(&items, gap_of(judgement, STANDING_NEED_TRAINING), TEXT_RETURN_TRAINING);
     list_text(&items, gap_of(judgement, STANDING_NEED_RSC), TEXT_RETURN_PROVIDER);
-    list_ethics(&items, at, judgement, 0);
+    if (needs.is_by_application) {
+        list_text(&items, edition->code_of_ethics, TEXT_ETHICS);
+        list_text(&items, edition->agreement, TEXT_RETURN_AGREEMENT);
+    } else {
+        list_ethics(&items, at, judgement, 0);
+    }
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
     list_text(&items, gap_of(judgement, STANDING_NEED_MEMBERSHIP), TEXT_MEMBERSHIP_NOW);
@@ -230,6 +263,20 @@ static wf_date opening_of(const struct standing_case *at)
     return opens == WF_NEVER ? 0 : wf_policy_local_date(at->policy->book, at->association, opens);
 }
 
+/* 0 unless the next renewal is a first one that takes no form. */
+static wf_date first_full_due(const struct standing_case *at)
+{
+    wf_date due = at->standing->cycle.due;
+    unsigned free = due != 0 ? WF_NEED_SUBMISSION : 0;
+    for (int32_t i = 0; free != 0 && i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if (standing_is_open(one, due))
+            free &= wf_policy_first_free(standing_edition(at->association, due), one->applied_on,
+                                         one->endorsed_on, due);
+    }
+    return free != 0 ? standing_due_after(at->association, due) : 0;
+}
+
 /* An undo enters a state anew, so the first day of an inactive one is read from the facts. */
 static wf_date state_since(const struct standing *standing)
 {
@@ -267,7 +314,7 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
         cycle = standing_cycle_needs(at->policy, standing, at->today);
         items = standing_renewal_items(at, &cycle);
     } else if (standing->phase == STANDING_RETURNING) {
-        items = standing_return_items(at);
+        items = standing_return_items(at, NULL);
     }
     bool is_complete = standing->phase == STANDING_OPEN && items.count == 0;
     wf_date opens = standing->phase == STANDING_CURRENT ? opening_of(at) : 0;
@@ -277,7 +324,8 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
            {"since", day_at(at, state_since(standing))}, {"due", day_at(at, cycle.due)},
            {"opens", day_at(at, opens)}, {"missing", wf_buffer_string(&missing)},
            {"late-until", day_at(at, late_until)}, {"listed-until", day_at(at, cycle.listed_until)},
-           {"leave-until", day_at(at, standing->leave_until)});
+           {"leave-until", day_at(at, standing->leave_until)},
+           {"full", day_at(at, first_full_due(at))});
     wf_buffer_fini(&missing);
 }
 

@@ -49,6 +49,7 @@ static const struct {
     {"return; former force", "active none 2"},
     {"to transfer", "member"},
     {"slowly; transferred", "answer"},
+    {"slowly; in under-review; @2026-10-15; decide v1 approve 2026-10-15", "answer"},
     {"transferred", "undecide -"},
 };
 

@@ -59,6 +59,8 @@ static void write_letter(const Endorse__V1__MailRequested *mail)
     for (size_t i = 0; i < mail->n_arguments; i++) {
         const char *value = mail->arguments[i]->value;
         wf_date date = 0;
+        if (strcmp(mail->arguments[i]->name, "by-application") == 0) /* as the courier does */
+            values[COMMON - 1].value = "https://example.org/apply";
         ck_assert_uint_le(strlen(value), EFFECT_VALUE_MAX);
         if (wf_date_parse(value, &date))
             value = wf_locale_date(standing_locale(&policy, &state), date, dates[i]);

@@ -144,6 +144,33 @@ def a_request_has_the_reviewers_words(house):
     assert not any(words in letter for words in ("not enough", "did not show", "Quillfeather", "undone", "Lane", "something else")), letter
     copy = vale.get(person + "/download/file?format=json").html
     assert "the titles" in copy and "one more rater" in copy and "undone" not in copy and "Quillfeather" not in copy, copy
+    return case, vale, kai
+
+
+def a_request_does_not_stall(house, case, vale, kai):
+    today = f"/staff/{VIRGINIA}/today"
+    assert case.name not in vale.get(today).text
+    house.pass_time("30d")
+    vale.sign_in(), kai.sign_in()
+    sees(vale.get(today), f"{case.name} has waited long")
+    sees(vale.get(case.url).submit("Save the note", note="I called."), "Waits for: The applicant")
+    vale.get(case.url + "/do/training").submit("Save", topic="TRAINING_DEI", hoursHundredths="2", completedOn=house.office.day(-1))
+    sees(vale.get(case.url), "Something was entered since we asked", "Send back to review")
+    sees(vale.get(today), f"{case.name} has something new").follow("Send back").submit("Submit it")
+    page = sees(kai.get(case.review_url), "Your earlier review", "Please send the titles, Zephyrine.")
+    assert "one more rater" not in page.text
+    page = sees(vale.get(case.url + "/enter").follow("Correct the category"), "It is too late", "Withdraw the application")
+    assert "The right endorsement" not in page.text
+
+
+def a_request_that_reached_no_one(house, robin):
+    case = house.submitted("Una Unlisted", has_address=False)
+    decide(robin, case, "more", words=WORDS).submit("Record it")
+    for _ in range(3):  # the hold, and the courier's two waits for an address
+        house.pass_time()
+    sees(robin.get(f"/staff/{MASS}/today"), "Una Unlisted did not get our email")
+    sees(robin.get(case.url).submit("Send a reminder"), "0 of 1 can go ahead", "no reminder can go out")
+    sees(robin.get(case.url).submit("Save the note", note="I called."), "Waits for: The applicant")
 
 
 def what_is_missing_comes_first(robin, draft):
@@ -315,7 +342,7 @@ def words_are_stored_sealed(house):
 def main():
     with files_house() as house:
         theirs = reviewers_decide_unless_they_differ(house)
-        a_request_has_the_reviewers_words(house)
+        a_request_does_not_stall(house, *a_request_has_the_reviewers_words(house))
         robin = house.workspace.add("coordinator", MASS)
         submitted = a_decision_is_held_undone_and_corrected(house, robin)
         draft = lists_and_bulk_acts(house, robin, submitted)
@@ -324,6 +351,7 @@ def main():
         what_is_short_reads_as_short(house, draft)
         an_application_on_paper(house, robin)
         each_sees_only_their_own(house, robin, submitted, theirs)
+        a_request_that_reached_no_one(house, robin)
         an_expiry_is_told_before_and_after(house, robin)
         words_are_stored_sealed(house)
         assert not house.system.doors.ctl("dead", "list")

@@ -2,6 +2,7 @@
 """What a renewal brings to the coordinator, from the portal's event to the page and the letter: an unknown Code of
 Ethics, attested hours that fall short, divided hours, a new installation's inactive registry, changed fees, and a late
 check."""
+import re
 import types
 import uuid
 
@@ -164,6 +165,17 @@ def check_everyone_names_the_same_fee(office):
     system.doors.ctl("decision", "explain", standing)  # it fails if a line comes out differently
 
 
+def check_a_lapse_leads_to_an_application(office):
+    letter = words_of(office, FRANKIE, "has lapsed")
+    assert "/renew/" not in letter and "start here" not in letter and "To apply, please contact" in letter, letter
+    visitor, link = Member(types.SimpleNamespace(port=office.system.port)), office.link(FRANKIE, "link")
+    page = sees(visitor.get(link), "can be reinstated", "To apply, please contact us")
+    steps = [step for step in re.findall("<li>([^<]+)</li>", page.html) if f"- {step} " in letter]
+    assert len(steps) == letter.count(" - ") and "a signature on the Endorsement Agreement" in steps, (steps, letter)
+    sees(visitor.get(link + "?lang=es"), "3 evaluaciones de referencia nuevas")
+    assert "Send a renewal link" not in office.person(FRANKIE).text
+
+
 def check_late_check(office):
     form = sees(office.person(FRANKIE).follow("Enter a payment"), "Late fee for the renewal", "enter its fee on that application")
     assert (form.fields("Save")["fee"], form.fields("Save")["amount"]) == ([f"renewal-{office.due}"], ["50"]), form
@@ -193,6 +205,19 @@ def check_reinstatement_fee_pays_for_the_return(office):
     figures_of(office.robin, BASE + "/figures")
 
 
+def check_retirement_is_no_lapse(office):
+    def lacks_lapse():
+        office.system.wait_quiet()
+        return "lapsed" in office.portal.get("/v1/applications/back").json["missing"]
+
+    assert not lacks_lapse()
+    page = office.person(FRANKIE).follow("Record a resignation").submit("End the endorsement", cause="ENDING_RETIREMENT", reason=WHY)
+    sees(page, "they need a new application")
+    assert lacks_lapse()
+    page.follow("Undo the").submit("Undo", reason=WHY)
+    assert not lacks_lapse()
+
+
 def main():
     with open_office() as office:
         office.system.add_portal("office", ASSOCIATION, "RIAIMH")
@@ -204,8 +229,10 @@ def main():
         office.advance("120d")
         check_decisions(office)
         check_everyone_names_the_same_fee(office)
+        check_a_lapse_leads_to_an_application(office)
         check_late_check(office)
         check_reinstatement_fee_pays_for_the_return(office)
+        check_retirement_is_no_lapse(office)
         check_new_installation_lists_at_once(office, robin)
 
 

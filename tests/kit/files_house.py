@@ -27,7 +27,7 @@ class House:
         self.workspace = Workspace(system)
         self.numbers = itertools.count(10, 10)
 
-    def draft(self, name, association=MASS):
+    def draft(self, name, association=MASS, has_address=True):
         """Has all but its ratings."""
         cast.TODAY = self.office.today()
         case = application(next(self.numbers), "portal", association=association,
@@ -35,11 +35,11 @@ class House:
         case.name, case.email = name, f"applicant{case.number}@home.example"
         case.url = f"/staff/{association}/applications/{case.id}"
         case.review_url = f"/staff/{association}/reviews/{case.id}"
-        self.office.tell(*case.opening())
+        self.office.tell(*(event for event in case.opening() if has_address or case.email not in str(event)))
         return case
 
-    def submitted(self, name, association=MASS, against=False, remark=None):
-        case = self.draft(name, association)
+    def submitted(self, name, association=MASS, against=False, remark=None, has_address=True):
+        case = self.draft(name, association, has_address)
         case.raters[2].recommends = not against
         if remark:
             case.raters[0].remark = remark
@@ -47,7 +47,10 @@ class House:
             answer_form(self.link_of(rater.email), rater)
         self.system.wait_quiet()
         self.office.tell(*case.submission())
-        self.letter(case.email, "We received")
+        if has_address:
+            self.letter(case.email, "We received")
+        else:
+            self.system.wait_quiet()
         return case
 
     def letters(self, address, words=""):

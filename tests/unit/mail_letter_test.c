@@ -108,6 +108,29 @@ START_TEST(the_persons_language_comes_before_the_associations)
 }
 END_TEST
 
+START_TEST(an_application_does_not_start_on_a_renewal_page)
+{
+    static struct effect lapse;
+    static const char text[] = "Start here:\n{{renewal-link}}\n\n{{how-to-apply}}\n\nBye.";
+    lapse = thanks;
+    strcpy(lapse.mail.arguments[lapse.mail.argument_count++].name, "by-application");
+    check_letter(&lapse, PHONE "renewal_url = \"https://p.example/renew\"\n", text,
+                 "\r\n\r\nTo apply, please contact Example Society at 555-0100.\r\n\r\nBye.");
+    check_letter(&lapse, "new_application_url = \"https://p.example/new\"\n", text,
+                 "Start here:\r\nhttps://p.example/new\r\n\r\nBye.");
+}
+END_TEST
+
+START_TEST(no_portal_opens_an_application_on_paper)
+{
+    static struct effect paper;
+    paper = thanks;
+    paper.mail.has_no_portal = true;
+    check_letter(&paper, "application_url = \"https://p.example/a/{{application}}\"\n",
+                 "Hello. Open it here: {{application-link}}", "\r\n\r\nHello.\r\n");
+}
+END_TEST
+
 START_TEST(a_letter_says_what_the_policy_has)
 {
     check_letter(&thanks, letters[_i].keys, letters[_i].text, letters[_i].written);
@@ -227,6 +250,8 @@ int main(void)
     TCase *cases = tcase_create("SPEC 2.8");
     tcase_add_test(cases, the_html_links_our_addresses_and_keeps_a_name_as_text);
     tcase_add_test(cases, the_persons_language_comes_before_the_associations);
+    tcase_add_test(cases, no_portal_opens_an_application_on_paper);
+    tcase_add_test(cases, an_application_does_not_start_on_a_renewal_page);
     tcase_add_loop_test(cases, a_letter_says_what_the_policy_has, 0, G_N_ELEMENTS(letters));
     tcase_add_loop_test(cases, a_letter_is_dated_the_day_of_what_it_tells, 0, 3);
     tcase_add_loop_test(cases, an_older_letter_reads_whole, 0, G_N_ELEMENTS(older));

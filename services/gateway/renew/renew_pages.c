@@ -2,6 +2,7 @@
 #include "renew.h"
 
 #include "wf_category_names.h"
+#include "wf_language.h"
 #include "wf_locale.h"
 
 #include "renew_texts.def"
@@ -195,6 +196,22 @@ static void put_dates(const struct renewal *renewal, json_t *model)
     put_day(renewal, model, "member_through", wf_number_in(renewal->standing, "memberThrough"));
 }
 
+/* The same steps and the same way as in the letter about a lapse. */
+static void put_applying(const struct renewal *renewal, json_t *model)
+{
+    json_t *steps = json_object_get(json_object_get(renewal->standing, "steps"),
+                                    wf_language_known(renewal->page->web.locale));
+    if (!steps)
+        return;
+    g_autofree char *person = g_uri_escape_string(strchr(renewal->link.id, '~') + 1, NULL, FALSE);
+    json_t *applying = json_pack("{s:O}", "steps", steps);
+    wf_put_said(
+        applying, "portal",
+        gateway_branding(renewal->page->gateway, renewal->association)->contact.new_application_url,
+        {"person", person});
+    wf_put(model, "applying", applying);
+}
+
 void renew_show_overview(struct renewal *renewal)
 {
     if (!renewal->standing || !renewal->association) {
@@ -211,6 +228,7 @@ void renew_show_overview(struct renewal *renewal)
     wf_put_flag(model, "signature_waits", wf_number_in(renewal->standing, "doubtedSince") != 0);
     put_dates(renewal, model);
     put_endorsements(renewal, model);
+    put_applying(renewal, model);
     put_hours_needed(renewal, model);
     put_entries(renewal, model);
     put_signing(renewal, model);

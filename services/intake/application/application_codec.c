@@ -95,6 +95,9 @@ static const struct record_member head[] = {
     RECORD(91, INT, application_state, removed_on),
     RECORD(110, BOOL, application_state, has_died),
     RECORD(111, BOOL, application_state, is_recategorized),
+    RECORD(112, LONG, application_state, added_at),
+    RECORD(113, LONG, application_state, unreached_at),
+    RECORD(114, LONG, application_state, noted_at),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),
@@ -131,9 +134,10 @@ static const struct record_member provider[] = {
     RECORD(2, BOOL, application_provider, known),
 };
 static const struct record_member span[] = {
-    RECORD(1, TEXT, application_span, person),  RECORD(2, TEXT, application_span, association),
-    RECORD(3, INT, application_span, category), RECORD(4, INT, application_span, age_line),
-    RECORD(5, DATE, application_span, from),    RECORD(6, DATE, application_span, until),
+    RECORD(1, TEXT, application_span, person),      RECORD(2, TEXT, application_span, association),
+    RECORD(3, INT, application_span, category),     RECORD(4, INT, application_span, age_line),
+    RECORD(5, DATE, application_span, from),        RECORD(6, DATE, application_span, until),
+    RECORD(7, BOOL, application_span, is_given_up),
 };
 static const struct record_member foretold[] = {
     RECORD(1, TEXT, application_foretold, rater),

@@ -234,6 +234,7 @@ struct application_span {
     char association[32];
     int32_t category, age_line; /* category 0: vetted, not endorsed */
     wf_date from, until;        /* until: the last day; WF_NO_DATE: ongoing */
+    bool is_given_up;           /* by a retirement, a resignation, or a move */
 };
 
 struct application_registration {
@@ -473,6 +474,8 @@ struct application_state {
     struct application_pending pending; /* not in effect yet; only staff may learn of it */
     wf_time overtaken_at;               /* when events made a pending decision void; 0: never */
     wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
+    /* Since it was sent back, when staff last entered something, a letter about it failed, and staff wrote a note. */
+    wf_time added_at, unreached_at, noted_at;
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
     wf_date ratings_removed_on, removed_on;  /* SPEC 2.23; 0: they are kept */
     struct application_exam exam;
@@ -611,6 +614,8 @@ wf_date application_day(const struct intake_policy *policy, const struct applica
  * never. */
 wf_date application_removal_day(const struct wf_association *association, wf_date ended_on,
                                 bool ratings_only);
+/* A rater has answered the questions of its category here, and that rating is not set aside. */
+bool application_is_rated(const struct application_state *state);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
 /* They answered, did not recommend the applicant, and the coordinator has not set the rating aside. */

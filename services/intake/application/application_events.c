@@ -240,6 +240,7 @@ static void fill_span(struct wf_payload_reader *reader, const Endorse__V1__Endor
 {
     span->category = from->vetted ? 0 : (int32_t)from->category;
     span->age_line = (int32_t)from->age_line;
+    span->is_given_up = from->is_given_up;
     PAYLOAD_TEXT(reader, span->association, from, association);
     PAYLOAD_DATE(reader, span->from, from, from_on);
     PAYLOAD_DATE(reader, span->until, from, until_on);

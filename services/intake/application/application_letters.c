@@ -7,6 +7,7 @@
 #include "outcome_plan.h"
 #include "requirements_words.h"
 #include "wf_exam_form.h"
+#include "wf_fees.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 
@@ -158,18 +159,45 @@ static void put_sent_back(struct draft *draft)
         put(draft, "by-hand", TEXT_SEND_TO_US);
 }
 
-/* The first due date that takes a renewal form: many associations ask only for membership at the very first one. */
-static wf_date first_renewal(const struct draft *draft)
+static wf_date due_after(const struct draft *draft, wf_date due)
+{
+    return wf_policy_next_due(edition_on(draft, due + 1), due);
+}
+
+static unsigned free_at(const struct draft *draft, wf_date due)
+{
+    return wf_policy_first_free(edition_on(draft, due), draft->state->submitted_on,
+                                draft->state->decided_on, due);
+}
+
+/* A renewal that is open and lacks nothing is accepted together with the grant. */
+static bool is_renewed_at_once(const struct draft *draft, wf_date due)
+{
+    const struct wf_edition *edition = edition_on(draft, due);
+    wf_date opens = wf_policy_window_opens(edition, due);
+    int64_t fee = wf_fee_of(&(struct wf_fee_case){&draft->association->fees, edition,
+                                                  wf_fee_cycle_begins(edition, due), draft->today},
+                            WF_FEE_RENEWAL, draft->state->registration.category)
+                      .minor;
+    unsigned needs = WF_NEED_SUBMISSION | (fee > 0 ? WF_NEED_FEE : 0u) |
+                     (edition->renewal_ethics ? WF_NEED_ETHICS : 0u);
+    return opens != WF_NO_DATE && draft->today >= opens && (needs & ~free_at(draft, due)) == 0 &&
+           (!edition->membership_required || draft->state->member_until >= due);
+}
+
+/* `renew-by` is the date that the registry shows.  Many associations ask only for membership then, but an endorsement
+ * can still lapse for it, so the letter names both that day and the first that takes a form. */
+static void put_first_renewal(struct draft *draft)
 {
     wf_date submitted = draft->state->submitted_on, endorsed = draft->state->decided_on;
     if (!draft->association)
-        return WF_NO_DATE;
+        return;
     wf_date due = wf_policy_first_due(edition_on(draft, endorsed), submitted, endorsed);
-    while (due < draft->today ||
-           wf_policy_first_free(edition_on(draft, due), submitted, endorsed, due) &
-               WF_NEED_SUBMISSION)
-        due = wf_policy_next_due(edition_on(draft, due + 1), due);
-    return due;
+    while (due < draft->today || is_renewed_at_once(draft, due))
+        due = due_after(draft, due);
+    put_day(draft, "renew-by", due);
+    if (free_at(draft, due) & WF_NEED_SUBMISSION)
+        put_day(draft, "full-renewal-by", due_after(draft, due));
 }
 
 /* The association that a transfer comes from.  It may have left the policy folder. */
@@ -357,7 +385,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "endorsed-on", effect->day);
         (void)put_reasons(draft, false);
         if (!state->grant.was_emerging) /* else renewals have been running since then */
-            put_day(draft, "renew-by", first_renewal(draft));
+            put_first_renewal(draft);
         if (state->registration.transfer_from[0])
             put_other_association(draft);
         break;

@@ -167,10 +167,54 @@ bool application_remind(struct application_work *work)
     return true;
 }
 
+/* ---- what happens to a file that was sent back, for Today.  SPEC 15.5 ---- */
+
+static bool is_evidence(const struct application_work *work)
+{
+    enum application_event_id kind = work->event->kind;
+    for (int32_t i = 0; i < work->effects->count; i++) {
+        if (work->effects->list[i].outcome == INTAKE_OUTCOME_EVENT_UNCHANGED)
+            return false;
+    }
+    return kind == APPLICATION_EVENT_ENTRY || kind == APPLICATION_EVENT_ENTRY_RESTORED ||
+           kind == APPLICATION_EVENT_TRANSCRIPT || kind == APPLICATION_EVENT_FEE ||
+           kind == APPLICATION_EVENT_ETHICS || kind == APPLICATION_EVENT_AGREEMENT ||
+           kind == APPLICATION_EVENT_RATING_RECEIVED || kind == APPLICATION_EVENT_EXCEPTION;
+}
+
+static bool has_missed_applicant(const struct application_work *work)
+{
+    const struct application_mail *mail = &work->event->is.mail;
+    for (int32_t i = 0; i < work->effects->count; i++) {
+        if (work->effects->list[i].outcome == INTAKE_OUTCOME_MAIL_FAILED &&
+            work->event->kind == APPLICATION_EVENT_MAIL_REPORTED)
+            return strcmp(mail->template_name, "application-more-information") == 0 ||
+                   strcmp(mail->template_name, "application-deferred") == 0 ||
+                   strcmp(mail->template_name, "application-reminder") == 0;
+    }
+    return false;
+}
+
+static void mind_answer(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (after->state != APPLICATION_MORE_INFORMATION && after->state != APPLICATION_DEFERRED)
+        after->added_at = after->unreached_at = 0;
+    else if (application_by_staff(work) && is_evidence(work))
+        after->added_at = work->now;
+    else if (has_missed_applicant(work))
+        after->unreached_at = work->now;
+    if (work->event->kind == APPLICATION_EVENT_NOTE && application_is_draft(after->state)) {
+        after->noted_at = work->now;
+        after->unreached_at = 0;
+    }
+}
+
 struct wf_verdict application_follow_up(struct application_work *work, struct wf_verdict verdict)
 {
     if (!mail_about_unreached(work) && verdict.step != WF_APPLIED)
         return verdict;
+    mind_answer(work);
     mind_transfer(work);
     mail_advisor(work);
     set_reminder(work);

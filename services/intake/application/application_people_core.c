@@ -71,7 +71,8 @@ bool application_has_history(const struct application_state *state, const char *
 static bool same_span(const struct application_span *a, const struct application_span *b)
 {
     return strcmp(a->association, b->association) == 0 && a->category == b->category &&
-           a->age_line == b->age_line && a->from == b->from && a->until == b->until;
+           a->age_line == b->age_line && a->from == b->from && a->until == b->until &&
+           a->is_given_up == b->is_given_up;
 }
 
 static bool knows_all(const struct application_state *state, const struct application_facts *facts)

@@ -262,6 +262,7 @@ static void mail(struct planning *planning, const struct application_effect *eff
     message.template_name = (char *)letter.template_name;
     message.to_person_id = (char *)letter.to;
     message.about_person_id = (char *)letter.about;
+    message.has_no_portal = !planning->after->portal[0];
     message.association = (char *)planning->after->registration.association;
     outcome_plan_effect_id(&planning->outcomes, id);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);

@@ -8,6 +8,16 @@
 #define DESCRIBED_WITHIN (10 * WF_MINUTE)
 
 /* A rating that is too old or too thin to count is still its rater's word, also once they are replaced. */
+bool application_is_rated(const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->rater_count; i++) {
+        const struct application_rater *rater = &state->raters[i];
+        if (rater->state == RATING_IS_COMPLETED && !rater->discounted && !rater->kept_by[0])
+            return true;
+    }
+    return false;
+}
+
 bool application_rating_is_against(const struct application_rater *rater)
 {
     bool is_answered = rater->state == RATING_IS_COMPLETED ||
@@ -207,12 +217,10 @@ enum application_reason_id application_ask_anew(struct application_work *work)
 {
     struct application_state *after = work->after;
     int32_t count = after->rater_count, open = 0;
-    for (int32_t i = 0; i < count; i++) {
-        const struct application_rater *rater = &after->raters[i];
-        if (rater->state == RATING_IS_COMPLETED && !rater->discounted && !rater->kept_by[0])
-            return APPLICATION_REASON_RATED_ALREADY;
-        open += application_rating_is_open(rater);
-    }
+    if (application_is_rated(after))
+        return APPLICATION_REASON_RATED_ALREADY;
+    for (int32_t i = 0; i < count; i++)
+        open += application_rating_is_open(&after->raters[i]);
     if (count + open > APPLICATION_RATERS)
         return APPLICATION_REASON_RATERS_FULL;
     for (int32_t i = 0; i < count; i++) {

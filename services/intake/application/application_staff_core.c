@@ -84,6 +84,8 @@ static void send_reminder(struct application_work *work)
     struct application_reminded whom = application_whom_to_remind(work->policy, after);
     after->nudge_at = 0;
     after->nudged_at = work->now;
+    if (whom.applicant) /* the file waits for them again */
+        after->added_at = after->unreached_at = 0;
     for (int32_t i = 0; i < after->rater_count; i++) {
         if (whom.raters >> i & 1)
             application_push(work, APPLICATION_RESEND)->index = i;

@@ -271,6 +271,9 @@ enum { /* the protocol's LinkRole */
 };
 /* The protocol's StandingStatus. */
 enum { STANDING_WITHDRAWN = 0, STANDING_ACTIVE = 1, PERSON_ON_LEAVE = 3, PERSON_SANCTIONED = 4 };
+enum { PERSON_EMERITUS = 6 };
+/* Whether the endorsement of this period now stands as emeritus, or staff recorded its end. */
+bool person_has_given_up(const struct person_state *state, const struct person_span *span);
 
 struct person_associations {
     int32_t count;

@@ -63,6 +63,7 @@ static void fill_spans(struct facts *facts, const struct person_state *state)
         row->until_on = facts->until[i];
         row->association = (char *)state->spans[i].association;
         row->vetted = state->spans[i].category == 0;
+        row->is_given_up = person_has_given_up(state, &state->spans[i]);
         facts->list[i] = row;
     }
     facts->message.endorsed = facts->list;

@@ -263,6 +263,30 @@ static int32_t find_standing(const struct person_state *state,
     return place;
 }
 
+static bool is_given_up(const struct person_standing *standing)
+{
+    return standing->status == PERSON_EMERITUS || standing->ended_by != 0;
+}
+
+bool person_has_given_up(const struct person_state *state, const struct person_span *span)
+{
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        if (is_of(span, &state->standings[i]))
+            return is_given_up(&state->standings[i]);
+    }
+    return false;
+}
+
+/* Ending a lapsed endorsement, and the Undo of that, change no period, but an open reinstatement must hear of it. */
+static bool changes_only_cause(const struct person_state *state,
+                               const struct person_standing *standing)
+{
+    int32_t place = find_standing(state, standing);
+    return place < state->standing_count && state->standings[place].status != STANDING_ACTIVE &&
+           standing->status > STANDING_ACTIVE &&
+           is_given_up(&state->standings[place]) != is_given_up(standing);
+}
+
 static void cut_standing(struct person_state *state, int32_t place)
 {
     state->standing_count--;
@@ -327,6 +351,7 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     struct person_state *after = work->after;
     const struct person_standing *standing = &work->event->is.standing;
     bool is_new = !person_has_standing_at(after, standing->association, after->standing_count);
+    bool has_new_cause = changes_only_cause(after, standing) && work->event->held_from == 0;
     enum person_reason_id reason =
         keep_standing(after, standing, work->event->mistake.category != 0);
     if (reason != PERSON_REASON_NONE)
@@ -338,6 +363,8 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
         correct_spans(work, standing);
     if (!person_is_erased_at(after, standing->association))
         person_note_span(work, standing);
+    if (has_new_cause && !person_is_erased_at(after, standing->association))
+        person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
     person_tell_portals(work, PERSON_TELL_STANDING, 0, standing->association);
     if (is_new && person_has_standing_at(after, standing->association, after->standing_count)) {
         person_pass_activities(work, standing->association);

@@ -134,6 +134,15 @@ static const json_t *last_form(SHOWING *at)
     return wf_number_in(draft, "version") > wf_number_in(sent, "version") ? draft : sent;
 }
 
+static const json_t *earlier_review(SHOWING *at)
+{
+    const json_t *step = NULL;
+    for (int32_t round = at->state->round - 1; !step && round > 0; round--)
+        step = find_step(at, APPLICATION_EVENT_REVIEW, "{s:i s:s}", "round", round, "person",
+                         at->own->id);
+    return step;
+}
+
 static json_t *open_log(SHOWING *at, wf_show_f *view)
 {
     json_t *steps = json_array();
@@ -342,6 +351,14 @@ static json_t *reminded(const SHOWING *at)
             (void)json_array_append_new(list, json_string(state->reviewers[i].id));
     }
     return list;
+}
+
+static const char *why_category_stays(const struct application_state *state)
+{
+    if (state->state != APPLICATION_REGISTERED)
+        return state->round > 0 ? application_reasons[APPLICATION_REASON_CATEGORY_LATE].text : "";
+    return application_is_rated(state) ? application_reasons[APPLICATION_REASON_RATED_ALREADY].text
+                                       : "";
 }
 
 /* Those who may not review it. */

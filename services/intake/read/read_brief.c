@@ -4,6 +4,9 @@
 #include <glib.h>
 #include <string.h>
 
+/* How long a file without a deadline waits for its applicant before the coordinator is told.  Both are assumed. */
+enum { ANSWER_DAYS = 30, DRAFT_DAYS = 180 };
+
 /* ---- from the state ---- */
 
 uint32_t read_brief_mark(const char *person)
@@ -80,6 +83,10 @@ static void add_dates(struct read_brief *brief, const struct application_state *
         state->state == APPLICATION_DEFERRED ? brief->tally.last : state->deferred_on;
     brief->answer_by = state->ruling.answer_by;
     brief->essays_on = state->exam.essays_on;
+    brief->added_at = state->added_at;
+    brief->unreached_at = state->unreached_at;
+    brief->followed_at =
+        MAX(MAX(state->nudged_at, state->nudge_at - APPLICATION_HOLD), state->noted_at);
 }
 
 /* Ratings matter only while the applicant can still name raters. */
@@ -211,6 +218,20 @@ static bool needs_confirmation(const struct read_asked *asked, const struct read
            requirements_confirm_claims(asked->association, brief->registered_under);
 }
 
+/* When something arrived that staff must send back to review; 0: nothing did.  Where there is a portal, the applicant
+ * hears of a new rating there and submits. */
+static wf_time answered_at(const struct read_brief *brief)
+{
+    bool is_sent_back =
+        brief->state == APPLICATION_MORE_INFORMATION || brief->state == APPLICATION_DEFERRED;
+    wf_time at = brief->added_at;
+    for (int32_t i = 0; is_sent_back && brief->by_hand && i < brief->ratings; i++) {
+        if (brief->rated_at[i] > MAX(brief->since, brief->followed_at))
+            at = MAX(at, brief->rated_at[i]);
+    }
+    return at;
+}
+
 static struct read_place place_of_draft(const struct read_asked *asked,
                                         const struct read_brief *brief)
 {
@@ -219,6 +240,8 @@ static struct read_place place_of_draft(const struct read_asked *asked,
     wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
     bool needs_troubled = brief->ratings + brief->awaited < read_ratings_needed(asked, brief) ||
                           (!is_first && brief->troubled_since >= brief->since);
+    if (brief->unreached_at > brief->added_at)
+        return (struct read_place){stage, "untold", "me", NULL, brief->unreached_at, due};
     if (brief->trouble && needs_troubled)
         return (struct read_place){stage,
                                    brief->trouble == RATING_IS_SILENT ? "silent" : "unreached",
@@ -243,6 +266,8 @@ static struct read_place place_of_draft(const struct read_asked *asked,
                                    NULL,
                                    MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1),
                                    due};
+    if (answered_at(brief))
+        return (struct read_place){stage, "answered", "me", NULL, answered_at(brief), 0};
     bool is_late = brief->answer_by && brief->answer_by < asked->today;
     return (struct read_place){stage,
                                is_late ? "late-answer" : "applicant",
@@ -323,7 +348,8 @@ static struct read_place place_by_state(const struct read_asked *asked,
                                brief->since, last_day(asked, brief)};
 }
 
-struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
+static struct read_place place_by_bar(const struct read_asked *asked,
+                                      const struct read_brief *brief)
 {
     struct read_place place = place_by_state(asked, brief);
     if (brief->is_mistaken)
@@ -336,5 +362,21 @@ struct read_place read_place_of(const struct read_asked *asked, const struct rea
     place.wait = is_in_force ? "sanction" : "statement";
     place.side = is_in_force || brief->by_hand ? "me" : "applicant";
     place.person = NULL;
+    return place;
+}
+
+/* A deadline tells someone by itself.  Without one, only the coordinator can end the wait. */
+struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
+{
+    struct read_place place = place_by_bar(asked, brief);
+    bool is_statement = strcmp(place.wait, "statement") == 0;
+    bool has_deadline = brief->answer_by || (brief->due && brief->due != WF_NEVER);
+    wf_time days =
+        is_statement || brief->state == APPLICATION_MORE_INFORMATION ? ANSWER_DAYS : DRAFT_DAYS;
+    if (strcmp(place.side, "applicant") != 0 || has_deadline ||
+        asked->now < MAX(brief->since, brief->followed_at) + days * WF_DAY)
+        return place;
+    place.wait = is_statement ? place.wait : "long";
+    place.side = "me";
     return place;
 }

@@ -61,6 +61,9 @@ struct read_brief {
     bool by_hand, is_scored, has_ratings, is_removed, is_held, is_contested;
     bool is_opposed_before; /* another application of theirs has a rating against them */
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
+    /* Of a file that was sent back, unless staff have followed up since; else 0. */
+    wf_time added_at, unreached_at;
+    wf_time followed_at; /* the last reminder or note */
     wf_time rated_at[APPLICATION_RATERS];
     uint32_t
         decliners[APPLICATION_RATERS]; /* by request: the mark of who may have declined it, or 0 */

@@ -128,6 +128,12 @@ static const char *why_not(struct page *page, const json_t *file, const json_t *
     return namesake[0] ? page_say(page, TEXT_NAMESAKE_ALONE, {"name", namesake}) : "";
 }
 
+static bool reaches_no_one(const json_t *row)
+{
+    const json_t *reminded = json_object_get(row, "reminded");
+    return json_array_size(reminded) > 0 && !files_find(reminded, "has_address", json_true());
+}
+
 static json_t *row_of(struct page *page, const json_t *file)
 {
     const json_t *people = json_object_get(file, "reminded");
@@ -160,8 +166,11 @@ static void choose(struct staff_bulk *bulk, const char *id, const json_t *review
         return;
     }
     const json_t *file = page_ask(page, call.message, call.to, NULL);
-    if (file)
-        staff_bulk_add(bulk, row_of(page, file), why_not(page, file, reviewer));
+    if (!file)
+        return;
+    json_t *row = row_of(page, file);
+    bool is_in_vain = wf_flag_in(bulk->form.facts, "is_remind") && reaches_no_one(row);
+    staff_bulk_add(bulk, row, is_in_vain ? TEXT_NO_ONE_REACHED : why_not(page, file, reviewer));
 }
 
 /* A form that is sent again after its Undo is answered as the first time, and does nothing. */

@@ -145,6 +145,9 @@ void files_file(struct page *page)
                     wf_flag_in(file, "is_opposed_before"));
     wf_put_flag(file, "is_withdrawn", files_is(file, "state", "withdrawn"));
     wf_put_flag(file, "is_expired", files_is(file, "state", "expired"));
+    wf_put_flag(file, "has_answer", files_is(file, "wait", "answered"));
+    wf_put_flag(file, "is_sent_back",
+                wf_flag_in(file, "has_answer") || files_is(file, "state", "more-information"));
     wf_put_flag(file, "needs_reviewer",
                 files_is(file, "wait", "assignment") || files_is(file, "wait", "gone"));
     wf_put_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);

@@ -359,6 +359,8 @@ void files_form(struct page *page)
     if (!file || !files_add_evidence(page, file))
         return;
     add_item(page, file);
+    if (strcmp(page->second_id, "category") == 0 && !page->web.is_post)
+        wf_put_optional(file, "refusal", wf_text_in(file, "why_category_stays"));
     wf_put_text(file, "judged", files_iso(page, (wf_date)wf_number_in(file, "judged_on")));
     if (g_str_has_prefix(page->second_id, "paper")) /* those make a file */
         page_not_found(page);

@@ -32,6 +32,8 @@ static void set_edition(struct wf_edition *edition, const char *name)
     edition->cycle_years = 1;
     edition->due = (struct wf_month_day){12, 31};
     edition->first_renewal_free = WF_NEED_SUBMISSION;
+    edition->window_opens.month = 10;
+    edition->window_opens.day = 1;
     edition->review_last_month = 12;
     edition->exam_retake_wait_days = 365;
     edition->exam_retake_notice_days = 56;

@@ -36,7 +36,7 @@ static bool is_not_needed(const struct application_state *state)
            !is_waived(state, REQUIREMENT_LAPSED);
 }
 
-/* The applicant held this endorsement before the judged day and no longer does. */
+/* The applicant held this endorsement before the judged day and no longer does, but did not give it up. */
 static bool has_lapsed(const struct judging *judging)
 {
     const struct application_state *state = judging->state;
@@ -47,7 +47,7 @@ static bool has_lapsed(const struct judging *judging)
         const struct application_span *span = &state->spans[i];
         if (!is_applied_for(state, span) || span->from >= on)
             continue;
-        held = true;
+        held = !span->is_given_up;
         holds |= span->until == WF_NO_DATE || span->until >= on;
     }
     return held && !holds && !is_not_needed(state);
