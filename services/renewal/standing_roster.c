@@ -203,12 +203,12 @@ int roster_index_read(const struct roster *roster, const char *name,
                       struct wf_error *error)
 {
     uint64_t counts[WF_PARTITIONS];
-    int result = wf_store_counts(roster->store, name, counts, error);
-    for (unsigned partition = 0; result == 0 && partition < WF_PARTITIONS; partition++) {
-        if (counts[partition] > 0)
-            result = wf_store_hash(roster->store, partition, name, take, context, error);
-    }
-    return result;
+    bool has_any[WF_PARTITIONS];
+    if (wf_store_counts(roster->store, name, counts, error))
+        return -1;
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++)
+        has_any[partition] = counts[partition] > 0;
+    return wf_store_hashes(roster->store, has_any, name, take, context, error);
 }
 
 static void take_import(void *imports, struct wf_bytes member, struct wf_bytes value)

@@ -159,6 +159,37 @@ START_TEST(old_rows_leave_with_a_new_one)
 }
 END_TEST
 
+START_TEST(an_index_is_read_in_many_partitions_at_once)
+{
+    enum { LONG = 1200 }; /* more than one page of a scan */
+    bool wanted[WF_PARTITIONS] = {false};
+    char name[16];
+    open_store(_i);
+    for (unsigned i = 0; i < LONG + 20; i++) {
+        (void)snprintf(name, sizeof name, "A-%u", i);
+        const struct wf_index both[] = {{WF_INDEX_HASH_PUT, text("all"), text(name), text("v"), 0},
+                                        {WF_INDEX_ZSET_PUT, text("all"), text(name), text(""), i}};
+        struct wf_commit one = i < LONG ? base("A-0", i) : base(name, 0);
+        one.indexes = both;
+        one.index_count = 2;
+        ck_assert_int_eq(commit(&one), WF_COMMIT_OK);
+    }
+    wanted[wf_partition("A-0")] = wanted[wf_partition(name)] = true;
+    struct seen all = {0}, some = {0}, each = {0}, scored = {0}, first = {0};
+    ck_assert_int_eq(wf_store_hashes(store, NULL, "all", see_hash, &all, &error), 0);
+    ck_assert_uint_eq(all.rows, LONG + 20);
+    ck_assert_int_eq(wf_store_hashes(store, wanted, "all", see_hash, &some, &error), 0);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++)
+        ck_assert(!wanted[p] || wf_store_hash(store, p, "all", see_hash, &each, &error) == 0);
+    ck_assert(some.rows == each.rows && some.rows > LONG && some.rows < all.rows);
+    ck_assert_int_eq(wf_store_zsets(store, NULL, "all", LONG, 99, see_score, &scored, &error), 0);
+    ck_assert_uint_eq(scored.rows, 20);
+    ck_assert_int_eq(wf_store_zsets(store, wanted, "all", 0, 1, see_score, &first, &error), 0);
+    ck_assert_uint_eq(first.rows, 2);
+    close_store(_i);
+}
+END_TEST
+
 START_TEST(indexes_of_every_kind_are_written_and_read)
 {
     open_store(_i);
@@ -431,6 +462,7 @@ int main(void)
         a_long_outbox_resumes_whole,
         timers_come_due_in_order_and_in_bounds,
         indexes_of_every_kind_are_written_and_read,
+        an_index_is_read_in_many_partitions_at_once,
         old_rows_leave_with_a_new_one,
         a_number_is_given_once_and_never_again,
         values_and_answers_of_acts_are_read_back,

@@ -76,24 +76,45 @@ int redis_load(struct wf_store *store, struct wf_load *loads, size_t count, stru
 /* ---- hashes, in pieces: a long one must not stop Redis for everyone ---- */
 
 /* One HSCAN reply: rows to `each`, the cursor for the next into `cursor`. */
-static int scan_page(struct redis_store *redis, unsigned partition, const char *doing,
-                     wf_store_hash_f *each, void *context, char cursor[static 24],
-                     struct wf_error *error)
+static int take_page(redisReply *reply, const char *doing, wf_store_hash_f *each, void *context,
+                     char cursor[static 24], struct wf_error *error)
 {
-    redisReply *reply = expect_rows(redis, partition, doing, error);
     if (!reply)
         return -1;
-    int status = -1;
-    if (reply->elements == 2 && text_of(reply->element[0], cursor, 23) &&
-        reply->element[1]->type == REDIS_REPLY_ARRAY) {
-        const redisReply *rows = reply->element[1];
-        for (size_t i = 0; i + 1 < rows->elements; i += 2)
-            each(context, bytes_of(rows->element[i]), bytes_of(rows->element[i + 1]));
-        status = 0;
-    } else {
+    if (reply->elements != 2 || !text_of(reply->element[0], cursor, 23) ||
+        reply->element[1]->type != REDIS_REPLY_ARRAY) {
         (void)redis_reply_fails(reply, doing, error);
+        return -1;
     }
-    freeReplyObject(reply);
+    const redisReply *rows = reply->element[1];
+    for (size_t i = 0; i + 1 < rows->elements; i += 2)
+        each(context, bytes_of(rows->element[i]), bytes_of(rows->element[i + 1]));
+    return 0;
+}
+
+static void put_scan(struct redis_store *redis, unsigned partition, const char *letters,
+                     const char *name, const char *cursor)
+{
+    struct redis_link *link = redis_link_of(redis, partition);
+    redis_put_head(link, 5);
+    redis_put_text(link, "HSCAN");
+    redis_put_key(redis, partition, letters, name);
+    redis_put_text(link, cursor);
+    redis_put_text(link, "COUNT");
+    redis_put_number(link, SCAN_COUNT);
+}
+
+static int scan_from(struct redis_store *redis, unsigned partition, const char *letters,
+                     const char *name, char cursor[static 24], const char *doing,
+                     wf_store_hash_f *each, void *context, struct wf_error *error)
+{
+    int status = 0;
+    do {
+        put_scan(redis, partition, letters, name, cursor);
+        redisReply *reply = expect_rows(redis, partition, doing, error);
+        status = take_page(reply, doing, each, context, cursor, error);
+        freeReplyObject(reply);
+    } while (!status && strcmp(cursor, "0") != 0);
     return status;
 }
 
@@ -101,19 +122,42 @@ static int scan_hash(struct redis_store *redis, unsigned partition, const char *
                      const char *name, const char *doing, wf_store_hash_f *each, void *context,
                      struct wf_error *error)
 {
-    struct redis_link *link = redis_link_of(redis, partition);
-    char cursor[24] = "0";
-    do {
-        redis_put_head(link, 5);
-        redis_put_text(link, "HSCAN");
-        redis_put_key(redis, partition, letters, name);
-        redis_put_text(link, cursor);
-        redis_put_text(link, "COUNT");
-        redis_put_number(link, SCAN_COUNT);
-        if (scan_page(redis, partition, doing, each, context, cursor, error))
+    return scan_from(redis, partition, letters, name, (char[24]){"0"}, doing, each, context, error);
+}
+
+/* Takes all the replies before any is looked at, since a callback may ask the store in its turn. */
+static int expect_each(struct redis_store *redis, const bool *wanted,
+                       redisReply *replies[static WF_PARTITIONS], struct wf_error *error)
+{
+    redis_send_all(redis);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (wanted[p] && !(replies[p] = redis_expect(redis, p, REDIS_REPLY_ARRAY, false,
+                                                     "read an index", error)))
             return -1;
-    } while (strcmp(cursor, "0") != 0);
+    }
     return 0;
+}
+
+int redis_hashes(struct wf_store *store, const bool *wanted, const char *name,
+                 wf_store_hash_f *each, void *context, struct wf_error *error)
+{
+    struct redis_store *redis = redis_of(store);
+    redisReply *replies[WF_PARTITIONS] = {NULL};
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (wanted[p])
+            put_scan(redis, p, "x:h:", name, "0");
+    }
+    int status = expect_each(redis, wanted, replies, error);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        char cursor[24] = "0";
+        if (!status && replies[p])
+            status = take_page(replies[p], "read an index", each, context, cursor, error);
+        if (!status && strcmp(cursor, "0") != 0)
+            status =
+                scan_from(redis, p, "x:h:", name, cursor, "read an index", each, context, error);
+        freeReplyObject(replies[p]);
+    }
+    return status;
 }
 
 int redis_hash(struct wf_store *store, unsigned partition, const char *name, wf_store_hash_f *each,
@@ -201,9 +245,8 @@ int redis_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
 /* ---- sorted sets ---- */
 
 /* ZRANGE key from until BYSCORE LIMIT 0 limit WITHSCORES; pairs of member and score. */
-static redisReply *read_scores(struct redis_store *redis, unsigned partition, const char *letters,
-                               const char *name, int64_t from, int64_t until, size_t limit,
-                               const char *doing, struct wf_error *error)
+static void put_scores(struct redis_store *redis, unsigned partition, const char *letters,
+                       const char *name, int64_t from, int64_t until, size_t limit)
 {
     struct redis_link *link = redis_link_of(redis, partition);
     redis_put_head(link, 9);
@@ -216,7 +259,6 @@ static redisReply *read_scores(struct redis_store *redis, unsigned partition, co
     redis_put_text(link, "0");
     redis_put_number(link, limit < INT32_MAX ? (int64_t)limit : INT32_MAX);
     redis_put_text(link, "WITHSCORES");
-    return expect_rows(redis, partition, doing, error);
 }
 
 /* Scores are integers below 2^53, so their text is exact. */
@@ -228,8 +270,8 @@ static int64_t score_of(const redisReply *reply)
 int redis_timers(struct wf_store *store, unsigned partition, wf_time until, size_t limit,
                  wf_store_timer_f *each, void *context, struct wf_error *error)
 {
-    redisReply *reply = read_scores(redis_of(store), partition, "t", "", INT64_MIN, until, limit,
-                                    "read the timers", error);
+    put_scores(redis_of(store), partition, "t", "", INT64_MIN, until, limit);
+    redisReply *reply = expect_rows(redis_of(store), partition, "read the timers", error);
     if (!reply)
         return -1;
     int status = 0;
@@ -249,17 +291,39 @@ int redis_timers(struct wf_store *store, unsigned partition, wf_time until, size
     return status;
 }
 
+static void take_scores(const redisReply *reply, wf_store_zset_f *each, void *context)
+{
+    for (size_t i = 0; i + 1 < reply->elements; i += 2)
+        each(context, bytes_of(reply->element[i]), score_of(reply->element[i + 1]));
+}
+
 int redis_zset(struct wf_store *store, unsigned partition, const char *name, int64_t from,
                size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error)
 {
-    redisReply *reply = read_scores(redis_of(store), partition, "x:z:", name, from, INT64_MAX,
-                                    limit, "read an index", error);
+    put_scores(redis_of(store), partition, "x:z:", name, from, INT64_MAX, limit);
+    redisReply *reply = expect_rows(redis_of(store), partition, "read an index", error);
     if (!reply)
         return -1;
-    for (size_t i = 0; i + 1 < reply->elements; i += 2)
-        each(context, bytes_of(reply->element[i]), score_of(reply->element[i + 1]));
+    take_scores(reply, each, context);
     freeReplyObject(reply);
     return 0;
+}
+
+int redis_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,
+                size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error)
+{
+    redisReply *replies[WF_PARTITIONS] = {NULL};
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (wanted[p])
+            put_scores(redis_of(store), p, "x:z:", name, from, INT64_MAX, limit);
+    }
+    int status = expect_each(redis_of(store), wanted, replies, error);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (!status && replies[p])
+            take_scores(replies[p], each, context);
+        freeReplyObject(replies[p]);
+    }
+    return status;
 }
 
 /* ---- streams ---- */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 enum { BATCH = 100, LOADS_MAX = 20000 }; /* other work waits during a refresh */
+enum { AT_ONCE = WF_PARTITIONS / 8 };
 
 struct wf_mirror {
     const struct wf_mirror_source *source;
@@ -70,16 +71,23 @@ static void take_stamp(void *context, struct wf_bytes member, struct wf_bytes va
                                   g_strndup((const char *)value.data, value.length));
 }
 
-static int find_changed(const struct wf_mirror *mirror, struct wf_store *store, unsigned partition,
-                        GHashTable *changed, struct wf_error *error)
+/* Of the next AT_ONCE partitions. */
+static int find_changed(const struct wf_mirror *mirror, struct wf_store *store, unsigned from,
+                        const uint64_t marks[static WF_PARTITIONS], GHashTable *changed,
+                        struct wf_error *error)
 {
     const struct wf_mirror_source *source = mirror->source;
     struct search search = {mirror->stamps, changed};
-    for (size_t i = 0; !mirror->is_seeded[partition] && source->seeds[i]; i++) {
-        if (wf_store_hash(store, partition, source->seeds[i], take_stamp, &search, error))
+    bool is_new[WF_PARTITIONS] = {false}, is_stale[WF_PARTITIONS] = {false};
+    for (unsigned p = from; p < from + AT_ONCE; p++) {
+        is_new[p] = !mirror->is_seeded[p];
+        is_stale[p] = is_new[p] || mirror->marks[p] != marks[p];
+    }
+    for (size_t i = 0; source->seeds[i]; i++) {
+        if (wf_store_hashes(store, is_new, source->seeds[i], take_stamp, &search, error))
             return -1;
     }
-    return wf_store_hash(store, partition, source->index, take_stamp, &search, error);
+    return wf_store_hashes(store, is_stale, source->index, take_stamp, &search, error);
 }
 
 static int load_batch(struct wf_mirror *mirror, struct wf_store *store, GHashTable *changed,
@@ -138,10 +146,8 @@ int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct w
     if (refresh_doubted(mirror, store, error) ||
         wf_store_counts(store, mirror->source->index, marks, error))
         return -1;
-    for (; result == 0 && end < WF_PARTITIONS && g_hash_table_size(changed) < LOADS_MAX; end++) {
-        if (!mirror->is_seeded[end] || mirror->marks[end] != marks[end])
-            result = find_changed(mirror, store, end, changed, error);
-    }
+    for (; !result && end < WF_PARTITIONS && g_hash_table_size(changed) < LOADS_MAX; end += AT_ONCE)
+        result = find_changed(mirror, store, end, marks, changed, error);
     if (result || load_all(mirror, store, changed, error))
         return -1;
     for (unsigned partition = 0; partition < end; partition++) {

@@ -251,6 +251,40 @@ int wf_store_zset(struct wf_store *store, unsigned partition, const char *name, 
     return limit ? store->ops->zset(store, partition, name, from, limit, each, context, error) : 0;
 }
 
+static const bool *or_all(const bool *wanted, bool all[static WF_PARTITIONS])
+{
+    memset(all, true, WF_PARTITIONS * sizeof *all);
+    return wanted ? wanted : all;
+}
+
+int wf_store_hashes(struct wf_store *store, const bool *wanted, const char *name,
+                    wf_store_hash_f *each, void *context, struct wf_error *error)
+{
+    bool all[WF_PARTITIONS];
+    wanted = or_all(wanted, all);
+    if (store->ops->hashes)
+        return store->ops->hashes(store, wanted, name, each, context, error);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (wanted[p] && wf_store_hash(store, p, name, each, context, error))
+            return -1;
+    }
+    return 0;
+}
+
+int wf_store_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,
+                   size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error)
+{
+    bool all[WF_PARTITIONS];
+    wanted = or_all(wanted, all);
+    if (store->ops->zsets && limit)
+        return store->ops->zsets(store, wanted, name, from, limit, each, context, error);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (wanted[p] && wf_store_zset(store, p, name, from, limit, each, context, error))
+            return -1;
+    }
+    return 0;
+}
+
 int wf_store_counts(struct wf_store *store, const char *name, uint64_t counts[static WF_PARTITIONS],
                     struct wf_error *error)
 {

@@ -223,6 +223,13 @@ typedef void wf_store_zset_f(void *context, struct wf_bytes member, int64_t scor
 int wf_store_zset(struct wf_store *store, unsigned partition, const char *name, int64_t from,
                   size_t limit, wf_store_zset_f *each, void *context,
                   struct wf_error *error) WF_MUST_CHECK;
+/* As wf_store_hash and wf_store_zset for each partition that is `wanted` (NULL: all), in their order, but in one round
+ * trip.  Each of 128 might wait for another program's commit to reach the disk. */
+int wf_store_hashes(struct wf_store *store, const bool *wanted, const char *name,
+                    wf_store_hash_f *each, void *context, struct wf_error *error) WF_MUST_CHECK;
+int wf_store_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,
+                   size_t limit, wf_store_zset_f *each, void *context,
+                   struct wf_error *error) WF_MUST_CHECK;
 /* The values of a COUNT_UP index in every partition, in one round trip: what a reader compares to
  * see where something changed.  Absent: 0. */
 int wf_store_counts(struct wf_store *store, const char *name, uint64_t counts[static WF_PARTITIONS],
@@ -319,6 +326,11 @@ struct wf_store_ops {
                 struct wf_error *);
     int (*zset)(struct wf_store *, unsigned, const char *, int64_t, size_t, wf_store_zset_f *,
                 void *, struct wf_error *);
+    /* These two are NULL where a round trip costs nothing. */
+    int (*hashes)(struct wf_store *, const bool *, const char *, wf_store_hash_f *, void *,
+                  struct wf_error *);
+    int (*zsets)(struct wf_store *, const bool *, const char *, int64_t, size_t, wf_store_zset_f *,
+                 void *, struct wf_error *);
     int (*counts)(struct wf_store *, const char *, uint64_t *, struct wf_error *);
     int (*value)(struct wf_store *, unsigned, const char *prefix, const char *, struct wf_buffer *,
                  struct wf_error *);

@@ -73,14 +73,10 @@ static int count_waiting(struct wf_worker *worker, const struct wf_watched *watc
     const char *name = watched->index ? watched->index : own;
     struct waiting waiting = {.until = worker->business - watched->patience, .oldest = WF_NEVER};
     index_name(watched->condition, own);
-    int result = 0;
-    wf_store_begin_walk(worker->store);
-    for (unsigned p = 0; !result && p < WF_PARTITIONS; p++) {
-        if (wf_owns(worker, p))
-            result =
-                wf_store_zset(worker->store, p, name, 0, COUNTED_MOST, count_one, &waiting, error);
-    }
-    if (wf_store_end_walk(worker->store, result, error))
+    bool owned[WF_PARTITIONS];
+    for (unsigned p = 0; p < WF_PARTITIONS; p++)
+        owned[p] = wf_owns(worker, p);
+    if (wf_store_zsets(worker->store, owned, name, 0, COUNTED_MOST, count_one, &waiting, error))
         return -1;
     tell(worker, watched->condition, watched->is_number_secret ? 0 : waiting.count,
          !waiting.count              ? NULL

@@ -116,10 +116,11 @@ static int each_portal(struct wf_worker *worker, each_f *each, void *context,
     unsigned instances = wf_config_instances(config, WF_INTAKE);
     unsigned instance = (unsigned)wf_config_number(config, "instance");
     struct listing listing = {.count = 0};
-    for (unsigned partition = instance; partition < WF_PARTITIONS; partition += instances) {
-        if (wf_store_hash(store, partition, "portals", take_id, &listing, error) < 0)
-            return -1;
-    }
+    bool owned[WF_PARTITIONS] = {false};
+    for (unsigned partition = instance; partition < WF_PARTITIONS; partition += instances)
+        owned[partition] = true;
+    if (wf_store_hashes(store, owned, "portals", take_id, &listing, error))
+        return -1;
     return load_portals(store, &listing, each, context, error);
 }
 
@@ -131,11 +132,9 @@ int portal_list(void *service, struct wf_worker *worker, const ProtobufCMessage 
     (void)id;
     (void)state;
     json_auto_t *heard = json_object();
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (wf_store_zset(wf_worker_store(worker), partition, WF_HEARD_INDEX, 0, SIZE_MAX,
-                          take_heard, heard, error))
-            return -1;
-    }
+    if (wf_store_zsets(wf_worker_store(worker), NULL, WF_HEARD_INDEX, 0, SIZE_MAX, take_heard,
+                       heard, error))
+        return -1;
     return each_portal(worker, append_row, &(struct answering){heard, reply}, error);
 }
 

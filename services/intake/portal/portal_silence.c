@@ -31,17 +31,14 @@ static int begin(struct portal_silence *silence, struct wf_store *store, struct 
 {
     silence->count = silence->at = 0;
     silence->silent[0] = '\0';
-    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-        if (wf_store_hash(store, p, "portals", take_portal, silence, error))
-            return -1;
-    }
-    return 0;
+    return wf_store_hashes(store, NULL, "portals", take_portal, silence, error);
 }
 
 static void take_first(void *context, struct wf_bytes member, int64_t held_at)
 {
     (void)member;
-    *(wf_time *)context = held_at;
+    if (held_at < *(wf_time *)context)
+        *(wf_time *)context = held_at;
 }
 
 /* Checks whether the portal sent any event in this period. */
@@ -50,14 +47,10 @@ static int has_sent(struct wf_store *store, const char *portal, wf_time from, wf
 {
     char name[PORTAL_ID_MAX + 8];
     (void)snprintf(name, sizeof name, "held:%s", portal);
-    *sent = false;
-    for (unsigned p = 0; p < WF_PARTITIONS && !*sent; p++) {
-        wf_time first = WF_NEVER;
-        if (wf_store_zset(store, p, name, from, 1, take_first, &first, error))
-            return -1;
-        *sent = first < until;
-    }
-    return 0;
+    wf_time first = WF_NEVER;
+    int result = wf_store_zsets(store, NULL, name, from, 1, take_first, &first, error);
+    *sent = first < until;
+    return result;
 }
 
 static int look(struct portal_silence *silence, struct wf_store *store, wf_time now,

@@ -21,11 +21,9 @@ static void take_account(void *context, struct wf_bytes account, int64_t score)
 char **reader_index(const struct intake *intake, const char *name, struct wf_error *error)
 {
     g_autoptr(GStrvBuilder) accounts = g_strv_builder_new();
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (wf_store_zset(wf_worker_store(intake->worker), partition, name, 0, OF_ONE_PARTITION,
-                          take_account, accounts, error) < 0)
-            return NULL;
-    }
+    if (wf_store_zsets(wf_worker_store(intake->worker), NULL, name, 0, OF_ONE_PARTITION,
+                       take_account, accounts, error))
+        return NULL;
     return g_strv_builder_end(accounts);
 }
 
