@@ -151,6 +151,7 @@ static void close_intake(void **service)
     person_directory_close(intake);
     person_doubts_close(intake);
     own_names_close(intake);
+    g_strfreev(intake->gate_closed);
     portal_cards_fini(&intake->served);
     erasure_sweep_close(intake);
     read_files_close(intake);

@@ -33,14 +33,16 @@ struct intake {
     bool owes_rewrite;             /* a key was destroyed while the store was rewriting its log */
     struct application_retention *retention; /* owned; NULL until a policy limits what is kept */
     struct portal_silence silence;
-    struct erasure_sweep *sweep;        /* owned; NULL before the first turn */
-    struct portal_cards served;         /* whom each portal serves; see person_check.h */
-    wf_time served_until;               /* monotonic: so long, portal_cards_now() trusts them */
-    struct own_names *earlier_names;    /* owned; made when first needed */
-    wf_time page_asked_at;              /* monotonic: the workspace's last request */
-    wf_time gate_read_at;               /* when own_admit last read what has changed */
-    wf_time own_look_at;                /* monotonic: own_turn's next look */
-    struct person_doubts *doubts;       /* owned; NULL until the first look */
+    struct erasure_sweep *sweep;     /* owned; NULL before the first turn */
+    struct portal_cards served;      /* whom each portal serves; see person_check.h */
+    wf_time served_until;            /* monotonic: so long, portal_cards_now() trusts them */
+    struct own_names *earlier_names; /* owned; made when first needed */
+    wf_time page_asked_at;           /* monotonic: the workspace's last request */
+    wf_time gate_read_at;            /* when own_admit last read what has changed */
+    char **gate_closed;           /* owned: the last bulk step's actor, and their closed records */
+    wf_time gate_closed_at;       /* the reading that these are from */
+    wf_time own_look_at;          /* monotonic: own_turn's next look */
+    struct person_doubts *doubts; /* owned; NULL until the first look */
     struct person_directory *directory; /* owned; NULL until someone asks for a name */
 };
 

@@ -270,6 +270,10 @@ GPtrArray *own_closed_records(struct own *own)
     GPtrArray *ids = g_ptr_array_new();
     GHashTableIter all;
     void *item = NULL;
+    for (size_t i = 0; own->closed && own->closed[i]; i++)
+        g_ptr_array_add(ids, own->closed[i]);
+    if (own->closed)
+        return ids;
     g_hash_table_iter_init(&all, own->tied);
     while (g_hash_table_iter_next(&all, &item, NULL))
         g_ptr_array_add(ids, item);

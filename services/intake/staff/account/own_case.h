@@ -26,6 +26,7 @@ struct own {
     GPtrArray *names;  /* the member's: of the account, and all that the tied records have or had */
     GHashTable *once;  /* IDs of the records that had one of these names */
     GHashTable *alike; /* the entries with the member's name; NULL until own_find_namesakes */
+    char *const *closed; /* borrowed: what own_closed_records gave a moment ago, or NULL */
 };
 
 /* Borrows `place`.  After a failure it holds nothing. */

@@ -352,6 +352,23 @@ static int refresh(struct intake *intake, const struct wf_staff_request *request
     return 0;
 }
 
+/* The search for namesakes grows with the people, so an import would take ever longer for each row. */
+static void recall_closed(struct own *own, const char *actor)
+{
+    struct intake *intake = own->intake;
+    wf_time age = wf_worker_now(intake->worker) - intake->gate_closed_at;
+    if (!intake->gate_closed || age < 0 || age >= WF_SECOND ||
+        strcmp(intake->gate_closed[0], actor) != 0) {
+        g_autoptr(GPtrArray) closed = own_closed_records(own);
+        g_ptr_array_insert(closed, 0, (char *)actor);
+        g_ptr_array_add(closed, NULL);
+        g_strfreev(intake->gate_closed);
+        intake->gate_closed = g_strdupv((char **)closed->pdata);
+        intake->gate_closed_at = intake->gate_read_at;
+    }
+    own->closed = intake->gate_closed + 1;
+}
+
 int own_admit(void *service, struct wf_staff_request *request, struct wf_error *error)
 {
     char place[STAFF_PLACE_MAX + 1];
@@ -361,7 +378,7 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
     if (!request->is_bulk_step)
         intake->page_asked_at = clock->monotonic(clock);
     if (request->message == WF_MESSAGE_BULK_BEGUN)
-        intake->gate_read_at = 0;
+        intake->gate_read_at = intake->gate_closed_at = 0;
     if (needs_no_judgement(request))
         return 0;
     if (request->message == WF_MESSAGE_PORTAL_SET)
@@ -371,6 +388,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
     json_auto_t *arguments = json_loads(text_field(request->payload, "json"), 0, NULL);
     own_open_as_read(&own, service, wf_staff_account(request->actor),
                      wf_staff_association(request->actor, place));
+    if (request->is_bulk_step)
+        recall_closed(&own, request->actor);
     int result = judge(&own, request, arguments, error);
     if (result == 0)
         result = judge_helpers(&own, request, error);
