@@ -63,6 +63,14 @@ static void put_items(struct letter *letter, struct standing_items items)
         put_text(letter, "owes-fee", "yes");
 }
 
+/* For a letter that has a Spanish text. */
+static void put_spanish_items(struct letter *letter, struct standing_items items)
+{
+    struct wf_buffer sentence = {0};
+    standing_items_say(&items, &sentence, argument(letter, "missing-items-es"));
+    wf_buffer_fini(&sentence);
+}
+
 /* ---- renewals ---- */
 
 static void put_late_fee(struct letter *letter)
@@ -81,7 +89,7 @@ static void fill_open(struct letter *letter)
     wf_date today = letter->at->today;
     wf_date deadline = today <= mail->due ? mail->due : mail->until;
     put_date(letter, "due_on", today <= deadline ? deadline : 0);
-    put_items(letter, standing_renewal_items(letter->at, mail));
+    put_items(letter, standing_renewal_items(letter->at, mail, NULL));
     if (today <= mail->listed_until)
         put_date(letter, "listed-until", mail->listed_until);
     if (today > deadline && mail->template == STANDING_MAIL_RECEIVED)
@@ -102,6 +110,7 @@ static void fill_reopened(struct letter *letter)
                                          [STANDING_LOST_EXCEPTION] = TEXT_CAUSE_NO_EXCEPTION,
                                          [STANDING_LOST_SIGNATURE] = TEXT_CAUSE_NO_SIGNATURE};
     fill_open(letter);
+    put_spanish_items(letter, standing_renewal_items(letter->at, letter->mail, "es"));
     put_text(letter, "cause", causes[letter->first->reopened.lost]);
 }
 
@@ -110,7 +119,9 @@ static void fill_late(struct letter *letter)
     const struct standing_mail *mail = letter->mail;
     put_date(letter, mail->template == STANDING_MAIL_LATE ? "lapsed_on" : "due_on", mail->due);
     put_date(letter, "until_on", mail->until);
-    put_items(letter, standing_renewal_items(letter->at, mail));
+    put_items(letter, standing_renewal_items(letter->at, mail, NULL));
+    if (mail->template == STANDING_MAIL_LATE)
+        put_spanish_items(letter, standing_renewal_items(letter->at, mail, "es"));
     if ((mail->missing & WF_NEED_FEE) != 0)
         put_late_fee(letter);
 }
@@ -205,11 +216,8 @@ static void fill_categories(struct letter *letter)
 /* With `by-application`, the courier leads to where one applies, and not to the renewal page. */
 static void put_way_back(struct letter *letter)
 {
-    struct standing_items spanish = standing_return_items(letter->at, "es");
-    struct wf_buffer sentence = {0};
     put_items(letter, standing_return_items(letter->at, NULL));
-    standing_items_say(&spanish, &sentence, argument(letter, "missing-items-es"));
-    wf_buffer_fini(&sentence);
+    put_spanish_items(letter, standing_return_items(letter->at, "es"));
     if (standing_returns_by_application(letter->at))
         put_text(letter, "by-application", "yes");
 }

@@ -67,7 +67,8 @@ struct standing_items standing_category_items(const struct standing_case *at,
                                               uint16_t designations);
 /* What is missing. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
-                                             const struct standing_mail *about);
+                                             const struct standing_mail *about,
+                                             const char *language);
 /* Whether what is lapsed or inactive comes back only by an application. */
 bool standing_returns_by_application(const struct standing_case *at);
 struct standing_items standing_return_items(const struct standing_case *at, const char *language);

@@ -81,7 +81,7 @@ static json_t *missing_words(const SHOWING *at)
     struct standing_items items = {0};
     struct wf_buffer words = {0};
     if (at->summary.is_owing)
-        items = standing_renewal_items(at->of, &at->needs);
+        items = standing_renewal_items(at->of, &at->needs, NULL);
     else if (at->standing->phase == STANDING_RETURNING)
         items = standing_return_items(at->of, NULL);
     standing_items_say(&items, &words, NULL);
@@ -150,10 +150,12 @@ static json_t *needs_by_code(SHOWING *at, wf_show_f *view)
             (!widest[need] || wf_judged_short(rules[i]) > wf_judged_short(*widest[need])))
             widest[need] = &rules[i];
     }
-    if (!at->is_return && (at->needs.missing & WF_NEED_SUBMISSION) == 0 &&
-        at->standing->designations[at->first].term.renewal_on == 0)
-        widest[STANDING_NEED_FORM] = NULL; /* exempt or waived */
-    for (int need = 0; need < STANDING_NEED_COUNT; need++) {
+    /* A form that is exempt or waived takes its hours with it. */
+    bool is_formless =
+        !at->is_return && at->standing->designations[at->first].term.renewal_on == 0 &&
+        (at->needs.missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) == 0;
+    for (int need = is_formless ? STANDING_NEED_RSC_MONTHS + 1 : 0; need < STANDING_NEED_COUNT;
+         need++) {
         if (widest[need])
             wf_put(needs, (*widest[need])->requirement, view(at, (int32_t)(widest[need] - rules)));
     }

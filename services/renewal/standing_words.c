@@ -84,6 +84,15 @@ static void list_text(struct standing_items *items, bool is_missing, const char 
         wf_buffer_text(item(items), in(items, text));
 }
 
+static void list_day(struct standing_items *items, const struct standing_case *at, const char *text,
+                     wf_date date)
+{
+    const char *locale = items->language != NULL
+                             ? wf_language_locale(items->language, at->association, NULL)
+                             : at->association->locale;
+    wf_say(item(items), in(items, text), {"date", wf_day(locale, date)});
+}
+
 static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRule *gap,
                        const char *subject)
 {
@@ -110,21 +119,59 @@ static void list_renewal_hours(struct standing_items *items,
     list_hours(items, gap_of(judgement, STANDING_NEED_RSC_TRAINING), TEXT_RSC_TRAINING);
     list_hours(items, gap_of(judgement, STANDING_NEED_RSC), TEXT_RSC);
     if (months != NULL)
-        wf_say(item(items), TEXT_RSC_MONTHS,
-               {"months", wf_counted(months->needed, TEXT_MONTH, TEXT_MONTHS)});
+        wf_say(
+            item(items), in(items, TEXT_RSC_MONTHS),
+            {"months", wf_counted(months->needed, in(items, TEXT_MONTH), in(items, TEXT_MONTHS))});
+}
+
+/* Hours that end after a form count only with a new one.  The person has them all the same, so the gaps are those
+ * that a new form would leave. */
+static void list_entered_hours(struct standing_items *items, const struct standing_case *at,
+                               const struct standing_mail *about)
+{
+    struct standing again = *at->standing;
+    struct standing_case then = *at;
+    wf_date form_on = 0, new_on = at->today < about->until ? at->today : about->until;
+    then.standing = &again;
+    for (int32_t i = 0; i < again.designation_count; i++) {
+        struct standing_term *term = &again.designations[i].term;
+        if ((about->designations >> i & 1) == 0 ||
+            standing_form_of(at->policy, at->standing, i) != STANDING_FORM_SHORT ||
+            term->renewal_on >= standing_held_until(at->standing, i))
+            continue;
+        form_on = form_on == 0 || term->renewal_on < form_on ? term->renewal_on : form_on;
+        term->renewal_on = new_on > term->renewal_on ? new_on : term->renewal_on;
+    }
+    Endorse__V1__Judgement *judgement = standing_judge_cycle(&then, about);
+    list_renewal_hours(items, judgement);
+    wf_judgement_free(judgement);
+    bool becomes_late = form_on <= about->due && at->today > about->due;
+    if (form_on != 0)
+        list_day(items, at, becomes_late ? TEXT_FORM_AGAIN_LATE : TEXT_FORM_AGAIN, form_on);
 }
 
 /* Where the form attests the hours, they are not entered, so they are no items of their own. */
-static void list_form(struct standing_items *items, const Endorse__V1__Judgement *judgement,
-                      bool is_attested)
+static void list_form(struct standing_items *items, const struct standing_case *at,
+                      const struct standing_mail *about, const Endorse__V1__Judgement *judgement)
 {
-    struct standing_items hours = {0};
+    struct standing_items parts = {.language = items->language};
     struct wf_buffer words = {0};
-    if (is_attested)
-        list_renewal_hours(&hours, judgement);
-    standing_items_say(&hours, &words, NULL);
-    wf_say(item(items), words.length > 0 ? TEXT_FORM_ATTESTING : TEXT_FORM,
-           {"hours", wf_buffer_string(&words)});
+    const char *text = TEXT_FORM_ATTESTING;
+    unsigned lacking = 0;
+    int64_t fee = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        if (standing_missing(at->policy, at->standing, i, at->today, &fee) & WF_NEED_SUBMISSION)
+            lacking |= about->designations & 1u << i;
+    }
+    if (standing_edition(at->association, about->cycle_due)->renewal_attested) {
+        list_renewal_hours(&parts, judgement);
+    } else if (lacking != about->designations) {
+        parts = standing_category_items(at, (uint16_t)lacking);
+        text = TEXT_FORM_FOR;
+    }
+    standing_items_say(&parts, &words, NULL);
+    wf_say(item(items), in(items, words.length > 0 ? text : TEXT_FORM),
+           {"hours", wf_buffer_string(&words)}, {"categories", wf_buffer_string(&words)});
     wf_buffer_fini(&words);
 }
 
@@ -151,17 +198,18 @@ static void list_ethics(struct standing_items *items, const struct standing_case
 /* A judgement shows the form and the hours even where they are not required, so the core's `missing` says
  * whether to ask for them. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
-                                             const struct standing_mail *about)
+                                             const struct standing_mail *about,
+                                             const char *language)
 {
     const struct wf_edition *edition = standing_edition(at->association, about->cycle_due);
     bool is_late = at->today > about->due || about->template == STANDING_MAIL_LATE;
     Endorse__V1__Judgement *judgement = standing_judge_cycle(at, about);
-    struct standing_items items = {0};
+    struct standing_items items = {.language = language};
     if ((about->missing & WF_NEED_SUBMISSION) != 0)
-        list_form(&items, judgement, edition->renewal_attested);
+        list_form(&items, at, about, judgement);
     if (!edition->renewal_attested &&
         (about->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
-        list_renewal_hours(&items, judgement);
+        list_entered_hours(&items, at, about);
     list_ethics(&items, at, judgement, about->cycle_due);
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
@@ -170,8 +218,12 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     /* After the due date, membership must reach the date of the form, which may not exist yet. */
     bool is_undated = at->today > about->cycle_due && (about->missing & WF_NEED_SUBMISSION) != 0;
     if (gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL)
-        wf_say(item(&items), is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
-               {"date", day_at(at, about->member_through)});
+        list_day(&items, at, is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
+                 about->member_through);
+    else if (is_undated &&
+             (standing_needs_by(at->policy, at->standing, about->cycle_due, about->until).missing &
+              WF_NEED_MEMBERSHIP) != 0)
+        list_day(&items, at, TEXT_MEMBERSHIP_FOR_FORM, at->standing->member_until);
     wf_judgement_free(judgement);
     return items;
 }
@@ -192,19 +244,45 @@ static size_t count_returning(const struct standing *standing)
     return count;
 }
 
+/* An application has hours and waivers of its own, but the standing decides about the statement on sanctions.  A fee
+ * that was paid here is for staff to move, so it is not asked for again. */
+static struct standing_return return_needs_on(const struct standing_case *at, wf_date day)
+{
+    if (!standing_returns_by_application(at))
+        return standing_return_needs(at->policy, at->standing, day);
+    struct standing bare = *at->standing;
+    bare.activity_count = bare.exception_count = 0;
+    struct standing_return needs = standing_return_needs(at->policy, &bare, day);
+    needs.is_by_application = true;
+    if (!standing_owes_statement(at->policy, at->standing, day))
+        needs.missing &= (uint16_t)~WF_NEED_NO_SANCTION;
+    return needs;
+}
+
+/* Membership must reach the day on which the return is complete. */
+static void list_return_membership(struct standing_items *items, const struct standing_case *at,
+                                   const struct standing_return *needs)
+{
+    enum { USUAL_DAYS = 90 }; /* for a return that has no deadline */
+    wf_date until = at->standing->leave_until;
+    if ((needs->missing & WF_NEED_MEMBERSHIP) != 0)
+        list_text(items, true, TEXT_MEMBERSHIP_NOW);
+    else if (at->standing->member_until >= at->today &&
+             (return_needs_on(at, until != 0 ? until : at->today + USUAL_DAYS).missing &
+              WF_NEED_MEMBERSHIP) != 0)
+        list_day(items, at, TEXT_MEMBERSHIP_FOR_RETURN, at->standing->member_until);
+}
+
 /* An application has signatures of its own, whatever the standing has on record. */
 struct standing_items standing_return_items(const struct standing_case *at, const char *language)
 {
-    struct standing_return needs = standing_return_needs(at->policy, at->standing, at->today);
+    struct standing_return needs = return_needs_on(at, at->today);
     const struct wf_edition *edition = needs.edition;
     struct standing_items items = {.language = language};
-    needs.is_by_application = standing_returns_by_application(at);
     if (at->standing->return_on == 0) {
         const char *application =
             count_returning(at->standing) > 1 ? TEXT_RETURN_APPLICATIONS : TEXT_RETURN_APPLICATION;
         list_text(&items, true, needs.is_by_application ? application : TEXT_RETURN_REQUEST);
-        if (edition->membership_required)
-            needs.missing |= WF_NEED_MEMBERSHIP; /* today's may have ended by then */
     }
     if (needs.is_by_application) {
         list_text(&items, edition->reinstate_ratings > 0,
@@ -224,7 +302,7 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
     }
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
-    list_text(&items, gap_of(judgement, STANDING_NEED_MEMBERSHIP), TEXT_MEMBERSHIP_NOW);
+    list_return_membership(&items, at, &needs);
     wf_judgement_free(judgement);
     return items;
 }
@@ -312,7 +390,7 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     struct wf_buffer missing = {0};
     if (standing->cycle.due != 0) {
         cycle = standing_cycle_needs(at->policy, standing, at->today);
-        items = standing_renewal_items(at, &cycle);
+        items = standing_renewal_items(at, &cycle, NULL);
     } else if (standing->phase == STANDING_RETURNING) {
         items = standing_return_items(at, NULL);
     }

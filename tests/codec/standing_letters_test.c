@@ -39,6 +39,10 @@ static void check_arguments(const struct mail_template *template,
             known += strcmp(mail->arguments[i]->name, name) == 0;
         ck_assert_msg(optional || known > before, "%s lacks %s", template->name, name);
     }
+    int languages = 0;
+    for (size_t i = 0; i < mail->n_arguments; i++)
+        languages += g_str_has_prefix(mail->arguments[i]->name, "missing-items");
+    ck_assert_msg(!template->spanish || languages != 1, "%s lists only in English", template->name);
     ck_assert_msg(known == mail->n_arguments, "%s has an unknown argument", template->name);
 }
 
@@ -142,6 +146,166 @@ START_TEST(the_longest_list_of_categories_is_whole)
 }
 END_TEST
 
+/* ---- what a list asks for, against the rule that decides ---- */
+
+enum { FACTS = 6, ALL_FACTS = (1 << FACTS) - 1 };
+#define VIRGINIAN "at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01"
+#define NEBRASKAN "at NAIMH; 2022-03-01 grant FS"
+
+static const struct {
+    const char *life, *today;
+    bool is_return;
+} ways[] = {
+    {VIRGINIAN, "2026-11-01", false},
+    {"2026-03-01 grant FS endorsed 2022-06-01", "2027-01-10", false},
+    {"at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01", "2027-01-10", false},
+    {VIRGINIAN "; 2026-10-20 except x waive membership", "2026-11-01", false},
+    {VIRGINIAN "; 2026-05-01 leave 2026-12-01", "2026-11-01", true},
+    {VIRGINIAN "; 2026-05-01 leave 2026-12-01; 2026-05-02 except x waive membership", "2026-11-01",
+     true},
+    {NEBRASKAN, "2026-11-01", true},
+    {NEBRASKAN "; 2024-04-01 sanction; 2026-06-01 lift", "2026-11-01", true},
+};
+
+/* Each fact, and how a list names it in English and in Spanish. */
+static const struct {
+    const char *for_renewal, *for_return, *named[2];
+} facts[FACTS] = {
+    {"member 2030-12-31", NULL, {"membership", "membresía"}},
+    {"ethics", NULL, {"Code of Ethics", "Código de Ética"}},
+    {"attest", NULL, {"sanctions", "sanciones"}},
+    {"fee renewal 500", "fee reinstatement 500", {"fee", "cuota"}},
+    {"hours h1 training 15 dei rsc 12 by MHM_C 2026-01-02..2026-10-30",
+     NULL,
+     {"training", "capacitación"}},
+    {"submit", "return", {"the renewal form|a request", "el formulario|petición"}},
+};
+
+static void supply(size_t way, unsigned which)
+{
+    for (int i = 0; i < FACTS; i++) {
+        const char *words =
+            ways[way].is_return && facts[i].for_return ? facts[i].for_return : facts[i].for_renewal;
+        if (strcmp(words, "submit") == 0 && state.designations[0].category != FS)
+            words = "submit FA";
+        if ((which >> i & 1) != 0)
+            script_act(words, ways[way].today);
+    }
+}
+
+static bool is_held_next_year(bool is_return)
+{
+    const struct standing_designation *one = &state.designations[0];
+    return one->status == STANDING_IS_ACTIVE && (is_return || one->term.due > day("2026-12-31"));
+}
+
+static char *list_on(const char *today, bool is_return, const char *language)
+{
+    struct standing_case at = standing_case_at(&policy, &state, noon(today));
+    struct standing_mail needs = standing_needs_by(&policy, &state, day("2026-12-31"), at.today);
+    struct standing_items items = is_return ? standing_return_items(&at, language)
+                                            : standing_renewal_items(&at, &needs, language);
+    struct wf_buffer sentence = {0};
+    standing_items_say(&items, &sentence, NULL);
+    char *text = g_strdup(wf_buffer_string(&sentence));
+    wf_buffer_fini(&sentence);
+    return text;
+}
+
+/* Whatever a person has done so far, a fact is listed exactly if all the others together are not enough. */
+START_TEST(a_list_names_what_would_block_and_nothing_else)
+{
+    static struct standing start, so_far;
+    size_t way = (size_t)_i;
+    bool is_return = ways[way].is_return;
+    script_play(ways[way].life);
+    ticks_until(ways[way].today);
+    start = state;
+    for (unsigned done = 0; done < ALL_FACTS; done++) {
+        state = start;
+        supply(way, done);
+        if (is_held_next_year(is_return))
+            continue;
+        so_far = state;
+        g_autofree char *english = list_on(ways[way].today, is_return, NULL),
+                        *spanish = list_on(ways[way].today, is_return, "es");
+        for (int i = 0; i < FACTS; i++) {
+            state = so_far;
+            supply(way, ALL_FACTS & ~done & ~(1u << i));
+            bool blocks = !is_held_next_year(is_return);
+            ck_assert_msg(g_regex_match_simple(facts[i].named[0], english, 0, 0) == blocks &&
+                              g_regex_match_simple(facts[i].named[1], spanish, 0, 0) == blocks,
+                          "%s, after %#x: %s; %s", facts[i].named[0], done, english, spanish);
+        }
+    }
+}
+END_TEST
+
+#define SIGNED "; 2026-11-01 ethics; 2026-11-01 attest; 2026-11-01 member 2030-12-31"
+#define SHORT VIRGINIAN SIGNED "; 2026-11-01 fee renewal 40; 2026-11-01 submit FA"
+#define APPLIES                                                                                    \
+    "an application for reinstatement, 3 new reference ratings, a new signature on the Code of "   \
+    "Ethics, a signature on the Endorsement Agreement, "
+
+/* What blocks only later, and what an application asks for whatever the standing has on record. */
+static const struct {
+    const char *life, *today;
+    bool is_return;
+    const char *english, *spanish;
+} lists[] = {
+    {VIRGINIAN "; 2026-05-01 member 2026-11-15; 2026-05-01 leave 2026-12-01", "2026-11-01", true,
+     "*Ethics, and a renewed membership if the return is completed after November 15, 2026",
+     "*después del 15 de noviembre de 2026"},
+    {VIRGINIAN "; 2026-05-01 member 2026-12-01; 2026-05-01 leave 2026-12-01", "2026-11-01", true,
+     "a request for reinstatement and a new signature on the Code of Ethics", "*Ética"},
+    {VIRGINIAN "; 2026-05-01 member 2027-01-31", "2027-01-02", true,
+     APPLIES "a fee of $25, and a renewed membership if * after January 31, 2027", "*de 2027"},
+    {VIRGINIAN "; 2026-05-01 member 2027-12-31", "2027-01-02", true, APPLIES "and a fee of $25",
+     "*una cuota de $25"},
+    {VIRGINIAN "; 2026-11-01 except x waive renewal-fee; 2026-11-01 except y waive membership",
+     "2027-01-02", true, APPLIES "a fee of $25, and current membership", "*membresía vigente"},
+    {"at NAIMH; 2024-12-26 import FS i1 endorsed 2019-05-20 until 2027-12-31; 2024-12-26 release "
+     "i1; 2024-12-26 grant FA endorsed 2020-03-01 until 2024-12-31; 2024-12-27 hours h1 training "
+     "15 imh 2024-11-01..2024-11-02",
+     "2025-03-01", true, "an application for reinstatement, 15 hours of training*", "*15 horas*"},
+    {"2026-03-01 grant FA endorsed 2022-06-01; 2026-05-01 member 2027-01-15", "2027-01-02", false,
+     "*a renewed membership if the form is sent after January 15, 2027", "*15 de enero de 2027"},
+    {SHORT, "2026-11-01", false,
+     "15 hours of training*a new renewal form to count any hours that end after November 1, 2026",
+     "15 horas de capacitación*un nuevo formulario*1 de noviembre de 2026"},
+    {SHORT "; 2026-11-10 hours h1 training 15 dei 2026-11-05..2026-11-08", "2026-11-10", false,
+     "a new renewal form to count any hours that end after November 1, 2026", "un nuevo formul*"},
+    {"2026-03-01 grant FA endorsed 2022-06-01" SIGNED
+     "; 2026-11-01 fee renewal 25; 2026-11-01 submit FA",
+     "2027-01-05", false, "*a new renewal form and any late fee, to count*", "*recargo*"},
+    {"at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 grant FA ECMH endorsed "
+     "2022-06-01" SIGNED "; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 "
+     "submit FA",
+     "2026-11-01", false, "the renewal form for Early Childhood * and the $30 renewal fee",
+     "el formulario de renovación para Early Childhood *"},
+};
+
+START_TEST(a_list_holds_until_its_deadline)
+{
+    script_play(lists[_i].life);
+    ticks_until(lists[_i].today);
+    g_autofree char *english = list_on(lists[_i].today, lists[_i].is_return, NULL),
+                    *spanish = list_on(lists[_i].today, lists[_i].is_return, "es");
+    ck_assert_msg(g_pattern_match_simple(lists[_i].english, english), "%s", english);
+    ck_assert_msg(g_pattern_match_simple(lists[_i].spanish, spanish), "%s", spanish);
+}
+END_TEST
+
+START_TEST(a_page_asks_for_no_hours_where_the_form_is_waived)
+{
+    script_play(VIRGINIAN "; 2026-11-01 except x waive submission");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2026-11-01"));
+    json_auto_t *shown = standing_shown(&at, TO_RENEWING, noon("2026-11-01"));
+    const json_t *needs = json_object_get(shown, "needs");
+    ck_assert(json_object_get(needs, "membership") && !json_object_get(needs, "training"));
+}
+END_TEST
+
 int main(void)
 {
     struct wf_error error = {0};
@@ -152,6 +316,10 @@ int main(void)
     add_tests_of_standing(cases);
     tcase_add_test(cases, every_letter_reads_as_it_did);
     tcase_add_test(cases, the_longest_list_of_categories_is_whole);
+    tcase_add_loop_test(cases, a_list_names_what_would_block_and_nothing_else, 0,
+                        G_N_ELEMENTS(ways));
+    tcase_add_loop_test(cases, a_list_holds_until_its_deadline, 0, G_N_ELEMENTS(lists));
+    tcase_add_test(cases, a_page_asks_for_no_hours_where_the_form_is_waived);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
