@@ -127,6 +127,7 @@ struct row {
     int32_t category, age_line;
     wf_date on;
     int64_t detail; /* a status, or minor units */
+    bool is_missed; /* a lapse for want of a renewal */
 };
 
 struct walk {
@@ -211,6 +212,7 @@ static void report_point(void *context, enum standing_figure figure,
     walk->row.figure = figure;
     walk->row.on = figure == STANDING_FIGURE_LAPSED ? point->since : point->on;
     walk->row.detail = point->status;
+    walk->row.is_missed = point->figure == STANDING_FIGURE_LAPSED;
     if (figure < STANDING_FIGURE_COUNT)
         walk->each(walk, &walk->row);
 }
@@ -350,6 +352,8 @@ static void count_row(struct walk *walk, const struct row *row)
     char name[WF_ID_MAX];
     json_t *counts = json_array_get(walk->context, (size_t)(walk->last - row->year));
     add_to(counts, figure_names[row->figure], 1);
+    if (row->figure == STANDING_FIGURE_LAPSED && row->is_missed)
+        add_to(counts, "missed", 1);
     (void)g_snprintf(name, sizeof name, "%sMinor", figure_names[row->figure]);
     if (row->figure == STANDING_FIGURE_PAID || row->figure == STANDING_FIGURE_PAID_RETURN)
         add_to(counts, name, row->detail);

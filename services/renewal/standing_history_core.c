@@ -79,6 +79,17 @@ size_t standing_history_add(struct standing_point *history, size_t count,
     return push(history, count, point);
 }
 
+/* A leave that lapses within its year counts as that lapse.  A later lapse leaves the year as it was reported. */
+static enum standing_figure figure_of(const struct standing_point *history, size_t count,
+                                      size_t place, wf_date next_year)
+{
+    for (size_t i = place; i < count && !is_active(&history[i]); i++) {
+        if (history[i].status == STANDING_IS_LAPSED && history[i].since <= next_year)
+            return STANDING_FIGURE_LAPSED;
+    }
+    return (enum standing_figure)history[place].figure;
+}
+
 void standing_history_count(const struct standing_point *history, size_t count, int32_t year,
                             standing_counted_f *each, void *context)
 {
@@ -91,7 +102,7 @@ void standing_history_count(const struct standing_point *history, size_t count, 
         each(context, STANDING_FIGURE_START, &history[i - 1]);
     for (; i < count && history[i].on < next; i++) {
         if (is_active(&history[i]) != (i > 0 && is_active(&history[i - 1])))
-            each(context, (enum standing_figure)history[i].figure, &history[i]);
+            each(context, figure_of(history, count, i, next), &history[i]);
     }
     if (i > 0 && is_active(&history[i - 1]))
         each(context, STANDING_FIGURE_END, &history[i - 1]);

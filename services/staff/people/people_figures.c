@@ -148,7 +148,7 @@ static const char *table_of(struct page *page, const struct year *year, const ch
 static const char *rate_of(struct page *page, const struct year *year)
 {
     int64_t renewed = count_of(page, year, RENEWED, NULL),
-            settled = renewed + count_of(page, year, LAPSED, NULL);
+            settled = renewed + wf_number_in(year->renewals, "missed");
     int64_t all = settled + count_of(page, year, OPEN, NULL);
     if (!settled)
         return "";
