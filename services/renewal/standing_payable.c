@@ -2,6 +2,8 @@
 
 #include "standing_rules.h"
 
+#include "wf_fees.h"
+
 /* A check that arrives this long after a renewal's last day was probably still written for it. */
 enum { LATE_CHECK_DAYS = 60 };
 
@@ -31,6 +33,26 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
     if (fits_last && (!fits_next || is_missed(&view)))
         return last;
     return fits_next ? standing->cycle.due : 0;
+}
+
+struct standing_spent standing_payment_spent(const struct standing_case *at,
+                                             const struct standing_payment *payment)
+{
+    const struct standing *standing = at->standing;
+    struct standing_work view = standing_view(at->policy, standing, at->today);
+    struct standing_spent spent = {.due = standing_payment_due(at, payment)};
+    wf_date on = payment->paid_on;
+    spent.is_unused = spent.due != 0 && standing->cycle.due == 0 &&
+                      standing->last.paid_until == 0 && standing_out_since(standing) != 0 &&
+                      standing_owed_due(&view) == 0 && payment->amount_minor > payment->lost_minor;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        wf_date renewed = standing->designations[i].last.due;
+        if (spent.due == 0 && renewed != 0 && payment->kind != STANDING_FEE_REINSTATEMENT &&
+            on >= wf_fee_cycle_begins(standing_edition(at->association, renewed), renewed) &&
+            on <= standing_last_day(&view, renewed))
+            spent.due = renewed;
+    }
+    return spent;
 }
 
 static int64_t owed_for(const struct standing_case *at, wf_date due)

@@ -21,5 +21,12 @@ struct standing_payables standing_payables(const struct standing_case *at);
 /* The due date of the renewal for which a payment counts; 0: a return, or a renewal that is no longer kept. */
 wf_date standing_payment_due(const struct standing_case *at,
                              const struct standing_payment *payment);
+/* What became of a payment on record.  `due` also names the last renewal after its cycle is no longer kept. */
+struct standing_spent {
+    wf_date due;
+    bool is_unused; /* that renewal was left undone, so the money carries over */
+};
+struct standing_spent standing_payment_spent(const struct standing_case *at,
+                                             const struct standing_payment *payment);
 
 #endif

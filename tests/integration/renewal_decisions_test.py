@@ -121,7 +121,8 @@ def check_new_installation_lists_at_once(office, robin):
     assert [entry["name"] for entry in fetch(office.system.http + "/v1/registry/MassAIMH?status=inactive").json["entries"]] == [DEVON]
     robin.sign_in()
     assert "inactive registry" not in robin.get("/staff/MassAIMH/today").text
-    office.person(AVERY).follow("Record a sanction").submit("Record a sanction", reason=WHY)
+    page = office.person(AVERY).follow("Record a sanction").submit("Record a sanction", reason=WHY)
+    sees(page, f"$25 Renewal due December 31, {office.year} Remove", "none of these hours count toward one")
     assert "inactive registry" not in words_of(office, AVERY, "A change to your endorsement"), "SCIMHA has none"
 
 
@@ -132,7 +133,7 @@ def change_fees(office):
     sees(form.submit("Save", reason=WHY, **{"from": f"{office.year}-10-10", "fee-3-0": "45"}), "only from a future day", status=422)
     sees(form.submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "lots"}), "Please enter an amount", status=422)
     page = form.submit("Save", reason=WHY, **{"from": f"{office.year}-11-01", "fee-3-0": "45", "fee-4-0": "0", "fee-5-0": "20", "fee-1-1": "33.50"})
-    sees(page, "Renewal fee: $45", f"the one due December 31, {office.year + 1}", "Set by Robin Example", WHY)
+    sees(page, "Renewal fee: $45", f"the one due December 31, {office.year + 1}", "Set by Robin Example", WHY, "does not affect it")
     page = page.follow("Change fees").submit("Save", reason=WHY, **{"from": office.due, "fee-3-0": "450"})
     page = sees(page.follow("Withdraw").submit("Withdraw", reason=WHY), "Withdrawn by Robin Example")
     sees(page.follow("Say how to pay").submit("Save", text=HOW_TO_PAY.replace(" to ", " to\r\n"), link="pay.example.org/fees", reason=WHY), HOW_TO_PAY)
@@ -152,6 +153,9 @@ def check_everyone_names_the_same_fee(office):
     assert (fees["FEE_REGISTRATION"], fees["FEE_RENEWAL"], rules["payUrl"]) == (3350, 4500, "https://pay.example.org/fees"), rules
     assert "FEE_LATE" not in fees and rules["howToPay"].split() == HOW_TO_PAY.split(), rules
     assert [each["needed"] for each in own["requirements"] if each["requirement"] == "registration-fee"] == [3350], own
+    fees = office.get("/more/fees").follow("Change fees").submit("Save", reason=WHY, **{"from": f"{office.year + 1}-07-01", "fee-3-0": "70"})
+    sees(fees, "$45 today, $70 from tomorrow", f"it covers is the one due December 31, {office.year + 1}")
+    assert "from tomorrow" not in fees.follow("Withdraw").submit("Withdraw", reason=WHY).text.partition("How to pay")[0]
     sees(office.get("/more/rules"), "Renewal fee $45 Your association", "Registration fee $33.50")
     shown = system.doors.ctl("policy", "show", ASSOCIATION, "--category", "FA", "--on", str(system.doors.today()))["figures"]
     assert [each["value"] for each in shown if each["key"] == "renewal_fee"] == ["USD 45"], shown
@@ -184,7 +188,7 @@ def check_late_check(office):
     page = sees(form.submit("Save", amount="25", on=f"{office.year + 1}-01-20"), f"$25 Renewal due December 31, {office.year}")
     page = sees(page.follow("Enter a payment").submit("Save", on=f"{office.year + 1}-01-21"), "$25, paid on January 20", status=422)
     page = page.submit("Save", another=[box.attributes["value"] for box in page.all("input") if box.attributes["name"] == "another"])
-    sees(page, f"$25 Late fee for the renewal due December 31, {office.year}")
+    sees(page, f"$25 Late fee for the renewal due December 31, {office.year} That renewal was not completed")
 
 
 def check_reinstatement_fee_pays_for_the_return(office):

@@ -2,7 +2,10 @@
 /* services/renewal/SPEC.md 4.3 and 4.4: what Today says of a life, and where the board's figures count it. */
 #include "standing_history.h"
 #include "standing_script.h"
+#include "standing_service.h"
 #include "standing_summary.h"
+
+#include "wf_member.h"
 
 #include <glib.h>
 
@@ -77,6 +80,12 @@ static const struct {
     {OLD "; 2026-05-01 archive FA; 2026-06-01 unarchive FA", "2026-07-01",
      "2026: start left reinstated end 2027: start end"},
     {IN_VIRGINIA "; 2026-05-01 leave 2027-02-01", "2027-03-01", "2026: start left 2027:"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2026-12-15", "2027-03-01", "2026: start lapsed 2027:"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2026-12-31", "2027-03-01", "2026: start lapsed 2027:"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2026-08-31; 2026-09-10 grant FA app again back asked",
+     "2026-09-11", "2026: start lapsed reinstated end 2027: start end"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2026-08-31; 2026-09-10 no-change leave", "2026-09-11",
+     "2026: start end 2027: start end"},
     {OLD "; 2026-05-01 end death on 2026-04-01", "2027-03-01", "2026: start left 2027:"},
     {OLD "; 2027-03-01 end death on 2026-04-01; 2027-03-02 no-end death", "2027-03-03",
      "2026: start lapsed 2027:"},
@@ -101,6 +110,19 @@ START_TEST(a_life_counts_in_its_years)
             g_string_append(text, " renewed");
     }
     ck_assert_str_eq(text->str + 1, lives[_i].figures);
+}
+END_TEST
+
+START_TEST(a_lapse_by_an_audit_is_a_lapse)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    struct standing_designation one = {.status = STANDING_IS_LAPSED,
+                                       .since = day("2026-05-01"),
+                                       .endorsed_on = day("2022-06-01"),
+                                       .term.due = day("2026-12-31")};
+    standing_history_count(history, standing_history_add(history, 0, standing_point_of(&one)), 2026,
+                           say_figure, text);
+    ck_assert_str_eq(text->str, " start lapsed");
 }
 END_TEST
 
@@ -152,14 +174,50 @@ START_TEST(each_deadline_is_told_before_and_after)
 }
 END_TEST
 
+#define PAID IN_VIRGINIA "; 2026-11-01 fee renewal 40"
+#define RENEWED IN_VIRGINIA "; 2026-11-01 fee renewal 15 first" RENEWS
+
+/* The renewal that the first payment is shown with, and whether that was left undone. */
+static const struct {
+    const char *life, *today, *due;
+    bool is_unused;
+} payments[] = {
+    {PAID, "2026-11-02", "2026-12-31", false},
+    {PAID, "2027-03-01", "2026-12-31", true},
+    {PAID "; 2026-11-02 sanction", "2026-11-03", "2026-12-31", true},
+    {PAID "; 2026-11-02 leave 2027-06-01", "2027-03-01", "2026-12-31", true},
+    {PAID "; 2026-11-02 leave 2027-06-01; 2027-02-01 member 2030-06-30; 2027-02-01 ethics; "
+          "2027-02-01 return",
+     "2027-03-01", "2027-12-31", false},
+    {RENEWED, "2027-03-01", "2026-12-31", false},
+    {RENEWED, "2028-03-01", "2026-12-31", false},
+    {RENEWED "; 2026-11-02 sanction", "2026-11-03", "2026-12-31", false},
+    {RENEWED "; 2027-02-01 leave 2027-06-01", "2027-03-01", "2026-12-31", false},
+};
+
+START_TEST(a_payment_is_shown_with_what_became_of_it)
+{
+    live(payments[_i].life, payments[_i].today);
+    struct standing_case at = standing_case_at(&policy, &state, noon(payments[_i].today));
+    json_auto_t *shown = standing_shown(&at, TO_COORDINATOR, noon(payments[_i].today));
+    const json_t *first =
+        json_array_get(json_object_get(shown, "payments"), (size_t)state.payment_count - 1);
+    ck_assert_int_eq(wf_number_in(first, "due"), day(payments[_i].due));
+    ck_assert_int_eq(wf_flag_in(first, "isUnused"), payments[_i].is_unused);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing history");
     TCase *cases = tcase_create("history");
     add_tests_of_standing(cases);
     tcase_add_loop_test(cases, a_life_counts_in_its_years, 0, G_N_ELEMENTS(lives));
+    tcase_add_test(cases, a_lapse_by_an_audit_is_a_lapse);
     tcase_add_test(cases, a_status_that_is_new_counts_as_leaving);
     tcase_add_loop_test(cases, each_deadline_is_told_before_and_after, 0, G_N_ELEMENTS(days));
+    tcase_add_loop_test(cases, a_payment_is_shown_with_what_became_of_it, 0,
+                        G_N_ELEMENTS(payments));
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -180,6 +180,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "is_owing", wf_flag_in(person, "isOwing"));
     wf_put_flag(model, "is_audited", wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "is_overdue", is_overdue);
+    wf_put_flag(model, "has_due", is_overdue || people_int(person, "due") != 0);
     wf_put_flag(model, "has_needs",
                 json_object_size(json_object_get(person, "needs")) > 0 && (is_open || !is_active));
     wf_put_flag(model, "can_waive",

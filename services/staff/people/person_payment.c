@@ -35,11 +35,11 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
     bool is_misplaced = people_int(payment, "kind") == FEE(REINSTATEMENT) &&
                         wf_flag_in(way_back, "isByApplication") &&
                         people_int(payment, "on") >= people_int(way_back, "from");
-    return json_pack("{s:s s:s s:s s:s s:s s:b}", "entry", wf_text_in(payment, "id"), "amount",
+    return json_pack("{s:s s:s s:s s:s s:s s:b s:b}", "entry", wf_text_in(payment, "id"), "amount",
                      people_money(page, wf_number_in(payment, "amount")), "refunded",
                      refunded ? people_money(page, refunded) : "", "day",
                      people_day(page, payment, "on"), "purpose", purpose(page, payment),
-                     "is_misplaced", is_misplaced);
+                     "is_misplaced", is_misplaced, "is_unused", wf_flag_in(payment, "isUnused"));
 }
 
 /* ---- the form ---- */
