@@ -57,28 +57,19 @@ static const char *field_name(struct page *page, enum wf_fee_kind kind, int cate
     return page_format(page, "fee-%d-%d", (int)kind, category);
 }
 
-/* What was set or withdrawn today is in the list of changes already, so the amount says what comes of it. */
-static const char *amount_of(struct page *page, struct wf_fee_case at, enum wf_fee_kind kind,
-                             int category)
-{
-    const char *now = money(page, at.edition->currency, wf_fee_of(&at, kind, category).minor);
-    at.today++;
-    const char *then = money(page, at.edition->currency, wf_fee_of(&at, kind, category).minor);
-    return strcmp(now, then) == 0 ? now
-                                  : page_say(page, TEXT_CHANGING, {"now", now}, {"then", then});
-}
-
 static json_t *cell_model(struct page *page, const struct wf_fees *fees, enum wf_fee_kind kind,
                           int category)
 {
     struct wf_fee_case at = wf_fee_case_on(page->policy, fees, kind, page->today);
     const char *key = field_name(page, kind, category);
     bool has_amount = category != 0 || !wf_fee_has_categories(kind);
-    return json_pack("{ss ss ss ss ss ss ss}", "fee", fee_names[kind], "label",
-                     fee_name(page, kind, category), "amount",
-                     has_amount ? amount_of(page, at, kind, category) : "", "key", key, "entered",
-                     page_field(page, key), "problem", page_error_of(page, key), "marks",
-                     page_invalid_of(page, key));
+    at.today++; /* the page lists what was set or withdrawn today, so its amounts allow for that */
+    return json_pack(
+        "{ss ss ss ss ss ss ss}", "fee", fee_names[kind], "label", fee_name(page, kind, category),
+        "amount",
+        has_amount ? money(page, at.edition->currency, wf_fee_of(&at, kind, category).minor) : "",
+        "key", key, "entered", page_field(page, key), "problem", page_error_of(page, key), "marks",
+        page_invalid_of(page, key));
 }
 
 /* The due date of the first renewal that opens on that day or later. */
