@@ -36,8 +36,8 @@ static const struct test {
     enum import_kind kind;
     const char *csv, *outcome;
     const char *matches, *standing, *entries, *payments;
-    const char *person, *on_record, *fee; /* answers */
-    struct import_row row;                /* what the cells above do not say */
+    const char *person, *on_record, *fee, *reading; /* answers */
+    struct import_row row;                          /* what the cells above do not say */
 } tests[] = {
     {"an exact name", PAYMENT, "p1 renewal.fee.paid 3", .matches = DANA "," ANA},
     {"a similar name", PAYMENT, "? person-known p2 new", .matches = DANA},
@@ -238,9 +238,13 @@ static GPtrArray *words(const char *text)
 static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
 {
     g_autoptr(GPtrArray) people = words(test->person), on_record = words(test->on_record),
-                         fees = words(test->fee);
-    struct import_answers answers = {
-        .kind = test->kind, .today = TODAY, .people = people, .on_record = on_record, .fees = fees};
+                         fees = words(test->fee), readings = words(test->reading);
+    struct import_answers answers = {.kind = test->kind,
+                                     .today = TODAY,
+                                     .people = people,
+                                     .on_record = on_record,
+                                     .fees = fees,
+                                     .readings = readings};
     struct wf_table *table = NULL;
     struct import_list list;
     struct wf_error error = {0};
@@ -346,6 +350,57 @@ START_TEST(a_refund_names_the_payment_that_still_counts)
 }
 END_TEST
 
+START_TEST(a_refund_finds_parts_and_does_not_miss_what_its_own_file_has)
+{
+    static const struct test checks[] = {
+        {"*2 payments from December 10, 2026*add up to $25*undo-payment?entry=x", IMPORT_PAYMENTS,
+         HEAD "Ana Sample,-25,2026-12-15,,Paid,",
+         .payments = "{'alike':[" PAID(x, 20797, 1500) "," PAID(y, 20797, 1000) "]}"},
+        {"*2 payments from*", IMPORT_PAYMENTS, HEAD "Ana Sample,25,2026-12-11,,Bounced,",
+         .payments = "{'alike':[" PAID(x, 20797, 1500) "," PAID(y, 20797, 1000) "]}"},
+        {"- Row 3 pays this payment back.; - money that went out, such as a refund",
+         IMPORT_PAYMENTS,
+         .csv = HEAD "Ana Sample,25,2026-12-10,T1,Completed,\n"
+                     "Ana Sample,-25,2026-12-15,T2,Completed,T1,Refund"},
+        {"? payment-returned; - money that went out, such as a refund", IMPORT_PAYMENTS,
+         .csv = HEAD "Ana Sample,25,2026-12-10,,Paid,\nAna Sample,-25,2026-12-15,,Paid,"}};
+    char entry[WF_ID_MAX + 1];
+    g_autofree char *said = judged(&checks[_i], entry);
+    ck_assert_msg(g_pattern_match_simple(checks[_i].what, said), "%s", said);
+}
+END_TEST
+
+START_TEST(a_transaction_on_record_says_who_paid)
+{
+    struct test test = {"", IMPORT_PAYMENTS, .person = "2=p1",
+                        .csv = "Name,Email,Amount,Date,Transaction ID\n"
+                               "Ana Sample,ana@work.example,25,2026-12-10,T1"};
+    char entry[WF_ID_MAX + 1];
+    g_free(judged(&test, entry));
+    test.person = NULL;
+    g_autofree char *payments = g_strdup_printf("{'alike':[{'id':'%s','on':20797}]}", entry),
+                    *before = judged(&test, entry);
+    test.payments = payments;
+    g_autofree char *after = judged(&test, entry);
+    ck_assert(g_str_has_prefix(before, "? person-known"));
+    ck_assert_str_eq(after, "- already on record");
+}
+END_TEST
+
+START_TEST(a_sanction_or_a_death_has_a_true_answer)
+{
+#define NOTED "Name,Endorsement,Since,Until,Notes\nAna Sample,IFA,2019-05-20,2026-12-31,"
+    char entry[WF_ID_MAX + 1];
+    struct test test = {"", IMPORT_ENDORSEMENTS, NOTED "license suspended", .matches = ""};
+    g_free(judged(&test, entry));
+    ck_assert_msg(strstr(last_question, "record the sanction"), "%s", last_question);
+    test.csv = NOTED "passed away";
+    test.reading = "Notes: passed away=deceased";
+    g_autofree char *said = judged(&test, entry);
+    ck_assert_msg(g_str_has_prefix(said, "- has died"), "%s", said);
+}
+END_TEST
+
 START_TEST(the_question_says_how_one_check_pays_two_fees)
 {
 #define BOTH(more)                                                                                 \
@@ -405,6 +460,9 @@ int main(void)
     tcase_add_loop_test(tcase, a_row_is_right_or_asked_about, 0, G_N_ELEMENTS(tests));
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
+    tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 4);
+    tcase_add_test(tcase, a_transaction_on_record_says_who_paid);
+    tcase_add_test(tcase, a_sanction_or_a_death_has_a_true_answer);
     tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);
     tcase_add_test(tcase, a_form_may_be_the_sum_of_payments_or_the_last_part_of_one);
     tcase_add_test(tcase, the_question_says_how_one_check_pays_two_fees);

@@ -179,6 +179,9 @@ bool import_judge_people(const struct import_source *source, const struct import
 {
     json_auto_t *found = import_ask_matches(source, list),
                 *supervisors = ask_supervisors(source, list);
+    if (found && answers->kind == IMPORT_PAYMENTS &&
+        !import_find_payers(source, answers, list, found))
+        return false;
     for (guint i = 0; found && supervisors && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         /* Two real payments or trainings can look exactly alike, so import_judge_entries() asks. */

@@ -287,8 +287,7 @@ json_t *import_both_alike(const json_t *found, const json_t *standing)
     return alike;
 }
 
-/* A new array of some payments of that day that add up to `sum`, or NULL. */
-static json_t *parts_of(int64_t sum, const json_t *payments, int64_t on, const json_t *other_than)
+json_t *import_parts_of(int64_t sum, const json_t *payments, int64_t on, const json_t *other_than)
 {
     json_t *of_day[PARTS_MAX];
     unsigned count = 0;
@@ -331,8 +330,8 @@ static json_t *near_entries(enum import_kind kind, const struct import_row *row,
         int64_t on = wf_number_in(one, "on"), rest = row->hundredths - wf_number_in(one, "amount");
         if (ABS(on - row->on) > IMPORT_NEAR_DAYS)
             continue;
-        json_auto_t *parts =
-            rest > 0 ? parts_of(rest, entries, on, one) : parts_of(-rest, others, row->on, one);
+        json_auto_t *parts = rest > 0 ? import_parts_of(rest, entries, on, one)
+                                      : import_parts_of(-rest, others, row->on, one);
         if (rest != 0 && !parts)
             continue;
         json_t *found = json_copy(one);

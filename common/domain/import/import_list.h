@@ -157,8 +157,9 @@ struct import_row { /* texts live as long as the list and its table */
         IMPORT_RETURNED,
         IMPORT_PAID_BACK /* a row of its own */
     } fate;
-    wf_date on;         /* of a payment, or the first day of hours */
-    int32_t hundredths; /* of hours, or of the currency */
+    unsigned paid_back_in; /* the row of this list that pays it back, or may; 0: none */
+    wf_date on;            /* of a payment, or the first day of hours */
+    int32_t hundredths;    /* of hours, or of the currency */
     enum import_topic topic;
     const char *provider; /* as the list names them */
     char provider_id[WF_ID_MAX + 1];

@@ -124,6 +124,7 @@ static bool judge_returns(const struct import_reading *reading, struct import_ro
         g_autofree char *text = g_ascii_strdown(import_cell(reading, row->place, columns[i]), -1);
         back = *text ? GPOINTER_TO_UINT(g_hash_table_lookup(reading->returns, text)) : 0;
     }
+    row->paid_back_in = is_negative(import_amount_cell(reading, row)) ? 0 : back;
     if (own && row->hundredths && own->refunded >= row->hundredths)
         import_leave_out(row,
                          import_say(reading->list, TEXT_PAID_BACK_IN, {"row", wf_number(back)}));

@@ -93,6 +93,40 @@ static void consider(struct finding *best, const struct import_row *row, struct 
         *best = other;
 }
 
+/* A check that was entered in parts counts as one payment, under the ID of a part.  A new object, or NULL. */
+static json_t *sum_with(const struct import_row *row, json_t *payment, const json_t *all)
+{
+    int64_t rest = row->hundredths - wf_number_in(payment, "amount"),
+            refunded = wf_number_in(payment, "refunded");
+    json_auto_t *parts =
+        rest > 0 ? import_parts_of(rest, all, wf_number_in(payment, "on"), payment) : NULL;
+    if (!parts)
+        return NULL;
+    json_t *sum = json_copy(payment);
+    for (size_t i = 0; i < json_array_size(parts); i++)
+        refunded += wf_number_in(json_array_get(parts, i), "refunded");
+    wf_put_number(sum, "amount", row->hundredths);
+    wf_put_number(sum, "refunded", refunded);
+    wf_put_number(sum, "parts", (int64_t)json_array_size(parts) + 1);
+    return sum;
+}
+
+/* `sums` keeps those that `best` may point to. */
+static void consider_all(struct finding *best, const struct wf_table *table,
+                         const struct import_row *row, const json_t *person, const json_t *all,
+                         json_t *sums)
+{
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *one = json_array_get(all, i);
+        consider(best, row, (struct finding){fit_of(table, row, person, one), one, person});
+    }
+    for (size_t i = 0; best->fit < SAME_AMOUNT && i < json_array_size(all); i++) {
+        json_t *sum = sum_with(row, json_array_get(all, i), all);
+        if (json_array_append_new(sums, sum) == 0)
+            consider(best, row, (struct finding){fit_of(table, row, person, sum), sum, person});
+    }
+}
+
 static void tell(const struct import_source *source, struct import_list *list,
                  struct import_row *row, const struct finding *best)
 {
@@ -101,19 +135,23 @@ static void tell(const struct import_source *source, struct import_list *list,
     int64_t amount = wf_number_in(best->payment, "amount");
     bool counts = best->fit && wf_number_in(best->payment, "refunded") <
                                    MIN(amount, row->hundredths ? row->hundredths : amount);
-    const char *found = best->fit == SAME_REFERENCE ? TEXT_RETURN_FOUND : TEXT_RETURN_LIKELY;
+    int64_t parts = wf_number_in(best->payment, "parts");
+    const char *found = parts                         ? TEXT_RETURN_PARTS
+                        : best->fit == SAME_REFERENCE ? TEXT_RETURN_FOUND
+                                                      : TEXT_RETURN_LIKELY;
     g_autoptr(GString) text = g_string_new(TEXT_RETURN_NOT_FOUND);
     if (best->fit)
         (void)g_string_assign(
-            text, import_say(list, counts ? found : TEXT_RETURN_KNOWN,
-                             {"amount", wf_money(locale, source->currency, amount)},
-                             {"date", wf_day(locale, (wf_date)wf_number_in(best->payment, "on"))},
-                             {"person", wf_text_in(best->person, "name")}));
+            text,
+            import_say(list, counts ? found : TEXT_RETURN_KNOWN,
+                       {"amount", wf_money(locale, source->currency, amount)},
+                       {"date", wf_day(locale, (wf_date)wf_number_in(best->payment, "on"))},
+                       {"count", wf_number(parts)}, {"person", wf_text_in(best->person, "name")}));
     if (counts) {
+        const char *way = application[0] ? TEXT_RETURN_WAY_APPLICATION : TEXT_RETURN_WAY;
         g_string_append_printf(
             text, " %s",
-            import_say(list, application[0] ? TEXT_RETURN_WAY_APPLICATION : TEXT_RETURN_WAY,
-                       {"application", application}));
+            import_say(list, parts ? TEXT_RETURN_WAY_PARTS : way, {"application", application}));
         row->whose.way_back = import_say(
             list,
             application[0] ? "/applications/{{at}}/do/drop-fee?item={{id}}"
@@ -134,9 +172,12 @@ static void tell(const struct import_source *source, struct import_list *list,
 bool import_judge_returns(const struct import_source *source, struct import_list *list)
 {
     g_autoptr(GPtrArray) rows = g_ptr_array_new();
+    g_autoptr(GHashTable) paying_back = g_hash_table_new(NULL, NULL);
+    json_auto_t *sums = json_array();
     json_t *named = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
+        (void)g_hash_table_add(paying_back, GUINT_TO_POINTER(row->paid_back_in));
         if (!row->fate || !row->on)
             continue;
         g_ptr_array_add(rows, row);
@@ -157,19 +198,67 @@ bool import_judge_returns(const struct import_source *source, struct import_list
     if (!matches || !import_ask_entries(source, IMPORT_PAYMENTS, asked, &files, &standings))
         return false;
     for (guint i = 0, at = 0; i < rows->len; i++) {
+        struct import_row *row = rows->pdata[i];
         struct finding best = {NO_FIT, NULL, NULL};
         for (const json_t *person;
              (person = json_array_get(people, at)) && wf_number_in(person, "place") == i; at++) {
             json_auto_t *all =
                 import_both_alike(json_array_get(files, at), json_array_get(standings, at));
-            for (size_t k = 0; k < json_array_size(all); k++) {
-                json_t *payment = json_array_get(all, k);
-                consider(&best, rows->pdata[i],
-                         (struct finding){fit_of(source->table, rows->pdata[i], person, payment),
-                                          payment, person});
-            }
+            consider_all(&best, source->table, row, person, all, sums);
         }
-        tell(source, list, rows->pdata[i], &best);
+        /* A payment that this very list has is not missing. */
+        if (best.fit || !(row->paid_back_in ||
+                          g_hash_table_contains(paying_back, GUINT_TO_POINTER(row->number))))
+            tell(source, list, row, &best);
+    }
+    return true;
+}
+
+static bool has_entry(const struct import_row *row, const json_t *file, const json_t *standing)
+{
+    struct import_row named = *row;
+    json_auto_t *all = import_both_alike(file, standing);
+    bool has = false;
+    import_name_entry(&named, "", 0);
+    for (size_t i = 0; i < json_array_size(all); i++)
+        has |= strcmp(wf_text_in(json_array_get(all, i), "id"), named.whose.entry) == 0;
+    return has;
+}
+
+bool import_find_payers(const struct import_source *source, const struct import_answers *answers,
+                        const struct import_list *list, json_t *found)
+{
+    json_auto_t *asked = json_array(), *files = NULL, *standings = NULL;
+    g_autoptr(GArray) places = g_array_new(FALSE, FALSE, sizeof(guint));
+    for (guint i = 0; i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        json_t *all = json_object_get(json_array_get(found, i), "matches");
+        if (row->is_left_out || !row->title[0] || !row->on || import_person_answer(answers, row) ||
+            import_match_of(answers, row, json_array_get(found, i)).is_there)
+            continue;
+        for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at)) {
+            g_array_append_val(places, i);
+            (void)json_array_append_new(asked, json_pack("{s:s s:i s:i}", "person",
+                                                         json_object_iter_key(at), "on", row->on,
+                                                         "until", row->on));
+        }
+    }
+    if (!import_ask_entries(source, IMPORT_PAYMENTS, asked, &files, &standings))
+        return false;
+    for (guint at = 0; at < places->len;) {
+        guint place = g_array_index(places, guint, at), count = 0;
+        json_auto_t *settled = json_copy(json_array_get(found, place));
+        for (; at < places->len && g_array_index(places, guint, at) == place; at++) {
+            if (!has_entry(import_row_at(list, place), json_array_get(files, at),
+                           json_array_get(standings, at)))
+                continue;
+            wf_put_text(settled, "id", wf_text_in(json_array_get(asked, at), "person"));
+            count++;
+        }
+        wf_put_flag(settled, "isThere", true);
+        wf_put_flag(settled, "isOfNumber", true);
+        if (count == 1)
+            (void)json_array_set(found, place, settled);
     }
     return true;
 }

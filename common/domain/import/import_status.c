@@ -2,6 +2,8 @@
  * we know the words.  Any other status is a question, and so is a word like "deceased" anywhere else in the row. */
 #include "import_reading.h"
 
+#include "import_acts.h"
+
 #include <string.h>
 
 #include "import_reading_texts.def"
@@ -187,22 +189,41 @@ bool import_confirm(const struct import_reading *reading, struct import_row *row
            NULL;
 }
 
+/* A list brings no sanction and no death, and "lapsed" would be untrue of both. */
+static void offer_truth(const struct import_reading *reading, const struct import_row *row,
+                        struct import_question *question)
+{
+    g_autofree char *words = import_words(question->text);
+    if (row->says_died) {
+        question->choices[IMPORT_CHOICES_MAX - 1] = (struct wf_value){"deceased", TEXT_AS_DECEASED};
+    } else if (import_has_any(words, "sanction|sanctioned|suspended|suspension|revoked")) {
+        question->text = import_say(reading->list, TEXT_MAY_BE_SANCTION, {"seen", question->text});
+        question->choices[IMPORT_CHOICES_MAX - 1] =
+            (struct wf_value){"sanctioned", TEXT_AS_SANCTIONED};
+    }
+}
+
 static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
                 const char *text)
 {
-    const struct import_question question = {.code = "status-unclear",
-                                             .about = about,
-                                             .text = text,
-                                             .choices = {{"active", TEXT_AS_ACTIVE},
-                                                         {"lapsed", TEXT_AS_LAPSED},
-                                                         {"inactive", TEXT_AS_INACTIVE},
-                                                         {"emeritus", TEXT_AS_EMERITUS}}};
+    struct import_question question = {.code = "status-unclear",
+                                       .about = about,
+                                       .text = text,
+                                       .choices = {{"active", TEXT_AS_ACTIVE},
+                                                   {"lapsed", TEXT_AS_LAPSED},
+                                                   {"inactive", TEXT_AS_INACTIVE},
+                                                   {"emeritus", TEXT_AS_EMERITUS}}};
     if (reading->answers->kind != IMPORT_ENDORSEMENTS) {
         (void)import_confirm(reading, row, question.code, about, text);
         return;
     }
+    offer_truth(reading, row, &question);
     const char *answer = import_choose(reading, row, &question);
-    if (answer && strcmp(answer, "active") != 0)
+    if (g_strcmp0(answer, "deceased") == 0)
+        import_leave_out(row, TEXT_OUT_DECEASED);
+    else if (g_strcmp0(answer, "sanctioned") == 0)
+        import_add_note(reading->list, row, TEXT_RECORD_SANCTION);
+    else if (answer && strcmp(answer, "active") != 0)
         row->standing = (enum import_standing)verdict_of(answer, IMPORT_ENDORSEMENTS);
 }
 
