@@ -146,6 +146,8 @@ struct standing_designation {
     wf_date leave_on, leave_until, retired_on, sanctioned_on;
     wf_date imported_on;              /* 0: it was earned here */
     enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
+    enum standing_status
+        imported_into;        /* what a sanction or a death on record made of it at once */
     uint32_t imported_beside; /* a mark of the facts that were there before its import; 0: none */
     bool unreleased;          /* imported, and not checked yet */
     bool is_due_given;        /* the first due date came from a record, not from the rules */

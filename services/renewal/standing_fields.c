@@ -146,6 +146,7 @@ static const struct record_member designation[] = {
     RECORD(39, INT, standing_designation, left_last.brought),
     RECORD(40, INT, standing_designation, imported_as),
     RECORD(41, INT, standing_designation, imported_beside),
+    RECORD(42, INT, standing_designation, imported_into),
     RECORD(50, INT, standing_designation, ended.by),
     RECORD(51, INT, standing_designation, ended.number),
     RECORD(52, INT, standing_designation, ended.recorded_on),

@@ -101,6 +101,8 @@ struct wf_verdict standing_import(struct standing_work *work)
         after->phase == STANDING_EMERITUS)
         standing_rest(work);
     one->imported_beside = event->spares_changed ? mark_of_facts(after) : 0;
+    if (event->spares_changed && (after->died_on != 0 || one->status == STANDING_IS_SANCTIONED))
+        one->imported_into = after->died_on != 0 ? STANDING_IS_ARCHIVED : STANDING_IS_SANCTIONED;
     return wf_applied();
 }
 
@@ -132,9 +134,11 @@ struct wf_verdict standing_release(struct standing_work *work)
 static bool is_changed(const struct standing *standing, const struct standing_designation *one)
 {
     uint32_t facts = mark_of_facts(standing);
-    return one->status != (one->imported_as ? one->imported_as : STANDING_IS_ACTIVE) ||
-           one->term.renewal_on != 0 || one->last.renewal_on != 0 || one->granted.category != 0 ||
-           (facts != 0 && facts != one->imported_beside);
+    bool is_as_it_came =
+        one->status == (one->imported_as ? one->imported_as : STANDING_IS_ACTIVE) ||
+        (one->status == one->imported_into && one->moved.on == 0);
+    return !is_as_it_came || one->term.renewal_on != 0 || one->last.renewal_on != 0 ||
+           one->granted.category != 0 || (facts != 0 && facts != one->imported_beside);
 }
 
 struct wf_verdict standing_withdraw_import(struct standing_work *work)

@@ -74,16 +74,12 @@ static void unite(struct standing_designation *own, const struct standing_design
     take_form(&own->term, &theirs->term);
 }
 
-/* The import that brought it names the ended record, so it can be neither released nor undone here. */
+/* An imported one keeps its import, and still waits for the release of that. */
 static void arrive(struct standing_work *work, struct standing_designation *own,
                    const struct standing_designation *theirs)
 {
     bool was_sanctioned = own->status == STANDING_IS_SANCTIONED;
     *own = *theirs;
-    if (own->imported_on != 0)
-        memset(own->application, 0, sizeof own->application);
-    own->imported_on = 0;
-    own->unreleased = false;
     if (own->status != STANDING_IS_ACTIVE || work->after->phase != STANDING_SANCTIONED)
         return;
     own->sanctioned_on = own->since;
@@ -287,7 +283,7 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     after->reminded_on = later(after->reminded_on, theirs->reminded_on);
     after->asked_on = later(after->asked_on, theirs->asked_on);
     after->reminded_by_hand_on = later(after->reminded_by_hand_on, theirs->reminded_by_hand_on);
-    if (standing_is_unreleased(theirs))
+    if (standing_is_unreleased(theirs) && !standing_is_unreleased(after))
         standing_give_time(work, work->today);
     standing_try(work);
     return wf_applied();

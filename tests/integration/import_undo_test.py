@@ -93,6 +93,54 @@ def check_later_changes_stay(office):
     sees(office.person(name), "June 30, 2071", "555-0142")
 
 
+def check_payment_kept_on_file(office):
+    """Renewal calls a payment for a complete renewal unchanged, and keeps it."""
+    name = "Rowan Sorrel"
+    office.endorse(office.row(name))
+    bring(office, False, "hours", [["Name", "Kind", "Hours", "Date"], [name, "Diversity training", "15", f"{office.year}-06-15"]])
+    path = office.person(name).path
+    for act, fields in ("membership", {"until": "2071-06-30"}), ("payment", {}), ("renewal", {"ethics": "yes", "statement": "yes"}):
+        office.robin.get(f"{path}/{act}").submit("Save", **fields)
+    rows = [["Name", "Amount", "Paid on"], [name, "13.57", f"{office.year}-10-02"]]
+    number = re.search(r"import/([^/]+)/undo", sees(sees(office.trial(*rows, kind="payments"), "kept on file").submit("Import"), "1 row imported").html)[1]
+    sees(undo(office, number), f"undone for {name}.")
+    sees(office.trial(*rows, kind="payments"), "1 ready", "kept on file")
+    office.robin.get(path).follow("Enter an application").submit("Open the file", category="FS-IMH")
+    number = bring(office, False, "payments", [[*rows[0], "Purpose"], [*rows[1], "Renewal"], [name, "3", rows[1][2], "Processing fee"]])
+    sees(undo(office, number), "undone for 1 person and 1 application.")
+
+
+def check_acts_before_the_undo(office):
+    """Whoever was joined, moved, or sanctioned since, or has died, keeps all that their row brought, unreleased."""
+    stays, ends, older, newer, moved, dead, barred, goes = names = [f"{first} Thistle{first[::-1].lower()}" for first in "Sabine Teo Ulla Vesna Wim Xenia Yusuf Zora".split()]
+    office.endorse(office.row(older, "IMHS"))
+    number = bring(office, False, "endorsed", [[*HEADINGS, "Member through"], *(
+        [*office.row(name, "IFS" if name == ends else "IFA"), "2071-06-30"] for name in names if name != older)])
+    ids = {name: office.person(name).path.rpartition("/")[2] for name in names}
+    for one, other in (stays, ends), (older, newer):
+        office.get(f"/people/{ids[one]}/join?other={ids[other]}").submit("Join", stays=ids[one], reason="One person.")
+    office.get(f"/people/{ids[moved]}/transfer").submit("Transfer", toAssociation="VAIMH", reason="Moved.")
+    office.get(f"/people/{ids[dead]}/death").submit("Record", on=f"{office.year}-10-01", reason="An obituary.")
+    office.get(f"/people/{ids[barred]}/sanction").submit("Record", reason="The board's order.")
+    office.system.wait_quiet()
+    whom, _, kept = sees(office.get(f"/import/{number}/undo"), "joined with another").text.partition("Stays")
+    assert goes in whom and all(name in kept and name not in whom for name in (stays, older)), (whom, kept)
+    result = sees(undo(office, number), f"undone for {goes}.", "until you release them", *(f"{name}: This record was joined" for name in (stays, older)),
+                  *(f"{name}: This entry was changed" for name in (moved, dead, barred)))
+    assert f"{number}/undo" not in result.html
+    office.system.wait_quiet()
+    for name in stays, older, moved, dead, barred:
+        sees(office.get(f"/people/{ids[name]}"), "June 30, 2071", "Infant Family Associate", *["Infant Family Specialist"] * (name == stays))
+    sees(office.get(f"/import/{number}/release"), stays, older).submit("Release the import")
+    assert f"{number}/release" not in office.get("/import").html
+    later = bring(office, False, "memberships", [["Name", "Member through"], [stays, "2072-06-30"]])
+    last = bring(office, False, "memberships", [["Name", "Member through"], [stays, "2073-06-30"]])
+    assert office.get(f"/import/{later}/undo").text.count(stays) == 1
+    sees(undo(office, later), f"{stays}: What a later import")
+    sees(undo(office, last), f"undone for {stays}.")
+    sees(office.person(stays), "June 30, 2071")
+
+
 def check_removed_entries(office):
     """A later export still has what was removed by hand, whatever else it has."""
     name = NAMES[0]
@@ -227,6 +275,8 @@ def main():
     with open_office() as office:
         check_random_lists(office)
         check_later_changes_stay(office)
+        check_payment_kept_on_file(office)
+        check_acts_before_the_undo(office)
         check_removed_entries(office)
         check_corrected_category(office)
         check_sheets(office)

@@ -243,16 +243,17 @@ def check_a_repaired_record_is_back(office):
 
 
 def check_joining_and_undoing_an_import(office):
-    trial = sees(office.trial(HEADINGS, office.row("R. Married", "ECFA", email_of(MENTOR)), office.row("Kai Sample"),
-                              office.row("Lane Sample")), "this email address, but not this name")
-    imported = sees(answer(trial, "Import what", {2: "new"}), "3 rows imported")
+    trial = sees(office.trial(HEADINGS, office.row("R. Married", "ECFA", email_of(MENTOR))), "this email address, but not this name")
+    joined = sees(answer(trial, "Import what", {2: "new"}), "1 row imported")
+    imported = sees(office.trial(HEADINGS, office.row("Kai Sample"), office.row("Lane Sample")).submit("Import"), "2 rows imported")
     ended, compare = id_of(office, "R. Married"), office.get("/today").follow("Compare")
     sees(compare.submit("Join", stays=id_of(office, MENTOR), reason=WHY), "now one")
     wait_until("both endorsements", lambda: "Early Childhood Family Associate" in office.get(f"/people/{ended}").text)
     sees(office.search(email_of(MENTOR)), "1 person found")
     office.person("Kai Sample").follow("Enter a payment").submit("Save")
-    sees(imported.follow("Undo").submit("Undo the import", reason=WHY), "undone for Lane Sample", "Kai Sample: This entry was changed",
-         f"{MENTOR}: This record was joined")
+    sees(imported.follow("Undo").submit("Undo the import", reason=WHY), "undone for Lane Sample", "Kai Sample: This entry was changed")
+    sees(joined.follow("Undo").submit("Undo the import", reason=WHY), f"{MENTOR}: This record was joined")
+    sees(joined.follow("Release").submit("Release the import"), f"have started for {MENTOR}")
 
 
 def check_more_time(office):
@@ -432,7 +433,7 @@ def an_ended_record_leads_to_the_one_that_goes_on(office):
     assert "Early Childhood Family" in result and "$25 on" in result and "Missing: Code of Ethics" not in result, result
     check.submit("Join", stays=stays, reason=WHY)
     wait_until("the payment", lambda: "Remove the payment" in office.get(f"/people/{stays}").text)
-    sees(office.get(f"/import/{number}/undo"), f"For {new} Emails")
+    sees(office.get(f"/import/{number}/undo"), f"Stays {new} A record that was joined")
     page = sees(office.get(f"/people/{stays}"), f"Earlier record {old}", "555-0142", "Called about a name change.",
                 "Payment of $25 reported.", "Code of Ethics signed.", "Joined with another record", "Renewal link", "To the former address")
     wait_until("the letter of the join", lambda: office.letters(old, "We joined your two records"))

@@ -169,6 +169,16 @@ START_TEST(someone_new_stays_once_anyone_has_worked_on_them)
 }
 END_TEST
 
+START_TEST(what_stays_for_its_age_is_not_just_called_changed)
+{
+    set(PERSON_PART_MEMBERSHIP, 1, 1);
+    rules.now += 33 * WF_DAY;
+    set(PERSON_PART_PHONE, 2, 0);
+    ck_assert_int_eq(undo(PERSON_PART_MEMBERSHIP, 1), WF_REFUSED);
+    ck_assert(strstr(person_reasons[PERSON_REASON_MEMBERSHIP_STAYS].text, "30 days"));
+}
+END_TEST
+
 START_TEST(a_portal_cannot_pass_its_event_off_as_an_import)
 {
     begin(PERSON_EVENT_NAME, 1);
@@ -188,6 +198,7 @@ int main(void)
     tcase_add_test(tests, each_part_has_the_last_value_that_was_not_undone);
     tcase_add_test(tests, someone_new_goes_with_the_last_import_that_needs_them);
     tcase_add_test(tests, someone_new_stays_once_anyone_has_worked_on_them);
+    tcase_add_test(tests, what_stays_for_its_age_is_not_just_called_changed);
     tcase_add_test(tests, a_portal_cannot_pass_its_event_off_as_an_import);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

@@ -104,6 +104,19 @@ START_TEST(the_earlier_start_stays_and_both_categories_renew_with_one_fee)
 }
 END_TEST
 
+START_TEST(an_import_that_is_not_released_stays_so)
+{
+    struct standing both[] = {
+        live(FA, "2026-11-02"),
+        live("2026-11-01 import FS i1 endorsed 2020-06-01 until 2026-12-31", "2026-11-02")};
+    (void)join(&both[_i], &both[1 - _i], "2026-11-02");
+    const struct standing_designation *one = &state.designations[1 - _i];
+    ck_assert(one->unreleased && effects.mail_count == 0);
+    script_play("2026-11-03 release i1");
+    ck_assert(!one->unreleased);
+}
+END_TEST
+
 /* Each step checks the invariants. */
 START_TEST(any_two_states_can_be_joined)
 {
@@ -132,6 +145,7 @@ int main(void)
     tcase_add_loop_test(tests, whichever_record_stays_has_all_of_both_once, 0,
                         2 * sizeof cases / sizeof cases[0]);
     tcase_add_test(tests, the_earlier_start_stays_and_both_categories_renew_with_one_fee);
+    tcase_add_loop_test(tests, an_import_that_is_not_released_stays_so, 0, 2);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
                         STANDING_STATE_COUNT * STANDING_STATE_COUNT);
     suite_add_tcase(suite, tests);

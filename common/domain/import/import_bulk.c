@@ -134,12 +134,30 @@ static void add_row(struct wf_bulk *bulk, const struct import_row *row,
     }
 }
 
+/* The Undo of an earlier import has to say that these stay. */
+static void add_replacing(struct wf_bulk *bulk, const struct import_row *row, enum import_kind kind)
+{
+    g_autoptr(GString) words = g_string_new(NULL);
+    if (import_has_part(row,
+                        kind == IMPORT_MEMBERSHIPS ? IMPORT_PART_FACT : IMPORT_PART_MEMBERSHIP))
+        g_string_append(words, " " IMPORT_REPLACES IMPORT_SHARES_MEMBERSHIP);
+    if (import_has_part(row, IMPORT_PART_CONTACT) && row->phone[0])
+        g_string_append(words, " " IMPORT_REPLACES IMPORT_SHARES_PHONE);
+    if (import_has_part(row, IMPORT_PART_CONTACT) && row->postal[0])
+        g_string_append(words, " " IMPORT_REPLACES IMPORT_SHARES_POSTAL);
+    if (import_has_part(row, IMPORT_PART_ADDRESS))
+        g_string_append(words, " " IMPORT_REPLACES IMPORT_SHARES_EMAIL);
+    if (row->is_there && words->len > 0)
+        wf_bulk_add_shared(bulk, row->id, row->number, words->str + 1, 0);
+}
+
 struct wf_bulk *import_bulk_of(const struct import_list *list, const struct import_terms *terms)
 {
     struct wf_bulk *bulk = wf_bulk_create();
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         add_row(bulk, row, terms);
+        add_replacing(bulk, row, terms->kind);
         if (row->whose.shared)
             wf_bulk_add_shared(bulk, row->whose.shared_with ? row->whose.shared_with : row->id,
                                row->number, row->whose.shared, 0);

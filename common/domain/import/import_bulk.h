@@ -8,6 +8,10 @@
 enum { IMPORT_UNDO_DAYS = 30 };
 #define IMPORT_RELEASE "release"
 #define IMPORT_UNDO "undo"
+/* Words of BulkShared.  The first is an Undo's, for one of its `spared`.  The other stands before a word of
+ * import_share(), for what a row replaces. */
+#define IMPORT_SPARED "joined"
+#define IMPORT_REPLACES "replaces-"
 
 /* As in a command and in a bulk act: "endorsed". */
 const char *import_kind_name(enum import_kind kind);
@@ -42,7 +46,8 @@ struct import_undo {
     json_t *letters; /* by template: the IDs of those who have got it since the import */
     json_t *
         kept; /* by later import: the IDs of those for whom something stays, because that has it too */
-    json_t *joined;       /* for import_whom() */
+    json_t *spared; /* as keys, those for whom everything stays, because they were joined since */
+    json_t *joined; /* for import_whom() */
     json_t *applications; /* as keys, those of all these IDs that are no person's */
     bool ends_import;     /* so it is to be sent even without items */
 };

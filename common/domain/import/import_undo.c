@@ -69,6 +69,7 @@ struct planning {
     json_t *shared;  /* by import, then by ID: the words of what its rows found on record */
     json_t *named;   /* the IDs in the Undo's items */
     json_t *heirs;   /* by ID: the import that a person's endorsements are left to */
+    json_t *joins;   /* by ID: when another record last ended in theirs */
     json_t *withdrawal, *removal; /* its steps for an endorsement, and for someone whom it added */
     struct import_undo *undo;
 };
@@ -250,9 +251,11 @@ static bool add_renewals_letters(const struct planning *plan)
 static bool add_joined(const struct planning *plan)
 {
     json_auto_t *rows = wf_bulk_rows(plan->port, WF_MESSAGE_PEOPLE_READ, "ended", json_object());
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        wf_put_text(plan->undo->joined, wf_text_in(json_array_get(rows, i), "id"),
-                    wf_text_in(json_array_get(rows, i), "into"));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        wf_put_text(plan->undo->joined, wf_text_in(row, "id"), wf_text_in(row, "into"));
+        wf_put_number(plan->joins, wf_text_in(row, "into"), wf_number_in(row, "at"));
+    }
     return rows != NULL;
 }
 
@@ -375,6 +378,28 @@ static void add_item(const struct planning *plan, const json_t *record, const js
         wf_put_flag(plan->undo->applications, id, true);
 }
 
+/* The owner keeps a value that a later import has replaced, without a word.  So it is named here. */
+static void note_replaced(const struct planning *plan, const json_t *record, const json_t *step)
+{
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id")), *import = NULL;
+    const json_t *people = NULL;
+    char what[WF_ID_MAX + 1];
+    if (message_of(step) != WF_MESSAGE_IMPORT_UNDONE)
+        return;
+    name_step(step, what);
+    g_autofree char *word = g_strconcat(IMPORT_REPLACES, what, NULL);
+    json_object_foreach(plan->shared, import, people)
+    {
+        if (strcmp(import, plan->import) == 0 ||
+            !json_object_get(json_object_get(people, id), word) ||
+            wf_number_in(json_object_get(plan->histories, import), "at") <=
+                wf_number_in(record, "since"))
+            continue;
+        wf_put_flag(object_in(plan->undo->kept, import), id, true);
+        wf_bulk_add_shared(plan->undo->bulk, id, 0, "", 0);
+    }
+}
+
 /* Its stored undo is the step itself, for the next Undo if this one is refused. */
 static void add_step(const struct planning *plan, const json_t *step, Endorse__V1__BulkWhen when)
 {
@@ -434,12 +459,27 @@ static void add_endorsements_undo(const struct planning *plan, const json_t *rec
         add_step(plan, removal, when);
 }
 
+/* A join counts what both records had once, so no part of the result is the import's alone. */
+static bool spare_joined(const struct planning *plan, const json_t *record)
+{
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    if (wf_number_in(plan->joins, id) <= wf_number_in(record, "since") ||
+        import_is_for_application(json_array_get(json_object_get(record, "steps"), 0)))
+        return false;
+    if (!json_object_get(plan->undo->spared, id))
+        wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_SPARED, 0);
+    wf_put_flag(plan->undo->spared, id, true);
+    return true;
+}
+
 /* `withdrawal` and `removal` may be NULL, and replace any among the record's steps. */
 static void add_undo(const struct planning *plan, const json_t *record, json_t *withdrawal,
                      json_t *removal)
 {
     const json_t *all = json_object_get(record, "steps");
     const char *id = wf_text_in(record, "id"), *heir = heir_of(plan, record, withdrawal);
+    if (spare_joined(plan, record))
+        return;
     json_auto_t *steps = json_array();
     for (size_t i = 0; i < json_array_size(all); i++) {
         json_t *step = json_array_get(all, i);
@@ -463,7 +503,10 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
         if ((heir = heir_of(plan, record, json_array_get(steps, i)))) {
             hand_on(plan, record, heir, one);
             (void)json_array_remove(steps, i);
-        } else if (!withdrawal && !removal) {
+            continue;
+        }
+        note_replaced(plan, record, json_array_get(steps, i));
+        if (!withdrawal && !removal) {
             add_item(plan, record, json_array_get(steps, i));
             add_step(plan, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
         }
@@ -513,9 +556,13 @@ static void add_undos(const struct planning *plan, bool adds_people)
 
 static struct import_undo new_undo(void)
 {
-    return (struct import_undo){wf_bulk_create(),        json_array(),
-                                json_object(),           json_object(),
-                                .joined = json_object(), .applications = json_object()};
+    return (struct import_undo){wf_bulk_create(),
+                                json_array(),
+                                json_object(),
+                                json_object(),
+                                .spared = json_object(),
+                                .joined = json_object(),
+                                .applications = json_object()};
 }
 
 bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
@@ -528,7 +575,7 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     withdrawn.reason = (char *)TEXT_UNDONE_BECAUSE;
     added.part = ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
     json_auto_t *records = json_object(), *handed = json_object(), *shared = json_object(),
-                *named = json_object(), *heirs = json_object(),
+                *named = json_object(), *heirs = json_object(), *joins = json_object(),
                 *removal = step_of(WF_MESSAGE_IMPORT_UNDONE, &added.base),
                 *withdrawal = step_of(WF_MESSAGE_IMPORT_WITHDRAWN, &withdrawn.base);
     const json_t *history = json_object_get(histories, import),
@@ -538,10 +585,11 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     const json_t *known = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
                                     json_pack("{s:s}", "import", import));
     const struct planning plan = {
-        port,       import,  wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
-        histories,  records, handed,
-        shared,     named,   heirs,
-        withdrawal, removal, undo};
+        port,      import,     wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
+        histories, records,    handed,
+        shared,    named,      heirs,
+        joins,     withdrawal, removal,
+        undo};
     bool have_come =
         known && add_joined(&plan) &&
         (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
@@ -578,6 +626,7 @@ void import_undo_free(struct import_undo *undo)
     json_decref(undo->items);
     json_decref(undo->letters);
     json_decref(undo->kept);
+    json_decref(undo->spared);
     json_decref(undo->joined);
     json_decref(undo->applications);
     *undo = (struct import_undo){0};

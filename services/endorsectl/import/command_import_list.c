@@ -240,11 +240,15 @@ static void say_letters(const struct import_run *run, json_t *letters)
     }
 }
 
-static void say_kept(const struct import_run *run, json_t *kept)
+static void say_kept(const struct import_run *run, const struct import_undo *undo)
 {
     const char *import = NULL;
     json_t *people = NULL;
-    json_object_foreach(kept, import, people)
+    for (void *at = json_object_iter(undo->spared); at;
+         at = json_object_iter_next(undo->spared, at))
+        ctl_prose(run->ctl->json ? stderr : stdout, 0,
+                  ctl_fill(TEXT_JOINED_SINCE, {"id", json_object_iter_key(at)}));
+    json_object_foreach(undo->kept, import, people)
     {
         for (void *at = json_object_iter(people); at; at = json_object_iter_next(people, at))
             ctl_prose(
@@ -290,7 +294,7 @@ static int tell_people(struct import_run *run, const char *reason)
         items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT, plan.ends_import);
         if (plan.ends_import || json_array_size(plan.items) > 0)
             record_undo(run, &plan, reason);
-        say_kept(run, plan.kept);
+        say_kept(run, &plan);
         say_letters(run, plan.letters);
     } else if (!reason && import_plan_release(&port, run->association, run->id, &plan)) {
         items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT, false);

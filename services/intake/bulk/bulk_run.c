@@ -98,6 +98,9 @@ static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char
     if (kind == RESULT(REFUSED) && reason[0] &&
         strcmp(reason, task->item->steps[task->step]->tolerates) == 0)
         kind = RESULT(UNCHANGED);
+    /* Portals know this answer as "unchanged", but the payment is kept, and an Undo has to remove it. */
+    if (kind == RESULT(UNCHANGED) && strcmp(reason, "paid-already") == 0)
+        kind = RESULT(APPLIED);
     task->has_failed = kind == RESULT(REFUSED);
     task->has_first_failed |= task->has_failed && task->step == 0;
     task->has_changed = !task->has_failed && kind != RESULT(UNCHANGED);

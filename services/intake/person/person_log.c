@@ -131,6 +131,19 @@ static int open_notes(const struct intake *intake, const json_t *rows, struct wf
     return result;
 }
 
+int person_log_joined_at(struct wf_store *store, const char *id, wf_time *at,
+                         struct wf_error *error)
+{
+    json_auto_t *steps = json_array();
+    int result = wf_steps_read(store, LOG, id, steps, error);
+    *at = 0;
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        if (json_object_get(json_array_get(steps, i), "record"))
+            *at = MAX(*at, wf_number_in(json_array_get(steps, i), "at"));
+    }
+    return result;
+}
+
 int person_log_letters(struct wf_store *store, const char *association, const char *id,
                        wf_time since, json_t *letters, struct wf_error *error)
 {

@@ -16,6 +16,9 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
  * opened.  It needs a fresh directory.  NULL: see the error. */
 json_t *person_log_answer(const struct intake *intake, const char *association, const char *id,
                           const json_t *asked, struct wf_error *error);
+/* When another record last ended in this one; 0 if its log does not say. */
+int person_log_joined_at(struct wf_store *store, const char *id, wf_time *at,
+                         struct wf_error *error) WF_MUST_CHECK;
 /* Adds the letters that the record itself has sent for the association since then. */
 int person_log_letters(struct wf_store *store, const char *association, const char *id,
                        wf_time since, json_t *letters, struct wf_error *error) WF_MUST_CHECK;

@@ -19,7 +19,7 @@
 #include <string.h>
 
 enum { NEAR_MAX = 10, DOUBLES_MAX = 20, MATCHES_MAX = 5, PROVIDERS_MAX = 50 };
-enum { ERASURES_MAX = 200, ENDED_AT_ONCE = 200 };
+enum { ERASURES_MAX = 200, ENDED_AT_ONCE = 20 };
 
 struct viewing {
     struct intake *intake;
@@ -208,13 +208,13 @@ static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error 
     return json_pack("{s:o}", "pairs", pairs);
 }
 
-/* "ended": a slice of {id, into}, of the records that ended in one of the association's */
+/* "ended": a slice of {id, into, at}, of the records that ended in one of the association's.  `at` is the last join
+ * of the one that continues. */
 static json_t *view_ended(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     g_autoptr(GPtrArray) entries = own_entries(context);
     json_auto_t *all = json_array();
-    (void)error;
     for (guint i = 0; i < entries->len; i++) {
         const struct person_entry *entry = entries->pdata[i];
         g_autoptr(GPtrArray) ended =
@@ -229,9 +229,17 @@ static json_t *view_ended(void *context, const json_t *asked, struct wf_error *e
     }
     struct wf_slice slice =
         wf_slice_of(asked, json_array_size(all), ENDED_AT_ONCE, (uint32_t)json_array_size(all));
-    for (size_t i = slice.from; i < slice.to; i++)
-        (void)json_array_append(slice.rows, json_array_get(all, i));
-    return slice.answer;
+    json_auto_t *answer = slice.answer;
+    for (size_t i = slice.from; i < slice.to; i++) {
+        json_t *row = json_array_get(all, i);
+        wf_time at = 0;
+        if (person_log_joined_at(wf_worker_store(viewing->intake->worker), wf_text_in(row, "into"),
+                                 &at, error))
+            return NULL;
+        wf_put_number(row, "at", at);
+        (void)json_array_append(slice.rows, row);
+    }
+    return json_incref(answer);
 }
 
 /* ---- one person ---- */

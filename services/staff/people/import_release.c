@@ -168,36 +168,57 @@ static const char *name_of(struct page *page, const struct taking *taking, const
     return name[0] ? name : page_say(page, TEXT_PERSON_NUMBER, {"id", id});
 }
 
-/* The model of people_named.html.  `ids` are the first of `count`. */
-static json_t *named(struct page *page, const struct taking *taking, const GPtrArray *ids,
-                     size_t count)
+/* `ids` has people and applications as its keys, at least one. */
+static const char *counted(struct page *page, const struct taking *taking, json_t *ids)
 {
+    int64_t all = (int64_t)json_object_size(ids), files = 0;
+    if (all == 1)
+        return name_of(page, taking, json_object_iter_key(json_object_iter(ids)));
+    for (void *at = json_object_iter(ids); at; at = json_object_iter_next(ids, at))
+        files += json_object_get(taking->plan.applications, json_object_iter_key(at)) != NULL;
+    if (files == 0)
+        return people_counted(page, all);
+    return page_say(
+        page, files == all ? "{{applications}}" : TEXT_PEOPLE_AND_APPLICATIONS,
+        {"people", people_counted(page, all - files)},
+        {"applications", wf_counted(files, TEXT_ONE_APPLICATION, TEXT_SOME_APPLICATIONS)});
+}
+
+/* The model of people_named.html, or false. */
+static json_t *named_in(struct page *page, const struct taking *taking, json_t *ids)
+{
+    size_t count = json_object_size(ids);
+    if (count == 0)
+        return json_false();
     json_t *names = json_array();
-    for (guint i = 0; i < ids->len; i++)
-        (void)json_array_append_new(names, json_string(name_of(page, taking, ids->pdata[i])));
+    for (void *at = json_object_iter(ids); at && json_array_size(names) < NAMES_SHOWN;
+         at = json_object_iter_next(ids, at))
+        (void)json_array_append_new(names,
+                                    json_string(name_of(page, taking, json_object_iter_key(at))));
     return json_pack("{s:o s:b s:s s:s}", "names", names, "are_many", count > 1, "counted",
-                     count == 1 ? name_of(page, taking, ids->pdata[0])
-                                : people_counted(page, (int64_t)count),
-                     "more", count > ids->len ? wf_number(count - ids->len) : "");
+                     counted(page, taking, ids), "more",
+                     count > NAMES_SHOWN ? wf_number(count - NAMES_SHOWN) : "");
 }
 
-static json_t *whom(struct page *page, const struct taking *taking)
+/* As keys, those for whom the plan leaves something. */
+static json_t *staying(struct page *page, const struct taking *taking)
 {
-    const json_t *items = taking->plan.items;
-    g_autoptr(GPtrArray) ids = g_ptr_array_new();
-    for (size_t i = 0; i < MIN(json_array_size(items), (size_t)NAMES_SHOWN); i++)
-        g_ptr_array_add(ids, (char *)wf_text_in(json_array_get(items, i), "id"));
-    return ids->len ? named(page, taking, ids, json_array_size(items)) : json_false();
+    json_t *all = page_keep(page, json_copy(taking->plan.spared)), *kept = taking->plan.kept;
+    for (void *at = json_object_iter(kept); at; at = json_object_iter_next(kept, at))
+        (void)json_object_update(all, json_object_iter_value(at));
+    return all;
 }
 
-/* `people` has their IDs as its keys. */
-static json_t *named_in(struct page *page, const struct taking *taking, json_t *people)
+/* As keys, those of the items that are not among `except`. */
+static json_t *whom(struct page *page, const struct taking *taking, const json_t *except)
 {
-    g_autoptr(GPtrArray) ids = g_ptr_array_new();
-    for (void *at = json_object_iter(people); at && ids->len < NAMES_SHOWN;
-         at = json_object_iter_next(people, at))
-        g_ptr_array_add(ids, (char *)json_object_iter_key(at));
-    return named(page, taking, ids, json_object_size(people));
+    json_t *ids = page_keep(page, json_object());
+    for (size_t i = 0; i < json_array_size(taking->plan.items); i++) {
+        const char *id = wf_text_in(json_array_get(taking->plan.items, i), "id");
+        if (!json_object_get(except, id))
+            wf_put_flag(ids, id, true);
+    }
+    return ids;
 }
 
 static json_t *letters_of(struct page *page, const struct taking *taking)
@@ -232,11 +253,12 @@ static json_t *kept_of(struct page *page, const struct taking *taking)
 static void show_check(struct page *page, const struct taking *taking)
 {
     enum import_kind kind = people_list_kind(wf_text_in(taking->history, "kind"));
-    json_t *model =
-        json_pack("{s:b s:b s:o s:o s:b s:b}", "narrow", true, "is_undo", taking->is_undo, "whom",
-                  whom(page, taking), "letters", letters_of(page, taking), "has_letters",
-                  json_object_size(taking->plan.letters) > 0,
-                  page_format(page, "is_%s", import_kind_name(kind)), true);
+    const json_t *stays = staying(page, taking);
+    json_t *model = json_pack(
+        "{s:b s:b s:o s:o s:b s:b}", "narrow", true, "is_undo", taking->is_undo, "whom",
+        named_in(page, taking, whom(page, taking, stays)), "letters", letters_of(page, taking),
+        "has_letters", json_object_size(taking->plan.letters) > 0,
+        page_format(page, "is_%s", import_kind_name(kind)), true);
     json_t *out = json_array();
     for (size_t i = 0; i < json_array_size(taking->left_out); i++) {
         const char *id = json_string_value(json_array_get(taking->left_out, i));
@@ -247,7 +269,9 @@ static void show_check(struct page *page, const struct taking *taking)
     }
     wf_put(model, "out", out);
     wf_put(model, "kept", kept_of(page, taking));
-    wf_put_flag(model, "has_kept", json_object_size(taking->plan.kept) > 0);
+    wf_put(model, "spared", named_in(page, taking, taking->plan.spared));
+    wf_put_flag(model, "has_kept", json_object_size(stays) > 0);
+    wf_put_flag(model, "has_items", json_array_size(taking->plan.items) > 0);
     wf_put_flag(model, "is_again", wf_flag_in(taking->history, "isUndone"));
     wf_put_flag(model, "can_send",
                 json_array_size(taking->plan.items) > 0 || taking->plan.ends_import);
@@ -257,27 +281,22 @@ static void show_check(struct page *page, const struct taking *taking)
 
 static void show_result(struct page *page, const struct taking *taking)
 {
-    json_t *done = page_keep(page, json_object()), *stays = page_keep(page, json_object());
+    json_t *stays = staying(page, taking);
     for (size_t i = 0; i < json_array_size(taking->work.results); i++) {
         const json_t *item = json_array_get(taking->work.results, i);
-        wf_put_flag(wf_text_in(item, "text")[0] ? stays : done,
-                    import_whom(&taking->plan, wf_text_in(item, "id")), true);
+        if (wf_text_in(item, "text")[0])
+            wf_put_flag(stays, import_whom(&taking->plan, wf_text_in(item, "id")), true);
     }
-    for (void *at = json_object_iter(stays); at; at = json_object_iter_next(stays, at))
-        (void)json_object_del(done, json_object_iter_key(at));
-    size_t count = json_object_size(done);
-    const char *people = count == 1
-                             ? name_of(page, taking, json_object_iter_key(json_object_iter(done)))
-                         : count > 0 ? people_counted(page, (int64_t)count)
-                                     : "";
-    const char *said = taking->is_undo && !count && !json_object_size(stays)
-                           ? TEXT_IS_ENDED
-                           : page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
-                                      {"people", people});
+    json_t *done = whom(page, taking, stays);
+    const char *said = json_object_size(stays) ? TEXT_UNDONE_FOR_NONE : TEXT_IS_ENDED;
+    if (json_object_size(done))
+        said = page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
+                        {"people", counted(page, taking, done)});
+    else if (!taking->is_undo)
+        said = TEXT_RELEASED_FOR_NONE;
     page_done(page,
-              json_object_size(stays) || json_object_size(taking->plan.kept)
-                  ? staff_progress_url(page, taking->work.id)
-                  : staff_url(page, "/import"),
+              json_object_size(stays) ? staff_progress_url(page, taking->work.id)
+                                      : staff_url(page, "/import"),
               said);
 }
 

@@ -21,7 +21,8 @@ static json_t *noted_row(struct page *page, const json_t *item)
 {
     const char *id = wf_text_in(item, "id");
     bool is_application = wf_flag_in(item, "isApplication");
-    const char *name = is_application ? "" : staff_name(page, id);
+    const char *name =
+        is_application ? page_say(page, TEXT_NOTED_APPLICATION, {"id", id}) : staff_name(page, id);
     return json_pack("{s:s s:s* s:s s:s}", "row",
                      wf_number_in(item, "row") ? wf_number(wf_number_in(item, "row")) : "", "url",
                      is_application ? staff_url(page, "/applications/%s", id)
@@ -30,7 +31,7 @@ static json_t *noted_row(struct page *page, const json_t *item)
                      "name", name[0] ? name : id, "text", wf_text_in(item, "text"));
 }
 
-/* What an Undo has left to a later import. */
+/* What an Undo has left to a later import, or with a record that was joined since. */
 static void add_kept(struct page *page, json_t *rows)
 {
     const json_t *all = json_object_get(
@@ -41,7 +42,9 @@ static void add_kept(struct page *page, json_t *rows)
     json_t *seen = page_keep(page, json_object());
     for (size_t i = 0; i < json_array_size(all) && json_array_size(rows) < NOTED_SHOWN; i++) {
         json_t *item = page_keep(page, json_copy(json_array_get(all, i)));
-        wf_put_text(item, "text", TEXT_LATER_HAS_IT);
+        const char *why = json_string_value(json_array_get(json_object_get(item, "what"), 0));
+        wf_put_text(item, "text",
+                    g_strcmp0(why, IMPORT_SPARED) == 0 ? TEXT_JOINED_SINCE : TEXT_LATER_HAS_IT);
         wf_put_flag(item, "isApplication",
                     import_is_for_application(json_array_get(json_object_get(item, "undo"), 0)));
         if (!json_object_get(seen, wf_text_in(item, "id")))
@@ -93,6 +96,7 @@ static void show_progress(struct page *page)
                          {"date", staff_day(page, staff_date_of(page, begun))},
                          {"time", staff_clock(page, begun)}));
     wf_put_text(model, "went", wf_number(wf_number_in(bulk, "items") - refused));
+    wf_put_flag(model, "has_items", wf_number_in(bulk, "items") > 0);
     wf_put_text(model, "refused", refused ? wf_number(refused) : "");
     wf_put_text(model, "unanswered",
                 unanswered ? wf_counted(unanswered, TEXT_ROW_HAS, TEXT_ROWS_HAVE) : "");
@@ -101,7 +105,7 @@ static void show_progress(struct page *page)
     wf_put_flag(model, "is_reminding", strcmp(wf_text_in(bulk, "title"), TEXT_RECORD_REMIND) == 0);
     if (is_done)
         add_noted(page, model);
-    if (is_done && (is_import(bulk) || (wf_flag_in(model, "is_undo") && refused)))
+    if (is_done && (is_import(bulk) || wf_flag_in(model, "is_undo")))
         wf_put(model, "import", people_import_offers(page, wf_text_in(bulk, "import")));
     page_show(page, "progress.html", wf_text_in(bulk, "title"), model);
     if (refreshes && page->web.run.response.status == 200)
