@@ -210,6 +210,13 @@ struct wf_verdict standing_audit_overdue(struct standing_work *work)
     return wf_applied();
 }
 
+bool standing_audit_blocks(const struct standing *standing, const struct standing_designation *one)
+{
+    return standing->audit == STANDING_AUDIT_FAILED ||
+           (one->overdue && standing->aside.due == one->term.due &&
+            standing->aside.audit == STANDING_AUDIT_FAILED);
+}
+
 void standing_audit_put_off(struct standing *standing)
 {
     if (standing->audit != STANDING_AUDIT_NONE)

@@ -120,6 +120,25 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     application_note(one, event);
 }
 
+/* All is as it was here, also a due date that has passed since.  Only a renewal made meanwhile counts. */
+static void undo_move(struct standing_work *work, struct standing_designation *one)
+{
+    wf_date renewed_until = work->event->until;
+    one->status = STANDING_IS_ACTIVE;
+    one->since = one->active_since;
+    one->term = one->left;
+    one->last = one->left_last;
+    one->left = one->left_last = (struct standing_term){0};
+    memset(&one->moved, 0, sizeof one->moved);
+    if (renewed_until <= one->term.due)
+        return;
+    one->last = (struct standing_term){0};
+    one->term = (struct standing_term){.due = renewed_until,
+                                       .hours_from = standing_hours_begin(work, renewed_until),
+                                       .brought = renewed_until};
+    one->is_due_given = true;
+}
+
 /* True if the joined record had more time for the renewal that is open here. */
 static bool take_extension(struct standing_work *work)
 {
@@ -162,8 +181,12 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (one == NULL)
         one = &after->designations[after->designation_count++];
     bool is_moving_back = one->left.due != 0 && one->endorsed_on == event->on;
+    bool is_undo = standing_undoes_move(event, one, work->today);
     standing_mind_grant(work, one);
-    hold(work, one);
+    if (is_undo && after->phase != STANDING_SANCTIONED)
+        undo_move(work, one);
+    else
+        hold(work, one);
     standing_report(work, one);
     if (after->joined_to[0] != '\0') {
         standing_hand_on(work);
@@ -175,8 +198,9 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     standing_cycle_settle(work);
     if (is_moving_back)
         standing_take_up_aside(work);
-    /* The transfers of earlier releases brought no due date. */
-    if (event->is_transfer && event->until != 0 && one->term.due == after->cycle.due)
+    /* The transfers of earlier releases brought no due date, and did not say where they came from. */
+    if (event->is_transfer && (event->until != 0 || event->target[0] != '\0' || is_undo) &&
+        one->term.due == after->cycle.due)
         standing_give_time(work, work->today);
     (void)take_extension(work);
     (void)take_audit(work);

@@ -100,7 +100,8 @@ enum standing_loss {
     STANDING_LOST_PAYMENT,
     STANDING_LOST_FORM,
     STANDING_LOST_EXCEPTION,
-    STANDING_LOST_SIGNATURE
+    STANDING_LOST_SIGNATURE,
+    STANDING_LOST_DATE
 };
 
 /* Of an activity; the numbers of the protocol's TrainingTopic. */
@@ -155,6 +156,7 @@ struct standing_designation {
     wf_date since_over;
     struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
     struct standing_granted granted;      /* before any correction; category 0: there was none */
+    bool is_last_redated;                 /* its last renewal was judged by a corrected date */
     struct { /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
@@ -557,6 +559,13 @@ bool standing_has_ended(const struct standing *standing);
 const struct standing_designation *standing_last_ended(const struct standing *standing);
 /* Whether it came by a transfer so lately that sending it back says that this was a mistake.  SPEC 2.14. */
 bool standing_has_just_moved(const struct standing_designation *one, wf_date today);
+/* Whether it has left again, by such an Undo. */
+bool standing_was_sent_back(const struct standing_designation *one);
+/* Whether the event is the grant by which that Undo arrives where the designation came from. */
+bool standing_undoes_move(const struct standing_event *event,
+                          const struct standing_designation *one, wf_date today);
+/* Whether a failed audit stands in the way of its renewal, also of a late one.  SPEC 2.12. */
+bool standing_audit_blocks(const struct standing *standing, const struct standing_designation *one);
 /* Whether an earlier release left it inactive, and the registry does not know that yet. */
 bool standing_is_unindexed(const struct standing *standing);
 

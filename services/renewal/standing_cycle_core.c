@@ -83,6 +83,8 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     if (paid_until > cycle->paid_until)
         cycle->paid_until = paid_until;
     one->last = one->term;
+    one->is_last_redated =
+        one->granted.category != 0 && one->granted.endorsed_on != one->endorsed_on;
     standing_settle_due(one);
     one->term = (struct standing_term){.due = standing_next_due(work, due), .hours_from = due + 1};
     if (one->overdue)

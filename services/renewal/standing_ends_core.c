@@ -335,6 +335,10 @@ static void move_due(struct standing_work *work, struct standing_designation *on
         after->return_on = 0;
     }
     standing_cycle_settle(work);
+    if (had_lapsed && after->aside.due == after->last.due) {
+        after->aside.due = due;
+        standing_take_up_aside(work);
+    }
     if (after->cycle.due != work->before->cycle.due)
         standing_give_time(work, work->today);
     struct standing_mail *mail =
@@ -381,6 +385,7 @@ struct wf_verdict standing_correct(struct standing_work *work)
         return standing_refuse(reason);
     if (renames)
         one = rename_to(work, one, right.category, right.age_line);
+    const struct standing_designation as_dated = *one;
     redate(one, right.endorsed_on);
     if (moves) {
         first.due = first.due != 0 ? first.due : one->term.due;
@@ -389,6 +394,8 @@ struct wf_verdict standing_correct(struct standing_work *work)
     one->granted = first;
     if (first.due == 0 || first.due == one->term.due)
         standing_settle_due(one);
+    if (one->is_last_redated && !moves)
+        standing_judge_redated(work, one, &as_dated);
     standing_report(work, one);
     if (renames || right.endorsed_on != was.endorsed_on)
         work->effects->corrected = (uint16_t)(1u << (one - work->after->designations));

@@ -6,6 +6,10 @@
 
 void standing_try(struct standing_work *work)
 {
+    /* For the facts of earlier releases, a lapse had put off even a failed audit. */
+    if (work->after->aside.audit == STANDING_AUDIT_FAILED && !work->event->gives_back &&
+        work->event->kind != STANDING_ON_TICK && work->event->kind != STANDING_ON_JOINED)
+        memset(&work->after->aside, 0, sizeof work->after->aside);
     standing_cycle_try(work);
     standing_return_try(work);
 }

@@ -245,7 +245,7 @@ static void walk_history(struct walk *walk, const struct roster_held *held, guin
     count = standing_history_add(history, count, held->point);
     for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++)
         standing_history_count(history, count, walk->row.year, report_point, walk);
-    if (count > 0 && held->known_on != 0)
+    if (count > 0 && (held->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))
         walk->known_since = MIN(walk->known_since, MAX(held->known_on, history[0].on));
 }
 

@@ -18,7 +18,10 @@ struct standing_point standing_point_of(const struct standing_designation *one)
             one->since > one->endorsed_on ? STANDING_FIGURE_REINSTATED : STANDING_FIGURE_ENDORSED;
         return point;
     }
-    if (one->status == STANDING_IS_LAPSED && one->term.due != 0 && one->term.due < one->since) {
+    if (standing_was_sent_back(one)) {
+        point.figure = STANDING_FIGURE_MOVED_IN; /* with this status, it takes that arrival back */
+    } else if (one->status == STANDING_IS_LAPSED && one->term.due != 0 &&
+               one->term.due < one->since) {
         point.figure = STANDING_FIGURE_LAPSED;
         point.on = one->term.due;
     } else if (one->since == one->imported_on) {
@@ -37,7 +40,8 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
     if (place < before->designation_count && (was->status != is->status || was->since != is->since))
         found[count++] = standing_point_of(was);
     /* A transfer brings its original dates, so only this step knows when it arrived. */
-    if (event->is_transfer && was->status != STANDING_IS_ACTIVE && is->status == STANDING_IS_ACTIVE)
+    if (event->is_transfer && was->status != STANDING_IS_ACTIVE &&
+        is->status == STANDING_IS_ACTIVE && !standing_undoes_move(event, was, today))
         found[count++] = (struct standing_point){STANDING_IS_ACTIVE, is->since,
                                                  STANDING_FIGURE_MOVED_IN, today, 0};
     return count;
@@ -56,6 +60,13 @@ size_t standing_history_add(struct standing_point *history, size_t count,
 {
     if (point.status == STANDING_IS_NOTHING)
         return 0;
+    if (point.figure == STANDING_FIGURE_MOVED_IN && !is_active(&point)) {
+        for (size_t i = count; i-- > 0 && point.on - history[i].on <= STANDING_UNDO_DAYS;) {
+            if (history[i].figure == STANDING_FIGURE_MOVED_IN)
+                return i;
+        }
+        point.figure = STANDING_FIGURE_LEFT;
+    }
     /* A transfer that comes back soon was a mistake.  After longer, the person was really away. */
     if (point.figure == STANDING_FIGURE_MOVED_IN && count > 0 &&
         point.on - history[count - 1].on > STANDING_UNDO_DAYS)

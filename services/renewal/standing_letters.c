@@ -108,7 +108,8 @@ static void fill_reopened(struct letter *letter)
                                          [STANDING_LOST_PAYMENT] = TEXT_CAUSE_NO_PAYMENT,
                                          [STANDING_LOST_FORM] = TEXT_CAUSE_NO_FORM,
                                          [STANDING_LOST_EXCEPTION] = TEXT_CAUSE_NO_EXCEPTION,
-                                         [STANDING_LOST_SIGNATURE] = TEXT_CAUSE_NO_SIGNATURE};
+                                         [STANDING_LOST_SIGNATURE] = TEXT_CAUSE_NO_SIGNATURE,
+                                         [STANDING_LOST_DATE] = TEXT_CAUSE_WRONG_DATE};
     fill_open(letter);
     put_spanish_items(letter, standing_renewal_items(letter->at, letter->mail, "es"));
     put_text(letter, "cause", causes[letter->first->reopened.lost]);

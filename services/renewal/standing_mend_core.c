@@ -58,10 +58,10 @@ static void reopen(struct standing_work *work, unsigned designations, enum stand
 }
 
 static bool lacks_for_last(const struct standing_work *work, const struct standing *standing,
-                           int32_t place)
+                           const struct standing_designation *held)
 {
     struct standing_work judging = *work;
-    struct standing_designation one = standing->designations[place];
+    struct standing_designation one = *held;
     int64_t owed = 0;
     judging.after = (struct standing *)standing;
     one.term = one.last;
@@ -75,12 +75,24 @@ void standing_judge_last(struct standing_work *work, enum standing_loss lost)
     unsigned lacking = 0;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
-        if (one->status == STANDING_IS_ACTIVE && one->last.renewal_on != 0 &&
-            lacks_for_last(work, work->after, i) && !lacks_for_last(work, work->before, i))
+        /* Earlier releases reopened no renewal that had needed no form. */
+        bool is_renewed = work->event->gives_back ? one->last.due != 0 : one->last.renewal_on != 0;
+        if (one->status == STANDING_IS_ACTIVE && is_renewed &&
+            lacks_for_last(work, work->after, one) &&
+            !lacks_for_last(work, work->before, &work->before->designations[i]))
             lacking |= 1u << i;
     }
     if (lacking != 0)
         reopen(work, lacking, lost);
+}
+
+/* A first renewal may ask for less, so a wrong date can have completed one. */
+void standing_judge_redated(struct standing_work *work, const struct standing_designation *one,
+                            const struct standing_designation *was)
+{
+    if (one->status == STANDING_IS_ACTIVE && one->last.due != 0 &&
+        lacks_for_last(work, work->after, one) && !lacks_for_last(work, work->after, was))
+        reopen(work, 1u << (one - work->after->designations), STANDING_LOST_DATE);
 }
 
 struct wf_verdict standing_withdraw_form(struct standing_work *work)
@@ -331,6 +343,8 @@ struct wf_verdict standing_extend(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_LONG);
     bool is_late = work->today > standing_in_time_until(work, due);
     take_up(work, due);
+    if (work->event->gives_back)
+        standing_take_up_aside(work);
     after->cycle.undo.is_possible = true;
     after->cycle.undo.extended_until = after->cycle.extended_until;
     after->cycle.undo.extended_late = after->cycle.extended_late;

@@ -185,7 +185,7 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
         needs |= WF_NEED_ETHICS;
     if (lacks_attestation(work, one, free))
         needs |= WF_NEED_NO_SANCTION;
-    if (work->after->audit == STANDING_AUDIT_FAILED)
+    if (standing_audit_blocks(work->after, one))
         needs |= WF_NEED_AUDIT;
     if (edition->membership_required && work->after->member_until < member_through(work, one))
         needs |= WF_NEED_MEMBERSHIP;

@@ -187,6 +187,9 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         wf_date due = is_joined
                           ? one->term.due
                           : standing_due_taken_along(at->association, &before->designations[i]);
+        /* The standing that it returns to has kept its due date, which only a renewal here replaces. */
+        if (standing_was_sent_back(one) && one->left_last.renewal_on == 0)
+            due = 0;
         if (due != 0)
             wf_date_format(due, until);
         Endorse__V1__EndorsementGranted message = ENDORSE__V1__ENDORSEMENT_GRANTED__INIT;

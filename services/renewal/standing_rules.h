@@ -241,6 +241,9 @@ struct wf_verdict standing_except(struct standing_work *work);
 struct wf_verdict standing_withdraw_exception(struct standing_work *work);
 /* Reopens a renewal that depended on something just withdrawn. */
 void standing_judge_last(struct standing_work *work, enum standing_loss lost);
+/* The same for one that depended on the date of endorsement that `was` had. */
+void standing_judge_redated(struct standing_work *work, const struct standing_designation *one,
+                            const struct standing_designation *was);
 /* Writes the letter that takes back the confirmation of the renewal due on a day.  False: none is owed. */
 bool standing_tell_reopened(struct standing_work *work, wf_date due);
 

@@ -134,7 +134,8 @@ void standing_set_aside(struct standing_work *work)
     bool can_be_undone = kind == STANDING_ON_SANCTIONED || kind == STANDING_ON_LEAVE ||
                          kind == STANDING_ON_RETIRED || kind == STANDING_ON_ARCHIVED ||
                          kind == STANDING_ON_TRANSFERRED || kind == STANDING_ON_ENDED;
-    if (!can_be_undone || !work->event->gives_back || before->cycle.due == 0 ||
+    bool is_audit_owed = kind == STANDING_ON_TICK && before->audit == STANDING_AUDIT_FAILED;
+    if (!(is_audit_owed || (can_be_undone && work->event->gives_back)) || before->cycle.due == 0 ||
         work->after->cycle.due != 0)
         return;
     struct standing_aside *aside = &work->after->aside;
@@ -221,17 +222,46 @@ bool standing_has_just_moved(const struct standing_designation *one, wf_date tod
            one->ended.by == STANDING_ENDED_BY_NOTHING;
 }
 
+static bool goes_back(const struct standing_work *work, const struct standing_designation *one)
+{
+    return standing_has_just_moved(one, work->today) &&
+           strcmp(one->moved.association, work->event->target) == 0;
+}
+
+static bool all_go_back(const struct standing_work *work)
+{
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        if (one->status == STANDING_IS_ACTIVE && !goes_back(work, one))
+            return false;
+    }
+    return true;
+}
+
 /* A transfer that undoes another is none to undo in its turn. */
 static void note_move(const struct standing_work *work, struct standing_designation *one)
 {
-    const char *target = work->event->target;
-    bool goes_back =
-        standing_has_just_moved(one, work->today) && strcmp(one->moved.association, target) == 0;
+    bool is_undo = goes_back(work, one);
     memset(&one->moved, 0, sizeof one->moved);
-    if (goes_back)
+    if (is_undo)
         return;
-    memcpy(one->moved.association, target, sizeof one->moved.association);
+    memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
     one->moved.on = work->today;
+}
+
+bool standing_was_sent_back(const struct standing_designation *one)
+{
+    return one->status == STANDING_IS_ARCHIVED && one->term.due == 0 && one->left.due != 0 &&
+           one->moved.on == 0;
+}
+
+/* Only a transfer that is no Undo says where it comes from.  The sender's calendar may be a day behind. */
+bool standing_undoes_move(const struct standing_event *event,
+                          const struct standing_designation *one, wf_date today)
+{
+    return event->is_transfer && event->target[0] == '\0' && one->status == STANDING_IS_ARCHIVED &&
+           one->left.due != 0 && one->endorsed_on == event->on &&
+           standing_has_just_moved(one, today - 1);
 }
 
 /* Transfers the active designations that the other association offers, with their original
@@ -247,9 +277,9 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    /* More time does not go along, and the other standing would skip a due date that has passed. */
+    /* More time does not go along, and only a standing that kept the due date would not skip one that has passed. */
     if (work->today > standing_in_time_until(work, after->cycle.due) ||
-        (work->event->gives_back && work->today > after->cycle.due))
+        (work->event->gives_back && work->today > after->cycle.due && !all_go_back(work)))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
     /* Portals have always been able to transfer during an audit, so theirs takes it along. */
     if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(work->event->mover))
@@ -260,13 +290,14 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         struct standing_designation *one = &after->designations[i];
         if (one->status != STANDING_IS_ACTIVE || !is_offered(target, since, one))
             continue;
-        one->status = STANDING_IS_ARCHIVED;
-        one->since = since;
         if (work->event->gives_back) {
+            one->active_since = one->since;
             one->left = one->term;
             one->left_last = one->last;
             note_move(work, one);
         }
+        one->status = STANDING_IS_ARCHIVED;
+        one->since = since;
         one->term = one->last = (struct standing_term){0}; /* it cannot be taken back here */
         standing_report(work, one);
         moves |= 1u << i;
@@ -749,6 +780,21 @@ static wf_date forget_all(struct standing_work *work, int32_t spared)
     return from;
 }
 
+/* Bits of the designations that an earlier leave or retirement accounts for, since only the last is undone. */
+static int32_t left_earlier(const struct standing *standing, enum standing_change change)
+{
+    wf_date days[STANDING_DESIGNATIONS_MAX], last = 0;
+    int32_t earlier = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        struct standing_designation one = standing->designations[i];
+        days[i] = is_by_ways(one.status) ? forget(&one, change) : 0;
+        last = days[i] > last ? days[i] : last;
+    }
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        earlier |= days[i] != 0 && days[i] < last ? 1 << i : 0;
+    return earlier;
+}
+
 /* A grant since the lift has put the sanction's traces aside.  They go too, or taking that grant back would bring
  * the sanction back. */
 static void forget_in_replaced(struct standing_work *work, const struct standing_sanction *last)
@@ -858,7 +904,9 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         return wf_applied();
     }
     forget_in_replaced(work, &last);
-    wf_date from = forget_all(work, last.spared);
+    wf_date from = forget_all(work, is_sanction || !work->event->gives_back
+                                        ? last.spared
+                                        : left_earlier(after, work->event->change));
     bool is_listed = last.on != 0 && work->event->gives_back;
     if (from == WF_NO_DATE && !(is_sanction && (is_held || is_listed || last.spared != 0)))
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);

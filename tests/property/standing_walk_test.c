@@ -206,7 +206,7 @@ static void due_date_goes_back(const struct standing *state, wf_time now)
     struct standing_event event = {
         .kind = STANDING_ON_CORRECTED, .category = one->category, .age_line = one->age_line};
     const char *broken = NULL;
-    if (one->term.due == 0)
+    if (one->term.due == 0 || one->granted.category != 0) /* the Undo takes back every correction */
         return;
     event.right.due = wf_date_add_months(one->term.due, now / WF_DAY % 2 ? 12 : -12);
     if (standing_step(&policy, state, &event, now, &moved, &effects).step != WF_APPLIED)
@@ -220,6 +220,94 @@ static void due_date_goes_back(const struct standing *state, wf_time now)
     ck_assert_msg(standing_holds(&back, &broken), "%s", broken);
     ck_assert(back.designations[0].term.due == one->term.due ||
               back.designations[0].last.due == one->term.due);
+}
+
+static const struct {
+    enum standing_kind act, undo;
+    enum standing_change change;
+} mistakes[] = {{STANDING_ON_SANCTIONED, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_SANCTION},
+                {STANDING_ON_LIFTED, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_LIFT},
+                {STANDING_ON_LEAVE, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_LEAVE},
+                {STANDING_ON_RETIRED, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_RETIREMENT},
+                {STANDING_ON_ENDED, STANDING_ON_END_WITHDRAWN, 0},
+                {STANDING_ON_TRANSFERRED, STANDING_ON_GRANTED, 0},
+                {STANDING_ON_CORRECTED, STANDING_ON_CORRECTED, 0},
+                {STANDING_ON_AUDIT_ORDERED, STANDING_ON_AUDIT_WITHDRAWN, 0},
+                {STANDING_ON_EXCEPTION, STANDING_ON_EXCEPTION_WITHDRAWN, 0},
+                {STANDING_ON_FEE, STANDING_ON_FEE_WITHDRAWN, 0}};
+
+/* Any fact would complete or end something here, and the walk has merely not sent one yet. */
+static bool is_unsettled(const struct standing *state, wf_date today)
+{
+    bool is_so = state->phase == STANDING_RETURNING;
+    for (int32_t i = 0; i < state->designation_count; i++) {
+        const struct standing_designation *one = &state->designations[i];
+        int64_t fee = 0;
+        is_so |= one->status == STANDING_IS_ON_LEAVE && one->leave_until < today;
+        is_so |= one->leave_on >= today || one->retired_on >= today; /* known only by its day */
+        is_so |= one->ended.status == STANDING_IS_SANCTIONED;        /* that Undo must come first */
+        is_so |= (one->status == STANDING_IS_ACTIVE || one->overdue) &&
+                 (standing_missing(&policy, state, i, today, &fee) & ~WF_NEED_ETHICS) == 0;
+    }
+    return is_so;
+}
+
+/* Wherever a walk has come, an act and its Undo leave every status, every date, and an open audit as they were. */
+static void mistake_goes_back(const struct wf_association *association,
+                              const struct standing *state, wf_time now)
+{
+    static struct standing wrong, back;
+    struct standing_effects effects = {0}, ignored = {0};
+    wf_date today = wf_policy_local_date(book, association, now);
+    size_t which = draw(sizeof mistakes / sizeof mistakes[0]);
+    struct standing_event event = event_draw(association, today);
+    const char *broken = NULL;
+    if (state->designation_count == 0 || state->died_on != 0 || state->joined_to[0] != '\0' ||
+        standing_next_deadline(&policy, state) <= now || is_unsettled(state, today))
+        return;
+    const struct standing_designation *first = &state->designations[0];
+    event.kind = mistakes[which].act;
+    event.on = today;
+    event.category = first->category;
+    event.age_line = first->age_line;
+    event.right = (struct standing_granted){.endorsed_on = today - (wf_date)draw(400)};
+    event.is_undone = event.is_transfer = event.is_return = false;
+    event.asked = 0;
+    event.change = 0;
+    strcpy(event.exception.id, strcpy(event.reference, "slip"));
+    if ((event.kind == STANDING_ON_CORRECTED && first->granted.category != 0) ||
+        standing_step(&policy, state, &event, now, &wrong, &effects).step != WF_APPLIED)
+        return;
+    event.kind = mistakes[which].undo;
+    event.change = mistakes[which].change;
+    event.is_undone = event.is_transfer = true;
+    event.target[0] = '\0';
+    for (int32_t i = 0; i < state->designation_count; i++) {
+        const struct standing_designation *one = &state->designations[i];
+        if (event.kind != STANDING_ON_GRANTED ? i > 0 : (effects.moves >> i & 1) == 0)
+            continue;
+        if (event.kind == STANDING_ON_GRANTED && wrong.designations[i].moved.on == 0)
+            return; /* that was itself an Undo */
+        event.category = one->category;
+        event.age_line = one->age_line;
+        event.on = one->endorsed_on;
+        event.until = 0;
+        struct wf_verdict verdict = standing_step(&policy, &wrong, &event, now, &back, &ignored);
+        ck_assert_msg(verdict.step == WF_APPLIED, "mistake %zu: reason %d", which, verdict.reason);
+        wrong = back;
+    }
+    ck_assert_msg(standing_holds(&back, &broken), "mistake %zu: %s", which, broken);
+    for (int32_t i = 0; i < state->designation_count; i++) {
+        const struct standing_designation *was = &state->designations[i],
+                                          *is = &back.designations[i];
+        if (was->overdue && is->reopened.on == today)
+            continue; /* whoever was told of a renewal gets time to finish it */
+        ck_assert_msg(is->status == was->status && is->since == was->since &&
+                          is->term.due == was->term.due && is->endorsed_on == was->endorsed_on,
+                      "mistake %zu in %s", which, standing_phase_name(state->phase));
+    }
+    if (state->audit >= STANDING_AUDIT_ASKED || back.audit >= STANDING_AUDIT_ASKED)
+        ck_assert_msg(back.audit == state->audit, "mistake %zu: audit %d", which, back.audit);
 }
 
 /* What the board's figures keep of each designation. */
@@ -446,6 +534,7 @@ static void walk(const struct wf_association *association)
         if (i % 8 == 7)
             ending_goes_back(&state, now);
         due_date_goes_back(&state, now);
+        mistake_goes_back(association, &state, now);
     }
     replay_agrees(&state, &history);
     later_rules_change_nothing(association, &history);

@@ -94,6 +94,16 @@ static const struct {
      "2026-06-01", "2026: start end 2027: start end"},
     {OLD "; 2026-05-01 transfer VAIMH; 2027-05-02 grant FA endorsed 2022-06-01 transferred",
      "2027-06-01", "2026: start left 2027: moved-in end"},
+    {OLD "; 2026-07-01 transfer VAIMH on 2026-05-01; 2026-07-01 grant FA endorsed 2022-06-01 "
+         "transferred",
+     "2026-08-01", "2026: start end 2027: start end"},
+    {"2026-12-20 grant FA endorsed 2022-06-01 transferred out-of VAIMH; 2027-01-04 transfer VAIMH",
+     "2027-02-01", "2026: 2027:"},
+    {OLD " transferred out-of VAIMH; 2026-05-01 transfer VAIMH", "2026-06-01",
+     "2026: moved-in left 2027:"},
+    {OLD "; 2026-05-01 transfer VAIMH; 2027-05-02 grant FA endorsed 2022-06-01 transferred out-of "
+         "VAIMH; 2027-05-03 transfer VAIMH",
+     "2027-06-01", "2026: start left 2027:"},
     {"2026-03-01 import FA i1 endorsed 2019-05-20 until 2026-12-31; 2026-03-02 no-import i1",
      "2026-04-01", "2026: 2027:"},
 };
