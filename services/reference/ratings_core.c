@@ -275,6 +275,17 @@ static bool is_same_application(const struct ratings_state *state,
             (state->category == event->category && state->age_line == event->age_line));
 }
 
+/* A corrected category asks the same people again, who have chosen their language already. */
+static void keep_language(const struct turn *turn)
+{
+    struct ratings_request *request = request_of(turn);
+    for (const struct ratings_request *earlier = turn->after->requests; earlier < request;
+         earlier++) {
+        if (earlier->language[0] && strcmp(earlier->rater_id, request->rater_id) == 0)
+            memcpy(request->language, earlier->language, sizeof request->language);
+    }
+}
+
 /* Adds a request and pins today's form to it.  All requests must describe the same application.
  * SPEC 2.3. */
 static struct wf_verdict rule_ask(struct turn *turn)
@@ -310,6 +321,8 @@ static struct wf_verdict rule_ask(struct turn *turn)
     memcpy(request->form, form->name, sizeof request->form);
     request->form_version = form->version;
     request->may_change = event->may_change;
+    if (event->is_corrected)
+        keep_language(turn);
     close_earlier(turn);
     send_link(turn);
     return wf_applied();

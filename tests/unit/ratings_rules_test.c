@@ -318,6 +318,23 @@ START_TEST(spec_5_2_an_applicant_learns_no_more_than_was_promised)
 }
 END_TEST
 
+START_TEST(a_rater_keeps_their_language_when_the_category_is_corrected)
+{
+    (void)ask(1, "R-1", ratings_day(0));
+    fresh(RATINGS_EVENT_BEGUN, 1);
+    strcpy(event.language, "es");
+    ck_assert_int_eq(step(ratings_day(0)).step, WF_APPLIED);
+    (void)ask(2, "R-2", ratings_day(0));
+    event.is_corrected = true;
+    for (event.request = 3; event.request <= 4; event.request++) {
+        strcpy(event.rater_id, event.request == 3 ? "R-1" : "R-2");
+        ck_assert_int_eq(step(ratings_day(1)).step, WF_APPLIED);
+    }
+    ck_assert_str_eq(state.requests[2].language, "es");
+    ck_assert_str_eq(state.requests[3].language, "");
+}
+END_TEST
+
 START_TEST(new_requests_are_checked)
 {
     char rater[8] = "R-a";
@@ -386,6 +403,7 @@ int main(void)
     tcase_add_test(rules, spec_2_7_two_points_below_the_others_is_marked);
     tcase_add_test(rules, spec_5_1_only_what_was_answered_is_read);
     tcase_add_test(rules, spec_5_2_an_applicant_learns_no_more_than_was_promised);
+    tcase_add_test(rules, a_rater_keeps_their_language_when_the_category_is_corrected);
     tcase_add_test(rules, new_requests_are_checked);
     tcase_add_test(rules, the_edition_of_the_link_judges);
     tcase_add_test(rules, a_request_survives_the_loss_of_its_policy);
