@@ -401,6 +401,24 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
     return json_pack("{s:o}", "rows", answers);
 }
 
+/* With {only: {ID: true}}, a view knows no one else.  NULL: the question is about everyone. */
+static GHashTable *named_entries(const struct roster *roster,
+                                 const Endorse__V1__StaffQuestion *question)
+{
+    json_auto_t *asked = json_loads(question->json, 0, NULL);
+    json_t *only = json_object_get(asked, "only");
+    GHashTable *some = only ? g_hash_table_new(g_str_hash, g_str_equal) : NULL;
+    const char *id = NULL;
+    const json_t *value = NULL;
+    json_object_foreach(only, id, value)
+    {
+        struct roster_entry *entry = g_hash_table_lookup(roster->entries, id);
+        if (entry)
+            (void)g_hash_table_insert(some, entry->person, entry);
+    }
+    return some;
+}
+
 int standing_lists_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
@@ -423,6 +441,9 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                     &roster, error))
         return -1;
     roster.audience = question->account[0] ? TO_COORDINATOR_LIST : TO_OPERATOR_LIST;
+    g_autoptr(GHashTable) some = named_entries(&roster, question);
+    if (some)
+        roster.entries = some;
     return wf_view_answer(views, &roster, question, reply, error);
 }
 

@@ -59,7 +59,7 @@ const struct staff_route *staff_route_find(bool is_post, const char *path,
 bool staff_route_is_for_stand_ins(const struct staff_route *route)
 {
     static const char *const beginnings[] = {"/A/today",        "/A/my-records", "/A/namesakes",
-                                             "/A/applications", "/A/people/{}",  "/A/renewals/",
+                                             "/A/applications", "/A/people/{}",  "/A/renewals",
                                              "/A/progress/"};
     bool is_theirs = strcmp(route->pattern, "/A") == 0;
     for (size_t i = 0; i < G_N_ELEMENTS(beginnings); i++)

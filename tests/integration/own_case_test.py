@@ -60,10 +60,11 @@ def a_sole_coordinator_hands_over(house, case, others):
     house.letter(ola.email, "Val Prototype now has the role of stand-in")
     sees(cora.get(f"{BASE}/staff"), "Invited by C. W. Office")
     assert "stand-in" not in cora.get(f"{BASE}/today").text
-    today = sees(val.get(f"{BASE}/today"), "Stand-in", case.name)
-    assert others.name not in today.text + val.get(f"{BASE}/applications?stage=any&format=csv").text
+    sees(val.get(f"{BASE}/today"), "Stand-in", case.name)
+    for path in "today", "applications?stage=any&format=csv", "renewals", "renewals/remind?list=owing":
+        assert others.name not in sees(val.get(f"{BASE}/{path}")).text
     for path in (others.url, f"{BASE}/people/{house.read(others)['personId']}", f"{BASE}/people", f"{BASE}/record",
-                 f"{BASE}/staff", f"{BASE}/lists/labels", f"{BASE}/renewals", f"{BASE}/renewals/remind?list=owing"):
+                 f"{BASE}/staff", f"{BASE}/lists/labels"):
         sees(val.get(path), status=404)
     sees(val.get(f"{BASE}/people/{person}"), "moved@home.example")
     sees(val.get(case.url), "Does not recommend")
@@ -296,9 +297,19 @@ def an_account_is_erased(house, robin):
     assert "not whole" not in robin.get(f"{BASE}/record").text
 
 
+def told(stand_in, line):
+    """The list behind a line of their Today.  Every link of both pages opens for them, and none shows anyone else."""
+    today = sees(stand_in.get(f"/staff/{ASSOCIATION}/today"), line)
+    listed = today.follow(line)
+    for url in {link.attributes["href"] for page in (today, listed) for link in page.all("a")}:
+        if url.startswith(f"/staff/{ASSOCIATION}/"):
+            assert "Bystander" not in sees(stand_in.get(url)).text, url
+    return listed
+
+
 def a_sole_coordinator_renews_like_anyone(office):
     name = "Avery Instance"
-    office.endorse(office.row(name))
+    office.endorse(office.row(name), office.row("Blake Bystander"), office.row("Casey Bystander", email=""))
     path = office.person(name).path
     office.person(name).follow("Send a renewal link").submit("Send the link")
     office.get("/my-records").submit("This record is mine", record=email_of(name))
@@ -312,16 +323,40 @@ def a_sole_coordinator_renews_like_anyone(office):
     sees(office.get("/today"), "Your own renewal waits for a stand-in")
     val = office.workspace.add("stand-in", ASSOCIATION, name="Val Prototype")
     assert "stand-in" not in office.get("/today").text
-    page = sees(val.get(f"/staff/{ASSOCIATION}/today"), f"The renewal of {name} waits for you").follow("The renewal of")
-    page.follow("Enter a membership").submit("Save", until=office.due)
+    told(val, "1 person has sent everything but").follow(name).follow("Enter a membership").submit("Save", until=office.due)
     for status in 200, 422:  # the second may be the first again
         sees(val.get(path).follow("Enter a payment").submit("Save", amount="5"), "$5", status=status)
     sees(val.get(path).follow("Waive: Fee").submit("Waive it", reason="Hardship"), "Up to date", "Hardship")
+    return val
+
+
+def a_stand_in_is_told_of_deadlines(office, val):
+    """The coordinator has a second record.  Her part of its renewal is in, and the stand-in waits until it has lapsed."""
+    name, year = "Drew Secondfile", office.year
+    office.endorse(office.row(name))
+    office.get("/my-records").submit("This record is mine", record=email_of(name))
+    path = told(val, "1 person has not renewed").follow(name).path
+    val.get(path).follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{year}-05-05")
+    val.get(path).follow("Enter a renewal").submit("Save", ethics="yes", statement="yes")
+    office.advance("107d")  # January 25
+    val.sign_in()
+    sees(told(val, "1 person is about to lapse"), name)
+    office.advance("8d")
+    val.sign_in()
+    form = told(val, "1 person has lapsed").follow(name).follow("Bring back")
+    sees(form.submit("Bring", reason="Nobody confirmed it"), name)
+    office.system.wait_quiet()
+    office.robin.sign_in()
+    row, = csv.DictReader(io.StringIO(office.get("/lists/more-time?format=csv").body.decode("utf-8-sig")))
+    assert row["Renewed through"] == f"{year}-12-31", "more time is no renewal"
+    val.get(path).follow("Enter a membership").submit("Save", until=f"{year + 1}-12-31")
+    sees(val.get(path).follow("Enter a payment").submit("Save"), "Up to date")
+    sees(val.get(f"/staff/{ASSOCIATION}/today"), "Nothing waits for you")
 
 
 def main():
     with open_office() as office:
-        a_sole_coordinator_renews_like_anyone(office)
+        a_stand_in_is_told_of_deadlines(office, a_sole_coordinator_renews_like_anyone(office))
     with files_house() as house:
         case, others = house.submitted("Cora Ownfile", against=True), house.submitted("Wren Instance", against=True)
         cora, person, val, ola = a_sole_coordinator_hands_over(house, case, others)

@@ -204,6 +204,26 @@ START_TEST(a_case_that_is_named_inside_a_message_counts_too)
 }
 END_TEST
 
+START_TEST(a_stand_in_lists_only_those_whom_they_handle)
+{
+    static const struct {
+        const char *view, *others, *said;
+    } rows[] = {{"ids", "", "admitted"},      {"doubles", "", "admitted"},
+                {"erasures", "", "admitted"}, {"ids", ",\"P-other\":true", "denied"},
+                {"ended", "", "denied"},      {"ids", NULL, "denied"}};
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *json = rows[i].others
+                                    ? g_strdup_printf("{\"view\":\"%s\",\"only\":{\"%s\":true%s}}",
+                                                      rows[i].view, applicant, rows[i].others)
+                                    : g_strdup_printf("{\"view\":\"%s\"}", rows[i].view);
+        question.json = json;
+        expect(rows[i].said, (struct asked){WF_MESSAGE_PEOPLE_READ, HERE(STAND_IN), "intake",
+                                            &question.base, false});
+    }
+}
+END_TEST
+
 /* Reference and renewal know nothing of roles. */
 START_TEST(only_those_who_work_on_a_case_are_passed_on)
 {
@@ -276,6 +296,7 @@ int main(void)
     tcase_set_timeout(tests, 60);
     tcase_add_test(tests, every_message_about_a_case_is_refused_to_its_owner_alone);
     tcase_add_test(tests, a_case_that_is_named_inside_a_message_counts_too);
+    tcase_add_test(tests, a_stand_in_lists_only_those_whom_they_handle);
     tcase_add_test(tests, only_those_who_work_on_a_case_are_passed_on);
     tcase_add_test(tests, operations_opens_no_way_to_files);
     tcase_add_test(tests, the_workspace_cannot_go_around_intake);

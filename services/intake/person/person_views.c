@@ -36,6 +36,13 @@ static const struct person_entry *page_entry(const struct viewing *viewing, cons
     return person_entry_is_known_at(entry, viewing->association) ? entry : NULL;
 }
 
+/* With {only: {ID: true}}, "ids", "doubles", and "erasures" name no one else.  The gate demands it of a stand-in. */
+static bool is_asked_for(const json_t *asked, const struct person_entry *entry)
+{
+    const json_t *only = json_object_get(asked, "only");
+    return !only || json_object_get(only, entry->id);
+}
+
 /* By last name. */
 static GPtrArray *own_entries(const struct viewing *viewing)
 {
@@ -146,6 +153,8 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     (void)error;
     for (guint i = 0; i < entries->len && (!near[0] || i < NEAR_MAX); i++) {
         const struct person_entry *entry = entries->pdata[i];
+        if (!is_asked_for(asked, entry))
+            continue;
         if (died ? person_entry_died_elsewhere(entry, viewing->association)
                  : !without_email || (!entry->email[0] && !entry->has_died))
             g_ptr_array_add(ids, (char *)entry->id);
@@ -195,9 +204,11 @@ static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error 
     g_autoptr(GPtrArray) entries = own_entries(viewing);
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     json_t *pairs = json_array();
-    (void)asked, (void)error;
+    (void)error;
     for (guint i = 0; i < entries->len && json_array_size(pairs) < DOUBLES_MAX; i++) {
         const struct person_entry *entry = entries->pdata[i];
+        if (!is_asked_for(asked, entry))
+            continue;
         char *email = g_ascii_strdown(entry->email, -1);
         const struct person_entry *first = g_hash_table_lookup(seen, email);
         if (first && email[0] && is_open(viewing, first) && is_open(viewing, entry))
@@ -251,9 +262,9 @@ static json_t *view_erasures(void *context, const json_t *asked, struct wf_error
     size_t count = 0;
     const struct person_entry *const *all = person_directory_sorted(viewing->intake, &count);
     json_auto_t *rows = json_array();
-    (void)asked;
     for (size_t i = 0; i < count && json_array_size(rows) < ERASURES_MAX; i++) {
-        if (!person_entry_awaits_erasure(all[i], viewing->association))
+        if (!is_asked_for(asked, all[i]) ||
+            !person_entry_awaits_erasure(all[i], viewing->association))
             continue;
         if (load_state(viewing, all[i]->id, error))
             return NULL;

@@ -292,13 +292,6 @@ static void add_served(struct page *page, const char *person)
                  &(struct staff_beside){.side = STAFF_OTHERS,
                                         .url = url,
                                         .label = page_say(page, TEXT_RECORD_OF, {"name", name})});
-    if (waits_for_coordinator(page, person))
-        staff_todo(page,
-                   &(struct staff_todo){.key = page_format(page, "stand-in/%s", person),
-                                        .title = page_say(page, TEXT_TODO_SERVED, {"name", name}),
-                                        .detail = TEXT_TODO_SERVED_MORE,
-                                        .url = url,
-                                        .button = TEXT_DO_OPEN});
 }
 
 static void add_questions(struct page *page, const json_t *own)
@@ -329,7 +322,7 @@ static void add_questions(struct page *page, const json_t *own)
     }
 }
 
-/* Of cases, endorsements only: the list of files has the lines of applications. */
+/* A stand-in gets the lines of their cases from the areas of people and of files, as a coordinator does. */
 static void add_lines(struct page *page)
 {
     if (page->role != STAFF_COORDINATOR)

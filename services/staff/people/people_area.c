@@ -53,4 +53,5 @@ static const struct staff_link links[] = {
     {0},
 };
 
-const struct staff_area people_area = {.routes = routes, .links = links, .today = people_today};
+const struct staff_area people_area = {
+    .routes = routes, .links = links, .today = people_today, .is_for_stand_ins = true};

@@ -9,11 +9,28 @@ static const char *address_of(enum wf_message owner)
     return owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal";
 }
 
+/* Takes the arguments.  A stand-in's lists and counts are of the records that they handle, so that Today finds for
+ * them whatever it finds for a coordinator.  NULL: these are not known yet. */
+static json_t *question_of(struct page *page, const char *view, json_t *arguments)
+{
+    static const char *const lists[] = {"ids", "summary", "deadlines", "doubles", "erasures", NULL};
+    json_auto_t *asked = arguments ? arguments : json_object();
+    wf_put_text(asked, "view", view);
+    if (!page->is_stand_in || !g_strv_contains(lists, view))
+        return json_incref(asked);
+    const json_t *cases =
+        json_object_get(staff_own_view(page, page->account, "records", NULL), "cases");
+    json_t *only = json_object();
+    for (size_t i = 0; i < json_array_size(cases); i++)
+        wf_put_flag(only, json_string_value(json_array_get(cases, i)), true);
+    wf_put(asked, "only", only);
+    return cases ? json_incref(asked) : NULL;
+}
+
 json_t *people_view(struct page *page, enum wf_message owner, const char *view, json_t *arguments)
 {
-    json_t *asked = arguments ? arguments : json_object();
-    wf_put_text(asked, "view", view);
-    return page_ask(page, owner, address_of(owner), asked);
+    json_t *asked = question_of(page, view, arguments);
+    return asked ? page_ask(page, owner, address_of(owner), asked) : NULL;
 }
 
 void people_split(struct page *page, const char *text, GPtrArray *ids)
@@ -27,10 +44,10 @@ void people_split(struct page *page, const char *text, GPtrArray *ids)
 
 GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *arguments)
 {
-    json_t *asked = arguments ? arguments : json_object();
-    wf_put_text(asked, "view", "ids");
+    json_t *asked = question_of(page, "ids", arguments);
     const json_t *rows =
-        json_object_get(staff_ask_list(page, owner, address_of(owner), asked), "rows");
+        asked ? json_object_get(staff_ask_list(page, owner, address_of(owner), asked), "rows")
+              : NULL;
     GPtrArray *ids = rows ? g_ptr_array_new() : NULL;
     for (size_t i = 0; i < json_array_size(rows); i++)
         g_ptr_array_add(ids, (char *)json_string_value(json_array_get(rows, i)));

@@ -102,6 +102,8 @@ void people_deadlines_today(struct page *page, const json_t *summary)
         staff_deadline(page, deadline, staff_url(page, "/renewals?list=%s", deadline->name),
                        json_object_get(kinds, strchr(deadline->name, '-') + 1));
     }
+    if (page->is_stand_in)
+        return;
     add_imports(page, summary);
     add_first_steps(page, summary);
 }

@@ -187,6 +187,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
                 people_int(person, "due") != 0 || wf_text_in(person, "missing")[0]);
     wf_put_flag(model, "can_renew", is_open || is_overdue);
     wf_put_flag(model, "can_return", wf_flag_in(person, "isReturn"));
+    wf_put_flag(model, "is_stand_in", page->is_stand_in);
     wf_put_flag(model, "can_use_link",
                 people_int(person, "due") != 0 || wf_flag_in(person, "isReturn"));
     wf_put_flag(model, "can_leave", is_active && edition->leave_months_max > 0);

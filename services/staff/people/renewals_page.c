@@ -65,8 +65,11 @@ static void add_summary(struct page *page, json_t *model, const json_t *summary)
         {"people", wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE)},
         {"date", people_day(page, cycle, "due")});
     wf_put_text(model, "shares", owing > 0 ? people_shares(page, shares, labels) : "");
+    wf_put_flag(model, "is_stand_in", page->is_stand_in);
     wf_put_flag(model, "is_new",
-                people_count(summary, "endorsed") + people_count(summary, "lapsed") + owing == 0);
+                !page->is_stand_in &&
+                    people_count(summary, "endorsed") + people_count(summary, "lapsed") + owing ==
+                        0);
     wf_put_text(model, "held",
                 held > 0 ? wf_counted(held, TEXT_REMINDER_LEAVES, TEXT_REMINDERS_LEAVE) : "");
     wf_put_text(model, "held_until", staff_clock(page, wf_number_in(summary, "heldUntil")));
@@ -133,7 +136,8 @@ void renewals_page(struct page *page)
                 strcmp(list, "lapsed") == 0 || strcmp(list, "ended-listing") == 0 ||
                     g_str_has_suffix(list, "-late"));
     wf_put_flag(model, "all_renewed",
-                g_strv_contains(owing, list) && people_count(summary, "owing") == 0);
+                !page->is_stand_in && g_strv_contains(owing, list) &&
+                    people_count(summary, "owing") == 0);
     page_show(page, "people_renewals.html", TEXT_RENEWALS, model);
 }
 
@@ -333,9 +337,11 @@ void people_today(struct page *page)
     if (!summary || !doubles || !unreachable || !died)
         return;
     todo_renewals(page, summary, unreachable, died);
-    todo_imports(page, json_object_get(summary, "imports"));
+    if (!page->is_stand_in)
+        todo_imports(page, json_object_get(summary, "imports"));
     todo_doubles(page, json_object_get(doubles, "pairs"));
-    inactive_today(page, summary);
+    if (!page->is_stand_in)
+        inactive_today(page, summary);
     people_deadlines_today(page, summary);
     add_beside(page, summary);
 }

@@ -88,6 +88,18 @@ static bool are_rows_served(const struct own *own, const json_t *rows)
     return true;
 }
 
+/* These lists leave out whomever {only} does not name. */
+static bool lists_only_served(const struct own *own, const json_t *arguments)
+{
+    static const char *const views[] = {"ids", "doubles", "erasures", NULL};
+    json_t *only = json_object_get(arguments, "only");
+    bool does = json_is_object(only) && g_strv_contains(views, wf_text_in(arguments, "view"));
+    const char *id = NULL;
+    const json_t *value = NULL;
+    json_object_foreach(only, id, value) does &= own_person(own, id) != OWN_OUTSIDE;
+    return does;
+}
+
 static bool has_own_case(const struct person_state *person)
 {
     return person->standing_count || person->membership_count ||
@@ -139,7 +151,7 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
     case WF_MESSAGE_DEEDS_ASKED:
         return wf_text_in(arguments, "about")[0];
     case WF_MESSAGE_PEOPLE_READ:
-        return strcmp(view, "provider") == 0 ||
+        return strcmp(view, "provider") == 0 || lists_only_served(own, arguments) ||
                (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids"))) ||
                (strcmp(view, "entries") == 0 && are_rows_served(own, rows));
     case WF_MESSAGE_RENEWALS_READ:
