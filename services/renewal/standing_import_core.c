@@ -58,7 +58,8 @@ static uint32_t mark_of_facts(const struct standing *standing)
     uint32_t mark = 0;
     for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++)
         mark = mark * 65599 + (uint32_t)facts[i];
-    return mark;
+    /* An audit that staff have started comes on top, so that the stored marks of everyone else still fit. */
+    return standing->ordered.is_so ? ~mark : mark;
 }
 
 /* The imported "renewed until" date overrides the rules. */

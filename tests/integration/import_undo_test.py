@@ -7,6 +7,7 @@ import os
 import random
 import re
 import signal
+import subprocess
 
 from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, open_office, sees
 from system import wait_until
@@ -208,6 +209,65 @@ def check_corrections_undone_in_order(office):
     assert snapshot(office) == before
 
 
+def terminal(office, *words):
+    """What `endorsectl import` says, on one line."""
+    office.system.wait_quiet()
+    done = subprocess.run([office.system.doors.endorsectl, "--state", office.system.state, "import", *words],
+                          capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    office.system.wait_quiet()
+    return " ".join(done.stdout.split())
+
+
+def is_on_hold(office, name):
+    office.system.wait_quiet()
+    return "until you release the import" in office.person(name).text
+
+
+def check_release_of_overlapping_files(office):
+    """What the Undo of a file leaves to a later one waits for that one's release, even if that was released before."""
+    for is_late, names in enumerate([["Rex Rumor", "Sal Spoof", "Tam Trope"], ["Wren Whimsy", "Yara Yarn", "Zed Zephyr"]]):
+        shared, *others = names
+        first, second = (bring(office, False, "endorsed", [HEADINGS, office.row(shared), office.row(name)]) for name in others)
+        if is_late:
+            sees(office.get(f"/import/{second}/release"), f"Still on hold {shared}")
+            told = terminal(office, "release", second)
+            assert f"({shared}) gets no emails until you also release {first}" in told and is_on_hold(office, shared), told
+        told = terminal(office, "undo", first, "--reason", "The wrong file.")
+        for page in office.get("/import"), office.get("/today"):
+            assert f"{second}/release" in page.html and f"{first}/release" not in page.html, page.text
+        states = {row["import"]: row["state"] for row in office.system.doors.ctl("import", "list")}
+        assert (states[first], states[second]) == ("undone", "waits for its release"), states
+        assert f"({shared}): what the later import" in told, told
+        if is_late:
+            sees(office.get(f"/import/{second}/release").submit("Release the import"), f"started for {shared}.")
+        else:
+            terminal(office, "release", second)
+        assert not is_on_hold(office, shared) and f"{second}/release" not in office.get("/import").html
+        sees(undo(office, second), "undone for 2 people")
+
+
+def check_released_correction(office):
+    """The Undo of a correction brings back a released endorsement as released."""
+    name, row = "Uma Utopia", office.row("Uma Utopia")
+    first = bring(office, False, "endorsed", [HEADINGS, row, office.row("Val Vapor")])
+    second = bring(office, False, "endorsed", [HEADINGS, [*row[:3], "2011-05-20", row[4]]])
+    for number in first, second:
+        terminal(office, "release", number)
+    sees(undo(office, second), f"undone for {name}.")
+    assert not is_on_hold(office, name) and "2011" not in office.person(name).text.partition("What happened")[0]
+    sees(undo(office, first), "undone for 2 people")
+
+
+def check_imports_on_today(office):
+    numbers = [bring(office, False, "endorsed", [HEADINGS, *map(office.row, names)]) for names in (["Bo Bluff"], ["Cy Canard", "Di Dream"])]
+    today = office.get("/today").text
+    for count in "1 endorsement", "2 endorsements":
+        assert re.search(rf"Imported on \w+ \d+, \d+, at \d+:\d\d\s[ap]\.m\., with {count}\.", today), today
+    for number in numbers:
+        undo(office, number)
+
+
 def check_repeated_undo(office):
     """No one undoes their own row, so a colleague does the rest.  What another file has brought back since stays."""
     head, rows = ["Name", "Amount", "Paid on", "Transaction ID"], [[name, "11", f"{office.year}-10-04", f"U{n}"] for n, name in enumerate(NAMES[:2])]
@@ -282,6 +342,9 @@ def main():
         check_sheets(office)
         check_overlapping_files(office)
         check_corrections_undone_in_order(office)
+        check_release_of_overlapping_files(office)
+        check_released_correction(office)
+        check_imports_on_today(office)
         check_repeated_undo(office)
         check_list_behind_the_record(office)
         check_letters(office)

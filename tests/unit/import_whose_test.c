@@ -394,6 +394,10 @@ START_TEST(a_sanction_or_a_death_has_a_true_answer)
     struct test test = {"", IMPORT_ENDORSEMENTS, NOTED "license suspended", .matches = ""};
     g_free(judged(&test, entry));
     ck_assert_msg(strstr(last_question, "record the sanction"), "%s", last_question);
+    test.csv =
+        "Name,Endorsement,Since,Until,Status\nAna Sample,IFA,2019-05-20,2026-12-31,Suspended";
+    g_autofree char *out = judged(&test, entry);
+    ck_assert_msg(out[0] == '-' && strstr(out, "then record the sanction"), "%s", out);
     test.csv = NOTED "passed away";
     test.reading = "Notes: passed away=deceased";
     g_autofree char *said = judged(&test, entry);

@@ -32,8 +32,18 @@ void import_take_results(struct import_list *list, const struct import_terms *te
  *   undos            [{id, at}]
  *   rest             the ID of its last Undo, if that was refused for some and can be repeated
  *   last             the ID of its last bulk act of any kind, or of one that `isRunning`, with its `done` and `items`
- *   isUndone         no run came after its last Undo */
+ *   isUndone         no run came after its last Undo
+ *   isReleased       no run came after its last release */
 json_t *import_histories(const json_t *bulks, wf_time since);
+/* What an Undo has left to a later import waits for the release of that one.  This notes it in the histories, for
+ * import_waiting().  False: an owner did not answer. */
+bool import_pass_on_waiting(const struct wf_bulk_port *port, json_t *histories);
+/* How many endorsements wait for its release.  `held` is what renewal has of it.  Either may be NULL. */
+static inline int64_t import_waiting(const json_t *held, const json_t *history)
+{
+    return (wf_flag_in(history, "isPassedOn") ? 0 : wf_number_in(held, "unreleased")) +
+           wf_number_in(history, "inherited");
+}
 static inline bool import_can_undo(const json_t *history)
 {
     return json_array_size(json_object_get(history, "runs")) > 0 ||
@@ -58,9 +68,9 @@ bool import_is_for_application(const json_t *step);
 /* False: an owner did not answer. */
 bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
                       json_t *histories, struct import_undo *undo);
-/* The same for the release, which has no letters yet. */
+/* The same for the release, which has no letters yet.  Its `kept` has those who also wait for another import. */
 bool import_plan_release(const struct wf_bulk_port *port, const char *association,
-                         const char *import, struct import_undo *release);
+                         const char *import, json_t *histories, struct import_undo *release);
 void import_undo_free(struct import_undo *undo);
 
 #endif

@@ -189,14 +189,19 @@ bool import_confirm(const struct import_reading *reading, struct import_row *row
            NULL;
 }
 
+static bool names_sanction(const char *text)
+{
+    g_autofree char *words = import_words(text);
+    return import_has_any(words, "sanction|sanctioned|suspended|suspension|revoked");
+}
+
 /* A list brings no sanction and no death, and "lapsed" would be untrue of both. */
 static void offer_truth(const struct import_reading *reading, const struct import_row *row,
                         struct import_question *question)
 {
-    g_autofree char *words = import_words(question->text);
     if (row->says_died) {
         question->choices[IMPORT_CHOICES_MAX - 1] = (struct wf_value){"deceased", TEXT_AS_DECEASED};
-    } else if (import_has_any(words, "sanction|sanctioned|suspended|suspension|revoked")) {
+    } else if (names_sanction(question->text)) {
         question->text = import_say(reading->list, TEXT_MAY_BE_SANCTION, {"seen", question->text});
         question->choices[IMPORT_CHOICES_MAX - 1] =
             (struct wf_value){"sanctioned", TEXT_AS_SANCTIONED};
@@ -240,7 +245,9 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
     if (verdict == FINE ||
         (verdict == LAPSED && kind == IMPORT_MEMBERSHIPS && row->until < reading->answers->today))
         return;
-    if (verdict == OUT)
+    if (verdict == OUT && kind == IMPORT_ENDORSEMENTS && names_sanction(text))
+        import_leave_out(row, import_say(reading->list, TEXT_OUT_SANCTION, {"seen", seen}));
+    else if (verdict == OUT)
         import_leave_out(row, seen);
     else if (verdict != UNSURE && kind == IMPORT_ENDORSEMENTS && !contradicts)
         row->standing = (enum import_standing)verdict;

@@ -18,6 +18,8 @@ static void add_bulk(json_t *history, const json_t *bulk, wf_time since)
         wf_put_number(history, "done", wf_number_in(bulk, "done"));
         wf_put_number(history, "items", wf_number_in(bulk, "items"));
     }
+    if (strcmp(kind, IMPORT_UNDO) != 0)
+        wf_put_flag(history, "isReleased", strcmp(kind, IMPORT_RELEASE) == 0);
     if (strcmp(kind, IMPORT_RELEASE) == 0)
         return;
     wf_put_flag(history, "isUndone", strcmp(kind, IMPORT_UNDO) == 0);
@@ -61,7 +63,7 @@ json_t *import_histories(const json_t *bulks, wf_time since)
  * has brought to one person or application. */
 struct planning {
     const struct wf_bulk_port *port;
-    const char *import;
+    const char *association, *import;
     wf_time since;
     json_t *histories;
     json_t *records; /* this import's by ID */
@@ -102,6 +104,14 @@ static enum wf_message message_of(const json_t *step)
     return wf_message_find(json_string_value(json_array_get(step, 0)));
 }
 
+static json_t *release_of(const char *association, const char *import)
+{
+    Endorse__V1__ImportReleased released = ENDORSE__V1__IMPORT_RELEASED__INIT;
+    released.association = (char *)association;
+    released.import_id = (char *)import;
+    return step_of(WF_MESSAGE_IMPORT_RELEASED, &released.base);
+}
+
 bool import_is_for_application(const json_t *step)
 {
     return step && message_of(step) == WF_MESSAGE_APPLICATION_FEE_WITHDRAWN;
@@ -116,7 +126,7 @@ static struct wf_bulk_step read_step(const json_t *step, guchar **payload)
                                  .tolerates = json_string_value(json_array_get(step, 2))};
 }
 
-/* What the step takes back, as import_share() calls it, or "".  A withdrawal gives the ID of its import. */
+/* What the step takes back, as import_share() calls it, or "".  For an endorsement, it is the ID of its import. */
 static void name_step(const json_t *step, char what[static WF_ID_MAX + 1])
 {
     static const char *const parts[] = {"", IMPORT_SHARES_MEMBERSHIP, IMPORT_SHARES_PHONE,
@@ -132,6 +142,8 @@ static void name_step(const json_t *step, char what[static WF_ID_MAX + 1])
         name = ((Endorse__V1__ActivityWithdrawn *)act)->activity_id;
     else if (act && read.message == WF_MESSAGE_IMPORT_WITHDRAWN)
         name = ((Endorse__V1__ImportWithdrawn *)act)->import_id;
+    else if (act && read.message == WF_MESSAGE_STANDING_IMPORTED)
+        name = ((Endorse__V1__StandingImported *)act)->import_id;
     else if (act && read.message == WF_MESSAGE_IMPORT_UNDONE &&
              (size_t)((Endorse__V1__ImportUndone *)act)->part < G_N_ELEMENTS(parts))
         name = parts[((Endorse__V1__ImportUndone *)act)->part];
@@ -297,7 +309,7 @@ static bool shares(const struct planning *plan, const char *import, const json_t
     const json_t *words = json_object_get(json_object_get(plan->shared, import),
                                           import_whom(plan->undo, wf_text_in(record, "id")));
     char what[WF_ID_MAX + 1];
-    if (!words || !step ||
+    if (!words || !step || message_of(step) == WF_MESSAGE_STANDING_IMPORTED ||
         wf_number_in(json_object_get(plan->histories, import), "lastAt") <=
             wf_number_in(record, "since"))
         return false;
@@ -438,6 +450,20 @@ static bool removes_person(const json_t *step)
     return does;
 }
 
+/* A corrected endorsement comes back on hold.  It is released again only if both lists were, so that an Undo never
+ * starts anyone's emails. */
+static void add_release_again(const struct planning *plan, const json_t *step)
+{
+    char import[WF_ID_MAX + 1];
+    name_step(step, import);
+    const json_t *earlier = json_object_get(plan->histories, import);
+    if (!wf_flag_in(earlier, "isReleased") || wf_flag_in(earlier, "isUndone") ||
+        !wf_flag_in(json_object_get(plan->histories, plan->import), "isReleased"))
+        return;
+    json_auto_t *release = release_of(plan->association, import);
+    add_step(plan, release, WF_BULK_WHEN(AFTER_FIRST));
+}
+
 /* If the endorsement stays, so does all that came with it.  Someone new goes last. */
 static void add_endorsements_undo(const struct planning *plan, const json_t *record,
                                   const json_t *steps, const json_t *withdrawal,
@@ -454,6 +480,10 @@ static void add_endorsements_undo(const struct planning *plan, const json_t *rec
     for (size_t i = 0; i < json_array_size(steps); i++) {
         if (message_of(json_array_get(steps, i)) != WF_MESSAGE_STANDING_IMPORTED)
             add_step(plan, json_array_get(steps, i), when);
+    }
+    for (size_t i = 0; withdrawal && i < json_array_size(steps); i++) {
+        if (message_of(json_array_get(steps, i)) == WF_MESSAGE_STANDING_IMPORTED)
+            add_release_again(plan, json_array_get(steps, i));
     }
     if (removal)
         add_step(plan, removal, when);
@@ -485,7 +515,8 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
         json_t *step = json_array_get(all, i);
         if (removes_person(step))
             removal = removal ? removal : step;
-        else if (message_of(step) != WF_MESSAGE_IMPORT_WITHDRAWN)
+        else if (message_of(step) != WF_MESSAGE_IMPORT_WITHDRAWN &&
+                 message_of(step) != WF_MESSAGE_IMPORT_RELEASED)
             (void)json_array_append(steps, step);
     }
     if (withdrawal && json_object_get(plan->heirs, id))
@@ -585,11 +616,13 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     const json_t *known = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
                                     json_pack("{s:s}", "import", import));
     const struct planning plan = {
-        port,      import,     wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
-        histories, records,    handed,
-        shared,    named,      heirs,
-        joins,     withdrawal, removal,
-        undo};
+        port,      association,
+        import,    wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
+        histories, records,
+        handed,    shared,
+        named,     heirs,
+        joins,     withdrawal,
+        removal,   undo};
     bool have_come =
         known && add_joined(&plan) &&
         (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
@@ -602,22 +635,121 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     return add_renewals_letters(&plan);
 }
 
-bool import_plan_release(const struct wf_bulk_port *port, const char *association,
-                         const char *import, struct import_undo *release)
+/* ---- the release ---- */
+
+/* A new object with the IDs of those who wait for a release, by import; or NULL. */
+static json_t *ask_waiting(const struct planning *plan, bool only_undone)
 {
-    Endorse__V1__ImportReleased released = ENDORSE__V1__IMPORT_RELEASED__INIT;
-    json_auto_t *ids = ask_endorsed(port, import, true);
-    *release = new_undo();
-    released.association = (char *)association;
-    released.import_id = (char *)import;
-    for (size_t i = 0; i < json_array_size(ids); i++) {
-        (void)json_array_append_new(release->items,
-                                    json_pack("{s:O}", "id", json_array_get(ids, i)));
-        wf_bulk_add_item(release->bulk, json_string_value(json_array_get(ids, i)), 0);
-        wf_bulk_add_step(release->bulk, &(struct wf_bulk_step){WF_MESSAGE_IMPORT_RELEASED,
-                                                               .payload = &released.base});
+    const json_t *summary =
+        plan->port->ask(plan->port->context, WF_MESSAGE_RENEWALS_READ, "summary", json_object());
+    json_auto_t *held = json_incref(json_object_get(summary, "imports")), *all = json_object();
+    const char *import = NULL;
+    const json_t *counts = NULL;
+    json_object_foreach(held, import, counts)
+    {
+        if (!wf_number_in(counts, "unreleased") ||
+            (only_undone && !wf_flag_in(json_object_get(plan->histories, import), "isUndone")))
+            continue;
+        json_t *ids = ask_endorsed(plan->port, import, true);
+        if (!ids)
+            return NULL;
+        wf_put(all, import, ids);
     }
-    return ids != NULL;
+    return held ? json_incref(all) : NULL;
+}
+
+/* Whether a row of `import` found the person's endorsement on record, or corrected one that `other` had brought. */
+static bool has_found(const struct planning *plan, const char *import, const char *id,
+                      const char *other)
+{
+    const json_t *words = json_object_get(json_object_get(plan->shared, import), id);
+    return json_object_get(words, IMPORT_SHARES_ENDORSEMENT) || json_object_get(words, other);
+}
+
+static bool pass_on(const struct planning *plan, const char *undone, const json_t *ids)
+{
+    json_t *own = json_object_get(plan->histories, undone), *history = NULL;
+    json_auto_t *passed = json_object();
+    const char *import = NULL;
+    json_object_foreach(plan->histories, import, history)
+    {
+        if (wf_number_in(history, "lastAt") <= wf_number_in(own, "at") ||
+            strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) != 0)
+            continue;
+        if (!add_shared(plan, import, json_object_get(history, "runs")))
+            return false;
+        for (size_t i = 0; i < json_array_size(ids); i++) {
+            const char *id = json_string_value(json_array_get(ids, i));
+            if (!has_found(plan, import, id, undone))
+                continue;
+            wf_put_flag(passed, id, true);
+            wf_put_number(history, "inherited", wf_number_in(history, "inherited") + 1);
+        }
+    }
+    wf_put_flag(own, "isPassedOn", json_object_size(passed) == json_array_size(ids));
+    return true;
+}
+
+bool import_pass_on_waiting(const struct wf_bulk_port *port, json_t *histories)
+{
+    struct import_undo unjoined = {0};
+    json_auto_t *shared = json_object();
+    const struct planning plan = {port, .histories = histories, .shared = shared,
+                                  .undo = &unjoined};
+    const char *import = NULL;
+    const json_t *value = NULL;
+    bool is_any_undone = false;
+    json_object_foreach(histories, import, value) is_any_undone |= wf_flag_in(value, "isUndone");
+    json_auto_t *waiting = is_any_undone ? ask_waiting(&plan, true) : json_object();
+    json_object_foreach(waiting, import, value)
+    {
+        if (!pass_on(&plan, import, value))
+            return false;
+    }
+    return waiting != NULL;
+}
+
+/* Releases what `import` has brought to those of `ids` whom the plan's list has.  If that is another list which still
+ * counts, it has not been checked yet, so they are only named. */
+static void add_releases(const struct planning *plan, const char *import, const json_t *ids)
+{
+    json_auto_t *step = release_of(plan->association, import);
+    g_autofree guchar *payload = NULL;
+    const struct wf_bulk_step read = read_step(step, &payload);
+    bool is_its_own = strcmp(import, plan->import) == 0 ||
+                      wf_flag_in(json_object_get(plan->histories, import), "isUndone");
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        if (!json_object_get(plan->records, id) && !has_found(plan, plan->import, id, import))
+            continue;
+        if (!is_its_own) {
+            wf_put_flag(object_in(plan->undo->kept, import), id, true);
+            continue;
+        }
+        add_item(plan, record_in(plan->handed, id, 0, NULL), NULL);
+        wf_bulk_add_step(plan->undo->bulk, &read);
+    }
+}
+
+bool import_plan_release(const struct wf_bulk_port *port, const char *association,
+                         const char *import, json_t *histories, struct import_undo *release)
+{
+    json_auto_t *own = json_object(), *handed = json_object(), *shared = json_object(),
+                *named = json_object(), *joins = json_object();
+    const struct planning plan = {
+        port,           association,      import,           .histories = histories,
+        .records = own, .handed = handed, .shared = shared, .named = named,
+        .joins = joins, .undo = release};
+    *release = new_undo();
+    json_auto_t *ids = ask_endorsed(port, import, false), *waiting = ask_waiting(&plan, false);
+    if (!ids || !waiting || !add_joined(&plan) ||
+        !add_shared(&plan, import, json_object_get(json_object_get(histories, import), "runs")))
+        return false;
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        wf_put_flag(own, json_string_value(json_array_get(ids, i)), true);
+    for (void *at = json_object_iter(waiting); at; at = json_object_iter_next(waiting, at))
+        add_releases(&plan, json_object_iter_key(at), json_object_iter_value(at));
+    return true;
 }
 
 void import_undo_free(struct import_undo *undo)

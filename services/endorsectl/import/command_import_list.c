@@ -27,7 +27,9 @@ static json_t *ask_histories(struct import_run *run)
     wf_time now = 0;
     run->is_unanswered = run->is_unanswered || ctl_business_time(run->ctl, &now, &run->error);
     json_auto_t *bulks = wf_bulk_rows(&port, WF_MESSAGE_BULKS_READ, "list", json_object());
-    return import_histories(bulks, now - (IMPORT_UNDO_DAYS + 1) * WF_DAY);
+    json_t *histories = import_histories(bulks, now - (IMPORT_UNDO_DAYS + 1) * WF_DAY);
+    (void)import_pass_on_waiting(&port, histories); /* the run keeps a failure */
+    return histories;
 }
 
 /* Earlier releases kept a file for each import of the terminal.  Only it has the time, and what was undone then. */
@@ -85,10 +87,13 @@ static int visit_associations(struct import_run *run, void (*visit)(struct impor
 
 /* ---- list ---- */
 
-static const char *state_of(const json_t *import)
+static const char *state_of(const json_t *import, const json_t *history)
 {
+    bool was_undone = wf_flag_in(history, "isUndone");
+    if (import_waiting(import, history))
+        return was_undone ? "partly undone, the rest unreleased" : "waits for its release";
     if (wf_number_in(import, "endorsements"))
-        return wf_number_in(import, "unreleased") ? "waits for its release" : "released";
+        return !was_undone ? "released" : import_can_undo(history) ? "partly undone" : "undone";
     return is_undone(import) ? "undone" : "nothing left";
 }
 
@@ -101,6 +106,7 @@ static json_t *row_of_entries(const struct import_run *run, const json_t *histor
                      run->association, "at", json_object_get(history, "at"), "count",
                      json_object_get(history, "rows"), "endorsements", 0, "state",
                      wf_flag_in(history, "isRunning")   ? "in progress"
+                     : import_waiting(NULL, history)    ? state_of(NULL, history)
                      : !wf_flag_in(history, "isUndone") ? "imported"
                      : import_can_undo(history)         ? "partly undone"
                                                         : "undone",
@@ -123,8 +129,8 @@ static json_t *row_of(struct import_run *run, const json_t *history)
                      run->association, "at", (json_int_t)wf_number_in(import, "at"), "count",
                      (int)json_array_size(people), "endorsements",
                      (json_int_t)(is_old ? wf_number_in(old, "endorsements") : count), "state",
-                     wf_flag_in(history, "isRunning") ? "in progress" : state_of(import), "people",
-                     run->ctl->json ? people : NULL, "kind",
+                     wf_flag_in(history, "isRunning") ? "in progress" : state_of(import, history),
+                     "people", run->ctl->json ? people : NULL, "kind",
                      run->ctl->json ? NULL : import_kind_name(IMPORT_ENDORSEMENTS));
 }
 
@@ -204,7 +210,7 @@ static int check_import(struct import_run *run, const json_t *history, bool is_u
         return -1;
     if (wf_flag_in(history, "isRunning"))
         return wf_fail(&run->error, WF_AGAIN, "%s", ctl_fill(TEXT_GOES_ON, {"id", run->id}));
-    if (is_undo && import_can_undo(history))
+    if (is_undo ? import_can_undo(history) : import_waiting(import, history) > 0)
         return 0;
     if (!wf_number_in(import, "endorsements"))
         return wf_fail(&run->error, WF_INVALID, "%s",
@@ -240,20 +246,30 @@ static void say_letters(const struct import_run *run, json_t *letters)
     }
 }
 
-static void say_kept(const struct import_run *run, const struct import_undo *undo)
+/* "e-12ab (Ana Sample)", or only the ID.  The act is done by now, so a failed question is no failure of the run. */
+static const char *named(const struct import_run *run, const char *id)
+{
+    struct import_run aside = *run;
+    const json_t *rows =
+        import_ask(&aside, WF_MESSAGE_PEOPLE_READ, "rows", json_pack("{s:s}", "ids", id));
+    const char *name = wf_text_in(json_object_get(rows, id), "name");
+    return name[0] ? ctl_format("%s (%s)", id, name) : id;
+}
+
+static void say_kept(const struct import_run *run, const struct import_undo *undo, const char *text)
 {
     const char *import = NULL;
     json_t *people = NULL;
     for (void *at = json_object_iter(undo->spared); at;
          at = json_object_iter_next(undo->spared, at))
         ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(TEXT_JOINED_SINCE, {"id", json_object_iter_key(at)}));
+                  ctl_fill(TEXT_JOINED_SINCE, {"id", named(run, json_object_iter_key(at))}));
     json_object_foreach(undo->kept, import, people)
     {
         for (void *at = json_object_iter(people); at; at = json_object_iter_next(people, at))
             ctl_prose(
                 run->ctl->json ? stderr : stdout, 0,
-                ctl_fill(TEXT_LATER_HAS_IT, {"id", json_object_iter_key(at)}, {"import", import}));
+                ctl_fill(text, {"id", named(run, json_object_iter_key(at))}, {"import", import}));
     }
 }
 
@@ -268,7 +284,10 @@ static int judge_results(struct import_run *run, const json_t *items)
         last = json_array_get(items, i);
         refused++;
         ctl_prose(stderr, 0,
-                  ctl_format("%s: %s", wf_text_in(last, "id"), wf_text_in(last, "text")));
+                  ctl_format("%s: %s",
+                             wf_flag_in(last, "isApplication") ? wf_text_in(last, "id")
+                                                               : named(run, wf_text_in(last, "id")),
+                             wf_text_in(last, "text")));
     }
     if (!last)
         return items ? 0 : -1;
@@ -278,8 +297,8 @@ static int judge_results(struct import_run *run, const json_t *items)
                             {"reason", wf_text_in(last, "text")}));
 }
 
-/* `reason` is NULL for a release. */
-static int tell_people(struct import_run *run, const char *reason)
+/* `reason` is NULL for a release.  *done is replaced if it would say too much. */
+static int tell_people(struct import_run *run, const char *reason, const char **done)
 {
     struct wf_bulk_port port = import_port(run);
     struct import_undo plan = {0};
@@ -294,10 +313,13 @@ static int tell_people(struct import_run *run, const char *reason)
         items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT, plan.ends_import);
         if (plan.ends_import || json_array_size(plan.items) > 0)
             record_undo(run, &plan, reason);
-        say_kept(run, &plan);
+        say_kept(run, &plan, TEXT_LATER_HAS_IT);
         say_letters(run, plan.letters);
-    } else if (!reason && import_plan_release(&port, run->association, run->id, &plan)) {
+    } else if (!reason && import_plan_release(&port, run->association, run->id, histories, &plan)) {
         items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT, false);
+        say_kept(run, &plan, TEXT_STILL_WAITS);
+        if (json_object_size(plan.kept) > 0)
+            *done = TEXT_RELEASED_FOR_OTHERS;
     }
     import_undo_free(&plan);
     return judge_results(run, items);
@@ -306,14 +328,15 @@ static int tell_people(struct import_run *run, const char *reason)
 int ctl_import_release(struct ctl *ctl)
 {
     struct import_run run = {.ctl = ctl};
-    return tell_people(&run, NULL) ? ctl_complain(&run.error) : ctl_done(ctl, TEXT_RELEASED);
+    const char *done = TEXT_RELEASED;
+    return tell_people(&run, NULL, &done) ? ctl_complain(&run.error) : ctl_done(ctl, done);
 }
 
 int ctl_import_undo(struct ctl *ctl)
 {
     struct import_run run = {.ctl = ctl};
-    const char *reason = ctl_value_or(ctl, "--reason", "");
+    const char *reason = ctl_value_or(ctl, "--reason", ""), *done = TEXT_UNDONE;
     if (!*reason)
         return ctl_usage(ctl);
-    return tell_people(&run, reason) ? ctl_complain(&run.error) : ctl_done(ctl, TEXT_UNDONE);
+    return tell_people(&run, reason, &done) ? ctl_complain(&run.error) : ctl_done(ctl, done);
 }

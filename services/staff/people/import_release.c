@@ -10,11 +10,21 @@ enum { NAMES_SHOWN = 200 };
 
 /* ---- what each import offers ---- */
 
+static json_t *ask(void *page, enum wf_message owner, const char *view, json_t *arguments)
+{
+    wf_put_text(arguments, "view", view);
+    return page_ask(page, owner, wf_service_name(wf_message_row(owner)->to), arguments);
+}
+
 static json_t *histories_of(struct page *page)
 {
     const json_t *bulks = staff_bulks(page);
     wf_time since = wf_policy_midnight(page->book, page->policy, page->today - IMPORT_UNDO_DAYS);
-    return bulks ? page_keep(page, import_histories(bulks, since)) : NULL;
+    json_t *histories = bulks ? page_keep(page, import_histories(bulks, since)) : NULL;
+    const struct wf_bulk_port port = {.ask = ask, .context = page};
+    if (!histories || page->is_stand_in) /* A stand-in sees only their own bulk acts. */
+        return histories;
+    return import_pass_on_waiting(&port, histories) ? histories : NULL;
 }
 
 /* `held` is what renewal has of it.  Either may be NULL. */
@@ -38,8 +48,8 @@ static json_t *offers_of(struct page *page, const char *id, const json_t *held,
             : "",
         "on", on, "day", on ? staff_day(page, on) : "", "kind", people_list_label(kind), "rows",
         rows ? wf_counted(rows, TEXT_ROW, TEXT_ROWS) : "", "is_held", held != NULL, "is_running",
-        is_running, "is_unreleased", !is_running && people_int(held, "unreleased") > 0,
-        "undo_until", !is_running && until >= page->today ? staff_day(page, until) : "", "result",
+        is_running, "is_unreleased", !is_running && import_waiting(held, history) > 0, "undo_until",
+        !is_running && until >= page->today ? staff_day(page, until) : "", "result",
         history ? staff_progress_url(page, wf_text_in(history, "last")) : "", "how_far",
         staff_how_far(page, history));
 }
@@ -69,6 +79,38 @@ json_t *people_imports(struct page *page)
     for (size_t i = json_array_size(sorted); i-- > 0;)
         (void)json_array_append(newest_first, json_array_get(sorted, i));
     return newest_first;
+}
+
+void people_imports_today(struct page *page, json_t *held)
+{
+    json_t *histories = histories_of(page), *ids = page_keep(page, json_object());
+    if (!histories)
+        return;
+    (void)json_object_update(ids, histories);
+    (void)json_object_update(ids, held);
+    for (void *at = json_object_iter(ids); at; at = json_object_iter_next(ids, at)) {
+        const char *id = json_object_iter_key(at);
+        const json_t *import = json_object_get(held, id), *history = json_object_get(histories, id);
+        wf_time begun = wf_number_in(history, "at");
+        wf_date on = import ? people_int(import, "on") : staff_date_of(page, begun);
+        int64_t count = import_waiting(import, history);
+        if (count == 0)
+            continue;
+        /* Without a bulk act there is no time of day, so its name tells it apart. */
+        const char *detail =
+            page_say(page, begun ? TEXT_TODO_IMPORT_AT : TEXT_TODO_IMPORT_NAMED,
+                     {"day", staff_day(page, begun ? staff_date_of(page, begun) : on)},
+                     {"which", begun ? staff_clock(page, begun) : id},
+                     {"endorsements", wf_counted(count, TEXT_ONE_ENDORSEMENT, TEXT_ENDORSEMENTS)});
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "import/%s", id),
+                             .title = TEXT_TODO_IMPORT,
+                             .detail = page_format(page, "%s %s", detail, TEXT_TODO_IMPORT_DETAIL),
+                             .url = staff_url(page, "/import"),
+                             .button = TEXT_RELEASE,
+                             .button_url = staff_url(page, "/import/%s/release", id),
+                             .since = wf_policy_midnight(page->book, page->policy, on)});
+    }
 }
 
 /* ---- release and Undo ---- */
@@ -119,10 +161,10 @@ static void take(struct page_work *thread, void *context)
     struct taking *taking = context;
     struct wf_bulk_port port = staff_work_port(&taking->work, thread);
     const char *association = taking->work.association;
-    bool is_planned =
-        taking->is_undo
-            ? import_plan_undo(&port, association, taking->import, taking->histories, &taking->plan)
-            : import_plan_release(&port, association, taking->import, &taking->plan);
+    bool is_planned = taking->is_undo ? import_plan_undo(&port, association, taking->import,
+                                                         taking->histories, &taking->plan)
+                                      : import_plan_release(&port, association, taking->import,
+                                                            taking->histories, &taking->plan);
     for (size_t i = 0; i < json_array_size(taking->plan.items); i++) {
         const json_t *item = json_array_get(taking->plan.items, i);
         if (!wf_flag_in(item, "isApplication") &&
@@ -242,6 +284,7 @@ static json_t *kept_of(struct page *page, const struct taking *taking)
     {
         const json_t *later = json_object_get(taking->histories, import);
         json_t *row = named_in(page, taking, people);
+        wf_put_text(row, "import", import);
         wf_put_text(row, "kind", people_list_label(wf_text_in(later, "kind")));
         wf_put_text(row, "day", staff_day(page, staff_date_of(page, wf_number_in(later, "at"))));
         wf_put_text(row, "time", staff_clock(page, wf_number_in(later, "at")));
@@ -294,6 +337,11 @@ static void show_result(struct page *page, const struct taking *taking)
                         {"people", counted(page, taking, done)});
     else if (!taking->is_undo)
         said = TEXT_RELEASED_FOR_NONE;
+    if (!taking->is_undo && json_object_size(taking->plan.kept)) {
+        const char *rest = page_say(page, TEXT_OTHERS_WAIT,
+                                    {"people", counted(page, taking, staying(page, taking))});
+        said = json_object_size(done) ? page_format(page, "%s %s", said, rest) : rest;
+    }
     page_done(page,
               json_object_size(stays) ? staff_progress_url(page, taking->work.id)
                                       : staff_url(page, "/import"),

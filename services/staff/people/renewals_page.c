@@ -267,24 +267,6 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
             .due = people_int(summary, "auditUntil")});
 }
 
-static void todo_imports(struct page *page, json_t *imports)
-{
-    const char *id = NULL;
-    const json_t *import = NULL;
-    json_object_foreach(imports, id, import)
-    {
-        if (people_int(import, "unreleased") > 0)
-            staff_todo(page,
-                       &(struct staff_todo){.key = page_format(page, "import/%s", id),
-                                            .title = TEXT_TODO_IMPORT,
-                                            .detail = TEXT_TODO_IMPORT_DETAIL,
-                                            .url = staff_url(page, "/import"),
-                                            .button = TEXT_RELEASE,
-                                            .button_url = staff_url(page, "/import/%s/release", id),
-                                            .since = since_day(page, people_int(import, "on"))});
-    }
-}
-
 static void todo_doubles(struct page *page, const json_t *pairs)
 {
     for (size_t i = 0; i < json_array_size(pairs); i++) {
@@ -338,7 +320,7 @@ void people_today(struct page *page)
         return;
     todo_renewals(page, summary, unreachable, died);
     if (!page->is_stand_in)
-        todo_imports(page, json_object_get(summary, "imports"));
+        people_imports_today(page, json_object_get(summary, "imports"));
     todo_doubles(page, json_object_get(doubles, "pairs"));
     if (!page->is_stand_in)
         inactive_today(page, summary);
