@@ -154,6 +154,7 @@ def a_request_does_not_stall(house, case, vale, kai):
     vale.sign_in(), kai.sign_in()
     sees(vale.get(today), f"{case.name} has waited long")
     sees(vale.get(case.url).submit("Save the note", note="I called."), "Waits for: The applicant")
+    assert "The applicant. Also" not in vale.get(case.url).text
     vale.get(case.url + "/do/training").submit("Save", topic="TRAINING_DEI", hoursHundredths="2", completedOn=house.office.day(-1))
     sees(vale.get(case.url), "Something was entered since we asked", "Send back to review")
     sees(vale.get(today), f"{case.name} has something new").follow("Send back").submit("Submit it")
@@ -308,6 +309,7 @@ def an_application_on_paper(house, robin):
     house.system.wait_quiet()
     page = sees(robin.get(page.path), "$199.99", "40.5 hours", "early childhood", "With Tatum Fixture")
     assert "Missing" not in page.text, page.text
+    sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo can be submitted")
     sees(page.follow("Submit").submit("Submit it"), "It needs a reviewer")
     house.letter("jose@home.example", "We received")
 

@@ -75,13 +75,22 @@ bool application_is_coordinators(const struct intake_policy *policy,
 bool application_is_reviewers_turn(const struct intake_policy *policy,
                                    const struct application_state *state, int32_t place);
 
+/* Whom the file cannot go on without.  Lists and reminders both go by it, so that they agree. */
+struct application_needs {
+    bool ratings;   /* a requirement about ratings is not met */
+    bool applicant; /* another one is not met, or a request has had no answer */
+};
+struct application_needs application_needs(const struct intake_policy *policy,
+                                           const struct application_state *state, wf_time now);
+
 /* Who gets a coordinator's reminder. */
 struct application_reminded {
     bool applicant;
     uint32_t raters, reviewers; /* bits by position */
 };
 struct application_reminded application_whom_to_remind(const struct intake_policy *policy,
-                                                       const struct application_state *state);
+                                                       const struct application_state *state,
+                                                       wf_time now);
 bool application_can_resend(const struct application_rater *rater);
 
 #endif

@@ -371,7 +371,7 @@ static int application_plan(void *service, const void *before, const void *event
         application_tell_news(&news);
     application_tell_of_staff(&news, told);
     application_log_plan(&news, told);
-    read_files_plan(plan, planning.id, before, planning.after);
+    read_files_plan(plan, news.policy, planning.id, before, planning.after, wf_plan_now(plan));
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);
     application_record(plan, &planning.intake->policy, planning.after, list);

@@ -56,8 +56,35 @@ struct wf_verdict application_rule_resend(struct application_work *work)
 
 /* ---- a coordinator's reminder, to whomever the file waits for ---- */
 
+/* Naming a rater can be the whole answer. */
+static bool owes_answer(const struct application_state *state)
+{
+    bool owes = state->added_at == 0 && (state->state == APPLICATION_MORE_INFORMATION ||
+                                         state->state == APPLICATION_DEFERRED);
+    for (int32_t i = 0; i < state->rater_count; i++)
+        owes &= state->raters[i].named_at <= state->since;
+    return owes;
+}
+
+struct application_needs application_needs(const struct intake_policy *policy,
+                                           const struct application_state *state, wf_time now)
+{
+    struct requirement_list list;
+    struct application_needs needs = {.applicant = owes_answer(state)};
+    wf_date on = application_is_draft(state->state) ? WF_NO_DATE : state->submitted_on;
+    if (!application_judge_on(policy, state, on, now, &list))
+        return (struct application_needs){true, true};
+    for (int32_t i = 0; i < list.count; i++) {
+        bool is_rating = requirement_row(list.results[i].id)->of == REQUIREMENT_OF_RATERS;
+        needs.ratings |= !list.results[i].met && is_rating;
+        needs.applicant |= !list.results[i].met && !is_rating;
+    }
+    return needs;
+}
+
 struct application_reminded application_whom_to_remind(const struct intake_policy *policy,
-                                                       const struct application_state *state)
+                                                       const struct application_state *state,
+                                                       wf_time now)
 {
     struct application_reminded whom = {0};
     if (requirements_bar(state) == BAR_NOT_NEEDED)
@@ -74,14 +101,20 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
     bool is_quiet = state->registration.imported && state->round == 0;
     bool owes_exam = state->state == APPLICATION_EXAM_ELIGIBLE &&
                      (state->exam.step == EXAM_ELIGIBLE || state->exam.step == EXAM_FAILED);
-    whom.applicant = !whom.raters && !is_quiet && (application_is_draft(state->state) || owes_exam);
+    struct application_needs needs = application_needs(policy, state, now);
+    bool is_up_to_raters = whom.raters && needs.ratings && !needs.applicant;
+    whom.applicant =
+        !is_quiet && (owes_exam || (application_is_draft(state->state) && !is_up_to_raters));
+    /* With no one else to remind, a spare rater stays: journals hold such reminders as accepted. */
+    if (!needs.ratings && (whom.applicant || whom.reviewers))
+        whom.raters = 0;
     return whom;
 }
 
 static void send_reminder(struct application_work *work)
 {
     struct application_state *after = work->after;
-    struct application_reminded whom = application_whom_to_remind(work->policy, after);
+    struct application_reminded whom = application_whom_to_remind(work->policy, after, work->now);
     after->nudge_at = 0;
     after->nudged_at = work->now;
     if (whom.applicant) /* the file waits for them again */
@@ -110,7 +143,7 @@ static struct wf_verdict undo_reminder(struct application_work *work)
 struct wf_verdict application_rule_nudge(struct application_work *work)
 {
     struct application_state *after = work->after;
-    struct application_reminded whom = application_whom_to_remind(work->policy, after);
+    struct application_reminded whom = application_whom_to_remind(work->policy, after, work->now);
     wf_date last = application_last_day(work->policy, after);
     if (work->event->is.act.is_undone)
         return undo_reminder(work);

@@ -340,7 +340,7 @@ static wf_date decided_on(const SHOWING *at)
 static json_t *reminded(const SHOWING *at)
 {
     const struct application_state *state = at->state;
-    struct application_reminded whom = application_whom_to_remind(at->policy, state);
+    struct application_reminded whom = application_whom_to_remind(at->policy, state, at->now);
     json_t *list = json_pack("[s*]", whom.applicant ? state->registration.person : NULL);
     for (int32_t i = 0; i < state->rater_count; i++) {
         if (whom.raters >> i & 1)

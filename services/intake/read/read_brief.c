@@ -30,7 +30,8 @@ static void add_rater(struct read_brief *brief, const struct application_rater *
     if (rater->replaced || rater->discounted)
         return;
     if (rater->state == RATING_IS_COMPLETED) {
-        brief->rated_at[brief->ratings++] = rater->at;
+        /* A rating on paper is dated the end of its day, which can be after it was entered. */
+        brief->rated_at[brief->ratings++] = rater->kept_by[0] ? MIN(rater->at, named) : rater->at;
     } else if (rater->state == RATING_IS_BOUNCED || rater->state == RATING_IS_SILENT) {
         memcpy(brief->troubled, rater->id, sizeof brief->troubled);
         brief->trouble = rater->state;
@@ -132,7 +133,8 @@ static size_t size_with(int32_t reviewers)
     return sizeof(struct read_brief) + (size_t)reviewers * sizeof(struct read_reviewer);
 }
 
-struct read_brief *read_brief_new(const struct application_state *state)
+struct read_brief *read_brief_new(const struct intake_policy *policy,
+                                  const struct application_state *state, wf_time now)
 {
     struct read_brief *brief = g_malloc0(size_with(state->reviewer_count));
     memcpy(brief->association, state->registration.association, sizeof brief->association);
@@ -166,6 +168,11 @@ struct read_brief *read_brief_new(const struct application_state *state)
     for (int32_t i = 0; i < state->reviewer_count; i++) {
         if (!state->reviewers[i].withdrawn)
             add_reviewer(brief, state, &state->reviewers[i]);
+    }
+    if (application_is_draft(state->state) &&
+        (brief->awaited || brief->trouble || brief->by_hand)) {
+        brief->needs = application_needs(policy, state, now);
+        brief->judged_on = application_day(policy, state, now);
     }
     return brief;
 }
@@ -232,49 +239,56 @@ static wf_time answered_at(const struct read_brief *brief)
     return at;
 }
 
+/* A rater who was named after a request may be what the reviewers asked for. */
+static bool needs_troubled(const struct read_asked *asked, const struct read_brief *brief)
+{
+    if (brief->needs.ratings && (brief->awaited == 0 || brief->ratings + brief->awaited <
+                                                            read_ratings_needed(asked, brief)))
+        return true;
+    return brief->state != APPLICATION_REGISTERED && brief->troubled_since >= brief->since &&
+           !answered_at(brief);
+}
+
 static struct read_place place_of_draft(const struct read_asked *asked,
                                         const struct read_brief *brief)
 {
     bool is_first = brief->state == APPLICATION_REGISTERED;
+    const char *rater = brief->awaited > 0 && brief->needs.ratings ? brief->rater : NULL;
     const char *stage = is_first ? "ratings" : "information";
     wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
-    bool needs_troubled = brief->ratings + brief->awaited < read_ratings_needed(asked, brief) ||
-                          (!is_first && brief->troubled_since >= brief->since);
     if (brief->unreached_at > brief->added_at)
         return (struct read_place){stage, "untold", "me", NULL, brief->unreached_at, due};
-    if (brief->trouble && needs_troubled)
+    if (brief->trouble && needs_troubled(asked, brief))
         return (struct read_place){stage,
                                    brief->trouble == RATING_IS_SILENT ? "silent" : "unreached",
                                    "me",
                                    brief->troubled,
                                    brief->troubled_since,
                                    due};
+    if (is_first && !rater)
+        stage = "filling";
     if (needs_confirmation(asked, brief))
-        return (struct read_place){is_first && brief->awaited == 0 ? "filling" : stage,
-                                   "provider",
-                                   "me",
-                                   brief->claimed,
-                                   brief->since,
-                                   due};
-    if (brief->awaited > 0)
-        return (struct read_place){stage, "rater", "rater", brief->rater, brief->awaited_since,
-                                   due};
+        return (struct read_place){stage, "provider", "me", brief->claimed, brief->since, due};
+    if (rater && !brief->needs.applicant)
+        return (struct read_place){stage, "rater", "rater", rater, brief->awaited_since, due};
+    wf_time since =
+        is_first ? MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1) : brief->since;
+    if (brief->by_hand && (is_first || brief->state == APPLICATION_EMERGING) &&
+        !brief->needs.ratings && !brief->needs.applicant)
+        return (struct read_place){stage, "ready", "me", NULL, since, due};
     if (is_first)
-        return (struct read_place){"filling",
+        return (struct read_place){stage,
                                    brief->by_hand ? "paper" : "applicant",
                                    brief->by_hand ? "me" : "applicant",
-                                   NULL,
-                                   MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1),
+                                   rater,
+                                   since,
                                    due};
     if (answered_at(brief))
         return (struct read_place){stage, "answered", "me", NULL, answered_at(brief), 0};
     bool is_late = brief->answer_by && brief->answer_by < asked->today;
-    return (struct read_place){stage,
-                               is_late ? "late-answer" : "applicant",
-                               is_late ? "me" : "applicant",
-                               NULL,
-                               brief->since,
-                               due};
+    return (struct read_place){
+        stage, is_late ? "late-answer" : "applicant", is_late ? "me" : "applicant", rater, since,
+        due};
 }
 
 static bool can_review(const struct read_asked *asked, const struct read_reviewer *reviewer)

@@ -134,7 +134,7 @@ static json_t *part_json(struct application_showing *file)
                                                           file->id, file->log, file->error) < 0) ||
         (is_copy && person_directory_refresh(file->intake, file->error) < 0))
         return NULL;
-    g_autofree struct read_brief *brief = read_brief_new(file->state);
+    g_autofree struct read_brief *brief = read_brief_new(file->policy, file->state, file->now);
     struct application_showing at = *file;
     at.audience = is_copy ? TO_APPLICANT : file->own ? TO_REVIEWER : TO_COORDINATOR;
     at.brief = brief;

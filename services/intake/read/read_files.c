@@ -18,6 +18,7 @@ enum { ROWS_MOST = 150 }; /* fit one frame */
 /* ---- the briefs ---- */
 
 struct read_shelves {
+    const struct intake *intake;
     struct wf_mirror *mirror;
     GHashTable *shelves;            /* association -> ID -> brief */
     struct application_state state; /* room to read one */
@@ -44,7 +45,9 @@ static int take_files(void *context, const struct wf_load *loads, size_t count,
         memset(&all->state, 0, sizeof all->state);
         if (application_read(&loads[i].fields, &all->state, &damage) == 0)
             (void)g_hash_table_replace(shelf_of(all, all->state.registration.association),
-                                       g_strdup(loads[i].id), read_brief_new(&all->state));
+                                       g_strdup(loads[i].id),
+                                       read_brief_new(&all->intake->policy, &all->state,
+                                                      wf_worker_now(all->intake->worker)));
     }
     return 0;
 }
@@ -54,10 +57,12 @@ static const struct wf_mirror_source source = {.kind = "application",
                                                .seeds = {APPLICATION_INDEX},
                                                .take = take_files};
 
-void read_files_plan(struct wf_plan *plan, const char *id, const struct application_state *before,
-                     const struct application_state *after)
+void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, const char *id,
+                     const struct application_state *before, const struct application_state *after,
+                     wf_time now)
 {
-    struct read_brief *was = read_brief_new(before), *is = read_brief_new(after);
+    struct read_brief *was = read_brief_new(policy, before, now),
+                      *is = read_brief_new(policy, after, now);
     if (is->association[0] && !read_brief_equal(was, is))
         wf_mirror_touch(plan, &source, id);
     g_free(was);
@@ -73,10 +78,27 @@ static int refresh(struct intake *intake, struct wf_error *error)
 {
     if (!intake->files) {
         intake->files = g_new0(struct read_shelves, 1);
+        intake->files->intake = intake;
         intake->files->shelves = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_shelf);
         intake->files->mirror = wf_mirror_create(&source, intake->files);
     }
     return wf_mirror_refresh(intake->files->mirror, wf_worker_store(intake->worker), error);
+}
+
+/* Rules and dates change what a file needs without any event, so a judgement serves for one day. */
+static void doubt_old_judgements(const struct read_asked *asked)
+{
+    struct read_shelves *all = asked->intake->files;
+    GHashTableIter files;
+    void *id, *brief;
+    if (!all)
+        return;
+    g_hash_table_iter_init(&files, shelf_of(all, asked->association->id));
+    while (g_hash_table_iter_next(&files, &id, &brief)) {
+        wf_date on = ((const struct read_brief *)brief)->judged_on;
+        if (on != 0 && on != asked->today)
+            wf_mirror_doubt(all->mirror, id);
+    }
 }
 
 void read_files_close(struct intake *intake)
@@ -501,6 +523,7 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
         (void)wf_fail(error, WF_INVALID, "there is no such view");
         return NULL;
     }
+    doubt_old_judgements(asked);
     if (refresh(asked->intake, error) < 0 ||
         own_open(&own, asked->intake, asked->question->account, asked->association->id, error) < 0)
         return NULL;

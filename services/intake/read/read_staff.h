@@ -13,8 +13,9 @@ struct read_brief;
 
 read_answer_f read_one_file, read_files;
 /* Within a plan: keeps the lists up to date. */
-void read_files_plan(struct wf_plan *plan, const char *id, const struct application_state *before,
-                     const struct application_state *after);
+void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, const char *id,
+                     const struct application_state *before, const struct application_state *after,
+                     wf_time now);
 void read_files_close(struct intake *intake);
 /* Shows each of the association's applications as it is committed. */
 typedef void read_brief_f(void *context, const char *id, const struct read_brief *brief);
@@ -41,7 +42,7 @@ int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMess
 int read_asked_reply(struct read_asked *asked, json_t *answer,
                      struct wf_buffer *reply) WF_MUST_CHECK;
 
-/* ---- read_brief.c: what lists need of an application.  It depends on neither the rules nor the day. ---- */
+/* ---- read_brief.c: what lists need of an application.  Only `needs` depends on the rules and the day. ---- */
 
 /* The deadlines that end something of an application: the whole of it, emerging status, a rating, a rater's time. */
 enum read_end { READ_END_FILE, READ_END_EMERGING, READ_END_RATING, READ_END_RATER, READ_ENDS };
@@ -54,6 +55,8 @@ struct read_brief {
     int32_t bar;                  /* requirements_bar */
     bool is_mistaken;             /* it is open, and its applicant's ID is someone else's */
     wf_date registered_under;
+    struct application_needs needs;
+    wf_date judged_on; /* the day of `needs`; 0: they cannot change whom it waits for */
     enum application_state_id state;
     char discipline[APPLICATION_CODE + 1];
     int32_t category, age_line, sector, exam_step, trouble;
@@ -86,7 +89,8 @@ struct read_brief {
     } reviewers[]; /* those who are assigned */
 };
 /* The caller frees it with g_free. */
-struct read_brief *read_brief_new(const struct application_state *state);
+struct read_brief *read_brief_new(const struct intake_policy *policy,
+                                  const struct application_state *state, wf_time now);
 /* Takes less room than the ID, and is never 0. */
 uint32_t read_brief_mark(const char *person);
 bool read_brief_equal(const struct read_brief *one, const struct read_brief *other);

@@ -1,0 +1,105 @@
+/* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
+/* Whom a file waits for, and who gets its reminder.  intake SPEC 15.5. */
+#include "application_script.h"
+#include "read_staff.h"
+
+#include <check.h>
+#include <glib.h>
+#include <stdlib.h>
+
+#define SIGNED "member; ethics; agreement; fee; "
+#define PAPER "S: register; member; S: ethics; S: agreement; S: fee; "
+#define RECEIVED "S: received r1 supervisor 2026-03-02; "
+#define RATED "rater r1 supervisor endorsed; known r1; report 1 completed; "
+#define ASKED "; submit; assign; enrolled; +1; decide v1 more; +1"
+#define SPARE "S: rater r8 teacher; known r8"
+
+/* In place of %s stands nothing, or a spare rater.  The answer must be the same. */
+static const struct {
+    const char *events, *wait, *reminded;
+} spares[] =
+    {
+        {"register; ready; %s", "applicant", "applicant"},
+        {"register; " SIGNED RATED "%s", "applicant", "applicant"},
+        {PAPER RECEIVED "%s", "paper", NULL},
+        {PAPER RECEIVED "S: training t1; %s", "ready", NULL},
+        {"register; ready; %s" ASKED, "applicant", "applicant"},
+        {"register; ready; %s" ASKED "; @2026-04-15", "long", "applicant"},
+        {"register; ready; %s" ASKED "; S: training t2", "answered", "applicant"},
+        {"register; ready; %s; submit; assign; enrolled; decide v1 defer", "applicant",
+         "applicant"},
+        {"register; ready; %s; submit; S: assign", "reviewer", "reviewer"},
+        {"register MHM_P; ready; %s; submit; assign; enrolled; decide v1 approve", "sitting",
+         "applicant"},
+        {PAPER RECEIVED "S: training t1; %s; S: submit; S: assign; S: review more; released",
+         "applicant", "applicant"},
+},
+  needed[] = {
+      {"register; " SIGNED "training t1; %s", "rater r8", "rater"},
+      {"register; " SIGNED "%s", "applicant r8", "applicant rater"},
+      {PAPER "%s", "paper r8", NULL},
+      /* There are enough ratings, but none is from an endorsed rater. */
+      {"register; " SIGNED "training t1; rater r1; known r1; report 1 completed; %s", "rater r8",
+       "rater"},
+      {"register; " SIGNED
+       "training t1; %s; except x1 ratings; except x2 endorsed-raters; except x3 rater-role",
+       "applicant", "applicant"},
+      {"register; ready; %s" ASKED "; S: discount", "applicant r8", "applicant rater"},
+      {"register; ready" ASKED "; S: discount; %s", "rater r8", "rater"},
+};
+
+static void expect(const char *events, const char *rater, const char *wait, const char *reminded)
+{
+    static struct application_script script;
+    static struct intake intake;
+    g_auto(GStrv) parts = g_strsplit(events, rater[0] ? "%s" : "; %s", 2);
+    g_autofree char *played = g_strjoinv(rater, parts);
+    application_script_open(&script);
+    application_script_play(&script, played);
+    intake.policy = script.policy;
+    struct read_asked asked = {.intake = &intake,
+                               .association = &script.book->associations[0],
+                               .now = script.now,
+                               .today = application_day(&script.policy, &script.state, script.now)};
+    g_autofree struct read_brief *brief = read_brief_new(&script.policy, &script.state, script.now);
+    struct read_place place = read_place_of(&asked, brief);
+    struct application_reminded whom =
+        application_whom_to_remind(&script.policy, &script.state, script.now);
+    g_autofree char *waits =
+        g_strconcat(place.wait, g_strcmp0(place.person, "r8") == 0 ? " r8" : "", NULL);
+    g_autofree char *gets =
+        g_strconcat(whom.applicant ? "applicant " : "", whom.raters ? "rater " : "",
+                    whom.reviewers ? "reviewer" : "", NULL);
+    ck_assert_msg(g_str_equal(waits, wait), "%s: waits for %s", played, waits);
+    ck_assert_msg(!reminded || g_str_equal(g_strchomp(gets), reminded), "%s: reminds %s", played,
+                  gets);
+    application_script_close(&script);
+}
+
+START_TEST(a_spare_rater_changes_nothing)
+{
+    expect(spares[_i].events, "", spares[_i].wait, spares[_i].reminded);
+    expect(spares[_i].events, SPARE, spares[_i].wait, spares[_i].reminded);
+    expect(spares[_i].events, SPARE "; report 2 silent", spares[_i].wait, spares[_i].reminded);
+}
+END_TEST
+
+START_TEST(a_needed_rater_hides_no_one)
+{
+    expect(needed[_i].events, SPARE, needed[_i].wait, needed[_i].reminded);
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("application waits");
+    TCase *tests = tcase_create("waits");
+    tcase_add_loop_test(tests, a_spare_rater_changes_nothing, 0, G_N_ELEMENTS(spares));
+    tcase_add_loop_test(tests, a_needed_rater_hides_no_one, 0, G_N_ELEMENTS(needed));
+    suite_add_tcase(suite, tests);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
