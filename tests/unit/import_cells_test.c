@@ -304,6 +304,16 @@ static const struct {
      PAYMENTS ",Saldo,Balance due\nB" PAID ",15,0\nC" PAID ",0,15\nD" PAID ",\"15,50\",\nE" PAID
               ",0,$0.00",
      NULL, "2 ? Saldo: 15; 3 ? Balance due: 15; 4 ? Saldo: #,#; 5 E" TAKEN " # *"},
+    /* A bank's directions */
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Details\nB" PAID ",Credit\nB" PAID ",Debit\nC" PAID ",ACH_DEBIT\nD" PAID
+              ",Debit card",
+     NULL, "2 ? row 2 returned; 3 ? Details: Debit; 4 ? Details: ACH_DEBIT; 5 D" TAKEN "*"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Credit Debit Indicator,Card Funding\nB" PAID ",Credit,debit\nC" PAID ",D,credit",
+     NULL, "2 B" TAKEN "*; 3 ? Credit Debit Indicator: D*"},
+    {IMPORT_PAYMENTS, "Name,Date,Debit,Credit\nB,2026-12-01,,25\nC,2026-12-01,25,", NULL,
+     "2 B" TAKEN "; 3 - money that went out*"},
     /* PayPal's references and days */
     {IMPORT_PAYMENTS,
      PAYMENTS ",Type,Transaction ID,Reference Txn ID\nB" PAID ",Payment,T1,\nB" PAID

@@ -20,6 +20,26 @@ static bool is_negative(const char *amount)
            strpbrk(sign, "123456789");
 }
 
+/* A bank may give every amount without a sign, and its direction in a column.  "Debit" can also be the payer's card. */
+static int32_t debit_place(const struct import_reading *reading, size_t row)
+{
+    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
+        const char *text = wf_table_cell(reading->table, row, place);
+        g_autofree char *words = import_words(text);
+        g_autofree char *heading =
+            import_words(wf_table_cell(reading->table, reading->list->header, place));
+        bool names_card = import_has_any(heading, "card|funding|method|tender") ||
+                          import_has_any(words, "debit card");
+        if (import_has_any(heading, "debit|debits|withdrawal|withdrawals|paid out|money out")
+                ? !import_rank(words, "credit|c|cr|crdt") && strspn(text, "0.,$- ") < strlen(text)
+                : !names_card && !strchr(text, '@') &&
+                      import_has_any(words, "debit|debited|dbit|outgoing|outflow|payout|paid out|"
+                                            "money out|expense"))
+            return (int32_t)place;
+    }
+    return -1;
+}
+
 static bool is_zero(const char *amount)
 {
     return strchr(amount, '0') && !amount[strspn(amount, "0.,$ ")];
@@ -95,7 +115,7 @@ void import_payments_survey(struct import_reading *reading)
             reading->reference = (int32_t)place;
     }
     for (size_t row = header + 1; row < wf_table_rows(table); row++) {
-        if (!is_negative(import_cell(reading, row, IMPORT_AMOUNT)))
+        if (!is_negative(import_cell(reading, row, IMPORT_AMOUNT)) && debit_place(reading, row) < 0)
             continue;
         if (*reference_of(reading, row)) {
             add_payback(reading, row);
@@ -124,6 +144,8 @@ static bool judge_returns(const struct import_reading *reading, struct import_ro
         g_autofree char *text = g_ascii_strdown(import_cell(reading, row->place, columns[i]), -1);
         back = *text ? GPOINTER_TO_UINT(g_hash_table_lookup(reading->returns, text)) : 0;
     }
+    if (!own && debit_place(reading, row->place) >= 0)
+        return false; /* it has a question of its own */
     row->paid_back_in = is_negative(import_amount_cell(reading, row)) ? 0 : back;
     if (own && row->hundredths && own->refunded >= row->hundredths)
         import_leave_out(row,
@@ -207,11 +229,23 @@ static void judge_invoice(const struct import_reading *reading, struct import_ro
         (void)import_confirm(reading, row, "status-unclear", "invoices", TEXT_ONLY_INVOICED);
 }
 
+static void judge_debit(const struct import_reading *reading, struct import_row *row)
+{
+    int32_t place = row->is_left_out || row->questions ? -1 : debit_place(reading, row->place);
+    if (place < 0)
+        return;
+    const char *heading = import_column_title(reading->table, reading->list, (size_t)place),
+               *text = wf_table_cell(reading->table, row->place, (size_t)place);
+    (void)import_confirm(reading, row, "status-unclear", import_form(reading, heading, text),
+                         import_say(reading->list, TEXT_MAY_BE_DEBIT,
+                                    {"seen", import_column_says(reading, heading, text)}));
+}
+
 void import_payment_read(struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_amount_cell(reading, row);
     row->hundredths = is_negative(text) ? size_of(reading, text) : amount_of(reading, text);
-    if (is_negative(text) || is_zero(text))
+    if (is_negative(text) || is_zero(text) || (!*text && debit_place(reading, row->place) >= 0))
         import_leave_out(row, is_zero(text) ? TEXT_OUT_NOTHING_PAID : TEXT_OUT_NEGATIVE);
     else if (!row->hundredths)
         import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
@@ -222,6 +256,7 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
     is_refunded |= judge_returns(reading, row);
     judge_invoice(reading, row);
     import_status_read(reading, row);
+    judge_debit(reading, row);
     if (row->is_left_out && row->title[0])
         row->fate = IMPORT_UNPAID;
     const struct import_payback *back = payback_of(reading, reference_of(reading, row->place));
