@@ -117,9 +117,41 @@ static unsigned active_designations(const struct standing *standing)
     return active;
 }
 
+static unsigned blocked_designations(const struct standing *standing)
+{
+    unsigned blocked = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        blocked |= one->overdue && standing_audit_blocks(standing, one) ? 1u << i : 0;
+    }
+    return blocked;
+}
+
+bool standing_audit_outlasts_lapse(const struct standing *standing)
+{
+    return standing->phase == STANDING_LAPSED && blocked_designations(standing) != 0;
+}
+
 static void tell(struct standing_work *work, enum standing_template letter)
 {
-    standing_mail_add(work, letter)->designations = (uint16_t)active_designations(work->after);
+    unsigned active = active_designations(work->after);
+    standing_mail_add(work, letter)->designations =
+        (uint16_t)(active != 0 ? active : blocked_designations(work->before));
+}
+
+void standing_audit_ask_again(struct standing_work *work)
+{
+    ask_for_records(work, active_designations(work->after), work->after->audit_until - work->today);
+}
+
+/* The failed audit that blocks a late renewal can be settled or undone like any other.  False: there is none. */
+static bool take_up_failed(struct standing_work *work)
+{
+    if (!work->event->gives_back || !standing_audit_outlasts_lapse(work->after))
+        return false;
+    work->after->audit = STANDING_AUDIT_FAILED;
+    work->after->aside.audit = STANDING_AUDIT_NONE;
+    return true;
 }
 
 /* A failed audit ends the endorsements only if the policy says `audit_lapses`. */
@@ -137,6 +169,8 @@ static void fail(struct standing_work *work)
 struct wf_verdict standing_audit_answer(struct standing_work *work)
 {
     struct standing *after = work->after;
+    if (after->phase == STANDING_LAPSED && !take_up_failed(work))
+        return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (after->audit != STANDING_AUDIT_ASKED && after->audit != STANDING_AUDIT_FAILED)
         return standing_refuse(STANDING_BECAUSE_NO_AUDIT);
     if (standing_is_future(work))
@@ -178,6 +212,8 @@ struct wf_verdict standing_audit_order(struct standing_work *work)
 struct wf_verdict standing_audit_withdraw(struct standing_work *work)
 {
     struct standing *after = work->after;
+    if (after->phase == STANDING_LAPSED && !take_up_failed(work))
+        return standing_refuse(STANDING_BECAUSE_NO_ACTIVE);
     if (after->audit < STANDING_AUDIT_ASKED || !after->ordered.is_so)
         return standing_refuse(STANDING_BECAUSE_AUDIT_DRAWN);
     after->audit = after->ordered.was_owed ? STANDING_AUDIT_NEXT : STANDING_AUDIT_NONE;

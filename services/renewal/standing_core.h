@@ -156,8 +156,10 @@ struct standing_designation {
     wf_date since_over;
     struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
     struct standing_granted granted;      /* before any correction; category 0: there was none */
-    bool is_last_redated;                 /* its last renewal was judged by a corrected date */
-    struct { /* its last transfer, unless that undid another.  SPEC 2.14 */
+    wf_date
+        last_hours_until; /* its last renewal took hours through this day of extra time; 0: none */
+    bool is_last_redated; /* its last renewal was judged by a corrected date */
+    struct {              /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
     } moved;
@@ -559,6 +561,9 @@ bool standing_has_ended(const struct standing *standing);
 const struct standing_designation *standing_last_ended(const struct standing *standing);
 /* Whether it came by a transfer so lately that sending it back says that this was a mistake.  SPEC 2.14. */
 bool standing_has_just_moved(const struct standing_designation *one, wf_date today);
+/* Whether it lapsed because its leave ended, and nothing has happened since. */
+bool standing_leave_ran_out(const struct standing *standing,
+                            const struct standing_designation *one);
 /* Whether it has left again, by such an Undo. */
 bool standing_was_sent_back(const struct standing_designation *one);
 /* Whether the event is the grant by which that Undo arrives where the designation came from. */

@@ -82,6 +82,11 @@ static void renew(struct standing_work *work, struct standing_designation *one)
         due == work->after->cycle.due ? &work->after->cycle : &work->after->last;
     if (paid_until > cycle->paid_until)
         cycle->paid_until = paid_until;
+    wf_date held_until =
+        standing_held_until(work->after, (int32_t)(one - work->after->designations));
+    wf_date hours_until = held_until < one->term.renewal_on ? held_until : one->term.renewal_on;
+    /* In earlier releases, hours of the extra time counted for both renewals. */
+    one->last_hours_until = work->event->gives_back && hours_until > due ? hours_until : 0;
     one->last = one->term;
     one->is_last_redated =
         one->granted.category != 0 && one->granted.endorsed_on != one->endorsed_on;
@@ -177,7 +182,9 @@ static void lapse(struct standing_work *work)
     struct standing *after = work->after;
     wf_date due = after->cycle.due;
     wf_date since = standing_listed_until(work, due) + 1;
-    bool is_late_possible = standing_last_day(work, due) >= since;
+    /* A lapse can come after its day, as when more time is undone. */
+    bool is_late_possible =
+        standing_last_day(work, due) >= since && standing_last_day(work, due) >= work->today;
     unsigned fallen = 0;
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
@@ -208,7 +215,8 @@ static struct wf_verdict time_due(struct standing_work *work)
         return wf_applied();
     if (standing_listed_until(work, due) > in_time_until(work)) {
         work->after->phase = STANDING_GRACE;
-        (void)standing_cycle_mail(work, STANDING_MAIL_OVERDUE, due);
+        if (work->today <= standing_listed_until(work, due))
+            (void)standing_cycle_mail(work, STANDING_MAIL_OVERDUE, due);
     } else {
         lapse(work);
     }

@@ -166,6 +166,7 @@ static const struct record_member designation[] = {
     RECORD(66, INT, standing_designation, reopened.lost),
     RECORD(67, BOOL, standing_designation, reopened.is_told),
     RECORD(68, BOOL, standing_designation, is_last_redated),
+    RECORD(69, INT, standing_designation, last_hours_until),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

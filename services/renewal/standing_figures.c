@@ -68,6 +68,21 @@ static void plan_payments(struct wf_plan *plan, const struct standing_event *eve
     }
 }
 
+/* A corrected category takes another place.  A point that counts as START says whose history goes on there. */
+static void plan_renaming(struct wf_plan *plan, const char *history, const struct standing *before,
+                          const struct standing *after)
+{
+    int32_t from = -1, to = -1;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        bool was_held = before->designations[i].status != STANDING_IS_NOTHING;
+        if (was_held != (after->designations[i].status != STANDING_IS_NOTHING))
+            *(was_held ? &from : &to) = i;
+    }
+    if (from >= 0 && to >= 0)
+        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), 2, to, 0, 0,
+             STANDING_FIGURE_START, from, 0);
+}
+
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,
                   const struct standing *before, const struct standing_case *at)
 {
@@ -86,6 +101,8 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
         if (due != 0)
             KEEP(plan, index, after->person, 0, one->category, one->age_line, due);
     }
+    if (event->kind == STANDING_ON_CORRECTED)
+        plan_renaming(plan, history, before, after);
     plan_payments(plan, event, before, after);
 }
 
@@ -226,6 +243,18 @@ static struct standing_point old_lapse(const struct walk *walk, const struct ros
                                    MIN(due, since - 1), held->point.began};
 }
 
+/* Whether a point belongs to the designation that is at `place` after all the points up to `end`. */
+static bool is_point_of(const struct kept *point, const struct kept *end, int64_t place)
+{
+    while (--end != point) {
+        if (end->kind == KEPT_POINT && end->numbers[FIGURE] == STANDING_FIGURE_START &&
+            end->numbers[PLACE] == place)
+            place = end->numbers[ON];
+    }
+    return point->kind == KEPT_POINT && point->numbers[FIGURE] != STANDING_FIGURE_START &&
+           point->numbers[PLACE] == place;
+}
+
 static void walk_history(struct walk *walk, const struct roster_held *held, guint place,
                          const struct kept *kept, guint kept_count)
 {
@@ -236,7 +265,7 @@ static void walk_history(struct walk *walk, const struct roster_held *held, guin
         if (one->kind == KEPT_YEAR && is[IS_LAPSE] && is[CATEGORY] == held->category &&
             is[AGE_LINE] == held->age_line)
             count = standing_history_add(history, count, old_lapse(walk, held, (wf_date)is[DATE]));
-        if (one->kind == KEPT_POINT && is[PLACE] == place)
+        if (is_point_of(one, kept + kept_count, place))
             count = standing_history_add(
                 history, count,
                 (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],

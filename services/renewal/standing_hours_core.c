@@ -165,6 +165,7 @@ struct counting {
     const struct standing_designation *designation;
     const struct wf_edition *edition;
     struct standing_hours *hours;
+    wf_date first, last;         /* the days whose hours count */
     int32_t reviewing;           /* hundredths counted so far */
     wf_date first_rsc, last_rsc; /* of what counts; 0: nothing yet */
 };
@@ -297,10 +298,9 @@ static enum standing_reason first_lack(const struct standing_hours *hours)
 }
 
 /* Hours count through the due date or its extension. */
-static wf_date last_day(const struct counting *counting)
+static wf_date last_day(const struct standing *standing, wf_date due)
 {
-    wf_date due = counting->designation->term.due;
-    const struct standing_cycle *cycle = standing_cycle_of(counting->standing, due);
+    const struct standing_cycle *cycle = standing_cycle_of(standing, due);
     return (cycle->extended_until > due ? cycle->extended_until : due) + cycle->given;
 }
 
@@ -326,7 +326,7 @@ static void count_entry(struct counting *counting, int32_t place)
     const struct standing_activity *whole = &counting->standing->activities[place];
     bool is_whole = term->due != 0 && excepted_for(counting, whole) == term->due;
     struct standing_activity part =
-        is_whole ? *whole : part_of(whole, term->hours_from, last_day(counting));
+        is_whole ? *whole : part_of(whole, counting->first, counting->last);
     enum standing_doubt doubt = is_whole ? STANDING_DOUBT_NONE : day_doubt(counting, whole, &part);
     counting->hours->doubts[place] = (uint8_t)doubt;
     if (doubt != STANDING_DOUBT_NONE && doubt != STANDING_DOUBT_DIVIDED)
@@ -336,12 +336,14 @@ static void count_entry(struct counting *counting, int32_t place)
     count_rsc(counting, &part, place, is_whole);
 }
 
-struct standing_hours standing_hours_for(const struct standing_policy *policy,
-                                         const struct standing *standing,
-                                         const struct standing_designation *one, bool gives_rsc)
+static struct standing_hours count_days(const struct standing_policy *policy,
+                                        const struct standing *standing,
+                                        const struct standing_designation *one, bool gives_rsc,
+                                        wf_date first, wf_date last)
 {
     struct standing_hours hours = {0};
-    struct counting counting = {.standing = standing, .designation = one, .hours = &hours};
+    struct counting counting = {
+        .standing = standing, .designation = one, .hours = &hours, .first = first, .last = last};
     counting.association = wf_policy_association(policy->book, standing->association);
     if (counting.association == NULL)
         return hours;
@@ -353,6 +355,33 @@ struct standing_hours standing_hours_for(const struct standing_policy *policy,
         hours.rsc_months = wf_date_months_between(counting.first_rsc, counting.last_rsc + 1);
     hours.lacks = first_lack(&hours);
     return hours;
+}
+
+/* A renewal with extra time takes the hours of those days only until it has enough.  The next one gets the rest. */
+static wf_date first_day(const struct standing_policy *policy, const struct standing *standing,
+                         const struct standing_designation *one)
+{
+    wf_date due = one->last.due, taken = one->last_hours_until;
+    if (taken == 0 || one->term.hours_from != due + 1)
+        return one->term.hours_from;
+    struct standing_designation was = *one;
+    was.term = one->last;
+    for (int32_t i = -1; i < standing->activity_count; i++) {
+        wf_date day = i < 0 ? due : standing->activities[i].until;
+        if (day >= due && day < taken &&
+            count_days(policy, standing, &was, was.term.gives_rsc, was.term.hours_from, day)
+                    .lacks == STANDING_BECAUSE_NONE)
+            taken = day;
+    }
+    return taken + 1;
+}
+
+struct standing_hours standing_hours_for(const struct standing_policy *policy,
+                                         const struct standing *standing,
+                                         const struct standing_designation *one, bool gives_rsc)
+{
+    return count_days(policy, standing, one, gives_rsc, first_day(policy, standing, one),
+                      last_day(standing, one->term.due));
 }
 
 struct standing_hours standing_hours_of(const struct standing_policy *policy,

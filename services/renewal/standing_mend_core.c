@@ -292,6 +292,8 @@ static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
         work->effects->audit_changed = true;
     else
         standing_end_leave_on(after, until);
+    if (work->event->gives_back) /* earlier releases sent no letter */
+        (is_audit ? standing_audit_ask_again : standing_tell_leave)(work);
     return true;
 }
 
@@ -330,6 +332,8 @@ struct wf_verdict standing_extend(struct standing_work *work)
     struct wf_verdict verdict = wf_ignored();
     if (until < work->today)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_SHORT);
+    if (work->event->gives_back && standing_resume_leave(work))
+        return wf_applied();
     if (extend_other(work, &verdict))
         return verdict;
     wf_date due = overdue_since(after);

@@ -139,6 +139,10 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 bool standing_audit_is_over(const struct standing_work *work);
 struct wf_verdict standing_audit_overdue(struct standing_work *work);
+/* Whether nothing is active, and a failed audit blocks the renewal that was missed. */
+bool standing_audit_outlasts_lapse(const struct standing *standing);
+/* The letter of an open audit, with its new last day. */
+void standing_audit_ask_again(struct standing_work *work);
 /* Postpones an audit to the next renewal.  Inactive people are not audited. */
 void standing_audit_put_off(struct standing *standing);
 /* Brings back the audit that was set aside, with its lost time. */
@@ -195,6 +199,9 @@ enum standing_phase standing_resting(const struct standing *standing);
 /* Whether a return would be the first one since a sanction. */
 bool standing_is_after_sanction(const struct standing *standing);
 void standing_end_leave_on(struct standing *standing, wf_date until);
+void standing_tell_leave(struct standing_work *work);
+/* A leave that ran out goes on through the event's last day.  False: none did. */
+bool standing_resume_leave(struct standing_work *work);
 /* The reminder before a leave ends, then its end. */
 struct wf_verdict standing_leave_time(struct standing_work *work);
 wf_time standing_leave_deadline(const struct standing_work *work);

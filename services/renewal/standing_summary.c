@@ -72,7 +72,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     wf_date form_on = latest_form(standing);
     const struct standing_cycle *doubted = standing_to_decide(&view);
     bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
-    bool is_inactive = false;
+    bool is_inactive = false, is_blocked = owed != 0 && standing_audit_outlasts_lapse(standing);
     wf_date reopened_on = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
@@ -91,8 +91,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .can_remind = standing_remind_refusal(&view) == STANDING_BECAUSE_NONE,
         .is_to_confirm = form_on != 0 && missing != 0 &&
                          (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0,
-        .is_audited = standing->audit >= STANDING_AUDIT_ASKED,
-        .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED,
+        .is_audited = standing->audit >= STANDING_AUDIT_ASKED || is_blocked,
+        .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED || is_blocked,
         .is_audit_short = standing_audit_is_short(&view),
         .is_inactive = is_inactive,
         .is_unindexed = standing_is_unindexed(standing),

@@ -615,6 +615,42 @@ void standing_end_leave_on(struct standing *standing, wf_date until)
     }
 }
 
+void standing_tell_leave(struct standing_work *work)
+{
+    uint16_t on_leave = holding(work->after, bit(STANDING_IS_ON_LEAVE));
+    if (on_leave != 0)
+        tell(work, STANDING_MAIL_LEAVE, on_leave,
+             work->after->designations[__builtin_ctz(on_leave)].since);
+}
+
+bool standing_leave_ran_out(const struct standing *standing, const struct standing_designation *one)
+{
+    return standing->phase == STANDING_LAPSED && standing->lifted_on == 0 &&
+           one->status == STANDING_IS_LAPSED && one->leave_on != 0 &&
+           one->since == one->leave_until + 1;
+}
+
+bool standing_resume_leave(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    bool does = false;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (!standing_leave_ran_out(after, one))
+            continue;
+        one->status = STANDING_IS_ON_LEAVE;
+        one->since = one->leave_on;
+        standing_report(work, one);
+        does = true;
+    }
+    if (!does)
+        return false;
+    after->phase = STANDING_LEAVE;
+    standing_end_leave_on(after, work->event->until);
+    standing_tell_leave(work);
+    return true;
+}
+
 static bool leave_waits(const struct standing_work *work)
 {
     return standing_waits(work->after, STANDING_END_LEAVE) ||

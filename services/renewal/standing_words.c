@@ -419,9 +419,7 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
     struct standing_work view = standing_view(at->policy, standing, at->today);
     const struct standing_cycle *doubted = standing_to_decide(&view);
     wf_date missed = 0;
-    bool is_unsent = false, is_blocked = false;
-    for (int32_t i = 0; i < standing->designation_count; i++)
-        is_blocked |= standing_audit_blocks(standing, &standing->designations[i]);
+    bool is_unsent = false;
     for (int32_t i = 0; i < standing->designation_count && missed == 0; i++)
         missed = standing->designations[i].overdue ? standing->designations[i].term.due : 0;
     for (int i = 0; i < STANDING_END_COUNT; i++)
@@ -437,8 +435,9 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
         wf_buffer_text(then(out), TEXT_AUDIT_SHORT);
     if (standing->audit == STANDING_AUDIT_FAILED)
         wf_buffer_text(then(out), TEXT_AUDIT_FAILED);
-    else if (is_blocked)
-        wf_buffer_text(then(out), TEXT_AUDIT_FAILED_LAPSED);
+    else if (standing_audit_outlasts_lapse(standing))
+        wf_buffer_text(then(out), standing_owed_due(&view) != 0 ? TEXT_AUDIT_FAILED
+                                                                : TEXT_AUDIT_FAILED_LAPSED);
     if (doubted != NULL)
         wf_say(then(out), TEXT_SIGNATURE_WAITS, {"version", doubted->doubted.version});
     if (is_unsent)

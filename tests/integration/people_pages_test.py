@@ -271,6 +271,7 @@ def check_leave_and_return(office):
     until = f"{office.year + 1}-03-01"
     sees(page.follow("Record a leave").submit("Save", until=until).follow("Undo the leave").submit("Undo", reason=WHY), "Active")
     page = sees(page.follow("Record a leave").submit("Save", until=until), "On leave since")
+    sees(page.follow("Make the leave longer").submit("Give", reason=WHY), "more time", "March 31")
     own = sees(stranger(office).get(office.link(name, "leave")), "Make your endorsement active again")
     sees(own.submit("Send my request", **all_boxes(own)), "We have what you sent")
     sees(page.follow("Enter a reinstatement").submit("Save", ethics="yes"), "Reinstatement was requested")
@@ -381,7 +382,11 @@ def endings_and_corrections(office):
     sees(audited.follow("Undo the audit").submit("Undo", reason=WHY))
     sees(transfer(), "ask the coordinator there", "Moved to another association since")
     arrived = wait_until("the transfer", lambda: (there := sam.get(f"/staff/VAIMH/people/{ben_id}")) and "Undo the transfer" in there.text and there)
+    corrected = sees(arrived.follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY))
+    assert figures_of(sam, "/staff/VAIMH/figures")["Moved here"] == 1, "a corrected category keeps its history"
+    sees(corrected.follow("Undo the correction").submit("Undo", reason=WHY))
     assert "recently transferred" not in sees(arrived.follow("Undo the transfer").submit("Undo", reason=WHY)).text
+    assert not figures_of(sam, "/staff/VAIMH/figures").get("Moved here"), "an undone transfer counts nowhere"
     wait_until("the way back", lambda: "Active since May 20, 2019" in office.get(f"/people/{ben_id}").text)
     assert "recently transferred" not in office.get(f"/people/{ben_id}").text
 

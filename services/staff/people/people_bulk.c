@@ -25,6 +25,21 @@ static const char *why_no_renewal(const json_t *person)
                                                                               : TEXT_NO_RENEWAL;
 }
 
+/* Of a leave that runs or has run out; 0: there is none. */
+static wf_date leave_end(const json_t *person)
+{
+    const json_t *endorsements = json_object_get(person, "endorsements");
+    wf_date end = 0;
+    for (size_t i = 0; i < json_array_size(endorsements); i++)
+        end = MAX(end, people_int(json_array_get(endorsements, i), "leaveEndsOn"));
+    return end;
+}
+
+static const char *why_no_deadline(const json_t *person)
+{
+    return leave_end(person) != 0 ? "" : why_no_renewal(person);
+}
+
 static const char *why_not_back(const json_t *person)
 {
     const json_t *endorsements = json_object_get(person, "endorsements");
@@ -141,7 +156,7 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
         const json_t *person = json_array_get(bulk->in, i);
         wf_date own =
             people_int(person, people_int(person, "due") < page->today ? "lastDay" : "due");
-        ends = MAX(ends, own);
+        ends = MAX(ends, people_int(person, "due") != 0 ? own : MAX(own, leave_end(person)));
     }
     wf_put_text(facts, "usual_end", people_iso(page, ends + USUAL_EXTENSION_DAYS));
     wf_put_text(facts, "lead", bulk->form.row->hint);

@@ -169,8 +169,9 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
 {
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
     const json_t *endorsements = json_object_get(person, "endorsements");
-    bool is_active = false, is_overdue = false;
+    bool is_active = false, is_overdue = false, has_leave = false;
     for (size_t i = 0; i < json_array_size(endorsements); i++) {
+        has_leave |= people_int(json_array_get(endorsements, i), "leaveEndsOn") != 0;
         is_active |= people_int(json_array_get(endorsements, i), "status") == PEOPLE_STATUS(ACTIVE);
         is_overdue |= wf_flag_in(json_array_get(endorsements, i), "isOverdue");
     }
@@ -191,6 +192,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "can_use_link",
                 people_int(person, "due") != 0 || wf_flag_in(person, "isReturn"));
     wf_put_flag(model, "can_leave", is_active && edition->leave_months_max > 0);
+    wf_put_flag(model, "has_leave", has_leave && !is_active);
     wf_put_flag(model, "can_retire", is_active && edition->emeritus);
 }
 

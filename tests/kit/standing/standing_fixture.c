@@ -103,6 +103,8 @@ struct standing_event event_of(enum standing_kind kind, const char *on)
     return event;
 }
 
+static wf_time stepped_at;
+
 struct wf_verdict step(const struct standing_event *event, wf_time now)
 {
     struct standing after = {0};
@@ -112,6 +114,7 @@ struct wf_verdict step(const struct standing_event *event, wf_time now)
         const char *broken = NULL;
         ck_assert_msg(standing_holds(&after, &broken), "%s", broken);
         state = after;
+        stepped_at = now;
         if (on_step != NULL)
             on_step(event, now);
     }
@@ -135,7 +138,7 @@ void refused(enum standing_kind kind, const char *on, const char *today,
     ck_assert_int_eq(verdict.reason, reason);
 }
 
-/* Ticks at each deadline up to a day, as the runtime does. */
+/* Ticks at each deadline up to a day, as the runtime does: at once for one that an event has put in the past. */
 void ticks_until(const char *today)
 {
     struct standing_event tick = event_of(STANDING_ON_TICK, NULL);
@@ -143,7 +146,8 @@ void ticks_until(const char *today)
         wf_time due = standing_next_deadline(&policy, &state);
         if (due > noon(today))
             return;
-        ck_assert_int_eq(step(&tick, due).step, WF_APPLIED);
+        bool is_overdue = due < stepped_at && stepped_at <= noon(today);
+        ck_assert_int_eq(step(&tick, is_overdue ? stepped_at : due).step, WF_APPLIED);
         ck_assert_int_gt(standing_next_deadline(&policy, &state), due);
     }
 }
