@@ -494,6 +494,55 @@ def applications_follow_a_join(office):
     assert not waits(third)
 
 
+def typed_people_are_recognized(office):
+    old, new, lettered = "Dab Onefold", "Dab Twofold", "Zora Quillby, LCSW"
+
+    def paper(name, email):
+        return office.get("/paper").submit("Open the file", category="FA-IMH", name=name, email=email)
+
+    def rate(file, name, form="rating", **fields):
+        button, more = ("Save the rating", {"recommended": "yes"}) if form == "rating" else ("Ask this rater", {})
+        page = office.robin.get(file.path.replace("/enter", "/do/" + form))
+        return page.submit(button, **{"name": name, "role": "RATER_TEACHER"} | more | fields)
+
+    office.endorse(office.row(old), office.row(new, "IFS"), office.row(lettered, email="zora@home.example"))
+    ended, stays = id_of(office, old), id_of(office, new)
+    own = paper(old, email_of(old))
+    office.get(f"/people/{stays}/sanction").submit("Record a sanction", reason=WHY)
+    office.system.wait_quiet()
+    check = sees(office.get(f"/people/{ended}/join?other={stays}"), "This record has to stay", "besides those of the applications")
+    assert "Active" not in check.text.partition("After the join")[2], check.text
+    check.submit("Join", stays=stays, reason=WHY)
+    office.system.wait_quiet()
+    for name, email in (old, email_of(old)), (old, email_of(new)), (new, email_of(old)):
+        sees(paper(name, email), new)
+    for name, email in (old, ""), (new, email_of(new)), ("Dab Disguised", email_of(old)):
+        sees(rate(own, name, email=email), "cannot rate themselves", status=422)
+    sees(rate(own, "Dab Disguised", "rater", email=email_of(new)), "cannot rate themselves", status=422)
+    sees(rate(own, "Rio Honest", "rater", email="rio@home.example").follow("Correct the address").submit("Save", email=email_of(old)),
+         "cannot rate themselves", status=422)
+    sees(office.search("Dab"), "1 person found")
+    sees(paper("Zora Quillby", "zq@new.example"), f"Someone named {lettered} is on record", status=422)
+    office.get(f"/people/{id_of(office, lettered)}/contact").submit("Correct", email="zora@work.example", reason=WHY)
+    sees(paper("Zora Renamed", "zora@home.example"), f"on record for {lettered}", status=422)
+    file = sees(paper("Zora Quillby", "zora@home.example"), lettered)
+    sees(rate(file, old, "rater", email=email_of(old)), new)
+
+    name = "Quin Doubleton"
+    form = office.robin.get(file.path.replace("/enter", "/do/rating"))
+    for said in "Entered a rating", "did nothing twice":
+        sees(form.submit("Save the rating", name=name, role="RATER_TEACHER", recommended="yes"), said, "1 of")
+    asked = sees(rate(file, name, recommended="no"), "has a rating by", status=422)
+    page = sees(asked.submit("Save the rating", same="2"), "Entered a rating", "Set aside", "1 of")
+    sees(office.robin.get(file.path.removesuffix("/enter")), "does not recommend")
+    page = sees(page.submit("Count it again"), "1 of")
+    assert "vet?item=2" in page.html and "vet?item=3" not in page.html, page
+    asked = sees(rate(file, name, email="quin@else.example"), "has a rating by", status=422)
+    sees(asked.submit("Save the rating", same="other"), "Entered a rating", "2 of")
+    for said in "Changed whether", "nothing changed":
+        sees(office.robin.get(file.path.replace("/enter", "/do/vet?item=2")).submit("Save", vetted="yes"), said)
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -509,3 +558,4 @@ if __name__ == "__main__":
         lapses_are_told_and_counted(opened)
         an_ended_record_leads_to_the_one_that_goes_on(opened)
         applications_follow_a_join(opened)
+        typed_people_are_recognized(opened)

@@ -302,6 +302,7 @@ union application_content {
         wf_time seen;      /* `since` or `pending.until` as their form had it; 0: any */
         uint32_t request;
         bool is_undone;
+        bool makes_way; /* a discounted rating on paper, for a new one of the same rater */
     } act;
     struct application_submission submission;
     struct application_correction correction;

@@ -30,8 +30,18 @@ struct wf_verdict application_rule_discount(struct application_work *work)
     bool discounted = !work->event->is.act.is_undone;
     if (!rater || rater->state != RATING_IS_COMPLETED)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
-    if (rater->discounted == discounted)
+    bool makes_way = discounted && work->event->is.act.makes_way && rater->kept_by[0];
+    if (rater->discounted == discounted && (rater->replaced || !makes_way))
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    /* One rater counts once, so the rating that took this one's place now gives way. */
+    int32_t other = rater->replaced ? application_find_rater(work->after, rater->id) : -1;
+    if (other >= 0) {
+        if (!work->after->raters[other].kept_by[0])
+            return application_refuse(APPLICATION_REASON_RATER_TWICE);
+        work->after->raters[other].replaced = work->after->raters[other].discounted = true;
+        application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, other);
+    }
+    rater->replaced = makes_way;
     rater->discounted = discounted;
     work->after->recheck |= application_is_with_reviewers(work->after->state);
     application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, (int32_t)rater->request - 1);

@@ -471,6 +471,8 @@ bool person_ends_sign_ins(const struct person_state *before, const struct person
 /* Returns what the association entered, or NULL. */
 const struct person_contact *person_contact_at(const struct person_state *state,
                                                const char *association);
+/* Why the record cannot end in another, whoever asks; PERSON_REASON_COUNT if it can. */
+enum person_reason_id person_why_it_continues(const struct person_state *state);
 /* The record as it will be once `said` has ended in it.  SPEC 3.8. */
 void person_try_join(const struct intake_policy *policy, const struct person_event *said,
                      wf_time now, struct person_state *state, struct person_effects *effects);

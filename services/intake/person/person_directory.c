@@ -347,6 +347,18 @@ bool person_directory_ended_as(const struct intake *intake, const struct person_
     return had;
 }
 
+bool person_directory_had_address(const struct intake *intake, const struct person_entry *entry,
+                                  const char *association, const char *email)
+{
+    if (!person_entry_is_open_to(entry, association))
+        return person_directory_ended_as(intake, entry, association, email);
+    g_autoptr(GPtrArray) records = person_directory_joined(intake, entry->id, association);
+    bool had = false;
+    for (const GSList *at = person_directory_ever_at(intake, email); at; at = at->next)
+        had |= at->data == entry || g_ptr_array_find(records, at->data, NULL);
+    return had;
+}
+
 struct ended_search {
     const struct intake *intake;
     const char *association;

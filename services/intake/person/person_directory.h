@@ -65,6 +65,9 @@ GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
 /* Whether one of those had this name, or this email address. */
 bool person_directory_ended_as(const struct intake *intake, const struct person_entry *entry,
                                const char *association, const char *text);
+/* Whether the record, or one of those, has or had this email address, and the association may know that. */
+bool person_directory_had_address(const struct intake *intake, const struct person_entry *entry,
+                                  const char *association, const char *email);
 /* By the former names of their profiles, which no other search finds. */
 void person_directory_search_former(const struct intake *intake, const char *search,
                                     wf_names_found *found, void *context);

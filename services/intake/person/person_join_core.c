@@ -175,6 +175,13 @@ static bool is_inactive(const struct person_state *state)
     return false;
 }
 
+enum person_reason_id person_why_it_continues(const struct person_state *state)
+{
+    return state->death_count > 0 ? PERSON_REASON_JOINED_DIED
+           : is_inactive(state)   ? PERSON_REASON_JOINED_INACTIVE
+                                  : PERSON_REASON_COUNT;
+}
+
 /* Another association's endorsement must not move to someone whom it does not know. */
 static bool strands_others(const struct person_work *work)
 {
@@ -195,10 +202,8 @@ struct wf_verdict person_rule_end_in(struct person_work *work)
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (strands_others(work))
         return person_refuse(PERSON_REASON_JOINED_SHARED);
-    if (after->death_count > 0)
-        return person_refuse(PERSON_REASON_JOINED_DIED);
-    if (is_inactive(after))
-        return person_refuse(PERSON_REASON_JOINED_INACTIVE);
+    if (person_why_it_continues(after) != PERSON_REASON_COUNT)
+        return person_refuse(person_why_it_continues(after));
     if (person_erasure_due(after, NULL) != WF_NEVER)
         return person_refuse(PERSON_REASON_ERASURE_WAITING);
     for (int32_t i = 0; i < work->event->is.join.erased.count; i++) {

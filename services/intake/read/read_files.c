@@ -543,57 +543,138 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
 
 /* ---- someone whose name a coordinator typed ---- */
 
+struct finding { /* the people who fit best */
+    const char *person;
+    int count, rank;
+};
+
 struct recognizing {
     const struct read_asked *asked;
-    const char *person;
-    int count, closeness;
+    const char *name, *email;
+    GPtrArray *seen;
+    struct finding same, named, addressed;
 };
+
+/* A file keeps the ID under which it met someone, also after a join, and its guards compare IDs.  NULL: it has none. */
+static const char *id_in_file(const struct read_asked *asked, const char *person)
+{
+    const json_t *involved = json_object_get(asked->arguments, "involved");
+    for (size_t i = 0; i < json_array_size(involved); i++) {
+        const char *id = json_string_value(json_array_get(involved, i));
+        if (id && strcmp(own_continued(asked->intake, id), person) == 0)
+            return id;
+    }
+    return NULL;
+}
 
 /* 0: a stranger.  A record with a case goes before one that the portal entered only as a rater. */
 static int closeness_of(const struct read_asked *asked, const struct person_entry *entry)
 {
-    const json_t *involved = json_object_get(asked->arguments, "involved");
-    bool is_known = person_entry_is_at(entry, asked->association->id);
-    for (size_t i = 0; i < json_array_size(involved); i++)
-        is_known |= g_strcmp0(json_string_value(json_array_get(involved, i)), entry->id) == 0;
     if (person_entry_is_erased_at(entry, asked->association->id))
         return 0;
-    return is_known ? 2 : person_entry_is_known_at(entry, asked->association->id);
+    return person_entry_is_at(entry, asked->association->id) || id_in_file(asked, entry->id)
+               ? 2
+               : person_entry_is_known_at(entry, asked->association->id);
 }
 
+/* "Ada Example, LCSW" without the letters.  "Example, Ada" stays whole. */
+static char *without_letters(const char *name)
+{
+    size_t length = strcspn(name, ",");
+    return g_strndup(name, memchr(name, ' ', length) ? length : strlen(name));
+}
+
+enum name_fit { NAME_OTHER, NAME_ALIKE, NAME_BUT_LETTERS, NAME_SAME, NAME_FITS };
+
+static enum name_fit name_fit(const char *typed, const char *kept)
+{
+    g_autofree char *bare = without_letters(typed);
+    g_autofree char *kept_bare = without_letters(kept);
+    if (wf_names_are_same(typed, kept))
+        return NAME_SAME;
+    if (wf_names_are_same(bare, kept) || wf_names_are_same(typed, kept_bare))
+        return NAME_BUT_LETTERS;
+    return wf_names_are_alike(bare, kept_bare) ? NAME_ALIKE : NAME_OTHER;
+}
+
+static void note_found(struct finding *finding, const char *person, int rank)
+{
+    if (rank >= finding->rank)
+        *finding = (struct finding){person, rank > finding->rank ? 1 : finding->count + 1, rank};
+}
+
+/* Weighs the record that goes on, with the names of all that ended in it. */
 static void take_candidate(void *context, void *owner, enum wf_name_match match)
 {
-    struct recognizing *recognizing = context;
-    const json_t *arguments = recognizing->asked->arguments;
-    const struct person_entry *entry = owner;
-    const char *email = wf_text_in(arguments, "email");
-    bool is_same = email[0] && entry->email[0]
-                       ? g_ascii_strcasecmp(email, entry->email) == 0
-                       : wf_flag_in(arguments, "by_name") &&
-                             g_ascii_strcasecmp(wf_text_in(arguments, "find"), entry->name) == 0;
-    (void)match;
-    int closeness = is_same ? closeness_of(recognizing->asked, entry) : 0;
-    if (closeness > 0 && closeness >= recognizing->closeness) {
-        recognizing->person = entry->id;
-        recognizing->count = closeness > recognizing->closeness ? 1 : recognizing->count + 1;
-        recognizing->closeness = closeness;
+    struct recognizing *at = context;
+    const struct read_asked *asked = at->asked;
+    const char *here = asked->association->id;
+    const struct person_entry *entry = person_directory_get(
+        asked->intake, own_continued(asked->intake, ((const struct person_entry *)owner)->id));
+    int closeness = closeness_of(asked, entry);
+    if (!closeness || g_ptr_array_find(at->seen, entry, NULL))
+        return;
+    g_ptr_array_add(at->seen, (void *)entry);
+    g_autoptr(GPtrArray) ended = person_directory_joined(asked->intake, entry->id, here);
+    enum name_fit fit = name_fit(at->name, entry->name);
+    for (guint i = 0; i < ended->len; i++) {
+        enum name_fit was =
+            name_fit(at->name, ((struct person_entry *)ended->pdata[i])->ended->name);
+        fit = MAX(fit, was);
     }
+    bool is_now = at->email[0] && g_ascii_strcasecmp(at->email, entry->email) == 0;
+    bool had = person_directory_had_address(asked->intake, entry, here, at->email);
+    if ((is_now || had) && (fit != NAME_OTHER || match != WF_NAME_OTHER))
+        note_found(&at->same, entry->id, 2 * NAME_FITS + 2 * closeness + is_now);
+    else if ((!at->email[0] || !entry->email[0]) && fit >= NAME_BUT_LETTERS &&
+             wf_flag_in(asked->arguments, "by_name"))
+        note_found(&at->same, entry->id, 2 * closeness + (fit == NAME_SAME));
+    if (fit != NAME_OTHER)
+        note_found(&at->named, entry->id, (int)fit);
+    if (had)
+        note_found(&at->addressed, entry->id, closeness);
 }
 
-/* {count} of the association's people who have that ID, or that name and address, and the {person} if it is one. */
+static void find_candidates(struct recognizing *at)
+{
+    const struct intake *intake = at->asked->intake;
+    g_autofree char *bare = without_letters(at->name);
+    if (bare[0]) {
+        person_directory_search(intake, bare, take_candidate, at);
+        person_directory_search_ended(intake, bare, at->asked->association->id, take_candidate, at);
+    }
+    for (const GSList *one = person_directory_ever_at(intake, at->email); one; one = one->next)
+        take_candidate(at, one->data, WF_NAME_OTHER);
+}
+
+/* {count} of the association's people who have that ID, or have or had that name and address, and the {person} if it is
+ * one.  {named} and {addressed} are someone with only the one or the other; {namesakes} counts the former. */
 static json_t *recognize(const struct read_asked *asked, struct wf_error *error)
 {
-    struct recognizing recognizing = {asked, wf_text_in(asked->arguments, "person"), 0, 0};
+    const json_t *arguments = asked->arguments;
+    const char *person = wf_text_in(arguments, "person");
+    g_autoptr(GPtrArray) seen = g_ptr_array_new();
+    struct recognizing at = {asked, wf_text_in(arguments, "find"), wf_text_in(arguments, "email"),
+                             .seen = seen};
     if (person_directory_refresh(asked->intake, error) < 0)
         return NULL;
-    if (recognizing.person[0])
-        recognizing.count =
-            closeness_of(asked, person_directory_get(asked->intake, recognizing.person)) > 0;
-    else
-        person_directory_search(asked->intake, wf_text_in(asked->arguments, "find"), take_candidate,
-                                &recognizing);
-    return json_pack("{s:s* s:i}", "person", recognizing.count == 1 ? recognizing.person : NULL,
-                     "count", recognizing.count);
+    if (person[0]) {
+        person = own_continued(asked->intake, person);
+        if (closeness_of(asked, person_directory_get(asked->intake, person)) > 0)
+            note_found(&at.same, person, 1);
+    } else {
+        find_candidates(&at);
+    }
+    person = at.same.count == 1 ? at.same.person : NULL;
+    if (person && id_in_file(asked, person))
+        person = id_in_file(asked, person);
+    const struct person_entry *applicant = person_directory_get(
+        asked->intake, own_continued(asked->intake, wf_text_in(arguments, "applicant")));
+    return json_pack(
+        "{s:s* s:i s:s* s:i s:s* s:b}", "person", person, "count", at.same.count, "named",
+        at.named.person, "namesakes", at.named.count, "addressed", at.addressed.person,
+        "is_applicants",
+        person_directory_had_address(asked->intake, applicant, asked->association->id, at.email));
 }
 
 int read_files(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

@@ -4,6 +4,8 @@
 #include "people/people.h"
 #include "people/people_form.h"
 
+#include "wf_names.h"
+
 #include <glib.h>
 
 #include "endorse/v1/staff.pb-c.h"
@@ -101,8 +103,33 @@ static void read_region(struct staff_form *form, const struct staff_row *row)
     g_free(region);
 }
 
+static json_t *look_up(const struct staff_form *form, const char *name, const char *email,
+                       bool by_name)
+{
+    return files_ask_list(form->page,
+                          json_pack("{s:s s:s s:s s:b s:O* s:s}", "view", "person", "find", name,
+                                    "email", email, "by_name", by_name, "involved",
+                                    json_object_get(form->facts, "involved"), "applicant",
+                                    wf_text_in(form->facts, "applicant_id")));
+}
+
+static const char *new_id_of(const struct staff_form *form)
+{
+    return page_format(form->page, "P-%s", wf_text_in(form->facts, "new_id"));
+}
+
 /* Someone whom the association knows keeps their record, since their endorsements count.  Anyone else is the
  * fact "newcomer", who is added first. */
+static void add_newcomer(struct staff_form *form, const struct staff_row *row)
+{
+    const char *id = new_id_of(form);
+    const json_t *typed = json_object_get(form->facts, "entered_person");
+    wf_put(form->facts, "newcomer",
+           json_pack("{s:s s:s s:s}", "id", id, "name", wf_text_in(typed, "name"), "email",
+                     wf_text_in(typed, "email")));
+    wf_put_text(form->data, row->name, id);
+}
+
 static void read_person(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -113,19 +140,105 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
                                     strcmp(row->source, "emailed") == 0 ? TEXT_ENTER_EMAIL : NULL);
     if (!name[0] || page_has_problems(page))
         return;
-    const json_t *known = files_ask_list(
-        page, json_pack("{s:s s:s s:s s:b s:O*}", "view", "person", "find", name, "email", email,
-                        "by_name", strcmp(row->source, "by name") == 0, "involved",
-                        json_object_get(form->facts, "involved")));
-    const char *id = wf_text_in(known, "person");
-    if (!id[0]) {
-        id = page_format(page, "P-%s", wf_text_in(form->facts, "new_id"));
-        wf_put(form->facts, "newcomer",
-               json_pack("{s:s s:s s:s}", "id", id, "name", name, "email", email));
-    }
-    wf_put_text(form->data, row->name, id);
+    json_t *known = look_up(form, name, email, strcmp(row->source, "by name") == 0);
+    wf_put(form->facts, "entered_person",
+           json_pack("{s:s s:s s:O*}", "name", name, "email", email, "known", known));
+    if (wf_text_in(known, "person")[0])
+        wf_put_text(form->data, row->name, wf_text_in(known, "person"));
+    else
+        add_newcomer(form, row);
     if (strcmp(form->kind, "person") == 0)
-        form->id = id;
+        form->id = page_format(page, "%s", wf_text_in(form->data, row->name));
+}
+
+static const json_t *known_of(const struct staff_form *form)
+{
+    return json_object_get(json_object_get(form->facts, "entered_person"), "known");
+}
+
+/* A link to the applicant's mailbox would let them rate themselves under any name. */
+static void refuse_applicants_address(struct staff_form *form, const json_t *known)
+{
+    if (wf_flag_in(known, "is_applicants"))
+        page_problem(form->page, "email", TEXT_APPLICANTS_ADDRESS);
+}
+
+static void read_rater_address(struct staff_form *form, const struct staff_row *row)
+{
+    read_text(form, row);
+    if (!page_has_problems(form->page))
+        refuse_applicants_address(form,
+                                  look_up(form, "", wf_text_in(form->data, row->name), false));
+}
+
+/* The ratings that are in from this person, or from one of that name.  One that gave way is left out. */
+static json_t *earlier_ratings(const struct staff_form *form, const char *id, const char *name)
+{
+    const json_t *raters = json_object_get(form->facts, "raters");
+    json_t *earlier = json_array();
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        json_t *rater = json_array_get(raters, i);
+        if (wf_flag_in(rater, "is_answered") && !wf_flag_in(rater, "gave_way") &&
+            (files_is(rater, "rater_id", id) ||
+             wf_names_are_alike(name, wf_text_in(rater, "rater_name"))))
+            (void)json_array_append(earlier, rater);
+    }
+    return earlier;
+}
+
+/* A second rating under one name replaces the first, or is someone else's.  Only the coordinator can tell. */
+static void ask_whose_rating(struct staff_form *form, const struct staff_row *row)
+{
+    struct page *page = form->page;
+    const char *id = page_format(page, "%s", wf_text_in(form->data, row->name));
+    const char *name = wf_text_in(json_object_get(form->facts, "entered_person"), "name");
+    const char *same = page_field(page, "same");
+    json_t *earlier = page_keep(page, earlier_ratings(form, id, name));
+    /* A rater whom this very form added means that it was sent twice. */
+    if (json_array_size(earlier) == 0 ||
+        files_find(earlier, "rater_id", page_keep(page, json_string(new_id_of(form)))))
+        return;
+    wf_put(form->facts, "rated_before", json_pack("{s:O}", "earlier", earlier));
+    json_t *replaced = files_find(earlier, "request",
+                                  page_keep(page, json_integer(g_ascii_strtoll(same, NULL, 10))));
+    if (wf_flag_in(replaced, "elsewhere")) {
+        (void)json_object_del(form->facts, "newcomer");
+        wf_put_text(form->data, row->name, wf_text_in(replaced, "rater_id"));
+        wf_put_number(form->facts, "gives_way", wf_number_in(replaced, "request"));
+        form->reason = TEXT_RATED_AGAIN;
+    } else if (strcmp(same, "other") != 0) {
+        page_problem(page, "same", page_say(page, TEXT_RATED_BEFORE, {"name", name}));
+    } else if (files_find(earlier, "rater_id", page_keep(page, json_string(id)))) {
+        add_newcomer(form, row);
+    }
+}
+
+static void read_rater(struct staff_form *form, const struct staff_row *row)
+{
+    read_person(form, row);
+    refuse_applicants_address(form, known_of(form));
+    if (known_of(form) && wf_flag_in(form->facts, "is_rating"))
+        ask_whose_rating(form, row);
+}
+
+/* The earlier rating gives way only to one that the file does not refuse. */
+static bool send_rating(struct staff_form *form, struct page_call call)
+{
+    json_auto_t *data = call.data;
+    json_int_t request = wf_number_in(form->facts, "gives_way");
+    struct page_call trial = {.message = call.message, .is_dry = true};
+    struct page_call discount = {.message = WF_MESSAGE_FILE_ACT};
+    if (request) {
+        trial.data = json_copy(data);
+        if (!form->send(form, trial)->is_ok)
+            return false;
+        discount.data = json_pack("{s:s s:I s:s}", "kind", "FILE_DISCOUNT", "request", request,
+                                  "requirement", "rated-again");
+        if (!form->send(form, discount)->is_ok)
+            return false;
+    }
+    call.data = json_copy(data);
+    return staff_form_act(form, call)->is_ok;
 }
 
 static json_t *choices_of(const struct staff_form *form, const struct staff_row *row)
@@ -136,7 +249,8 @@ static json_t *choices_of(const struct staff_form *form, const struct staff_row 
     return json_is_array(own) ? json_incref(own) : files_choices(row->source, "");
 }
 
-static const struct staff_field text_field = {read_text, .input = "text"};
+static const struct staff_field rater_address_field = {read_rater_address, .input = "text"};
+static const struct staff_field rater_field = {read_rater, .section = "is_person"};
 static const struct staff_field words_field = {read_words, .input = "text"};
 static const struct staff_field number_field = {read_number, "text", .is_short = true};
 static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
@@ -181,6 +295,8 @@ static const struct page_answer *send_act(struct staff_form *form, struct page_c
                   : files_address(page, form->id);
     call.is_optional = true;
     const struct page_answer *answer = page_act(page, &call);
+    if (answer->is_unchanged && answer->text[0])
+        form->done = answer->text;
     if (answer->is_ok || !answer->has_come)
         return answer;
     while (field->kind == STAFF_FIELD &&
@@ -214,20 +330,24 @@ static bool is_someone_else(struct staff_form *form, const json_t *newcomer, con
     return all && !page_has_problems(page) && !page_is_waiting(page);
 }
 
-/* Someone with a new email address would otherwise get a second record, without their endorsements. */
-static bool is_new_applicant(struct staff_form *form, const json_t *newcomer)
+/* Someone with a new name, or an applicant with a new email address, would otherwise get a second record, without their
+ * endorsements and sanctions. */
+static bool is_new(struct staff_form *form, const json_t *newcomer, bool is_applicant)
 {
     struct page *page = form->page;
-    const char *name = wf_text_in(newcomer, "name");
-    if (page_field(page, "newcomer")[0] || json_object_get(form->facts, "asks_namesake"))
+    const json_t *known = known_of(form);
+    bool is_named = is_applicant && wf_number_in(known, "namesakes");
+    const char *id = wf_text_in(known, is_named ? "named" : "addressed");
+    if (!id[0] || strcmp(id, wf_text_in(newcomer, "id")) == 0 || page_field(page, "newcomer")[0] ||
+        json_object_get(form->facts, "asks_namesake") ||
+        strcmp(page_field(page, "same"), "other") == 0)
         return true;
-    const json_t *known = files_ask_list(
-        page, json_pack("{s:s s:s s:b}", "view", "person", "find", name, "by_name", true));
-    const char *id = wf_text_in(known, "person");
-    if (!wf_number_in(known, "count") || strcmp(id, wf_text_in(newcomer, "id")) == 0)
-        return known != NULL;
-    wf_put(form->facts, "same_name", json_pack("{s:s}", "same_person", id));
-    page_problem(page, "newcomer", page_say(page, TEXT_NAME_ON_RECORD, {"name", name}));
+    wf_put(form->facts, "same_name",
+           json_pack("{s:s}", "same_person",
+                     is_named && wf_number_in(known, "namesakes") > 1 ? "" : id));
+    page_problem(page, "newcomer",
+                 page_say(page, is_named ? TEXT_NAME_ON_RECORD : TEXT_ADDRESS_ON_RECORD,
+                          {"name", staff_name(page, id)}));
     return false;
 }
 
@@ -240,7 +360,7 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
         trial.message == WF_MESSAGE_APPLICATION_REGISTERED ? wf_text_in(data, "personId") : "";
     if ((newcomer || applicant[0]) && !is_someone_else(form, newcomer, applicant))
         return false;
-    if (newcomer && applicant[0] && !is_new_applicant(form, newcomer))
+    if (newcomer && !is_new(form, newcomer, applicant[0]))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
     return !newcomer || form->send(form, trial)->is_ok;
@@ -289,6 +409,16 @@ static bool carry_out(struct staff_form *form)
 
 /* ---- the pages ---- */
 
+/* An act that changed nothing is not reported as done. */
+static const char *result_of(const struct staff_form *form)
+{
+    if (form->has_changed)
+        return page_say(form->page, TEXT_DONE, {"what", form->row->did});
+    const char *said = form->done ? form->done : TEXT_NOTHING_CHANGED;
+    staff_record_result(form->page, said);
+    return said;
+}
+
 static void serve(struct page *page, const char *name, json_t *facts)
 {
     struct staff_form form = {page, facts, "application", wf_text_in(facts, "id"),
@@ -297,7 +427,7 @@ static void serve(struct page *page, const char *name, json_t *facts)
         page_not_found(page);
     } else if (carry_out(&form)) {
         page_done(page, staff_url(page, "/applications/%s%s", form.id, form.row->source),
-                  page_say(page, TEXT_DONE, {"what", form.row->did}));
+                  result_of(&form));
     } else {
         wf_put_said(facts, "lead", form.row->hint, {"rater", wf_text_in(facts, "rater_name")},
                     {"item", wf_text_in(facts, "text")}, {"date", wf_text_in(facts, "last_day")},
@@ -323,8 +453,7 @@ void files_supervisor(struct page *page)
     struct staff_form form = {page, page_keep(page, json_object()), "person", "",
                               .send = send_to_supervisor};
     if (staff_form_open(&form, rows, "paper-supervisor") && carry_out(&form)) {
-        page_done(page, staff_url(page, "/people/%s", form.id),
-                  page_say(page, TEXT_DONE, {"what", form.row->did}));
+        page_done(page, staff_url(page, "/people/%s", form.id), result_of(&form));
         return;
     }
     wf_put_text(form.facts, "lead", form.row->hint);

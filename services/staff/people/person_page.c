@@ -308,11 +308,13 @@ static const char *count_twice(struct page *page, const json_t *const both[stati
     return apart > together ? page_format(page, "%zu", apart - together) : "";
 }
 
-/* The owners try the join on copies.  Only the name and the address depend on which record stays. */
+/* The owners try the join on copies.  Unless one has to stay, only the name and the address depend on which does. */
 static void compare(struct page *page, const json_t *person, const json_t *other)
 {
     const json_t *both[] = {person, other};
-    const json_t *joined = people_joined(page, page->id, wf_text_in(other, "id"));
+    size_t stays = wf_flag_in(other, "mustStay");
+    const json_t *joined =
+        people_joined(page, wf_text_in(both[stays], "id"), wf_text_in(both[!stays], "id"));
     if (!joined)
         return;
     json_t *result = person_model(page, joined);
@@ -322,6 +324,8 @@ static void compare(struct page *page, const json_t *person, const json_t *other
     size_t with_files = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
         json_t *record = people_row_model(page, both[i]);
+        wf_put_flag(record, "must_stay", wf_flag_in(both[i], "mustStay"));
+        wf_put_flag(record, "must_end", wf_flag_in(both[!i], "mustStay"));
         wf_put_flag(record, "has_portal", wf_flag_in(both[i], "hasPortal"));
         add_items(page, record, both[i], "payments", payment_model);
         json_t *files = files_by(page, "person", wf_text_in(both[i], "id"));
@@ -330,6 +334,7 @@ static void compare(struct page *page, const json_t *person, const json_t *other
         with_files += json_array_size(json_object_get(record, "files")) > 0;
         (void)json_array_append_new(records, record);
     }
+    wf_put_flag(model, "is_barred", stays && wf_flag_in(person, "mustStay"));
     wf_put_flag(result, "has_files", with_files > 0);
     wf_put_flag(result, "both_have_files", with_files > 1);
     (void)json_object_update_new(model, json_pack("{s:o s:o s:s s:b}", "result", result, "records",
