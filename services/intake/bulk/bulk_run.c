@@ -15,7 +15,7 @@
 #define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
 
 enum {
-    AT_ONCE = 10, /* items; other people's questions wait behind these */
+    AT_ONCE = 5,  /* items; other people's questions wait behind these */
     QUIET_MS = 5, /* between two questions of one page */
     YIELD_MOST_MS = 60,
     PAUSE_LEAST_MS = 4,
