@@ -143,7 +143,11 @@ def check_a_line_changed_or_gone(auditor):
 def check_a_seat_for_another(house, auditor):
     """The pool's journal is left alone, and a seat opened for somebody else."""
     code = sorted(house.offers())[0]
-    other = next(row.reader for _, plan in auditor.plans() for row in plan.slots if row.reader != house.offers()[code].reader)
+    slots = [row for _, plan in auditor.plans() for row in plan.slots]
+    first = next(data for _, _, data in auditor.entries if audit_folder.is_of(data, f"seat/{code}"))
+    seat = house.exam_pb2.SeatWanted.FromString(auditor.journal_pb2.JournalLine.FromString(first).payload)
+    # A place that changed hands was rightly planned for two readers.
+    other = min({row.reader for row in slots} - {row.reader for row in slots if (row.handle, row.place) == (seat.handle, seat.place)})
 
     def steer(number, line):
         if number == 0:
