@@ -12,3 +12,6 @@ foreach(script ${scripts})
     ${name} PROPERTIES LABELS browser TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT
                        "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
+# The longest start first, so that none runs alone at the end.
+set_tests_properties(gateway_pages_test bad_input_pages_test desk_way_test operations_test staff_first_day_test
+                     PROPERTIES COST 100)

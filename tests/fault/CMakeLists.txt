@@ -1,4 +1,4 @@
-# The crash loop: its short form and its negative control run with every deploy/test; the long one by hand:
+# The crash loop: its short form runs with every deploy/test, its negative control with --long, and the long one by hand:
 #   tests/fault/crash_loop.py --kills 50 --applications 25
 add_library(sync_recorder SHARED sync_recorder.c)
 target_link_libraries(sync_recorder PRIVATE ${CMAKE_DL_LIBS} wf_warnings)
@@ -38,8 +38,11 @@ if(NOT WF_SANITIZE)
                          "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
   endforeach()
   if(NOT cannot_make_network) # the three longest mostly wait, so they go first and together
-    set_tests_properties(crash_loop_loses_and_doubles_nothing machines_test machines_history_test PROPERTIES RUN_SERIAL FALSE COST 100)
+    set_tests_properties(crash_loop_loses_and_doubles_nothing machines_test one_store_test PROPERTIES RUN_SERIAL FALSE COST 100)
+    set_tests_properties(machines_history_test PROPERTIES LABELS long)
   endif()
   add_test(NAME planted_faults_are_noticed COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planted_faults.py)
-  set_tests_properties(planted_faults_are_noticed PROPERTIES LABELS fault TIMEOUT 1000)
+  set_tests_properties(planted_faults_are_noticed PROPERTIES TIMEOUT 1000)
+  # These test the tests, which change less often than the product.
+  set_tests_properties(planted_faults_are_noticed crash_loop_notices_missing_fsync PROPERTIES LABELS long)
 endif()

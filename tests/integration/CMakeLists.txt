@@ -32,3 +32,6 @@ foreach(script ${scripts})
     ${name} PROPERTIES LABELS ${label} TIMEOUT ${most_seconds} SKIP_RETURN_CODE 77 ENVIRONMENT
                        "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
+# The longest start first, so that none runs alone at the end.
+set_tests_properties(import_test access_test install_test status_test two_years_test people_pages_test exam_killed_test
+                     exam_canary_test sanctions_test rights_test restart_test webhooks_test PROPERTIES COST 100)
