@@ -206,6 +206,7 @@ struct standing_exception {
     char decided_by[WF_ID_MAX + 1];
     char why[STANDING_WHY_MAX + 1];
     wf_date due; /* of the cycle that it is for; 0: a return */
+    wf_date on;  /* it was granted; 0: an earlier release did not keep that */
 };
 
 /* How far someone who is inactive has come with their return. */

@@ -192,6 +192,7 @@ static const struct record_member exception[] = {
     RECORD(1, TEXT, standing_exception, id),    RECORD(2, TEXT, standing_exception, requirement),
     RECORD(3, TEXT, standing_exception, entry), RECORD(4, TEXT, standing_exception, decided_by),
     RECORD(5, TEXT, standing_exception, why),   RECORD(6, INT, standing_exception, due),
+    RECORD(7, INT, standing_exception, on),
 };
 static const struct record_member sanction[] = {
     RECORD(1, INT, standing_sanction, on),

@@ -444,6 +444,7 @@ struct wf_verdict standing_except(struct standing_work *work)
     if (after->exception_count == STANDING_EXCEPTIONS_MAX)
         return standing_refuse(STANDING_BECAUSE_EXCEPTIONS_FULL);
     after->exceptions[after->exception_count] = *exception;
+    after->exceptions[after->exception_count].on = work->event->gives_back ? work->today : 0;
     after->exceptions[after->exception_count++].due =
         after->phase == STANDING_RETURNING || after->phase == STANDING_LEAVE ? 0
                                                                              : overdue_since(after);

@@ -110,10 +110,17 @@ wf_date standing_paid_until(const struct standing_work *work,
 {
     const struct wf_edition *edition = standing_edition(work->association, one->term.due);
     struct fee fee = fee_of(work, one);
-    if (fee.owed == 0 || (free_of(one, edition) & WF_NEED_FEE) != 0 ||
-        standing_waiver(work->after, one->term.due, "renewal-fee") != NULL)
+    if (fee.owed == 0 || (free_of(one, edition) & WF_NEED_FEE) != 0)
         return 0;
-    return is_paid_in_time(one, &fee) ? fee.in_time_until : standing_last_day(work, one->term.due);
+    wf_date due = one->term.due;
+    wf_date until = is_paid_in_time(one, &fee) ? fee.in_time_until : standing_last_day(work, due);
+    const struct standing_exception *waiver = standing_waiver(work->after, due, "renewal-fee");
+    if (waiver == NULL)
+        return until;
+    /* A waiver forgives only the rest.  One that came before this cycle's money could count uses none. */
+    if (waiver->on < standing_cycle_of(work->after, due)->paid_from)
+        return 0;
+    return waiver->on < until ? waiver->on : until;
 }
 
 /* ---- all of it ---- */
