@@ -121,6 +121,7 @@ struct standing_term {
     wf_date renewal_on; /* the day of its renewal form; 0: none */
     bool gives_rsc;     /* as that form says */
     wf_date brought;    /* the due date that it had in the standing it came from; 0: none */
+    wf_date first_on;   /* the day of the first form that this one repeats; 0: none */
 };
 
 /* What staff can correct of a designation.  SPEC 2.22. */

@@ -43,6 +43,13 @@ static enum standing_reason day_of_form(const struct standing_work *work,
     return on < opens ? STANDING_BECAUSE_WINDOW_NOT_OPEN : STANDING_BECAUSE_NONE;
 }
 
+/* In earlier releases, a repeated form could make the renewal late. */
+void standing_date_form(struct standing_term *term, const struct standing_event *event)
+{
+    term->first_on = event->gives_back ? standing_form_day(term) : 0;
+    term->renewal_on = event->on;
+}
+
 static void note_form(struct standing_work *work, struct standing_designation *designation)
 {
     struct standing *after = work->after;
@@ -54,7 +61,7 @@ static void note_form(struct standing_work *work, struct standing_designation *d
         bool is_meant = one == designation || (!each && one->term.renewal_on == 0);
         if (!is_meant || !standing_is_open(one, due))
             continue;
-        one->term.renewal_on = work->event->on;
+        standing_date_form(&one->term, work->event);
         one->term.gives_rsc = work->event->gives_rsc;
     }
 }

@@ -167,6 +167,10 @@ static const struct record_member designation[] = {
     RECORD(67, BOOL, standing_designation, reopened.is_told),
     RECORD(68, BOOL, standing_designation, is_last_redated),
     RECORD(69, INT, standing_designation, last_hours_until),
+    RECORD(70, INT, standing_designation, term.first_on),
+    RECORD(71, INT, standing_designation, last.first_on),
+    RECORD(72, INT, standing_designation, left.first_on),
+    RECORD(73, INT, standing_designation, left_last.first_on),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

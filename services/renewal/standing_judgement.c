@@ -1,5 +1,7 @@
 #include "standing_judgement.h"
 
+#include "standing_rules.h"
+
 #include "standing_registry.h"
 
 #include "wf_category_names.h"
@@ -299,7 +301,7 @@ static void add_grounds(const struct deciding *deciding, int32_t place, bool is_
                               .gives_rsc = with_form.gives_rsc,
                               .renewed_by = is_renewed ? event->meta.message_id : NULL};
     if (event->kind == STANDING_ON_SUBMITTED) {
-        with_form.designations[place].term.renewal_on = event->on;
+        standing_date_form(&with_form.designations[place].term, event);
         at.standing = &with_form;
         judging.gives_rsc = event->gives_rsc;
         judging.submitted_by = event->meta.message_id;

@@ -102,12 +102,12 @@ struct wf_verdict standing_withdraw_form(struct standing_work *work)
     if (one == NULL || (one->term.renewal_on == 0 && one->last.renewal_on == 0))
         return standing_refuse(STANDING_BECAUSE_FORM_UNKNOWN);
     if (one->term.renewal_on != 0) {
-        one->term.renewal_on = 0;
+        one->term.renewal_on = one->term.first_on = 0;
         return wf_applied();
     }
     if (one->status != STANDING_IS_ACTIVE)
         return standing_refuse(STANDING_BECAUSE_FORM_UNKNOWN);
-    one->last.renewal_on = 0;
+    one->last.renewal_on = one->last.first_on = 0;
     reopen(work, 1u << (one - work->after->designations), STANDING_LOST_FORM);
     return wf_applied();
 }

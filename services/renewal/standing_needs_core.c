@@ -22,6 +22,12 @@ const struct standing_exception *standing_waiver(const struct standing *standing
     return NULL;
 }
 
+wf_date standing_form_day(const struct standing_term *term)
+{
+    return term->first_on != 0 && term->first_on < term->renewal_on ? term->first_on
+                                                                    : term->renewal_on;
+}
+
 /* ---- the fee ---- */
 
 struct fee {
@@ -38,8 +44,8 @@ static struct wf_fee_case fee_case(const struct standing_work *work, wf_date due
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
         const struct standing_term *term = one->term.due == due ? &one->term : &one->last;
-        if (term->due == due && term->renewal_on != 0 && term->renewal_on < at.began)
-            at.began = term->renewal_on;
+        if (term->due == due && term->renewal_on != 0 && standing_form_day(term) < at.began)
+            at.began = standing_form_day(term);
     }
     return at;
 }
@@ -86,13 +92,14 @@ static struct fee fee_of(const struct standing_work *work, const struct standing
 
 static bool is_paid_in_time(const struct standing_designation *one, const struct fee *fee)
 {
-    return one->term.renewal_on <= fee->in_time_until && fee->paid_in_time >= fee->owed;
+    return standing_form_day(&one->term) <= fee->in_time_until && fee->paid_in_time >= fee->owed;
 }
 
 static int64_t fee_missing(const struct standing_work *work, const struct standing_designation *one)
 {
     struct fee fee = fee_of(work, one);
-    bool is_late = one->term.renewal_on > fee.in_time_until || work->today > fee.in_time_until;
+    bool is_late =
+        standing_form_day(&one->term) > fee.in_time_until || work->today > fee.in_time_until;
     bool has_form = one->term.renewal_on != 0;
     if (is_paid_in_time(one, &fee) && (has_form || !is_late))
         return 0;
@@ -145,7 +152,7 @@ static wf_date member_through(const struct standing_work *work,
                               const struct standing_designation *one)
 {
     const struct wf_edition *edition = standing_edition(work->association, one->term.due);
-    wf_date form_on = one->term.renewal_on;
+    wf_date form_on = standing_form_day(&one->term);
     if (form_on == 0 && (free_of(one, edition) & WF_NEED_SUBMISSION) == 0)
         form_on = work->today;
     return form_on > one->term.due ? form_on : one->term.due;

@@ -56,6 +56,8 @@ void standing_give_time(struct standing_work *work, wf_date from);
 /* ---- standing_needs_core.c: SPEC 2.7 ---- */
 /* Whether the designation can still be renewed in the cycle ending on `due`. */
 bool standing_is_open(const struct standing_designation *one, wf_date due);
+/* The day that says whether the form was in time: that of the first, if it was repeated.  0: there is no form. */
+wf_date standing_form_day(const struct standing_term *term);
 /* WF_NEED_... that a designation lacks for its term, and the fee that is still owed. */
 uint16_t standing_lacks(const struct standing_work *work, const struct standing_designation *one,
                         int64_t *fee_owed);
@@ -86,6 +88,8 @@ struct wf_verdict standing_cycle_time(struct standing_work *work);
 
 /* ---- standing_facts_core.c: SPEC 2.4 to 2.6 ---- */
 struct wf_verdict standing_submit(struct standing_work *work);
+/* Gives the term the date of the event's form. */
+void standing_date_form(struct standing_term *term, const struct standing_event *event);
 struct wf_verdict standing_pay(struct standing_work *work);
 /* Puts it in its place.  A full list loses its oldest. */
 void standing_keep_payment(struct standing *standing, const struct standing_payment *payment);

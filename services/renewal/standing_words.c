@@ -145,9 +145,8 @@ static void list_entered_hours(struct standing_items *items, const struct standi
     Endorse__V1__Judgement *judgement = standing_judge_cycle(&then, about);
     list_renewal_hours(items, judgement);
     wf_judgement_free(judgement);
-    bool becomes_late = form_on <= about->due && at->today > about->due;
     if (form_on != 0)
-        list_day(items, at, becomes_late ? TEXT_FORM_AGAIN_LATE : TEXT_FORM_AGAIN, form_on);
+        list_day(items, at, TEXT_FORM_AGAIN, form_on);
 }
 
 /* Where the form attests the hours, they are not entered, so they are no items of their own. */

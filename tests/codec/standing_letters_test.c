@@ -277,7 +277,8 @@ static const struct {
      "a new renewal form to count any hours that end after November 1, 2026", "un nuevo formul*"},
     {"2026-03-01 grant FA endorsed 2022-06-01" SIGNED
      "; 2026-11-01 fee renewal 25; 2026-11-01 submit FA",
-     "2027-01-05", false, "*a new renewal form and any late fee, to count*", "*recargo*"},
+     "2027-01-05", false, "*a new renewal form to count any hours that end after November 1, 2026",
+     "*un nuevo formulario*1 de noviembre de 2026"},
     {"at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 grant FA ECMH endorsed "
      "2022-06-01" SIGNED "; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 "
      "submit FA",
