@@ -122,6 +122,7 @@ struct standing_term {
     bool gives_rsc;     /* as that form says */
     wf_date brought;    /* the due date that it had in the standing it came from; 0: none */
     wf_date first_on;   /* the day of the first form that this one repeats; 0: none */
+    wf_date back_until; /* the end of the time that an undo gave back for it; 0: none */
 };
 
 /* What staff can correct of a designation.  SPEC 2.22. */

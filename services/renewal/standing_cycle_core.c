@@ -1,9 +1,21 @@
 /* The renewal of one cycle: when it opens, is renewed, falls due and ends.  SPEC 2.7, 3. */
 #include "standing_rules.h"
 
+#include "wf_fees.h"
+
 #include <string.h>
 
 /* ---- the cycle ---- */
+
+static bool was_given_back(const struct standing *standing, wf_date due)
+{
+    bool was = false;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        was |= standing_is_open(one, due) && one->term.back_until != 0;
+    }
+    return was;
+}
 
 void standing_cycle_settle(struct standing_work *work)
 {
@@ -20,7 +32,9 @@ void standing_cycle_settle(struct standing_work *work)
     after->phase = STANDING_CURRENT;
     after->lifted_on = 0;
     /* This due date passed while an earlier renewal was still open. */
-    if (due < work->today && work->event->kind == STANDING_ON_TICK)
+    if (due < work->today && (work->event->kind == STANDING_ON_TICK ||
+                              (work->before->cycle.due != 0 && due > work->before->cycle.due &&
+                               was_given_back(after, due))))
         standing_give_time(work, work->today);
 }
 
@@ -74,6 +88,15 @@ static void take_back_lapse(struct standing_work *work, struct standing_designat
     standing_report(work, one);
 }
 
+/* A renewal also stands for those that open within the time that an undo gave back.  SPEC 2.15. */
+static wf_date due_after_renewal(const struct standing_work *work, const struct standing_term *term)
+{
+    wf_date next = standing_next_due(work, term->due);
+    while (wf_fee_cycle_begins(standing_edition(work->association, next), next) <= term->back_until)
+        next = standing_due_after(work->association, next);
+    return next;
+}
+
 static void renew(struct standing_work *work, struct standing_designation *one)
 {
     wf_date due = one->term.due;
@@ -91,7 +114,8 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     one->is_last_redated =
         one->granted.category != 0 && one->granted.endorsed_on != one->endorsed_on;
     standing_settle_due(one);
-    one->term = (struct standing_term){.due = standing_next_due(work, due), .hours_from = due + 1};
+    one->term =
+        (struct standing_term){.due = due_after_renewal(work, &one->last), .hours_from = due + 1};
     if (one->overdue)
         take_back_lapse(work, one);
     standing_report(work, one);

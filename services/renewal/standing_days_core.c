@@ -134,3 +134,17 @@ void standing_give_time(struct standing_work *work, wf_date from)
     cycle->undo.is_possible = false;
     cycle->given = 0;
 }
+
+void standing_give_time_back(struct standing_work *work, wf_date from)
+{
+    struct standing *after = work->after;
+    wf_date had = after->cycle.extended_until;
+    standing_give_time(work, from);
+    wf_date until = after->cycle.extended_until;
+    for (int32_t i = 0; work->event->gives_back && until != had && i < after->designation_count;
+         i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (one->status == STANDING_IS_ACTIVE && one->term.due < until)
+            one->term.back_until = until;
+    }
+}

@@ -202,7 +202,7 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
     if (after->cycle.due == 0 && after->phase != STANDING_SANCTIONED)
         standing_go_on(after, &(struct standing_way_back){after->lifted_on, 0, return_on});
     if (after->cycle.due != work->before->cycle.due) {
-        standing_give_time(work, from);
+        standing_give_time_back(work, from);
         if (work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }

@@ -171,6 +171,10 @@ static const struct record_member designation[] = {
     RECORD(71, INT, standing_designation, last.first_on),
     RECORD(72, INT, standing_designation, left.first_on),
     RECORD(73, INT, standing_designation, left_last.first_on),
+    RECORD(74, INT, standing_designation, term.back_until),
+    RECORD(75, INT, standing_designation, last.back_until),
+    RECORD(76, INT, standing_designation, left.back_until),
+    RECORD(77, INT, standing_designation, left_last.back_until),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -52,6 +52,8 @@ bool standing_mind_days(struct standing_work *work);
 /* Resets a deadline lost through someone else's mistake.  The person gets the days that were
  * left on `from`, and at least STANDING_FAIR_DAYS.  SPEC 2.15. */
 void standing_give_time(struct standing_work *work, wf_date from);
+/* The same for someone who was inactive by mistake, and so owes one renewal for all that time. */
+void standing_give_time_back(struct standing_work *work, wf_date from);
 
 /* ---- standing_needs_core.c: SPEC 2.7 ---- */
 /* Whether the designation can still be renewed in the cycle ending on `due`. */

@@ -951,7 +951,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         resume_return(work, &last);
     if (after->cycle.due != work->before->cycle.due && after->cycle.due != 0 &&
         (work->before->cycle.due == 0 || work->event->gives_back)) {
-        standing_give_time(work, from);
+        standing_give_time_back(work, from);
         if (work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }
