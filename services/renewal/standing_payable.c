@@ -67,10 +67,32 @@ static int64_t owed_for(const struct standing_case *at, wf_date due)
     return most;
 }
 
+/* An import or a transfer brings a due date, and no record of the money that paid the renewal before it.  Returns
+ * the end of that renewal's season, or 0. */
+static wf_date earlier_until(const struct standing_case *at, wf_date due)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date latest = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        bool has_arrived = one->is_due_given || one->term.brought != 0 || one->last.brought != 0;
+        if (!has_arrived || (one->term.due != due && one->last.due != due))
+            continue;
+        wf_date first = one->last.due != 0 ? one->last.due : one->term.due;
+        wf_date before = standing_hours_begin(&view, first) - 1;
+        wf_date until = standing_last_day(&view, before) + LATE_CHECK_DAYS;
+        wf_date begins = wf_fee_cycle_begins(standing_edition(at->association, first), first);
+        until = until < begins ? until : begins - 1;
+        latest = until > latest ? until : latest;
+    }
+    return latest;
+}
+
 static struct standing_payable *add(struct standing_payables *rows, enum standing_fee kind,
                                     wf_date due, int64_t owed, wf_date from, wf_date until)
 {
-    rows->rows[rows->count] = (struct standing_payable){kind, due, owed, from, until, false, false};
+    rows->rows[rows->count] =
+        (struct standing_payable){kind, due, owed, from, until, false, false, 0};
     return &rows->rows[rows->count++];
 }
 
@@ -120,5 +142,8 @@ struct standing_payables standing_payables(const struct standing_case *at)
     if (!is_offered && cycle->due != 0 && last->due != 0 && cycle->paid_from > last->paid_from)
         add(&rows, STANDING_FEE_RENEWAL, last->due, 0, last->paid_from, cycle->paid_from - 1)
             ->is_complete = true;
+    for (int32_t i = 0; i < rows.count; i++)
+        rows.rows[i].earlier_until =
+            rows.rows[i].due != 0 ? earlier_until(at, rows.rows[i].due) : 0;
     return rows;
 }

@@ -183,8 +183,9 @@ def check_whose_rows(system):
         return cora.send(base + "/people", {"find": name}).follow(name)
 
     head = "Name,Email,Endorsement,Endorsed on,Renewed until\n"
-    dana = '"Dana Beth Whose, MSW, IMH-E",{}@whose.example,IFA,2015-02-03,2027-12-31\n'
-    terminal("endorsed", head + dana.format("boss") + "Rob Whose,rob@whose.example,IFA,2015-02-03,2027-12-31\n")
+    due = day + datetime.timedelta(days=60)  # so that the payments below are never in an earlier renewal's season
+    dana = f'"Dana Beth Whose, MSW, IMH-E",{{}}@whose.example,IFA,2015-02-03,{due}\n'
+    terminal("endorsed", head + dana.format("boss") + f"Rob Whose,rob@whose.example,IFA,2015-02-03,{due}\n")
     asked = trial("endorsed", head + dana.format("dana").replace("IFA", "IFA & IFS"))
     sees(answered(asked, "Keep the address"), "The list's address, dana@whose.example, is not taken")
     sees(answered(trial("endorsed", head + dana.format("dana")), "Change the address"), "1 row imported", "changes the email address")
@@ -193,7 +194,7 @@ def check_whose_rows(system):
     names = "Ana Beth Whose", "Bob Whose", "Rob Lee Whose", "Dana Beth Whose"
     paid = "Name,Amount,Date\n" + "".join(f"{name},25,{day}\n" for name in names)
     sees(trial("payments", paid), "1 ready", "3 with a question", "Rob Whose (rob@whose.example)", "For the record of Dana Beth Whose, MSW",
-         "counts for the renewal due December 31, 2027: Infant Family Associate")
+         f"counts for the renewal due {due:%B} {due.day}, {due.year}: Infant Family Associate")
     told = terminal("payments", paid, "--without-unclear")
     assert [row["row"] for row in told["questions"]] == [2, 3, 4] and told["imported"], dump(told)
     sees(trial("payments", paid), "Row 5, Dana Beth Whose: already on record")
@@ -213,14 +214,15 @@ def check_whose_rows(system):
     assert page_of("Rob Whose").text.count("Remove the hours") == 4
 
     members = "Name,Member through\nRob Whose,2072-06-30\nRob Whose,2020-06-30\n"
-    assert [row["until"] for row in terminal("memberships", members)["people"]] == ["2072-06-30"]
+    (option,) = [question["answer"] for question in terminal("memberships", members, "--dry-run")["questions"]]
+    assert [row["until"] for row in terminal("memberships", members, *shlex.split(option)[:2])["people"]] == ["2072-06-30"]
     assert terminal("memberships", members.replace("2072", "2032"), "--on-record", "2=take")["imported"]
     sees(page_of("Rob Whose"), "June 30, 2032")
 
     assert terminal("payments", f"Email,Amount,Date\nrob@whose.example,25,{day}\n")["imported"]
 
     lapsed = head.replace("\n", ",Status,Member through,Phone\n") + "{} Gone,,IFA,2015-02-03,2021-12-31,Lapsed,2032-06-30,555-0142\n"
-    sees(trial("endorsed", lapsed.format("Lou")).submit("Import"), "1 row imported", "comes in as lapsed")
+    sees(trial("endorsed", lapsed.format("Lou")).submit("Import"), "1 row imported", "comes in as lapsed", "The import enters a membership")
     sees(trial("endorsed", lapsed.format("Lou")), "nothing to import", "already on record")
     assert terminal("endorsed", lapsed.format("Quinn"))["imported"]
     for name in "Lou Gone", "Quinn Gone":

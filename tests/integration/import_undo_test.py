@@ -37,7 +37,7 @@ def random_list(office, dice, kind, names):
             dice.choice(["IFA", "IFS", "IFA & IFS"]), day(dice.randint(2015, 2020)), office.due,
             dice.choice(["", day(office.year + dice.randint(1, 5))]), dice.choice(["", f"555-01{dice.randint(10, 99)}"]),
             dice.choice(["", f"{dice.randint(1, 99)} Sample Street"])]),
-        "memberships": (["Member through"], lambda: [day(office.year + dice.randint(6, 30))]),
+        "memberships": (["Member through"], lambda: [day(office.year + dice.randint(6, 9))]),
         "payments": (["Amount", "Paid on"], lambda: [f"${dice.randint(1, 24)}.{dice.randint(10, 99)}", f"{office.year}-10-0{dice.randint(1, 9)}"]),
         "hours": (["Kind", "Hours", "Date"], lambda: ["Training", dice.choice(["1:30", "2", "4.5"]), day(office.year)]),
     }[kind]
@@ -81,17 +81,17 @@ def check_random_lists(office):
 
 def check_later_changes_stay(office):
     one, two = NAMES[:2]
-    number = bring(office, False, "memberships", [["Name", "Member through"], [one, "2071-06-30"], [two, "2071-06-30"]])
-    office.person(one).follow("Enter a membership").submit("Save", until="2072-06-30")
+    number = bring(office, False, "memberships", [["Name", "Member through"], [one, f"{office.year + 6}-06-30"], [two, f"{office.year + 6}-06-30"]])
+    office.person(one).follow("Enter a membership").submit("Save", until=f"{office.year + 7}-06-30")
     sees(undo(office, number), "What stays", f"{one}: The membership was changed after the import")
-    sees(office.person(one), "June 30, 2072")
+    sees(office.person(one), f"June 30, {office.year + 7}")
     sees(office.person(two), "None on record")
     name = "Isolde Juniper"
-    number = bring(office, False, "endorsed", [[*HEADINGS, "Member through", "Phone"], [*office.row(name), "2071-06-30", "555-0142"]])
+    number = bring(office, False, "endorsed", [[*HEADINGS, "Member through", "Phone"], [*office.row(name), f"{office.year + 6}-06-30", "555-0142"]])
     office.get(f"/import/{number}/release").submit("Release the import")
     office.person(name).follow("Enter a payment").submit("Save", amount="5")
     sees(undo(office, number), f"{name}: This entry was changed after the import")
-    sees(office.person(name), "June 30, 2071", "555-0142")
+    sees(office.person(name), f"June 30, {office.year + 6}", "555-0142")
 
 
 def check_payment_kept_on_file(office):
@@ -100,7 +100,7 @@ def check_payment_kept_on_file(office):
     office.endorse(office.row(name))
     bring(office, False, "hours", [["Name", "Kind", "Hours", "Date"], [name, "Diversity training", "15", f"{office.year}-06-15"]])
     path = office.person(name).path
-    for act, fields in ("membership", {"until": "2071-06-30"}), ("payment", {}), ("renewal", {"ethics": "yes", "statement": "yes"}):
+    for act, fields in ("membership", {"until": f"{office.year + 6}-06-30"}), ("payment", {}), ("renewal", {"ethics": "yes", "statement": "yes"}):
         office.robin.get(f"{path}/{act}").submit("Save", **fields)
     rows = [["Name", "Amount", "Paid on"], [name, "13.57", f"{office.year}-10-02"]]
     number = re.search(r"import/([^/]+)/undo", sees(sees(office.trial(*rows, kind="payments"), "kept on file").submit("Import"), "1 row imported").html)[1]
@@ -111,12 +111,32 @@ def check_payment_kept_on_file(office):
     sees(undo(office, number), "undone for 1 person and 1 application.")
 
 
+def check_payments_of_earlier_years(office):
+    """Last year's renewal was made elsewhere, for someone who was imported as for someone who moved here."""
+    name, year = "Tess Bygone", office.year
+    office.endorse(office.row(name))
+    head = ["Name", "Amount", "Paid on", "Purpose"]
+    rows = [[name, "25", day, "Renewal"] for day in (f"{year - 2}-11-19", f"{year - 1}-12-19", f"{year}-03-30", f"{year}-04-02")]
+    trial = office.trial(head, *rows, [name, "7", f"{year}-10-01", f"{year - 1} renewal"], kind="payments")
+    sees(trial, "1 ready", "4 with a question", "may be for an earlier renewal", f"names the year {year - 1}")
+    answers = {field.attributes["name"]: "leave-out" if n else "import" for n, field in enumerate(trial.all("select"))}
+    sees(trial.submit("Import what", **answers), "2 rows imported").follow("Undo").submit("Undo the import", reason="The wrong file.")
+    person = office.person(name).path.rpartition("/")[2]
+    office.get(f"/people/{person}/transfer").submit("Transfer", toAssociation="VAIMH", reason="Moved.")
+    office.system.wait_quiet()
+    form = office.workspace.add("coordinator", "VAIMH", "Vic Colleague").get(f"/staff/VAIMH/people/{person}/payment")
+    asked = sees(form.submit("Save", amount="5", on=f"{year - 1}-12-19"), "may be for an earlier renewal", status=422)
+    (answer,) = [box.attributes["value"] for box in asked.all("input") if box.attributes["name"] == "meant"]
+    sees(asked.submit("Save", meant=[answer], on=f"{year - 2}-12-19"), "may be for an earlier renewal", status=422)
+    sees(asked.submit("Save", meant=[answer]), f"$5 Renewal due December 31, {year}")
+
+
 def check_acts_before_the_undo(office):
     """Whoever was joined, moved, or sanctioned since, or has died, keeps all that their row brought, unreleased."""
     stays, ends, older, newer, moved, dead, barred, goes = names = [f"{first} Thistle{first[::-1].lower()}" for first in "Sabine Teo Ulla Vesna Wim Xenia Yusuf Zora".split()]
     office.endorse(office.row(older, "IMHS"))
     number = bring(office, False, "endorsed", [[*HEADINGS, "Member through"], *(
-        [*office.row(name, "IFS" if name == ends else "IFA"), "2071-06-30"] for name in names if name != older)])
+        [*office.row(name, "IFS" if name == ends else "IFA"), f"{office.year + 6}-06-30"] for name in names if name != older)])
     ids = {name: office.person(name).path.rpartition("/")[2] for name in names}
     for one, other in (stays, ends), (older, newer):
         office.get(f"/people/{ids[one]}/join?other={ids[other]}").submit("Join", stays=ids[one], reason="One person.")
@@ -131,15 +151,15 @@ def check_acts_before_the_undo(office):
     assert f"{number}/undo" not in result.html
     office.system.wait_quiet()
     for name in stays, older, moved, dead, barred:
-        sees(office.get(f"/people/{ids[name]}"), "June 30, 2071", "Infant Family Associate", *["Infant Family Specialist"] * (name == stays))
+        sees(office.get(f"/people/{ids[name]}"), f"June 30, {office.year + 6}", "Infant Family Associate", *["Infant Family Specialist"] * (name == stays))
     sees(office.get(f"/import/{number}/release"), stays, older).submit("Release the import")
     assert f"{number}/release" not in office.get("/import").html
-    later = bring(office, False, "memberships", [["Name", "Member through"], [stays, "2072-06-30"]])
-    last = bring(office, False, "memberships", [["Name", "Member through"], [stays, "2073-06-30"]])
+    later = bring(office, False, "memberships", [["Name", "Member through"], [stays, f"{office.year + 7}-06-30"]])
+    last = bring(office, False, "memberships", [["Name", "Member through"], [stays, f"{office.year + 8}-06-30"]])
     assert office.get(f"/import/{later}/undo").text.count(stays) == 1
     sees(undo(office, later), f"{stays}: What a later import")
     sees(undo(office, last), f"undone for {stays}.")
-    sees(office.person(stays), "June 30, 2071")
+    sees(office.person(stays), f"June 30, {office.year + 6}")
 
 
 def check_removed_entries(office):
@@ -183,7 +203,7 @@ def check_overlapping_files(office):
     for in_terminal, kind, head, rows in [
             (False, "payments", ["Name", "Amount", "Paid on", "Transaction ID"], [[name, "9", day, f"T{n}"] for n, name in enumerate(NAMES[:3])]),
             (True, "hours", ["Name", "Kind", "Hours", "Date", "Title"], [[name, "Training", "3", day, "Play"] for name in NAMES[:3]]),
-            (False, "memberships", ["Name", "Member through"], [[name, "2081-06-30"] for name in NAMES[:3]]),
+            (False, "memberships", ["Name", "Member through"], [[name, f"{office.year + 9}-06-30"] for name in NAMES[:3]]),
             (True, "endorsed", [*HEADINGS, "Phone"], [[*office.row(name), "555-0188"] for name in new])]:
         before = snapshot(office)
         first, second = (bring(office, in_terminal, kind, [head, *some]) for some in (rows[:2], rows[1:]))
@@ -336,6 +356,7 @@ def main():
         check_random_lists(office)
         check_later_changes_stay(office)
         check_payment_kept_on_file(office)
+        check_payments_of_earlier_years(office)
         check_acts_before_the_undo(office)
         check_removed_entries(office)
         check_corrected_category(office)

@@ -173,6 +173,25 @@ static const struct {
      "Name,IMH Category,IMH Date,ECMH Category,ECMH Date,Until\nB,Family "
      "Specialist,2019-05-20,Family Associate,2021-01-02,2026-12-31\nC,,,FS,2021-01-02,2026-12-31",
      NULL, "2 B IFS" READ "; 2 B ECFA 2021-01-02 2026-12-31; 3 C ECFS 2021-01-02 2026-12-31"},
+    {IMPORT_PAYMENTS, "Name,Posting Date,Amount\nB" PAID, NULL, "2 B" TAKEN},
+    /* Every date has two bounds */
+    {0,
+     HEAD "\nB,IFS,2019-05-20,2028-12-31\nC,IFS,2019-05-20,2029-01-01\nD,IFS,2019-05-20,12/31/62",
+     NULL, "2 B IFS 2019-05-20 2028-12-31; 3 ? day-implausible; 4 ? day-implausible"},
+    {0, HEAD "\nB,IFS,2019-05-20,2062\nC,IFS,2019-05-20,Lifetime",
+     "Until: year=last-day|Until: Lifetime=2099-12-31", "2 ? day-implausible; 3 ? day-implausible"},
+    {0, HEAD ",Member through\nB,IFS" DAYS ",2062-06-30\nC,IFS" DAYS ",1/1/70", NULL,
+     "2 ? member through 2062-06-30; 3 ? day-implausible"},
+    {IMPORT_MEMBERSHIPS,
+     "Name,Until\nB,2062-06-30\nC,1927-06-30\nD,2099-12-31\nE,Life\nF,2036-06-30",
+     "member through 2099-12-31=import|Until: Life=2100-01-01",
+     "2 ? member through 2062-06-30; 3 ? day-implausible; 4 D 2099-12-31; 5 E 2100-01-01; 6 F "
+     "2036-06-30"},
+    {IMPORT_PAYMENTS, PAYMENTS "\nB,1926-12-01,25\nC,2062-12-01,25", NULL,
+     "2 ? day-implausible; 3 ? day-implausible"},
+    {IMPORT_HOURS,
+     "Name,Kind,Hours,From,To\nB,RSC,2,1926-01-05,2026-12-01\nC,RSC,2,2026-01-05,2062-12-01", NULL,
+     "2 ? day-implausible; 3 ? day-implausible"},
     /* Endorsements */
     {0, HEAD "\nB,\"IMHM-C, IMHM-R/F\"" DAYS "\nC,IFS and ERS" DAYS, NULL,
      "2 B IMHM-C" READ "; 2 B IMHM-R/F" READ "; 3 C IFS" READ "; 3 C ERS" READ
@@ -206,6 +225,8 @@ static const struct {
           ",IFS" DAYS "\nBen Mock*,IFS" DAYS "\nCy Mock,IFS" DAYS " (lapsed)",
      NULL, "2 - *(deceased)*; 3 ? Name: *; 4 ? no-such-day"},
     /* Names and IDs */
+    {0, HEAD "\nNed & Olga Mock,IFS" DAYS "\nAda and Ben Mock,IFS" DAYS "\nCy Anders,IFS" DAYS,
+     NULL, "2 ? Ned & Olga Mock; 3 ? Ada and Ben Mock; 4 Cy Anders*"},
     {0, HEAD "\n\"Van Mock, Ada\",IFS" DAYS "\n\"Ben Mock, LCSW\",IFS" DAYS, NULL,
      "2 ? Van Mock, Ada; 3 Ben Mock, LCSW IFS" READ},
     {0, HEAD "\n\"Van Mock, Ada\",IFS" DAYS, "Van Mock, Ada=last-first", "2 Ada Van Mock IFS" READ},

@@ -29,6 +29,8 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
     "{'alike':[{'id':'x','on':20797,'amount':2500,'application':'A1','kind':1}],"                  \
     "'fees':[{'application':'A1','kind':2,'owed':2500,'isReturn':true}]}"
 #define PAID(id, on, amount) "{'id':'" #id "','on':" #on ",'amount':" #amount "}"
+#define FOR(purpose) IMPORT_PAYMENTS, "Name,Amount,Date,Purpose\nAna Sample,25,2026-12-10," purpose
+#define DUE(more) "{'payable':[{'kind':3,'due':20818,'until':20849" more "}]}" /* 2026-12-31 */
 #define ASKED "? on-record skip take skip-rest"
 
 static const struct test {
@@ -158,6 +160,29 @@ static const struct test {
      .payments = RETURNS(",'isByApplication':true")},
     {"for a reinstatement", PAYMENT, "p1 renewal.fee.paid 5", .payments = RETURNS(""),
      .row.purpose = IMPORT_FOR_REINSTATEMENT},
+
+    {"in the season of a renewal that was made elsewhere", PAYMENT, "? which-renewal",
+     .payments = DUE(",'earlierUntil':20797")},
+    {"after it", PAYMENT, "p1 renewal.fee.paid 3", .payments = DUE(",'earlierUntil':20796")},
+    {"a late fee of that season", FOR("Late fee"), "? which-renewal",
+     .payments = DUE(",'earlierUntil':20797")},
+    {"that is for this one all the same", PAYMENT, "p1 renewal.fee.paid 3",
+     .payments = DUE(",'earlierUntil':20797"), .reading = "paid in 2026-12, due 2026-12-31=import"},
+    {"a purpose with its year", FOR("Renewal 2026-2027"), "p1 renewal.fee.paid 3",
+     .payments = DUE("")},
+    {"with an earlier one", FOR("2025-2026 renewal"), "? which-renewal", .payments = DUE("")},
+    {"with a short one", FOR("FY25 renewal"), "? which-renewal", .payments = DUE("")},
+    {"with a later one", FOR("Renewal 2027"), "? which-renewal", .payments = DUE("")},
+    {"and its answer", FOR("Renewal 2027"), "- left out, as you said", .payments = DUE(""),
+     .reading = "paid for 2027, due 2026-12-31=leave-out"},
+    {"a year in a note", IMPORT_PAYMENTS,
+     "Name,Amount,Date,Purpose,Notes\nAna Sample,25,2026-12-10,Renewal,for 2025", "? which-renewal",
+     .payments = DUE("")},
+    {"a check's number is no year", FOR("Renewal check #2019"), "p1 renewal.fee.paid 3",
+     .payments = DUE("")},
+    {"the year of the missed renewal that it pays", FOR("Renewal 2025"), "p1 renewal.fee.paid 3",
+     .payments =
+         "{'payable':[{'kind':3,'due':20818,'until':20849},{'kind':3,'due':20453,'until':20800}]}"},
 };
 
 static json_t *lent;
@@ -312,6 +337,33 @@ START_TEST(only_the_same_file_or_the_same_title_is_surely_on_record)
 }
 END_TEST
 
+/* Both rows were imported, each for its own record, and a join of the two kept only the entry of the last. */
+START_TEST(a_row_that_a_join_counted_once_is_asked_about)
+{
+#define TWO "Ana Sample,,25,2026-12-10\nAna Sample,,25,2026-12-10"
+#define CHECKS(first)                                                                              \
+    IMPORT_PAYMENTS,                                                                               \
+        "Name,Amount,Date,Check\nAna Sample,25,2026-12-10," first "\nAna Sample,25,2026-12-10,502"
+    static const struct {
+        enum import_kind kind;
+        const char *csv, *member, *outcome;
+    } lists[] = {{PAYMENTS(TWO), "alike", ASKED "; - already on record"},
+                 {PAYMENTS(TWO), "removed", ASKED "; " ASKED},
+                 {CHECKS(""), "alike", ASKED "; - already on record"},
+                 {CHECKS("501"), "alike", "p1 renewal.fee.paid 3; - already on record"},
+                 {HOURS("Ana Sample,Training,25,2026-12-10\nAna Sample,Training,25,2026-12-10"),
+                  "alike", ASKED "; - already on record"}};
+    char entry[WF_ID_MAX + 1];
+    struct test test = {"", lists[_i].kind, lists[_i].csv, .matches = ANA};
+    g_free(judged(&test, entry));
+    g_autofree char *entries =
+        g_strdup_printf("{'%s':[{'id':'%s','on':20797,'amount':2500}]}", lists[_i].member, entry);
+    test.entries = entries;
+    g_autofree char *said = judged(&test, entry);
+    ck_assert_str_eq(said, lists[_i].outcome);
+}
+END_TEST
+
 /* The first file is imported, and a later one says that money went back. */
 START_TEST(a_refund_names_the_payment_that_still_counts)
 {
@@ -463,6 +515,7 @@ int main(void)
     TCase *tcase = tcase_create("all");
     tcase_add_loop_test(tcase, a_row_is_right_or_asked_about, 0, G_N_ELEMENTS(tests));
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
+    tcase_add_loop_test(tcase, a_row_that_a_join_counted_once_is_asked_about, 0, 5);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 4);
     tcase_add_test(tcase, a_transaction_on_record_says_who_paid);

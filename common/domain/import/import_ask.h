@@ -42,7 +42,7 @@ import_judge_f import_judge_people;
 import_judge_f import_judge_standings;
 /* Compares memberships, payments, and hours with those on record, and finds the fee that a payment is for. */
 import_judge_f import_judge_entries;
-/* Leaves out the payments that renewal would refuse. */
+/* Asks about payments that may be for another renewal, and leaves out those that renewal would refuse. */
 import_judge_f import_judge_fees;
 /* Asks about the doubts of import_judge_standings().  It comes last, so that no row is asked about and then refused. */
 void import_ask_corrections(struct import_list *list);

@@ -10,7 +10,8 @@
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
-enum { DAY_TEXT_MAX = 100 };
+enum { DAY_TEXT_MAX = 100, FIRST_DAY = 3652 /* of 1980 */ };
+enum { DUE_DATES_AHEAD = 3 }; /* as many as renewal allows when a due date is corrected */
 
 /* ---- times ---- */
 
@@ -341,9 +342,10 @@ static bool read_part_of_day(const struct import_reading *reading, struct import
     return true;
 }
 
-/* Words in place of a last day, such as "Lifetime", mean the same in every row.  A first day is each person's own. */
-void import_day_cell(const struct import_reading *reading, struct import_row *row,
-                     enum import_column column, wf_date *day)
+/* Words in place of a last day, such as "Lifetime", mean the same in every row.  A first day is each person's own.
+ * Returns what the answer for such words is about, or NULL. */
+static const char *read_cell(const struct import_reading *reading, struct import_row *row,
+                             enum import_column column, wf_date *day)
 {
     const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
     const char *what = date_name(reading, column), *about = NULL;
@@ -391,5 +393,43 @@ void import_day_cell(const struct import_reading *reading, struct import_row *ro
                 : import_say(reading->list, TEXT_BAD_DATE, {"column", what}, {"text", text}));
         import_last_question(reading->list)->about = about;
         break;
+    }
+    return about;
+}
+
+static wf_date latest_due(const struct import_answers *answers)
+{
+    wf_date due = answers->today - 1;
+    for (int i = 0; i < DUE_DATES_AHEAD; i++)
+        due = answers->policy ? wf_policy_next_due(wf_policy_edition(answers->policy, due + 1), due)
+                              : wf_date_add_months(due, 12);
+    return due;
+}
+
+/* A membership can be for life, so a distant end can be confirmed.  The callers ask about other days in the future. */
+void import_day_cell(const struct import_reading *reading, struct import_row *row,
+                     enum import_column column, wf_date *day)
+{
+    const struct import_answers *answers = reading->answers;
+    unsigned before = row->questions;
+    const char *about = read_cell(reading, row, column, day);
+    bool is_membership = column == IMPORT_MEMBER_UNTIL || answers->kind == IMPORT_MEMBERSHIPS;
+    bool is_due = answers->kind == IMPORT_ENDORSEMENTS &&
+                  (column == IMPORT_UNTIL || column == IMPORT_UNTIL_2);
+    if (row->questions != before || row->is_left_out)
+        return;
+    if (*day < FIRST_DAY || (is_due && *day > latest_due(answers))) {
+        import_ask_cell(
+            reading, row, column, "day-implausible", import_correct_or_skip(reading, row),
+            import_say(reading->list, *day < FIRST_DAY ? TEXT_TOO_EARLY : TEXT_TOO_FAR,
+                       {"column", date_name(reading, column)}, {"date", wf_day("en-US", *day)}));
+    } else if (is_membership && !about &&
+               *day > wf_date_add_months(answers->today, 12 * IMPORT_YEARS_AHEAD)) {
+        char until[WF_DATE_TEXT];
+        wf_date_format(*day, until);
+        (void)import_confirm(
+            reading, row, "day-implausible",
+            import_say(reading->list, "member through {{date}}", {"date", until}),
+            import_say(reading->list, TEXT_LONG_MEMBERSHIP, {"date", wf_day("en-US", *day)}));
     }
 }

@@ -216,9 +216,8 @@ static void judge_days(const struct import_reading *reading, struct import_row *
     wf_date_format(row->until, until);
     if (row->questions)
         return; /* the open questions come first */
-    if (row->endorsed > reading->answers->today || row->endorsed < 3653 /* 1980 */)
-        import_ask_cell(reading, row, source->endorsed, "day-implausible", leave,
-                        row->endorsed < 3653 ? TEXT_TOO_EARLY : TEXT_IN_FUTURE);
+    if (row->endorsed > reading->answers->today)
+        import_ask_cell(reading, row, source->endorsed, "day-implausible", leave, TEXT_IN_FUTURE);
     else if (row->until <= row->endorsed)
         import_ask_cell(reading, row, source->until, "days-reversed", leave,
                         import_say(reading->list, TEXT_REVERSED, {"date", until}));

@@ -1,5 +1,6 @@
 /* Memberships, payments, and hours, compared with what their person has on record. */
 #include "import_entries.h"
+#include "import_reading.h"
 
 #include "wf_category_names.h"
 #include "wf_labels.h"
@@ -23,7 +24,7 @@ struct comparing {
     struct import_list *list;
     GPtrArray *rows;              /* those that are compared */
     json_t *people;               /* intake's answer for each */
-    json_t *own;                  /* "<person> <ID>" of every entry that this list makes */
+    json_t *own;                  /* by "<person> <ID>": the title of each entry of this list */
     json_t *paid;                 /* the fees of applications that an earlier row pays */
     json_t *shared;               /* "<person> <ID>" of the entries that an earlier row may be */
     json_t *listed;               /* by person: [{row, on, amount}] */
@@ -245,7 +246,7 @@ static void name_entries(const struct comparing *at)
         import_name_entry(row, row->title[0] ? "" : file,
                           row->title[0] ? (int)before : (int)row->place);
         g_autofree char *own = g_strconcat(row->id, " ", row->whose.entry, NULL);
-        wf_put_flag(at->own, own, true);
+        wf_put_text(at->own, own, row->title);
         if (!json_object_get(at->listed, row->id))
             wf_put(at->listed, row->id, json_array());
         (void)json_array_append_new(json_object_get(at->listed, row->id),
@@ -367,7 +368,16 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
                                                   g_checksum_get_string(sum), (int)MARK_DIGITS);
 }
 
-/* A new array of the entries that the row may be.  What another row of this list stands for is no reason to ask. */
+/* A join counts two entries of one day and amount once, so the entry of another row may be all that is left of this
+ * one.  Two titles tell them apart, and a row that repeats an earlier one is asked about anyway. */
+static bool may_be_joined(const struct import_row *row, const json_t *entry, const char *title)
+{
+    return !row->same_as && wf_number_in(entry, "on") == row->on &&
+           wf_number_in(entry, "amount") == row->hundredths &&
+           (!title[0] || !row->title[0] || g_ascii_strcasecmp(title, row->title) == 0);
+}
+
+/* A new array of the entries that the row may be.  What only another row of this list stands for is no reason to ask. */
 static json_t *near_in_list(const struct comparing *at, const struct import_row *row,
                             const json_t *entries)
 {
@@ -375,7 +385,9 @@ static json_t *near_in_list(const struct comparing *at, const struct import_row 
     for (size_t i = 0; i < json_array_size(entries); i++) {
         json_t *one = json_array_get(entries, i);
         g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
-        if (!json_object_get(at->own, key) || strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
+        if (!json_object_get(at->own, key) ||
+            strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 ||
+            may_be_joined(row, one, wf_text_in(at->own, key)))
             (void)json_array_append(foreign, one);
     }
     const json_t *listed = json_object_get(at->listed, row->id);
@@ -618,6 +630,48 @@ static void ask_fee(const struct comparing *at, struct import_row *row, const js
                                {"amount", amount(at, row->hundredths)}));
 }
 
+/* The renewal that the row would pay: the earliest that takes a payment of its day.  NULL: there is none. */
+static const json_t *renewal_paid(const struct import_row *row, const json_t *standing)
+{
+    const json_t *all = json_object_get(standing, "payable"), *paid = NULL;
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        int64_t due = wf_number_in(one, "due");
+        if (due && row->on >= wf_number_in(one, "from") && row->on <= wf_number_in(one, "until") &&
+            (!paid || due < wf_number_in(paid, "due")))
+            paid = one;
+    }
+    return paid;
+}
+
+/* Rows of one month share the question, as do rows that name one year. */
+static void judge_renewal(const struct comparing *at, struct import_row *row,
+                          const json_t *standing)
+{
+    const json_t *renewal = renewal_paid(row, standing);
+    if (!renewal)
+        return;
+    wf_date due = (wf_date)wf_number_in(renewal, "due");
+    bool is_early = row->on <= wf_number_in(renewal, "earlierUntil");
+    bool names_other = row->named_year && row->named_year != wf_date_to_civil(due).year;
+    if (!is_early && !names_other)
+        return;
+    char on[WF_DATE_TEXT], until[WF_DATE_TEXT], year[12];
+    wf_date_format(row->on, on);
+    wf_date_format(due, until);
+    (void)g_snprintf(year, sizeof year, "%d", (int)row->named_year);
+    g_autoptr(GString) about = g_string_new("paid");
+    if (is_early)
+        g_string_append_printf(about, " in %.7s", on);
+    if (names_other)
+        g_string_append_printf(about, " for %s", year);
+    g_string_append_printf(about, ", due %s", until);
+    row->whose.doubt_about = g_string_chunk_insert_const(at->list->texts, about->str);
+    row->whose.renewal_doubt =
+        import_say(at->list, is_early ? TEXT_MAY_BE_EARLIER : TEXT_NAMES_OTHER_YEAR,
+                   {"date", day(at, row->on)}, {"year", year}, {"due", day(at, due)});
+}
+
 static void choose_fee(const struct comparing *at, struct import_row *row, const json_t *open,
                        const json_t *standing)
 {
@@ -643,6 +697,8 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
         if (row->whose.fee_kind != FEE(RENEWAL) && row->whose.fee_kind != FEE(LATE))
             import_add_note(at->list, row,
                             import_say(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
+        else
+            judge_renewal(at, row, standing);
     }
 }
 
@@ -726,9 +782,24 @@ static void note_renewal(const struct import_source *source, const struct import
                    {"renewal", renewal->str}));
 }
 
+/* This comes after the dry runs, so that no row is asked about and then refused, and before the fees are tried, since
+ * each of those counts for the next. */
+static void ask_renewals(const struct import_answers *answers, struct import_list *list)
+{
+    g_autoptr(GPtrArray) ready = import_ready_rows(list);
+    g_autoptr(GHashTable) meanings = import_answers_index(answers->readings);
+    for (guint i = 0; i < ready->len; i++) {
+        struct import_row *row = ready->pdata[i];
+        if (row->whose.renewal_doubt)
+            (void)import_confirm(&(struct import_reading){.list = list, .meanings = meanings}, row,
+                                 "which-renewal", row->whose.doubt_about, row->whose.renewal_doubt);
+    }
+}
+
 bool import_judge_fees(const struct import_source *source, const struct import_answers *answers,
                        struct import_list *list)
 {
+    ask_renewals(answers, list);
     g_autoptr(GPtrArray) ready = import_ready_rows(list), paying = g_ptr_array_new();
     json_t *rows = json_array();
     g_ptr_array_sort(ready, by_person);

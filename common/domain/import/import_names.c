@@ -231,12 +231,22 @@ const char *import_name_read(const struct import_reading *reading, struct import
     return addition->len ? import_short(reading->list, addition->str + 1, 200) : NULL;
 }
 
+/* Only a list of endorsed people needs this, since in any other such a name fits no one exactly. */
+static bool names_two(const char *name)
+{
+    g_autofree char *bare = g_ascii_strdown(name, (gssize)bare_length(name));
+    return strstr(bare, " & ") || strstr(bare, " and ") || strstr(bare, " / ");
+}
+
 void import_name_judge(const struct import_reading *reading, struct import_row *row)
 {
     const char *comma = find_comma(row->name);
     if (*row->name == '#') /* a formula's error */
         import_ask_cell(reading, row, IMPORT_NAME, "name-invalid", TEXT_CORRECT_CELL,
                         TEXT_BAD_NAME);
+    if (reading->answers->kind == IMPORT_ENDORSEMENTS && names_two(row->name))
+        (void)import_confirm(reading, row, "name-invalid", row->name,
+                             import_say(reading->list, TEXT_TWO_NAMES, {"name", row->name}));
     if (!comma || strchr(row->name, '\n'))
         return;
     g_autofree char *turned = turn(row->name, comma);

@@ -175,7 +175,7 @@ static bool read_refund(const struct import_reading *reading, struct import_row 
         import_leave_out(row, seen);
     else
         (void)import_confirm(reading, row, "refund-unclear", import_form(reading, heading, text),
-                             seen);
+                             import_say(reading->list, TEXT_PART_REFUND, {"seen", seen}));
     return true;
 }
 

@@ -4,6 +4,8 @@
 
 #include "import_list.h"
 
+enum { IMPORT_YEARS_AHEAD = 10 }; /* few people pay for longer */
+
 /* What is known of the whole list while its rows are read. */
 struct import_reading {
     const struct wf_table *table;
@@ -167,7 +169,7 @@ int32_t import_ages_read(const char *text);
 
 /* ---- import_days.c ---- */
 void import_days_survey(struct import_reading *reading);
-/* Reads the day in a cell, or asks. */
+/* Reads the day in a cell, or asks, also if its year seems to be mistyped. */
 void import_day_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, wf_date *day);
 

@@ -96,6 +96,21 @@ void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
     wf_put_text(facts, "owed", owed > 0 ? wf_hundredths(owed, "", "") : "");
 }
 
+/* The answer stands for one date and one renewal. */
+static void ask_meant(struct staff_form *form, const json_t *row, wf_date on)
+{
+    struct page *page = form->page;
+    const char *answer = page_format(page, "%s-%s", value_of(page, row), people_iso(page, on));
+    bool is_answered = strcmp(page_field(page, "meant"), answer) == 0;
+    wf_put(form->facts, "meant",
+           json_pack("{s:s s:s s:b}", "answer", answer, "due", people_day(page, row, "due"),
+                     "is_answered", is_answered));
+    if (!is_answered)
+        page_problem(
+            page, "meant",
+            page_say(page, TEXT_MAY_BE_EARLIER, {"until", people_day(page, row, "earlierUntil")}));
+}
+
 /* A payment counts by its date, so one that would count for something else than was chosen is not sent.  Where
  * nothing can be paid, the owner says why. */
 static void read_purpose(struct staff_form *form, const struct staff_row *field)
@@ -117,6 +132,8 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
     else if (people_int(row, "until") != 0 && on > people_int(row, "until"))
         page_problem(page, "on",
                      page_say(page, TEXT_TOO_LATE, {"until", people_day(page, row, "until")}));
+    else if (on <= people_int(row, "earlierUntil"))
+        ask_meant(form, row, on);
 }
 
 const struct staff_field purpose_field = {.read = read_purpose};
