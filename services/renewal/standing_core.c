@@ -408,7 +408,8 @@ static const char *broken_count(const struct standing *standing)
     if ((unsigned)standing->phase >= STANDING_STATE_COUNT)
         return "the state is none of the table";
     if ((unsigned)standing->designation_count > STANDING_DESIGNATIONS_MAX ||
-        (unsigned)standing->replaced_count > STANDING_DESIGNATIONS_MAX)
+        (unsigned)standing->replaced_count > STANDING_DESIGNATIONS_MAX ||
+        (unsigned)standing->returned_count > STANDING_DESIGNATIONS_MAX)
         return "at most 16 designations";
     if ((unsigned)standing->payment_count > STANDING_PAYMENTS_MAX)
         return "at most 32 payments";

@@ -82,7 +82,8 @@ enum standing_change {
     STANDING_CHANGE_SANCTION = 1,
     STANDING_CHANGE_LEAVE,
     STANDING_CHANGE_RETIREMENT,
-    STANDING_CHANGE_LIFT
+    STANDING_CHANGE_LIFT,
+    STANDING_CHANGE_RETURN
 };
 
 /* Why staff ended a designation; the numbers of the protocol's EndingCause.  SPEC 2.21. */
@@ -276,6 +277,15 @@ struct standing_before_grant {
     struct standing_way_back way_back;
 };
 
+/* What the last return by request ended, kept in case it is taken back.  SPEC 2.15. */
+struct standing_before_return {
+    bool is_kept;     /* false if an earlier release sent the request and all that it needed */
+    wf_date on, due;  /* it was complete, and the due date that it gave */
+    wf_date last_due; /* of the cycle before */
+    wf_date ethics_on, lifted_on, no_sanction_on;
+    enum standing_audit audit;
+};
+
 /* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */
 enum standing_end {
     STANDING_END_RENEWAL,
@@ -326,7 +336,9 @@ struct standing {
     struct standing_late late[STANDING_END_COUNT];
     struct standing_aside aside;
     struct standing_before_grant before_grant;
+    struct standing_before_return before_return;
     int32_t replaced_count;
+    int32_t returned_count;
     int32_t payment_count;
     int32_t designation_count;
     int32_t activity_count;
@@ -336,8 +348,9 @@ struct standing {
     struct standing_payment payments[STANDING_PAYMENTS_MAX];    /* by day, then id */
     struct standing_designation designations[STANDING_DESIGNATIONS_MAX];
     struct standing_designation
-        replaced[STANDING_DESIGNATIONS_MAX];                      /* as their grants found them */
-    struct standing_activity activities[STANDING_ACTIVITIES_MAX]; /* by first day, then id */
+        replaced[STANDING_DESIGNATIONS_MAX]; /* as their grants found them */
+    struct standing_designation returned[STANDING_DESIGNATIONS_MAX]; /* as that return found them */
+    struct standing_activity activities[STANDING_ACTIVITIES_MAX];    /* by first day, then id */
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
     struct wf_removed removed_payments;
 };
@@ -432,7 +445,8 @@ _Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and cop
     X(AUDIT_FAILED, "audit-failed")                                                                \
     X(AUDIT_CLEARED, "audit-cleared")                                                              \
     X(REDATED, "renewal-redated")                                                                  \
-    X(REOPENED, "renewal-reopened")
+    X(REOPENED, "renewal-reopened")                                                                \
+    X(UNRETURNED, "reinstatement-withdrawn")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)
@@ -510,6 +524,9 @@ struct standing_return standing_return_needs(const struct standing_policy *polic
 /* A sanction was lifted, and a return still needs the statement on sanctions.  The association must have a policy. */
 bool standing_owes_statement(const struct standing_policy *policy, const struct standing *standing,
                              wf_date today);
+
+/* The day of a return by request that can still be taken back; 0: there is none.  SPEC 2.15. */
+wf_date standing_returned_on(const struct standing *standing);
 
 /* The edition in force on a due date.  If the renewal model changed and that edition has no such
  * deadline, the latest earlier one that does.  SPEC 2.9. */

@@ -103,6 +103,14 @@ static const struct record_member head[] = {
     RECORD(122, BOOL, standing, ordered.was_owed),
     RECORD(123, BOOL, standing, ordered.was_short),
     RECORD(124, INT, standing, asked_on),
+    RECORD(130, BOOL, standing, before_return.is_kept),
+    RECORD(131, INT, standing, before_return.on),
+    RECORD(132, INT, standing, before_return.due),
+    RECORD(133, INT, standing, before_return.last_due),
+    RECORD(134, INT, standing, before_return.ethics_on),
+    RECORD(135, INT, standing, before_return.lifted_on),
+    RECORD(136, INT, standing, before_return.no_sanction_on),
+    RECORD(137, INT, standing, before_return.audit),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -226,6 +234,8 @@ static const struct record_collection collections[] = {
     RECORD_COLLECTION("sanction", standing, sanction_count, sanctions, STANDING_SANCTIONS_MAX,
                       sanction, NULL),
     RECORD_COLLECTION("replaced", standing, replaced_count, replaced, STANDING_DESIGNATIONS_MAX,
+                      designation, NULL),
+    RECORD_COLLECTION("returned", standing, returned_count, returned, STANDING_DESIGNATIONS_MAX,
                       designation, NULL),
     RECORD_COLLECTION("removed", standing, removed_payments.count, removed_payments.entries,
                       WF_REMOVED_MAX, removed, NULL),

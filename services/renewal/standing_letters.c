@@ -249,6 +249,13 @@ static void fill_lifted(struct letter *letter)
     put_way_back(letter);
 }
 
+static void fill_unreturned(struct letter *letter)
+{
+    fill_lifted(letter);
+    if (letter->mail->until != 0)
+        put_date(letter, "until_on", letter->mail->until);
+}
+
 static void fill_redated(struct letter *letter)
 {
     put_date(letter, "next_due_on", letter->mail->due);
@@ -314,6 +321,7 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_AUDIT_FAILED] = fill_audit_failed,
     [STANDING_MAIL_AUDIT_CLEARED] = fill_categories,
     [STANDING_MAIL_REDATED] = fill_redated,
+    [STANDING_MAIL_UNRETURNED] = fill_unreturned,
 };
 
 static void fill(struct letter *letter)

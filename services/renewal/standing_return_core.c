@@ -184,6 +184,58 @@ static struct standing_mail *tell(struct standing_work *work, enum standing_temp
     return mail;
 }
 
+void standing_settle_return(struct standing *standing)
+{
+    memset(&standing->before_return, 0, sizeof standing->before_return);
+    memset(standing->returned, 0, sizeof standing->returned);
+    standing->returned_count = 0;
+}
+
+/* A tick does not say which release it belongs to, so the request has said it. */
+static void keep_for_undo(struct standing_work *work, wf_date due)
+{
+    struct standing *after = work->after;
+    struct standing_before_return *kept = &after->before_return;
+    if (!kept->is_kept && !work->event->gives_back)
+        return;
+    standing_settle_return(after);
+    kept->is_kept = true;
+    kept->on = work->today;
+    kept->due = due;
+    kept->last_due = after->last.due;
+    kept->ethics_on = after->cycle.ethics_on;
+    kept->lifted_on = after->lifted_on;
+    kept->no_sanction_on = after->cycle.no_sanction_on;
+    kept->audit = after->audit;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (can_return(&after->designations[i]))
+            memcpy(&after->returned[after->returned_count++], &after->designations[i],
+                   sizeof after->returned[0]);
+    }
+}
+
+/* What is active must be just what the return made so, or the undo would also end something decided since. */
+wf_date standing_returned_on(const struct standing *standing)
+{
+    const struct standing_before_return *kept = &standing->before_return;
+    int32_t active = 0, same = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->status != STANDING_IS_ACTIVE)
+            continue;
+        active++;
+        for (int32_t k = 0; k < standing->returned_count; k++) {
+            const struct standing_designation *was = &standing->returned[k];
+            same += was->category == one->category && was->age_line == one->age_line &&
+                    was->endorsed_on == one->endorsed_on &&
+                    strcmp(was->application, one->application) == 0 && one->since == kept->on &&
+                    one->term.due == kept->due;
+        }
+    }
+    bool has_cycle = kept->last_due == kept->due || kept->last_due == standing->last.due;
+    return has_cycle && same == active && same == standing->returned_count ? kept->on : 0;
+}
+
 void standing_return_try(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -192,6 +244,7 @@ void standing_return_try(struct standing_work *work)
         standing_return_needs(work->policy, after, work->today).missing != 0)
         return;
     wf_date due = standing_return_due(work);
+    keep_for_undo(work, due);
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
         if (!can_return(one))
@@ -235,6 +288,7 @@ struct wf_verdict standing_come_back(struct standing_work *work)
     if (after->phase != STANDING_LEAVE && is_by_application(edition))
         return standing_refuse(STANDING_BECAUSE_BY_APPLICATION);
     after->phase = STANDING_RETURNING;
+    after->before_return.is_kept |= work->event->gives_back;
     after->return_on = on == 0 || on > work->today ? work->today : on;
     standing_return_try(work);
     if (after->phase == STANDING_RETURNING)

@@ -171,7 +171,7 @@ struct wf_verdict standing_sanction(struct standing_work *work);
 struct wf_verdict standing_lift(struct standing_work *work);
 struct wf_verdict standing_take_leave(struct standing_work *work);
 struct wf_verdict standing_retire(struct standing_work *work);
-/* Undoes a sanction, lift, leave, or retirement that was reported by mistake. */
+/* Undoes a sanction, lift, leave, retirement, or return that was a mistake. */
 struct wf_verdict standing_undo_change(struct standing_work *work);
 /* Called after each step: keeps what an undo of it would need. */
 void standing_set_aside(struct standing_work *work);
@@ -231,6 +231,8 @@ struct wf_verdict standing_come_back(struct standing_work *work);
 void standing_return_mail(struct standing_work *work);
 /* Completes a requested reinstatement once nothing is missing. */
 void standing_return_try(struct standing_work *work);
+/* From now on, the last return cannot be taken back. */
+void standing_settle_return(struct standing *standing);
 /* The earliest date on which a designation that can return became inactive; 0 if none can. */
 wf_date standing_out_since(const struct standing *standing);
 /* The due date for someone who returns today. */

@@ -135,6 +135,10 @@ void standing_set_aside(struct standing_work *work)
                          kind == STANDING_ON_RETIRED || kind == STANDING_ON_ARCHIVED ||
                          kind == STANDING_ON_TRANSFERRED || kind == STANDING_ON_ENDED;
     bool is_audit_owed = kind == STANDING_ON_TICK && before->audit == STANDING_AUDIT_FAILED;
+    /* Something stays active, so this step ends no audit, and its undo must not bring back an older one. */
+    if ((kind == STANDING_ON_ARCHIVED || kind == STANDING_ON_TRANSFERRED) &&
+        work->event->gives_back && work->after->cycle.due != 0)
+        memset(&work->after->aside, 0, sizeof work->after->aside);
     if (!(is_audit_owed || (can_be_undone && work->event->gives_back)) || before->cycle.due == 0 ||
         work->after->cycle.due != 0)
         return;
@@ -741,8 +745,10 @@ static void restore(struct standing_work *work, struct standing_designation *one
 {
     wf_date since = 0;
     enum standing_status status = status_by_ways(one, work->today, &since);
-    if (one->status == STANDING_IS_ACTIVE)
+    if (one->status == STANDING_IS_ACTIVE) {
         status = STANDING_IS_ACTIVE, since = one->active_since;
+        standing_settle_return(work->after); /* there was nothing to return from */
+    }
     bool goes_on = work->after->phase == STANDING_SANCTIONED &&
                    work->event->change != STANDING_CHANGE_SANCTION;
     if (goes_on && status != STANDING_IS_SANCTIONED) {
@@ -924,6 +930,39 @@ static void resume_return(struct standing_work *work, const struct standing_sanc
         standing_go_on(work->after, &last->found);
 }
 
+/* The request goes too: it would complete the return again, and it keeps the forms of a missed renewal out. */
+static struct wf_verdict undo_return(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    const struct standing_before_return kept = after->before_return;
+    uint16_t undone = holding(after, bit(STANDING_IS_ACTIVE));
+    if (standing_returned_on(after) == 0)
+        return standing_refuse(STANDING_BECAUSE_RETURN_SETTLED);
+    for (int32_t i = 0; i < after->returned_count; i++) {
+        struct standing_designation *was = &after->returned[i];
+        struct standing_designation *one = standing_find(after, was->category, was->age_line);
+        was->unreleased = one->unreleased;
+        memcpy(one, was, sizeof *one);
+        if (one->status == STANDING_IS_ON_LEAVE)
+            give_leave_time(work, one, kept.on);
+        standing_report(work, one);
+    }
+    standing_settle_return(after);
+    if (kept.last_due != kept.due) /* the cycle that the return began never ran */
+        memcpy(&after->cycle, &after->last, sizeof after->cycle);
+    standing_turn(after, 0);
+    after->cycle.ethics_on = kept.ethics_on;
+    if (after->audit == STANDING_AUDIT_NEXT)
+        after->audit = kept.audit;
+    standing_audit_put_off(after);
+    standing_rest(work);
+    standing_go_on(after, &(struct standing_way_back){kept.lifted_on, kept.no_sanction_on, 0});
+    standing_try(work);
+    tell(work, STANDING_MAIL_UNRETURNED,
+         undone & (uint16_t)~holding(after, bit(STANDING_IS_ACTIVE)), kept.on);
+    return wf_applied();
+}
+
 struct wf_verdict standing_undo_change(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -933,6 +972,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     struct standing_sanction last = {0};
     if (work->event->change == STANDING_CHANGE_LIFT)
         return undo_lift(work);
+    if (work->event->change == STANDING_CHANGE_RETURN)
+        return undo_return(work);
     if (is_sanction)
         last = take_last_sanction(after);
     if (last.spared == UINT16_MAX) {

@@ -324,7 +324,10 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
     static const char *const endings[] = {TEXT_RESIGNATION, TEXT_DEATH, TEXT_RESIGNATION,
                                           TEXT_RETIREMENT, TEXT_MOVE};
     const struct standing_event *what = event;
-    wf_say(out, what->change == STANDING_CHANGE_LIFT ? TEXT_LIFT_WITHDRAWN : texts[what->kind],
+    wf_say(out,
+           what->change == STANDING_CHANGE_LIFT     ? TEXT_LIFT_WITHDRAWN
+           : what->change == STANDING_CHANGE_RETURN ? TEXT_RETURN_WITHDRAWN
+                                                    : texts[what->kind],
            {"category", wf_category_name(what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
            {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},

@@ -275,6 +275,15 @@ def check_leave_and_return(office):
     own = sees(stranger(office).get(office.link(name, "leave")), "Make your endorsement active again")
     sees(own.submit("Send my request", **all_boxes(own)), "We have what you sent")
     sees(page.follow("Enter a reinstatement").submit("Save", ethics="yes"), "Reinstatement was requested")
+    page.follow("Enter hours").submit("Save", topic="diversity", amount="1", on=f"{office.year}-03-02")
+    page.follow("Enter a membership").submit("Save", until=office.due)
+    office.system.wait_quiet()
+    back = sees(sam.get(page.path), "Active since")
+    back = sees(back.follow("Remove the hours").submit("Remove", reason=WHY), "They stay reinstated as of October", "Active since")
+    form = sees(back.follow("Undo the reinstatement"), "they need a new request")
+    undone = sees(form.submit("Undo", reason=WHY), "On leave since", "March 31", "Reinstatement withdrawn.")
+    assert "Undo the reinstatement" not in undone.text
+    sees(stranger(office).get(office.link(name, "is not active")), "Make your endorsement active again")
     page = page.follow("Record a sanction").submit("Record", reason=WHY)
     sees(page.follow("Record the end").submit("Record", reason=WHY), "The end of the sanction was recorded")
 

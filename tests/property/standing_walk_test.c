@@ -97,7 +97,7 @@ static struct standing_event event_draw(const struct wf_association *association
         event.meta.entropy[i] = (uint8_t)draw(256);
     strcpy(event.target, book->associations[draw((uint32_t)book->count)].id);
     event.activity = activity_draw(today);
-    event.change = (enum standing_change)(1 + draw(4));
+    event.change = (enum standing_change)(1 + draw(5));
     event.gives_back = true;
     event.ending = (enum standing_ending)(1 + draw(4));
     event.right =
@@ -229,6 +229,7 @@ static const struct {
                 {STANDING_ON_LIFTED, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_LIFT},
                 {STANDING_ON_LEAVE, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_LEAVE},
                 {STANDING_ON_RETIRED, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_RETIREMENT},
+                {STANDING_ON_REINSTATEMENT, STANDING_ON_CHANGE_WITHDRAWN, STANDING_CHANGE_RETURN},
                 {STANDING_ON_ENDED, STANDING_ON_END_WITHDRAWN, 0},
                 {STANDING_ON_TRANSFERRED, STANDING_ON_GRANTED, 0},
                 {STANDING_ON_CORRECTED, STANDING_ON_CORRECTED, 0},
@@ -278,6 +279,8 @@ static void mistake_goes_back(const struct wf_association *association,
     if ((event.kind == STANDING_ON_CORRECTED && first->granted.category != 0) ||
         standing_step(&policy, state, &event, now, &wrong, &effects).step != WF_APPLIED)
         return;
+    if (event.kind == STANDING_ON_REINSTATEMENT && wrong.phase == STANDING_RETURNING)
+        return; /* only a complete one can be undone */
     event.kind = mistakes[which].undo;
     event.change = mistakes[which].change;
     event.is_undone = event.is_transfer = true;

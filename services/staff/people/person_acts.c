@@ -296,7 +296,8 @@ void person_act_page(struct page *page)
         page_not_found(page);
     } else if (carry_out(&form)) {
         page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")),
-                  page_say(page, form.done, {"entry", entry_words(page, person)}));
+                  page_say(page, form.done, {"entry", entry_words(page, person)},
+                           {"returned", people_day(page, person, "returnedOn")}));
     } else {
         wf_put_said(form.facts, "lead", form.row->hint, {"name", people_name(page, person)});
         wf_put_text(form.facts, "version",

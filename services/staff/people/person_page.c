@@ -193,6 +193,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
                 people_int(person, "due") != 0 || wf_flag_in(person, "isReturn"));
     wf_put_flag(model, "can_leave", is_active && edition->leave_months_max > 0);
     wf_put_flag(model, "has_leave", has_leave && !is_active);
+    wf_put_text(model, "returned_on", people_day(page, person, "returnedOn"));
     wf_put_flag(model, "can_retire", is_active && edition->emeritus);
 }
 

@@ -14,7 +14,7 @@
  *   erase
  * and what takes back or decides:
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
- *   no-change sanction|lift|leave|retirement      extend DATE
+ *   no-change sanction|lift|leave|retirement|return      extend DATE
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
  *   import CAT LINE ID endorsed DATE until DATE [lapsed|emeritus]      release ID      no-import ID [spare]
  *   remind      no-remind      no-extend      link
@@ -42,7 +42,7 @@ static const char *const statuses[] = {"none",       "active",   "lapsed",   "le
                                        "sanctioned", "archived", "emeritus", "erased"};
 
 static const char *const endings[] = {"", "death", "resignation", "retirement", "move"};
-static const char *const changes[] = {"", "sanction", "leave", "retirement", "lift"};
+static const char *const changes[] = {"", "sanction", "leave", "retirement", "lift", "return"};
 
 /* ---- words ---- */
 
@@ -244,7 +244,7 @@ static void read_own(struct reading *reading, char *word)
         event->until = day(word);
         break;
     case STANDING_ON_CHANGE_WITHDRAWN:
-        event->change = (enum standing_change)find(changes, 5, word);
+        event->change = (enum standing_change)find(changes, 6, word);
         break;
     case STANDING_ON_EXCEPTION:
         read_exception(reading, word);
