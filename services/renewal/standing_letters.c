@@ -125,6 +125,9 @@ static void fill_late(struct letter *letter)
         put_spanish_items(letter, standing_renewal_items(letter->at, mail, "es"));
     if ((mail->missing & WF_NEED_FEE) != 0)
         put_late_fee(letter);
+    if ((mail->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
+        put_date(letter, "hours-until",
+                 standing_held_until(letter->at->standing, __builtin_ctz(mail->designations)));
 }
 
 /* An earlier letter may have been the receipt for the same money: that of another endorsement, or the one before the
