@@ -427,6 +427,8 @@ fields:
   role: How the rater knows the applicant.
   WorkAdded.role: Your code for the job.
   rscHundredths: Hours of reflective supervision times 100.
+  sameHours: Hours with the same kind, amount, and days on both records were entered twice, and count once. Without it, that holds only for those that also have the same ID.
+  samePayments: Payments with the same day and amount on both records were entered twice, and count once. Without it, that holds only for those that also have the same ID.
   satisfied: The person passed the audit.
   sector: Where the applicant mainly works. It affects no decision.
   signedOn: The day it was signed.

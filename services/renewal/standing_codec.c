@@ -231,6 +231,7 @@ READING(grant_withdrawn, EndorsementWithdrawn)
 READING(joined, PersonJoined)
 {
     PAYLOAD_FIELD(reader, event->reference, person_joined, from, other_person_id);
+    event->same_payments = from->same_payments;
 }
 
 READING(form_withdrawn, RenewalWithdrawn)
@@ -477,6 +478,7 @@ static void read_handed(struct standing *handed, struct wf_payload_reader *reade
     check_self(reader, event, handed->association, NULL);
     memcpy(event->handed.person, handed->person, sizeof handed->person);
     event->handed.all = handed;
+    event->same_payments = from->alike_are_same;
     wf_fields_fini(&fields);
 }
 

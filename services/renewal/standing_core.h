@@ -400,6 +400,7 @@ struct standing_event {
     struct standing_activity activity;
     struct standing_exception exception;
     bool hands_all;                 /* JOINED: false in facts of earlier releases */
+    bool same_payments;             /* JOINED: those alike on both records were entered twice */
     struct {                        /* JOINED: the record that ends in this one */
         char person[WF_ID_MAX + 1]; /* "": none is handed over */
         const struct standing *all; /* borrowed for the step, since an event is copied at each */

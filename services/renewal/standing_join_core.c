@@ -181,26 +181,42 @@ static bool has_payment(const struct standing *standing, const char *id)
     return has;
 }
 
-/* One amount on one day on both records was entered twice.  Two alike on one record are two real ones. */
-static void take_payments(struct standing *after, const struct standing *theirs)
+/* Each payment has at most one twin on the other record, since two alike on one record are two real ones. */
+struct twins {
+    bool own[STANDING_PAYMENTS_MAX], theirs[STANDING_PAYMENTS_MAX];
+};
+
+static void find_twins(struct standing *after, const struct standing *theirs, bool needs_same_id,
+                       struct twins *twins)
 {
     for (int32_t i = 0; i < theirs->payment_count; i++) {
+        const struct standing_payment *payment = &theirs->payments[i];
+        for (int32_t k = 0; k < after->payment_count && !twins->theirs[i]; k++) {
+            struct standing_payment *twin = &after->payments[k];
+            if (twins->own[k] || !is_alike(twin, payment) ||
+                (needs_same_id && strcmp(twin->id, payment->id) != 0))
+                continue;
+            twins->own[k] = twins->theirs[i] = true;
+            if (payment->refunded_minor > twin->refunded_minor) {
+                twin->refunded_minor = payment->refunded_minor;
+                twin->lost_minor = payment->lost_minor;
+            }
+        }
+    }
+}
+
+/* A day and an amount prove nothing.  It takes the same ID too, or the word of whoever joins the records. */
+static void take_payments(struct standing *after, const struct standing *theirs, bool are_same)
+{
+    struct twins twins = {0};
+    find_twins(after, theirs, true, &twins);
+    if (are_same)
+        find_twins(after, theirs, false, &twins);
+    for (int32_t i = 0; i < theirs->payment_count; i++) {
         struct standing_payment payment = theirs->payments[i];
-        struct standing_payment *twin = NULL;
-        int32_t alike = 0;
-        for (int32_t k = 0; k < i; k++)
-            alike -= is_alike(&theirs->payments[k], &payment);
-        for (int32_t k = 0; k < after->payment_count && twin == NULL; k++) {
-            if (is_alike(&after->payments[k], &payment) && ++alike > 0)
-                twin = &after->payments[k];
-        }
-        if (twin != NULL && payment.refunded_minor > twin->refunded_minor) {
-            twin->refunded_minor = payment.refunded_minor;
-            twin->lost_minor = payment.lost_minor;
-        }
         for (unsigned number = 2; has_payment(after, payment.id); number++)
             wf_id_numbered(theirs->payments[i].id, number, payment.id);
-        if (twin == NULL)
+        if (!twins.theirs[i])
             standing_keep_payment(after, &payment);
     }
 }
@@ -274,7 +290,7 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     }
     take_state(work, theirs);
     take_cycles(work, theirs);
-    take_payments(after, theirs);
+    take_payments(after, theirs, work->event->same_payments);
     wf_removed_take(&after->removed_payments, &theirs->removed_payments);
     take_exceptions(after, theirs);
     take_audit(after, theirs);

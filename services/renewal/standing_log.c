@@ -166,6 +166,7 @@ json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error
     struct standing *sum = g_new0(struct standing, 1), *other = g_new0(struct standing, 1);
     (void)error;
     event->kind = STANDING_ON_JOINED;
+    event->same_payments = wf_flag_in(asked, "samePayments");
     (void)g_strlcpy(event->person, person, sizeof event->person);
     memcpy(event->association, roster->at.association->id, sizeof event->association);
     if (roster_open(roster, wf_text_in(asked, "other")))

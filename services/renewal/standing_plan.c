@@ -221,7 +221,8 @@ static void move_away(const struct standing_case *at, const struct standing *bef
 }
 
 /* Hours stay behind, because the person's record sends those.  SPEC 2.18. */
-static void hand_on(const struct standing *all, const struct standing *after, struct wf_plan *plan)
+static void hand_on(const struct standing *all, const struct standing *after, bool same_payments,
+                    struct wf_plan *plan)
 {
     g_autofree char *target = g_strdup_printf("%s~%s", after->association, after->joined_to);
     g_autofree struct standing *handed = g_memdup2(all, sizeof *all);
@@ -238,6 +239,7 @@ static void hand_on(const struct standing *all, const struct standing *after, st
         rows[i].value = (ProtobufCBinaryData){field->value.length, (uint8_t *)field->value.data};
     }
     message.person_id = handed->person;
+    message.alike_are_same = same_payments;
     message.fields = list;
     message.n_fields = fields.count;
     if (fields.count > 0)
@@ -337,7 +339,8 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     report_all(before, standing, event, done, plan);
     move_away(&at, before, event, done->moves, plan);
     if (done->hands_on)
-        hand_on(what->handed.person[0] != '\0' ? what->handed.all : before, standing, plan);
+        hand_on(what->handed.person[0] != '\0' ? what->handed.all : before, standing,
+                what->same_payments, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
     tell_reason(&at, event, done->told, done->told_unchanged, plan);

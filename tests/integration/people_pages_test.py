@@ -552,6 +552,47 @@ def typed_people_are_recognized(office):
         sees(office.robin.get(file.path.replace("/enter", "/do/vet?item=2")).submit("Save", vetted="yes"), said)
 
 
+def a_join_asks_about_alike_entries(office):
+    day = f"{office.year}-01-02"
+    for old, new, payments, hours, left in (("Una Early", "Una Wedlock", "both", "once", (3, 2)),
+                                            ("Vito Before", "Vito Afterward", "once", "both", (2, 3))):
+        office.endorse(office.row(old), office.row(new, "IFS"))
+        ended, stays = id_of(office, old), id_of(office, new)
+        for name, check, title in (old, "1001", "Morning: Sleep"), (new, "2077", "Afternoon: Feeding"):
+            office.trial(["Email", "Amount", "Date", "Check number"], [email_of(name), "7", day, check],
+                         [email_of(name), "3", day, "555"], kind="payments").submit("Import")
+            office.trial(["Email", "Kind", "Hours", "Date", "Title"], [email_of(name), "Training", "3", day, title],
+                         [email_of(name), "Diversity training", "1", day, "Evening"], kind="hours").submit("Import")
+        office.system.wait_quiet()
+        check = sees(office.get(f"/people/{stays}/join?other={ended}"), "the same payment, or two?", "the same session, or two?")
+        check = sees(check.submit("Join", stays=stays, reason=WHY), "Choose whether", status=422)
+        check = check.submit("Show the result", payments=f"{payments}-1", hours=f"{hours}-1")
+        result = check.text.partition("After the join")[2]
+        assert (result.count("$7 on") + 1, result.count("3 hours") + 1) == left and "again: $3 on" in result, result
+        sees(check.submit("Join"), "now one")
+        office.system.wait_quiet()
+        page = office.get(f"/people/{stays}").text
+        assert (page.count("Remove the payment"), page.count("Remove the hours")) == left, page
+
+
+def a_join_shows_who_rated(office):
+    file = office.get("/paper").submit("Open the file", category="FA-IMH", name="Ray Early", email=email_of("Ray Early"))
+    path = file.path.removesuffix("/enter")
+    for name in "Jo Birthname", "Jo Marriedname", "Ray Later":
+        office.robin.get(path + "/do/rating").submit("Save the rating", name=name, email=email_of(name), role="RATER_TEACHER", recommended="yes")
+    office.endorse(office.row("Ray Between"))
+    sees(office.robin.get(path + "/raters"), "3 of")
+    for old, new, said in (("Jo Birthname", "Jo Marriedname", ("2 of", "has another rating")), ("Ray Later", "Ray Between", ("2 of",)),
+                           ("Ray Between", "Ray Early", ("1 of", "is the applicant"))):
+        ended, stays = (office.search(email_of(name)).follow(name).path.rpartition("/")[2] for name in (old, new))
+        check = office.get(f"/people/{stays}/join?other={ended}")
+        check.submit("Join", stays=stays, reason=WHY)
+        office.system.wait_quiet()
+        sees(office.robin.get(path + "/raters"), *said)
+    sees(check, "own rating")
+    sees(office.robin.get(path), "has another rating", "is the applicant")
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -568,3 +609,5 @@ if __name__ == "__main__":
         an_ended_record_leads_to_the_one_that_goes_on(opened)
         applications_follow_a_join(opened)
         typed_people_are_recognized(opened)
+        a_join_asks_about_alike_entries(opened)
+        a_join_shows_who_rated(opened)

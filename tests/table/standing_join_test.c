@@ -19,31 +19,43 @@
 static const struct {
     const char *what, *one, *other, *today, *state;
     int payments, fee_missing;
+    bool are_same; /* the answer of whoever joins them */
 } cases[] = {
     {"each has a part of the renewal", FA MEMBER HOURS SIGNED, FA HOURS PAID FORM, "2026-11-02",
-     "current due 2027-12-31: FA-IMH active", 1, 25},
-    {"only the payment", FA, FA PAID, "2026-11-02", "open due 2026-12-31: FA-IMH active", 1, 0},
+     "current due 2027-12-31: FA-IMH active", 1, 25, false},
+    {"only the payment", FA, FA PAID, "2026-11-02", "open due 2026-12-31: FA-IMH active", 1, 0,
+     false},
     {"one payment on both", FA PAID, FA "; 2026-11-01 fee renewal 25 sheet-7", "2026-11-02",
-     "open due 2026-12-31: FA-IMH active", 1, 0},
+     "open due 2026-12-31: FA-IMH active", 1, 0, true},
+    {"one ID on both needs no answer", FA PAID, FA PAID, "2026-11-02",
+     "open due 2026-12-31: FA-IMH active", 1, 0, false},
+    {"two checks of one day and amount", FA "; 2026-11-01 fee renewal 10 a",
+     FA "; 2026-11-01 fee renewal 10 b", "2026-11-02", "open due 2026-12-31: FA-IMH active", 2, 5,
+     false},
+    {"a twin by ID is no other's twin", FA "; 2026-11-01 fee renewal 10 c",
+     FA "; 2026-11-01 fee renewal 10 b; 2026-11-01 fee renewal 10 c", "2026-11-02",
+     "open due 2026-12-31: FA-IMH active", 2, 5, true},
     {"two real ones on one day", FA "; 2026-11-01 fee renewal 10 a",
      FA "; 2026-11-01 fee renewal 10 b; 2026-11-01 fee renewal 10 c", "2026-11-02",
-     "open due 2026-12-31: FA-IMH active", 2, 5},
+     "open due 2026-12-31: FA-IMH active", 2, 5, true},
     {"two payments under one ID", FA "; 2026-11-01 fee renewal 10 a",
-     FA "; 2026-10-20 fee renewal 15 a", "2026-11-02", "open due 2026-12-31: FA-IMH active", 2, 0},
+     FA "; 2026-10-20 fee renewal 15 a", "2026-11-02", "open due 2026-12-31: FA-IMH active", 2, 0,
+     false},
     {"last year's payment does not pay again", RENEWED,
      "2027-03-01 import FA i1 endorsed 2022-06-01 until 2027-12-31; 2027-03-01 release i1",
-     "2027-11-02", "open due 2027-12-31: FA-IMH active", 1, 25},
-    {"one has renewed", RENEWED, FA, "2026-11-02", "current due 2027-12-31: FA-IMH active", 1, 25},
+     "2027-11-02", "open due 2027-12-31: FA-IMH active", 1, 25, false},
+    {"one has renewed", RENEWED, FA, "2026-11-02", "current due 2027-12-31: FA-IMH active", 1, 25,
+     false},
     {"one has nothing", FA PAID, "2026-11-01 member 2030-06-30", "2026-11-02",
-     "open due 2026-12-31: FA-IMH active", 1, 0},
+     "open due 2026-12-31: FA-IMH active", 1, 0, false},
     {"a waiver", FA MEMBER HOURS SIGNED FORM, FA HOURS "; 2026-11-01 except x1 waive renewal-fee",
-     "2026-11-02", "current due 2027-12-31: FA-IMH active", 0, 25},
+     "2026-11-02", "current due 2027-12-31: FA-IMH active", 0, 25, false},
     {"more time", FA "; 2026-12-20 extend 2027-03-31", FA, "2027-01-10",
-     "open due 2026-12-31: FA-IMH active", 0, 25},
+     "open due 2026-12-31: FA-IMH active", 0, 25, false},
     {"a lapsed one stays on record", LAPSED, "2026-11-01 member 2030-06-30", "2026-11-02",
-     "lapsed: FS-IMH lapsed", 0, -1},
+     "lapsed: FS-IMH lapsed", 0, -1, false},
     {"an active one beats a lapsed one", LAPSED, "2026-03-01 grant FS endorsed 2022-06-01",
-     "2026-11-02", "open due 2026-12-31: FS-IMH active", 0, -1},
+     "2026-11-02", "open due 2026-12-31: FS-IMH active", 0, -1, false},
 };
 
 static struct standing live(const char *life, const char *today)
@@ -56,7 +68,7 @@ static struct standing live(const char *life, const char *today)
 
 /* Leaves the standing that continues in `state`, and returns what is left of the other. */
 static struct standing join(const struct standing *stays, const struct standing *ends,
-                            const char *today)
+                            const char *today, bool are_same)
 {
     struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
     state = *ends;
@@ -68,6 +80,7 @@ static struct standing join(const struct standing *stays, const struct standing 
     event = event_of(STANDING_ON_JOINED, NULL);
     strcpy(event.handed.person, ends->person);
     event.handed.all = ends;
+    event.same_payments = are_same;
     state = *stays;
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
     return left;
@@ -78,7 +91,7 @@ START_TEST(whichever_record_stays_has_all_of_both_once)
     const char *what = cases[_i / 2].what, *today = cases[_i / 2].today;
     struct standing both[] = {live(cases[_i / 2].one, today), live(cases[_i / 2].other, today)};
     char told[200];
-    struct standing left = join(&both[_i % 2], &both[1 - _i % 2], today);
+    struct standing left = join(&both[_i % 2], &both[1 - _i % 2], today, cases[_i / 2].are_same);
     script_tell_state(told, sizeof told);
     ck_assert_msg(strcmp(told, cases[_i / 2].state) == 0, "%s: %s", what, told);
     ck_assert_msg(state.payment_count == cases[_i / 2].payments, "%s: payments", what);
@@ -97,7 +110,7 @@ START_TEST(the_earlier_start_stays_and_both_categories_renew_with_one_fee)
     struct standing other =
         live(ECFA "; 2026-03-01 grant FA endorsed 2019-06-01" PAID "; 2026-11-01 submit FA ECMH",
              "2026-11-02");
-    (void)join(&one, &other, "2026-11-02");
+    (void)join(&one, &other, "2026-11-02", false);
     ck_assert(state.designation_count == 2 && state.cycle.due == day("2027-12-31"));
     ck_assert_int_eq(state.designations[0].since, day("2019-06-01"));
     ck_assert_int_eq(effects.mail_count, 1);
@@ -109,7 +122,7 @@ START_TEST(an_import_that_is_not_released_stays_so)
     struct standing both[] = {
         live(FA, "2026-11-02"),
         live("2026-11-01 import FS i1 endorsed 2020-06-01 until 2026-12-31", "2026-11-02")};
-    (void)join(&both[_i], &both[1 - _i], "2026-11-02");
+    (void)join(&both[_i], &both[1 - _i], "2026-11-02", false);
     const struct standing_designation *one = &state.designations[1 - _i];
     ck_assert(one->unreleased && effects.mail_count == 0);
     script_play("2026-11-03 release i1");
@@ -130,7 +143,7 @@ START_TEST(any_two_states_can_be_joined)
     }
     if (phases[0] == STANDING_ERASED || phases[1] == STANDING_ERASED || !both[1].person[0])
         return; /* nothing is handed on */
-    (void)join(&both[0], &both[1], "2026-02-20");
+    (void)join(&both[0], &both[1], "2026-02-20", false);
     if (phases[0] == STANDING_SANCTIONED)
         ck_assert(state.phase == STANDING_SANCTIONED && state.cycle.due == 0);
     ticks_until("2029-01-01");

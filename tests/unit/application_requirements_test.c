@@ -312,6 +312,31 @@ START_TEST(a_rating_is_valid_to_its_instant)
 }
 END_TEST
 
+START_TEST(a_join_leaves_one_rating_of_a_person_and_none_of_the_applicant)
+{
+    static const struct {
+        const char *events;
+        int64_t ratings;
+    } rows[] = {{"joined r2 x9", 2},
+                {"joined r2 r1", 1},
+                {"joined r1 r2", 1},
+                {"joined r1 x9; joined r2 x9", 1},
+                {"joined r1 p1", 1},
+                {"joined p1 r2", 1},
+                {"joined p1 x9; joined r1 x9; joined r2 x9", 0},
+                {"joined r2 r1; S: discount 1", 1},
+                {"S: discount 1; joined r2 r1", 1},
+                {"rater r3; joined r3 r1; report 3 completed 0 r3", 2},
+                {"rater r3; joined r3 p1; report 3 completed 0 r3", 2},
+                {"joined r2 r1; joined r1 r2; joined r1", 1}};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        again("register; member; received r1; received r2");
+        application_script_play(&script, rows[i].events);
+        ck_assert_msg(result(REQUIREMENT_RATINGS, 0).have == rows[i].ratings, "%s", rows[i].events);
+    }
+}
+END_TEST
+
 START_TEST(reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings)
 {
     struct wf_edition *edition = &script.book->associations[0].editions[0];
@@ -556,6 +581,7 @@ int main(void)
     tcase_add_test(tests, each_role_needs_a_rater_of_its_own);
     tcase_add_test(tests, a_vetted_rater_counts_like_an_endorsed_one_while_it_holds);
     tcase_add_test(tests, a_rating_is_valid_to_its_instant);
+    tcase_add_test(tests, a_join_leaves_one_rating_of_a_person_and_none_of_the_applicant);
     tcase_add_test(tests, reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings);
     tcase_add_test(tests, a_reinstatement_fee_pays_for_all_that_a_return_costs);
     tcase_add_test(tests, an_application_keeps_the_fees_of_its_registration);

@@ -292,7 +292,7 @@ START_TEST(spec_3_8_hours_of_both_records_count_once_and_none_is_lost)
     const struct person_activity course = {"h1", 1, 600, .from = 100, .until = 100};
     struct person_event said = event_of(PERSON_EVENT_SAID, "");
     *state = (struct person_state){PERSON_KNOWN, .activity_count = 1, .activities = {course}};
-    said.keeps_clashes = true;
+    said.keeps_clashes = said.same_hours = true;
     said.is.said = (struct person_state){
         PERSON_JOINED, .joined = "p1", .activity_count = 3,
         .activities = {{"h1", 1, 200, .from = 90, .until = 90}, course, course}};
@@ -302,6 +302,17 @@ START_TEST(spec_3_8_hours_of_both_records_count_once_and_none_is_lost)
     ck_assert_int_eq(state->activity_count, 3);
     ck_assert_str_eq(state->activities[1].id, "h1.002");
     ck_assert_str_eq(state->activities[2].id, "h3");
+    /* Without anyone's word, only the same ID shows that two entries are one. */
+    *state = (struct person_state){PERSON_KNOWN, .activity_count = 1, .activities = {course}};
+    said.same_hours = false;
+    said.is.said.activities[0] = course;
+    step(&said);
+    ck_assert_int_eq(state->activity_count, 3);
+    ck_assert_str_eq(state->activities[1].id, "h2");
+    *state = (struct person_state){PERSON_KNOWN, .activity_count = 1, .activities = {course}};
+    said.keeps_clashes = false; /* as an earlier release journaled it */
+    step(&said);
+    ck_assert_int_eq(state->activity_count, 1);
 }
 END_TEST
 

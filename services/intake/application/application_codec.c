@@ -98,6 +98,7 @@ static const struct record_member head[] = {
     RECORD(112, LONG, application_state, added_at),
     RECORD(113, LONG, application_state, unreached_at),
     RECORD(114, LONG, application_state, noted_at),
+    RECORD(115, TEXT, application_state, continues_as),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),
@@ -169,6 +170,8 @@ static const struct record_member rater[] = {
     RECORD(21, LONG, application_rater, named_at),
     RECORD(22, LONG, application_rater, ask_at),
     RECORD(23, BOOL, application_rater, was_against),
+    RECORD(24, TEXT, application_rater, continues_as),
+    RECORD(25, INT, application_rater, repeats),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

@@ -564,6 +564,8 @@ struct wf_verdict application_apply(struct application_work *work)
         verdict.step == WF_APPLIED ? application_why_grant_stays(work) : APPLICATION_REASON_NONE;
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
+    if (verdict.step == WF_APPLIED)
+        application_mind_joins(work);
     return application_settle_early(work, application_judge_form(work, verdict));
 }
 

@@ -154,6 +154,8 @@ enum application_entry_kind { ENTRY_NONE, ENTRY_EDUCATION, ENTRY_WORK, ENTRY_TRA
 #include "application_fields.def"
 /* clang-format on */
 
+/* Why a join of two records keeps a rating from counting.  Stored: never change a number.  SPEC 2.4 */
+enum application_repeat { REPEATS_NOBODY, REPEATS_APPLICANT, REPEATS_RATER };
 struct application_rater {
     uint32_t request; /* position + 1 */
     char id[WF_ID_MAX + 1];
@@ -178,6 +180,8 @@ struct application_rater {
     wf_time valid_until; /* 0: no end */
     wf_time tell_at; /* when to tell the applicant that no email reached them; 0: never, or done */
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
+    char continues_as[WF_ID_MAX + 1]; /* the record that theirs has ended in; or empty */
+    int32_t repeats;                  /* enum application_repeat */
 };
 /* A waiver or vetting that arrived before its rater was named. */
 struct application_foretold {
@@ -268,8 +272,9 @@ struct application_facts { /* from a person; the role says which members matter 
     char region[12];
     char country[3];
     bool enrolled;
-    wf_date enrolled_until;      /* WF_NO_DATE: no end */
-    char earlier[WF_ID_MAX + 1]; /* their earlier open application there, or empty */
+    wf_date enrolled_until;           /* WF_NO_DATE: no end */
+    char earlier[WF_ID_MAX + 1];      /* their earlier open application there, or empty */
+    char continues_as[WF_ID_MAX + 1]; /* the record that theirs has ended in, or empty */
     struct application_sanction sanction;
     struct application_opposed opposed;
     int32_t span_count;
@@ -464,6 +469,7 @@ struct application_state {
     char country[3];
     char earlier[WF_ID_MAX + 1]; /* the person's application that must end first; or empty */
     wf_date earlier_ended;       /* when that one's end was reported; WF_NO_DATE: there was none */
+    char continues_as[WF_ID_MAX + 1]; /* the record that the applicant's has ended in; or empty */
     int32_t amendments;
     struct application_form form;
     bool recheck; /* evidence was taken back after the submission: judge again at approval */
@@ -619,6 +625,8 @@ wf_date application_removal_day(const struct wf_association *association, wf_dat
 bool application_is_rated(const struct application_state *state);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
+/* By a coordinator, or by a join. */
+bool application_rating_is_set_aside(const struct application_rater *rater);
 /* They answered, did not recommend the applicant, and the coordinator has not set the rating aside. */
 bool application_rating_is_against(const struct application_rater *rater);
 /* It has such a rating and has not ended in an endorsement, so the applicant's other applications must know. */

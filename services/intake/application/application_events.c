@@ -273,6 +273,7 @@ DECODING(person_facts, PersonFacts)
     is->facts.enrolled = from->enrolled;
     PAYLOAD_DATE(reader, is->facts.enrolled_until, from, enrolled_until_on);
     PAYLOAD_TEXT(reader, is->facts.earlier, from, earlier_application);
+    PAYLOAD_TEXT(reader, is->facts.continues_as, from, continues_as);
     fill_sanction(reader, from->sanction, &is->facts.sanction);
     is->facts.is_old = !from->sanction;
     for (size_t i = 0; i < from->n_opposed && i < APPLICATION_OPPOSED; i++)

@@ -190,7 +190,8 @@ static json_t *rating_changed(const struct application_rater *rater)
 {
     json_t *data = application_rater_json(rater);
     wf_put(data, "state", named(&endorse__v1__rating_state__descriptor, rater->state));
-    wf_put_flag(data, "countable", rater->state == RATING_IS_COMPLETED && !rater->discounted);
+    wf_put_flag(data, "countable",
+                rater->state == RATING_IS_COMPLETED && !application_rating_is_set_aside(rater));
     if (rater->state == RATING_IS_COMPLETED || rater->state == RATING_IS_NOT_COUNTABLE)
         wf_put_number(data, "notEnoughInformation", rater->not_enough_information);
     wf_put(data, "validUntil", json_time(rater->valid_until));

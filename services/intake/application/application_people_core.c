@@ -161,6 +161,15 @@ static bool trust_spans(struct application_work *work)
     return true;
 }
 
+/* True if that is news.  An erased record has forgotten its join, but it is still the same person's. */
+static bool take_join(const struct application_facts *facts, char kept[static WF_ID_MAX + 1])
+{
+    if (facts->erased || strcmp(kept, facts->continues_as) == 0)
+        return false;
+    memcpy(kept, facts->continues_as, sizeof facts->continues_as);
+    return true;
+}
+
 static struct wf_verdict applicant_facts(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -178,6 +187,7 @@ static struct wf_verdict applicant_facts(struct application_work *work)
     bool news = application_end_stop(work);
     news |= application_take_spans(work);
     news |= trust_spans(work);
+    news |= take_join(facts, after->continues_as);
     news |= application_take_sanction(work, &facts->sanction);
     if (same && !news)
         return wf_ignored();
@@ -199,6 +209,10 @@ static struct wf_verdict rater_facts(struct application_work *work)
     if (!application_is_rater(work->after, person))
         return wf_ignored();
     bool news = application_take_spans(work);
+    for (int32_t i = 0; i < work->after->rater_count; i++) {
+        if (strcmp(work->after->raters[i].id, person) == 0)
+            news |= take_join(&work->event->is.facts, work->after->raters[i].continues_as);
+    }
     if (work->event->is.facts.has_died)
         news |= application_lose_rater(work, person);
     bool asked = application_rater_linked(work, person).step == WF_APPLIED;

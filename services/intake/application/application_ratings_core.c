@@ -51,6 +51,56 @@ bool application_rating_is_open(const struct application_rater *rater)
             rater->state == RATING_IS_OPENED);
 }
 
+bool application_rating_is_set_aside(const struct application_rater *rater)
+{
+    return rater->discounted || rater->repeats != REPEATS_NOBODY;
+}
+
+static const char *who_is(const char *id, const char *continues_as)
+{
+    return continues_as[0] ? continues_as : id;
+}
+
+static enum application_repeat whom_it_repeats(const struct application_work *work,
+                                               const struct application_rater *rater)
+{
+    const struct application_state *state = work->after;
+    const char *person = who_is(rater->id, rater->continues_as);
+    if (rater->state != RATING_IS_COMPLETED && !application_rating_is_open(rater))
+        return REPEATS_NOBODY;
+    if (strcmp(person, who_is(state->registration.person, state->continues_as)) == 0)
+        return REPEATS_APPLICANT;
+    for (int32_t i = 0; i < state->rater_count; i++) {
+        const struct application_rater *other = &state->raters[i];
+        bool counts = other->state == RATING_IS_COMPLETED &&
+                      !application_rating_is_set_aside(other) &&
+                      (other->valid_until == 0 || other->valid_until >= work->now);
+        if (counts && strcmp(other->id, rater->id) != 0 &&
+            strcmp(who_is(other->id, other->continues_as), person) == 0)
+            return REPEATS_RATER;
+    }
+    return REPEATS_NOBODY;
+}
+
+/* Going backward leaves the first of a person's ratings, unless another one counts in its place already. */
+void application_mind_joins(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!application_is_draft(after->state) && !application_is_with_reviewers(after->state))
+        return;
+    for (int32_t i = after->rater_count; i-- > 0;) {
+        struct application_rater *rater = &after->raters[i];
+        int32_t repeats = (int32_t)whom_it_repeats(work, rater);
+        if (repeats == rater->repeats)
+            continue;
+        rater->repeats = repeats;
+        if (rater->state != RATING_IS_COMPLETED)
+            continue;
+        after->recheck |= application_is_with_reviewers(after->state);
+        application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, i);
+    }
+}
+
 /* The latest request to this person that was not replaced. */
 int32_t application_find_rater(const struct application_state *state, const char *person)
 {

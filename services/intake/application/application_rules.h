@@ -233,6 +233,8 @@ bool application_is_too_late(const struct application_work *work);
 
 /* ---- a death, and a corrected category.  SPEC 2.24, 2.2 ---- */
 application_rule_f application_rule_lives, application_rule_category_late;
+/* Until the decision, sets aside the ratings that a join shows to be the applicant's, or a rater's second. */
+void application_mind_joins(struct application_work *work);
 /* Ends the open request to a rater who has died.  True if there was one. */
 bool application_lose_rater(struct application_work *work, const char *person);
 /* Before the category changes.  Anything but NONE refuses the change. */

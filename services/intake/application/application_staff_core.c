@@ -30,6 +30,10 @@ struct wf_verdict application_rule_discount(struct application_work *work)
     bool discounted = !work->event->is.act.is_undone;
     if (!rater || rater->state != RATING_IS_COMPLETED)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
+    if (!discounted && rater->repeats != REPEATS_NOBODY)
+        return application_refuse(rater->repeats == REPEATS_APPLICANT
+                                      ? APPLICATION_REASON_RATER_IS_APPLICANT
+                                      : APPLICATION_REASON_RATER_TWICE);
     bool makes_way = discounted && work->event->is.act.makes_way && rater->kept_by[0];
     if (rater->discounted == discounted && (rater->replaced || !makes_way))
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
@@ -101,7 +105,8 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
         return whom;
     for (int32_t i = 0; i < state->rater_count; i++) {
         const struct application_rater *rater = &state->raters[i];
-        if (rater->asked && application_rating_is_open(rater) && rater->state != RATING_IS_BOUNCED)
+        if (rater->asked && application_rating_is_open(rater) &&
+            rater->state != RATING_IS_BOUNCED && rater->repeats == REPEATS_NOBODY)
             whom.raters |= 1u << i;
     }
     for (int32_t i = 0; i < state->reviewer_count; i++) {

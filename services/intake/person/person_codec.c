@@ -42,6 +42,7 @@ static const struct record_member head[] = {
     RECORD(31, BOOL, person_state, has_bounced),
     RECORD(32, TEXT, person_state, unreleased),
     RECORD(12, LONG, person_state, known.replaced_at),
+    RECORD(33, TEXT, person_state, joined_last),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association), RECORD(2, DATE, person_membership, until),
@@ -557,6 +558,8 @@ static void decode_joined(struct wf_payload_reader *reader, const ProtobufCMessa
 {
     const Endorse__V1__PersonJoined *from = (const Endorse__V1__PersonJoined *)payload;
     PAYLOAD_FIELD(reader, event->is.join.person, person_joined, from, other_person_id);
+    event->same_payments = from->same_payments;
+    event->same_hours = from->same_hours;
 }
 
 static void decode_joining(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -566,6 +569,8 @@ static void decode_joining(struct wf_payload_reader *reader, const ProtobufCMess
     memcpy(event->is.join.person, event->meta.from.id, sizeof event->is.join.person);
     PAYLOAD_TEXT(reader, event->is.join.portal, from, portal);
     PAYLOAD_TEXT(reader, event->is.join.event, from, event_id);
+    event->same_payments = from->same_payments;
+    event->same_hours = from->same_hours;
     for (size_t i = 0; i < from->n_erased_at; i++)
         person_associations_add(&event->is.join.erased, from->erased_at[i]);
     for (size_t i = 0; i < from->n_belongs_to; i++)
@@ -699,6 +704,7 @@ static void decode_said(struct wf_payload_reader *reader, const ProtobufCMessage
                                         .length = from->fields[i]->value.len});
     wf_fields_sort(&fields);
     event->keeps_clashes = from->keeps_clashes;
+    event->same_hours = from->alike_are_same;
     if (person_read(&fields, &event->is.said, reader->error))
         reader->bad = true;
     wf_fields_fini(&fields);

@@ -233,7 +233,8 @@ struct person_state {
     int32_t membership_count, enrolment_count, link_count, portal_count, standing_count;
     int32_t activity_count, span_count;
     int32_t sanction_count, opposed_count;
-    char joined[WF_ID_MAX + 1]; /* JOINED: the record that continues */
+    char joined[WF_ID_MAX + 1];      /* JOINED: the record that continues */
+    char joined_last[WF_ID_MAX + 1]; /* and where its joins lead, if it has ended too */
     int32_t other_count;
     struct person_other others[PERSON_OTHERS];
     bool is_listed; /* in index "people": a name or an address is known */
@@ -295,10 +296,11 @@ struct person_event {
     struct wf_event_meta meta;
     struct person_sender sender;
     enum person_event_id kind;
-    wf_date held_from;             /* STANDING_CHANGED of what was imported as ended; else 0 */
-    struct person_mistake mistake; /* STANDING_CHANGED */
-    bool keeps_clashes;            /* SAID: false in journal lines of earlier releases */
-    struct {                       /* STANDING_CHANGED by a transfer; else "" */
+    wf_date held_from;              /* STANDING_CHANGED of what was imported as ended; else 0 */
+    struct person_mistake mistake;  /* STANDING_CHANGED */
+    bool keeps_clashes;             /* SAID: false in journal lines of earlier releases */
+    bool same_payments, same_hours; /* JOINED, JOINING, SAID: alike entries were entered twice */
+    struct {                        /* STANDING_CHANGED by a transfer; else "" */
         char from[32], to[32], sender[WF_ID_MAX + 1];
     } transfer;
     uint32_t raw_size;
@@ -473,6 +475,8 @@ const struct person_contact *person_contact_at(const struct person_state *state,
                                                const char *association);
 /* Why the record cannot end in another, whoever asks; PERSON_REASON_COUNT if it can. */
 enum person_reason_id person_why_it_continues(const struct person_state *state);
+/* The record that goes on after all joins, or "" if this one does. */
+const char *person_continues_as(const struct person_state *state);
 /* The record as it will be once `said` has ended in it.  SPEC 3.8. */
 void person_try_join(const struct intake_policy *policy, const struct person_event *said,
                      wf_time now, struct person_state *state, struct person_effects *effects);

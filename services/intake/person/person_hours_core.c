@@ -206,17 +206,20 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     return wf_applied();
 }
 
-/* True if the entry is on record, under this ID or another.  Two alike on one record are two real ones. */
+/* True if the entry is on record under this ID, or under another if whoever joins the records says so.  Two alike on
+ * one record are two real ones. */
 static bool is_there(const struct person_work *work, const struct person_activity *activity)
 {
     const struct person_state *state = work->after;
-    int32_t alike = 0;
+    int32_t alike = 0, place = find_activity(state, activity->id);
     if (activity->rsc > 0 && overlaps(state, activity))
         return true;
     for (int32_t i = 0; i < state->activity_count; i++)
         alike += is_same(&state->activities[i], activity);
     if (!work->event->keeps_clashes)
-        return alike > 0 || find_activity(state, activity->id) >= 0;
+        return alike > 0 || place >= 0;
+    if (!work->event->same_hours)
+        return place >= 0 && is_same(&state->activities[place], activity);
     for (const struct person_activity *one = work->event->is.said.activities; one < activity; one++)
         alike -= is_same(one, activity);
     return alike > 0;

@@ -224,6 +224,11 @@ struct wf_verdict person_rule_forward(struct person_work *work)
     return wf_applied();
 }
 
+const char *person_continues_as(const struct person_state *state)
+{
+    return state->joined_last[0] ? state->joined_last : state->joined;
+}
+
 static void copy(struct person_state *after, const struct person_state *said)
 {
     after->name = said->name;
@@ -256,6 +261,7 @@ static struct wf_verdict undo(struct person_work *work)
         return wf_ignored();
     after->state = PERSON_KNOWN;
     memset(after->joined, 0, sizeof after->joined);
+    memset(after->joined_last, 0, sizeof after->joined_last);
     return person_rule_take_over(work);
 }
 
@@ -269,6 +275,7 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
         return undo(work);
     if (said->state == PERSON_ERASED) {
         memset(after->joined, 0, sizeof after->joined);
+        memset(after->joined_last, 0, sizeof after->joined_last);
         return person_erase_all(work);
     }
     bool moved = after->email.length != said->email.length ||
@@ -281,6 +288,8 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
             person_end_hold(work, hold.association);
     }
     copy(after, said);
+    if (work->event->keeps_clashes) /* earlier releases' journals replay without it */
+        memcpy(after->joined_last, person_continues_as(said), sizeof after->joined_last);
     if (moved)
         person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);

@@ -83,6 +83,7 @@ static void fill(struct facts *facts, const struct person_planning *person, cons
     message->erased = person_is_erased_at(state, association);
     message->has_died = person_died_on(state, association) != WF_NO_DATE;
     message->person_id = (char *)person->id;
+    message->continues_as = (char *)person_continues_as(state);
     message->member_until_on = facts->member_until;
     message->residence_region = (char *)(message->erased ? "" : state->region);
     message->residence_country = (char *)(message->erased ? "" : state->country);
@@ -441,6 +442,10 @@ static void person_hand_standing(struct person_planning *person, const char *ass
     Endorse__V1__PersonJoined data = ENDORSE__V1__PERSON_JOINED__INIT;
     struct wf_buffer packed = {0};
     data.other_person_id = (char *)person->after->joined;
+    /* Nobody answers for the payments of an association that they cannot see. */
+    const struct person_associations *serves = &person->event->sender.serves;
+    data.same_payments = person->event->same_payments &&
+                         (serves->count == 0 || person_associations_have(serves, association));
     wf_pack(&data.base, &packed);
     send(person, association, WF_MESSAGE_PERSON_JOINED, wf_buffer_bytes(&packed), false, 0);
     wf_buffer_fini(&packed);
@@ -527,6 +532,8 @@ static void person_send_joining(struct person_planning *person)
     for (int32_t i = 0; i < own.count; i++)
         belongs_to[message.n_belongs_to++] = own.ids[i];
     message.belongs_to = belongs_to;
+    message.same_payments = person->event->same_payments;
+    message.same_hours = person->event->same_hours;
     message.portal = (char *)person->event->meta.actor;
     message.event_id = (char *)person->event->meta.message_id;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,
@@ -572,6 +579,8 @@ static void person_send_said(struct person_planning *person, const struct person
     message.person_id = (char *)person->id;
     message.fields = list;
     message.keeps_clashes = true;
+    message.alike_are_same =
+        person->event->kind == PERSON_EVENT_JOINING && person->event->same_hours;
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_SAID, to, &message.base);
     free(rows);
     free(list);

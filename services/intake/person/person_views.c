@@ -316,7 +316,8 @@ static json_t *list_doubles(const struct person_state *said, const struct person
     for (int32_t i = 0; i < said->activity_count; i++) {
         const struct person_activity *one = &said->activities[i], *next = &after->activities[taken];
         if (taken < after->activity_count && next->from == one->from && next->until == one->until &&
-            next->training == one->training && next->rsc == one->rsc)
+            next->training == one->training && next->rsc == one->rsc && next->topic == one->topic &&
+            strcmp(next->provider, one->provider) == 0)
             taken++;
         else
             g_string_append_printf(ids, "%s ", one->id);
@@ -345,7 +346,7 @@ static json_t *try_join(const struct viewing *viewing, const char *id, const cha
     return list_doubles(&event->is.said, viewing->state, own);
 }
 
-/* "joined" {person, other}: {person, doubles}, as if the other record had ended in theirs */
+/* "joined" {person, other, sameHours}: {person, doubles}, as if the other record had ended in theirs */
 static json_t *view_joined(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -356,6 +357,7 @@ static json_t *view_joined(void *context, const json_t *asked, struct wf_error *
         return NULL;
     }
     struct person_event *event = g_new0(struct person_event, 1);
+    event->same_hours = wf_flag_in(asked, "sameHours");
     json_auto_t *doubles = try_join(viewing, entry->id, other->id, event, error);
     g_free(event);
     json_t *person = doubles ? shown(viewing, entry, TO_COORDINATOR, error) : NULL;

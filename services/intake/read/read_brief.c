@@ -27,7 +27,7 @@ static void add_rater(struct read_brief *brief, const struct application_rater *
 {
     wf_time named = rater->named_at ? rater->named_at : rater->at;
     brief->against += application_rating_is_against(rater);
-    if (rater->replaced || rater->discounted)
+    if (rater->replaced || application_rating_is_set_aside(rater))
         return;
     if (rater->state == RATING_IS_COMPLETED) {
         /* A rating on paper is dated the end of its day, which can be after it was entered. */
@@ -106,7 +106,7 @@ static void add_ends(struct read_brief *brief, const struct application_state *s
     for (int32_t i = 0; is_draft && i < state->rater_count; i++) {
         const struct application_rater *rater = &state->raters[i];
         wf_time *next = &brief->ends[READ_END_RATING];
-        if (rater->replaced || rater->discounted)
+        if (rater->replaced || application_rating_is_set_aside(rater))
             continue;
         if (rater->state == RATING_IS_COMPLETED && rater->valid_until &&
             (!*next || rater->valid_until < *next))

@@ -131,13 +131,16 @@ json_t *people_one(struct page *page, const char *id)
     return whole && open_reasons(page, whole, id) ? whole : NULL;
 }
 
-json_t *people_joined(struct page *page, const char *id, const char *other)
+json_t *people_joined(struct page *page, const char *id, const char *other, bool same_payments,
+                      bool same_hours)
 {
-    const json_t *tried = people_view(page, WF_MESSAGE_PEOPLE_READ, "joined",
-                                      json_pack("{s:s s:s}", "person", id, "other", other));
+    const json_t *tried = people_view(
+        page, WF_MESSAGE_PEOPLE_READ, "joined",
+        json_pack("{s:s s:s s:b}", "person", id, "other", other, "sameHours", same_hours));
     json_t *person = json_object_get(tried, "person");
     json_t *standing = person ? people_view(page, WF_MESSAGE_RENEWALS_READ, "joined",
-                                            json_pack("{s:s s:s s:s}", "person", id, "other", other,
+                                            json_pack("{s:s s:s s:b s:s}", "person", id, "other",
+                                                      other, "samePayments", same_payments,
                                                       "doubles", wf_text_in(tried, "doubles")))
                               : NULL;
     return standing ? page_keep(page, merged(person, standing)) : NULL;

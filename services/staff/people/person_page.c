@@ -279,54 +279,138 @@ static void offer_others(struct page *page, const json_t *person)
     page_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
-static bool join(struct page *page, const char *other)
+/* Payments and hours can be on both records.  Each name is a member of a person, and the field of its question. */
+enum { PAYMENTS, HOURS, KINDS };
+static const char *const kinds[KINDS] = {"payments", "hours"};
+
+static const char *line_of(struct page *page, int kind, const json_t *person, const json_t *entry)
+{
+    const json_t *is =
+        page_keep(page, (kind == HOURS ? hours_model : payment_model)(page, person, entry));
+    return page_say(page,
+                    kind == PAYMENTS             ? TEXT_JOIN_PAYMENT
+                    : wf_text_in(is, "until")[0] ? TEXT_JOIN_SPAN
+                                                 : TEXT_JOIN_HOURS,
+                    {"amount", wf_text_in(is, "amount")}, {"day", wf_text_in(is, "day")},
+                    {"label", wf_text_in(is, "label")}, {"from", wf_text_in(is, "from")},
+                    {"until", wf_text_in(is, "until")});
+}
+
+/* The entries of `one` and `other` (may be NULL) that `joined` lacks.  A join can change IDs, so words are compared. */
+static json_t *lacking(struct page *page, int kind, const json_t *one, const json_t *other,
+                       const json_t *joined)
+{
+    const json_t *const all[] = {joined, one, other};
+    json_t *kept = page_keep(page, json_object()), *lines = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        const json_t *entries = json_object_get(all[i], kinds[kind]);
+        for (size_t k = 0; k < json_array_size(entries); k++) {
+            const char *line = line_of(page, kind, all[i], json_array_get(entries, k));
+            wf_put_number(kept, line, wf_number_in(kept, line) + (i == 0 ? 1 : -1));
+            if (wf_number_in(kept, line) < 0)
+                (void)json_array_append_new(lines, json_pack("{s:s}", "line", line));
+        }
+    }
+    return lines;
+}
+
+/* An answer names how many entries it is about, so it does not cover one that came since.  NULL: nothing is alike. */
+static json_t *question_of(struct page *page, int kind, const json_t *apart, const json_t *once)
+{
+    json_t *alike = page_keep(page, lacking(page, kind, apart, NULL, once));
+    const char *answer = page_field(page, kinds[kind]),
+               *same = page_format(page, "once-%zu", json_array_size(alike)),
+               *two = page_format(page, "both-%zu", json_array_size(alike));
+    return json_array_size(alike) == 0
+               ? NULL
+               : json_pack("{s:O s:s s:s s:b s:b}", "alike", alike, "same", same, "two", two,
+                           "is_same", strcmp(answer, same) == 0, "is_two",
+                           strcmp(answer, two) == 0);
+}
+
+/* The owners try the join on copies.  Returns the result with its questions, or NULL until they have answered. */
+static json_t *try_join(struct page *page, const json_t *stays, const json_t *ends)
+{
+    const char *id = wf_text_in(stays, "id"), *other = wf_text_in(ends, "id");
+    const json_t *apart = people_joined(page, id, other, false, false),
+                 *once = people_joined(page, id, other, true, true);
+    if (!apart || !once)
+        return NULL;
+    json_t *asked = page_keep(page, json_object());
+    bool is_same[KINDS];
+    for (int kind = 0; kind < KINDS; kind++) {
+        json_t *question = question_of(page, kind, apart, once);
+        is_same[kind] = wf_flag_in(question, "is_same");
+        json_t *left = lacking(page, kind, stays, ends, apart);
+        wf_put_flag(asked, page_format(page, "has_%s_left", kinds[kind]),
+                    json_array_size(left) > 0);
+        wf_put(asked, page_format(page, "%s_left", kinds[kind]), left);
+        if (!question)
+            continue;
+        wf_put(asked, page_format(page, "ask_%s", kinds[kind]), question);
+        wf_put_flag(asked, "has_question", true);
+    }
+    const json_t *joined = people_joined(page, id, other, is_same[PAYMENTS], is_same[HOURS]);
+    if (!joined)
+        return NULL;
+    json_t *result = page_keep(page, person_model(page, joined));
+    (void)json_object_update(result, asked);
+    return result;
+}
+
+static bool is_said_same(struct page *page, const json_t *result, int kind)
+{
+    const json_t *question = json_object_get(result, page_format(page, "ask_%s", kinds[kind]));
+    if (question && !wf_flag_in(question, "is_same") && !wf_flag_in(question, "is_two"))
+        page_problem(page, kinds[kind],
+                     kind == HOURS ? TEXT_CHOOSE_SAME_HOURS : TEXT_CHOOSE_SAME_PAYMENTS);
+    return wf_flag_in(question, "is_same");
+}
+
+static bool join(struct page *page, const char *other, const json_t *result)
 {
     const char *stays = page_field(page, "stays");
     const char *ends = strcmp(stays, other) == 0 ? page->id : other;
     bool is_chosen = strcmp(stays, other) == 0 || strcmp(stays, page->id) == 0;
     if (!is_chosen)
         page_problem(page, "stays", TEXT_CHOOSE_RECORD);
+    bool same_payments = is_said_same(page, result, PAYMENTS),
+         same_hours = is_said_same(page, result, HOURS);
     const char *reason = staff_reason(page);
-    if (!is_chosen)
+    if (page_has_problems(page))
         return false;
     const json_t *both = page_keep(page, json_pack("[{s:s} {s:s}]", "id", stays, "id", ends));
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_JOIN,
                                                     .people = both,
                                                     .about = page_format(page, "person/%s", stays),
                                                     .reason = reason});
-    json_t *data = json_pack("{s:s s:s}", "otherPersonId", ends, "reason", TEXT_SEE_RECORD);
+    json_t *data = json_pack("{s:s s:s s:b s:b}", "otherPersonId", ends, "reason", TEXT_SEE_RECORD,
+                             "samePayments", same_payments, "sameHours", same_hours);
     return people_act(page, stays,
                       (struct page_call){.message = WF_MESSAGE_PERSON_JOINED, .data = data})
         ->is_ok;
 }
 
-static const char *count_twice(struct page *page, const json_t *const both[static 2],
-                               const json_t *joined, const char *name)
-{
-    size_t apart = json_array_size(json_object_get(both[0], name)) +
-                   json_array_size(json_object_get(both[1], name));
-    size_t together = json_array_size(json_object_get(joined, name));
-    return apart > together ? page_format(page, "%zu", apart - together) : "";
-}
-
-/* The owners try the join on copies.  Unless one has to stay, only the name and the address depend on which does. */
 static void compare(struct page *page, const json_t *person, const json_t *other)
 {
     const json_t *both[] = {person, other};
-    size_t stays = wf_flag_in(other, "mustStay");
-    const json_t *joined =
-        people_joined(page, wf_text_in(both[stays], "id"), wf_text_in(both[!stays], "id"));
-    if (!joined)
+    const char *other_id = wf_text_in(other, "id"), *chosen = page_field(page, "stays");
+    size_t stays = wf_flag_in(other, "mustStay") ||
+                   (!wf_flag_in(person, "mustStay") && strcmp(chosen, other_id) == 0);
+    json_t *result = try_join(page, both[stays], both[!stays]);
+    if (!result)
         return;
-    json_t *result = person_model(page, joined);
-    wf_put_text(result, "payments_twice", count_twice(page, both, joined, "payments"));
-    wf_put_text(result, "hours_twice", count_twice(page, both, joined, "hours"));
+    if (page->web.is_post && !page_field(page, "look")[0] && join(page, other_id, result)) {
+        page_done(page, staff_url(page, "/people/%s", chosen), TEXT_JOINED);
+        return;
+    }
     json_t *model = people_row_model(page, person), *records = json_array();
     size_t with_files = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
         json_t *record = people_row_model(page, both[i]);
         wf_put_flag(record, "must_stay", wf_flag_in(both[i], "mustStay"));
         wf_put_flag(record, "must_end", wf_flag_in(both[!i], "mustStay"));
+        wf_put_flag(record, "is_chosen", strcmp(chosen, wf_text_in(both[i], "id")) == 0);
         wf_put_flag(record, "has_portal", wf_flag_in(both[i], "hasPortal"));
         add_items(page, record, both[i], "payments", payment_model);
         json_t *files = files_by(page, "person", wf_text_in(both[i], "id"));
@@ -335,12 +419,12 @@ static void compare(struct page *page, const json_t *person, const json_t *other
         with_files += json_array_size(json_object_get(record, "files")) > 0;
         (void)json_array_append_new(records, record);
     }
-    wf_put_flag(model, "is_barred", stays && wf_flag_in(person, "mustStay"));
+    wf_put_flag(model, "is_barred",
+                wf_flag_in(other, "mustStay") && wf_flag_in(person, "mustStay"));
     wf_put_flag(result, "has_files", with_files > 0);
     wf_put_flag(result, "both_have_files", with_files > 1);
-    (void)json_object_update_new(model, json_pack("{s:o s:o s:s s:b}", "result", result, "records",
-                                                  records, "other", wf_text_in(other, "id"),
-                                                  "narrow", true));
+    (void)json_object_update_new(model, json_pack("{s:O s:o s:s s:b}", "result", result, "records",
+                                                  records, "other", other_id, "narrow", true));
     page_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
@@ -357,8 +441,6 @@ void person_join_page(struct page *page)
         page_done(page, staff_url(page, "/people/%s", page->id), TEXT_JOINED_BEFORE);
     else if (!other)
         offer_others(page, person);
-    else if (page->web.is_post && join(page, other_id))
-        page_done(page, staff_url(page, "/people/%s", page_field(page, "stays")), TEXT_JOINED);
     else
         compare(page, person, other);
 }

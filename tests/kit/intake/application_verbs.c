@@ -477,6 +477,15 @@ static void verb_known(const struct words *words, struct application_event *even
     event->is.facts.member_until = WF_NO_DATE;
     event->is.facts.enrolled_until = WF_NO_DATE;
 }
+/* joined <person> <the record that goes on>: p1 is the applicant, and anyone else a rater */
+static void verb_joined(const struct words *words, struct application_event *event)
+{
+    if (strcmp(word_or(words, 1, "r1"), "p1") == 0)
+        verb_member(&(struct words){0}, event);
+    else
+        verb_known(words, event);
+    copy_word(event->is.facts.continues_as, words, 2, "");
+}
 static void add_span(const struct words *words, int first, struct application_facts *facts)
 {
     const char *until = word_or(words, first + 2, "-");
@@ -730,6 +739,7 @@ static const struct {
     {"mail", verb_mail, true},
     {"tick", verb_tick, true},
     {"known", verb_known, true},
+    {"joined", verb_joined, true},
     {"was", verb_was, true},
     {"lives", verb_lives, true},
     {"applicant", verb_applicant, true},

@@ -9,6 +9,9 @@ static enum requirement_doubt_id doubt_rating(const struct judging *judging,
     const struct requirement_case *rules = judging->rules;
     if (rater->discounted)
         return REQUIREMENT_DOUBT_RATING_REPLACED;
+    if (rater->repeats != REPEATS_NOBODY)
+        return rater->repeats == REPEATS_APPLICANT ? REQUIREMENT_DOUBT_RATING_OWN
+                                                   : REQUIREMENT_DOUBT_RATING_SECOND;
     if (rater->state == RATING_IS_NOT_COUNTABLE)
         return REQUIREMENT_DOUBT_RATING_NOT_COUNTABLE;
     if (rater->state == RATING_IS_EXPIRED ||
