@@ -352,6 +352,7 @@ def endings_and_corrections(office):
     sees(form.submit("Record", on=f"{office.year + 1}-06-01", reason=WHY), "cannot be in the future", status=422)
     died = sees(form.submit("Record", on=f"{office.year}-10-01", reason=WHY), "Deceased since October 1", "no emails")
     wait_until("the name to go", lambda: ada not in registry().text)
+    sees(office.get(f"/paper?person={ada_id}").submit("Open the file", category="FA-IMH"), "A death is recorded for", status=422)
     wait_until("the application's end", lambda: "Withdrawn" in office.person(ada).text)
     wait_until("Ben's letter", lambda: any("can no longer be asked" in letter.text for letter in office.letters(ben, "")))
     other = sees(office.workspace.add("coordinator", "VAIMH").get("/staff/VAIMH/today"), f"has recorded that {ada} died")
@@ -553,7 +554,7 @@ def typed_people_are_recognized(office):
 
 
 def a_join_asks_about_alike_entries(office):
-    day = f"{office.year}-01-02"
+    day = f"{office.year}-06-02"
     for old, new, payments, hours, left in (("Una Early", "Una Wedlock", "both", "once", (3, 2)),
                                             ("Vito Before", "Vito Afterward", "once", "both", (2, 3))):
         office.endorse(office.row(old), office.row(new, "IFS"))

@@ -351,6 +351,19 @@ static bool is_new(struct staff_form *form, const json_t *newcomer, bool is_appl
     return false;
 }
 
+/* The application would be accepted, and end at once. */
+static bool is_alive(struct page *page, const char *id)
+{
+    const json_t *found =
+        people_view(page, WF_MESSAGE_PEOPLE_READ, "rows", json_pack("{s:s}", "ids", id));
+    const json_t *person =
+        wf_flag_in(json_object_get(found, id), "hasDied") ? people_one(page, id) : NULL;
+    if (wf_number_in(person, "diedOn") != 0)
+        page_problem(page, NULL,
+                     page_say(page, TEXT_APPLICANT_HAS_DIED, {"name", staff_name(page, id)}));
+    return !page_has_problems(page) && !page_is_waiting(page);
+}
+
 /* No one is added for an act that would be refused. */
 static bool may_begin(struct staff_form *form, const json_t *newcomer)
 {
@@ -359,6 +372,8 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
     const char *applicant =
         trial.message == WF_MESSAGE_APPLICATION_REGISTERED ? wf_text_in(data, "personId") : "";
     if ((newcomer || applicant[0]) && !is_someone_else(form, newcomer, applicant))
+        return false;
+    if (!newcomer && applicant[0] && !is_alive(form->page, applicant))
         return false;
     if (newcomer && !is_new(form, newcomer, applicant[0]))
         return false;
