@@ -594,6 +594,33 @@ def a_join_shows_who_rated(office):
     sees(office.robin.get(path), "has another rating", "is the applicant")
 
 
+def a_join_asks_before_it_overrides_an_ending(office):
+    for first, category, resigned in ("Vera", "IFA", 0), ("Walt", "IFS", 1):
+        office.endorse(office.row(f"{first} Staying"), office.row(f"{first} Ending", category))
+        stays, ended = both = id_of(office, f"{first} Staying"), id_of(office, f"{first} Ending")
+        sees(office.get(f"/people/{both[resigned]}").follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY))
+        check = sees(office.get(f"/people/{stays}/join?other={ended}"), "The records disagree")
+        check = sees(check.submit("Join", stays=stays, reason=WHY), "Confirm that", status=422)
+        sees(check.submit("Join", active="yes"), "record it again now")
+
+
+def nobody_is_taken_for_someone_like_them(office):
+    office.trial(["ID", *HEADINGS], ["g118", *office.row("Gus Goodpay")], ["g119", *office.row("Joann Leeds", "IMHM-C")]).submit("Import")
+    sees(office.get("/people/g118/contact").submit("Correct", name="Gus Betterpay", email="gus@new.example", reason=WHY))
+    office.system.wait_quiet()
+    for headings, row, kind, said in (
+            (["ID", *HEADINGS], ["g118", *office.row("Flo Other")], "endorsed", "This ID is on record under another name"),
+            (HEADINGS, office.row("Gus Goodpay"), "endorsed", "Is it one of these people?"),
+            (["ID", "Name", "Kind", "Hours", "Date"], ["g118", "Joann Leeds", "Training", "2", f"{office.year}-06-01"], "hours", "This ID is on")):
+        sees(office.trial(headings, row, kind=kind), "0 ready", said, "Gus Betterpay")
+    for supervisor, said in ("Ann Lee", "If you mean Joann Leeds"), ("Leeds, Joann", "1 ready"), ("Joann Leeds, LCSW", "1 ready"):
+        sees(office.trial(["Name", "Kind", "Hours", "Date", "Supervisor"],
+                          ["Gus Betterpay", "Reflective supervision", "2", f"{office.year}-06-01", supervisor], kind="hours"), said)
+    file = office.get("/paper?person=g118").submit("Open the file", category="FS-IMH").path.removesuffix("/enter")
+    asked = office.robin.get(file + "/do/rater").submit("Ask", name="Gus Betterpay", email="gus@work.example", role="RATER_COLLEAGUE")
+    sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -612,3 +639,5 @@ if __name__ == "__main__":
         typed_people_are_recognized(opened)
         a_join_asks_about_alike_entries(opened)
         a_join_shows_who_rated(opened)
+        a_join_asks_before_it_overrides_an_ending(opened)
+        nobody_is_taken_for_someone_like_them(opened)

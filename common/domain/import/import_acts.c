@@ -93,7 +93,7 @@ const char *import_person_answer_in(const struct import_answers *answers,
 bool import_person_may_be(const struct import_answers *answers, const json_t *person)
 {
     return answers->kind != IMPORT_ENDORSEMENTS || wf_flag_in(person, "hasName") ||
-           wf_flag_in(person, "hasEmail") ||
+           wf_flag_in(person, "hasEmail") || wf_flag_in(person, "hasId") ||
            (wf_flag_in(person, "isAlike") &&
             g_strcmp0(import_answer(answers->people, "similar"), "new") != 0);
 }
@@ -159,6 +159,8 @@ static void ask_who(struct import_list *list, struct import_row *row,
         question = match->has_name ? TEXT_KNOWN : TEXT_KNOWN_ALIKE;
     if (match->is_one_of_several && (match->has_name || match->has_email))
         question = TEXT_KNOWN_SEVERAL;
+    if (match->is_id_taken)
+        question = TEXT_KNOWN_ID;
     import_list_ask(list, row, "person-known", option->str,
                     import_say(list, TEXT_KNOWN_ARE, {"question", question},
                                {"people", offer_people(list, row, answers, matches)}));

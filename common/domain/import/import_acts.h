@@ -18,6 +18,7 @@ struct import_match {
     const char *similar;      /* the ID of someone who may be the same person, or NULL */
     bool has_name, has_email; /* what they share with the row */
     bool is_one_of_several;   /* someone else fits just as well */
+    bool is_id_taken;         /* someone of the association has the list's ID, under another name */
     const char *whose;        /* NULL if the similar one is the association's own */
     bool is_answer_there;     /* the ID in import_person_answer() exists */
     const json_t *found;      /* intake's answer */

@@ -76,7 +76,7 @@ static bool has_name(const struct import_row *row, const json_t *person)
 static bool is_exact(const struct import_answers *answers, const struct import_row *row,
                      const struct import_match *match)
 {
-    bool is_part_enough = answers->kind != IMPORT_ENDORSEMENTS;
+    bool is_part_enough = answers->kind != IMPORT_ENDORSEMENTS && !match->is_id_taken;
     return !match->is_one_of_several && (match->has_name || match->has_email) &&
            (match->has_name || (is_part_enough && !row->name[0])) &&
            (match->has_email || (is_part_enough && !row->email[0]));
@@ -99,6 +99,7 @@ struct import_match import_match_of(const struct import_answers *answers,
         bool is_named = has_name(row, person), is_addressed = wf_flag_in(person, "hasEmail");
         int rank = 4 * is_addressed + 2 * is_named +
                    (is_named && is_addressed && wf_flag_in(person, "isListed"));
+        match.is_id_taken |= wf_flag_in(person, "hasId");
         if (rank < best || (!is_named && !import_person_may_be(answers, person)))
             continue;
         match.is_one_of_several = rank == best;
@@ -120,31 +121,36 @@ struct import_match import_match_of(const struct import_answers *answers,
 }
 
 const char *import_ask_supervisor(const struct import_source *source, const char *typed,
-                                  const char **problem)
+                                  const char **problem, const char **similar)
 {
     g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, WF_EMAIL_MAX));
+    import_name_bare(g_strstrip(search), search, strlen(search) + 1);
     const json_t *found = source->ask(source->context, WF_MESSAGE_PEOPLE_READ, "provider",
                                       json_pack("{s:s}", "find", search));
     int64_t count = wf_number_in(found, "count");
-    *problem = count == 0 ? TEXT_NO_SUPERVISOR : TEXT_MANY_SUPERVISORS;
+    *similar = wf_text_in(found, "similar");
+    *problem = count > 0   ? TEXT_MANY_SUPERVISORS
+               : **similar ? TEXT_SIMILAR_SUPERVISOR
+                           : TEXT_NO_SUPERVISOR;
     if (!found)
         return NULL;
     return count == 1 ? wf_text_in(found, "id") : "";
 }
 
-/* A new object with {id, problem} for each supervisor as the list names them, or NULL. */
+/* A new object with {id, problem, similar} for each supervisor as the list names them, or NULL. */
 static json_t *ask_supervisors(const struct import_source *source, const struct import_list *list)
 {
     json_auto_t *all = json_object();
     bool have_come = true;
     for (guint i = 0; i < list->rows->len; i++) {
-        const char *typed = import_row_at(list, i)->provider, *problem = NULL;
+        const char *typed = import_row_at(list, i)->provider, *problem = NULL, *similar = NULL;
         if (!typed[0] || json_object_get(all, typed))
             continue;
-        const char *id = import_ask_supervisor(source, typed, &problem);
+        const char *id = import_ask_supervisor(source, typed, &problem, &similar);
         have_come &= id != NULL;
-        (void)json_object_set_new_nocheck(all, typed,
-                                          json_pack("{s:s* s:s}", "id", id, "problem", problem));
+        (void)json_object_set_new_nocheck(
+            all, typed,
+            json_pack("{s:s* s:s s:s}", "id", id, "problem", problem, "similar", similar));
     }
     return have_come ? json_incref(all) : NULL;
 }
@@ -154,8 +160,9 @@ static void take_supervisor(struct import_list *list, struct import_row *row, co
     (void)g_strlcpy(row->provider_id, wf_text_in(found, "id"), sizeof row->provider_id);
     if (row->provider_id[0])
         return;
-    import_list_ask(list, row, "supervisor-unknown", TEXT_CORRECT_CELL,
-                    wf_text_in(found, "problem"));
+    import_list_ask(
+        list, row, "supervisor-unknown", TEXT_CORRECT_CELL,
+        import_say(list, wf_text_in(found, "problem"), {"name", wf_text_in(found, "similar")}));
     import_list_about(list, IMPORT_PROVIDER, row->provider);
 }
 

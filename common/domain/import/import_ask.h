@@ -25,10 +25,10 @@ json_t *import_ask_matches(const struct import_source *source, const struct impo
 /* Reads one of those answers, and borrows from it. */
 struct import_match import_match_of(const struct import_answers *answers,
                                     const struct import_row *row, const json_t *found);
-/* The ID of the supervisor whom `typed` names; "" with *problem set if there is not exactly one.  NULL: the answer
- * has not come. */
+/* The ID of the supervisor whom `typed` names; "" with *problem set if there is not exactly one.  *similar is the
+ * {{name}} in that text.  NULL: the answer has not come. */
 const char *import_ask_supervisor(const struct import_source *source, const char *typed,
-                                  const char **problem);
+                                  const char **problem, const char **similar);
 /* The name of the endorsement {category, ageLine}. */
 const char *import_title(const struct import_source *source, const struct import_answers *answers,
                          const json_t *endorsement);

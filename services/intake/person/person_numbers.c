@@ -1,5 +1,6 @@
 #include "person_numbers.h"
 
+#include "own_case.h"
 #include "person_belonging_core.h"
 #include "person_check.h"
 #include "person_codec.h"
@@ -130,7 +131,10 @@ int person_number_of(struct intake *intake, const char *association, const json_
     make_id(&listed, given, by_number);
     const char *const candidates[] = {is_own(&listed, by_number) ? by_number : "", given,
                                       is_own(&listed, by_name) ? by_name : by_number};
+    const char *holder = own_continued(intake, candidates[0][0] ? by_number : given);
     number->is_of_number = false;
+    (void)g_strlcpy(number->holder, given[0] && is_own(&listed, holder) ? holder : "",
+                    sizeof number->holder);
     if (!listed.cards)
         return -1;
     for (size_t i = 0; given[0] && i < G_N_ELEMENTS(candidates); i++) {
@@ -138,6 +142,8 @@ int person_number_of(struct intake *intake, const char *association, const json_
             return -1;
         if (number->is_of_number) {
             (void)g_strlcpy(number->id, candidates[i], sizeof number->id);
+            if (is_own(&listed, own_continued(intake, number->id)))
+                number->holder[0] = '\0';
             return 0;
         }
     }

@@ -393,22 +393,40 @@ static bool may_provide(const struct viewing *viewing)
     return may && state->state == PERSON_KNOWN && !person_is_erased_at(state, viewing->association);
 }
 
-/* "provider" {find}: how many supervisors match, and the ID of one */
+/* A search also finds "Joann Leeds" by "Ann Lee".  The order of the words does not matter. */
+static bool is_named_exactly(const struct viewing *viewing, const struct person_entry *entry,
+                             const char *typed)
+{
+    g_autofree char *bare = g_strndup(entry->name, strcspn(entry->name, ","));
+    return strchr(typed, '@') || strcmp(typed, entry->id) == 0 ||
+           wf_names_are_same(typed, entry->name) ||
+           (wf_name_compare(typed, bare) == WF_NAME_MATCHES &&
+            wf_name_compare(bare, typed) == WF_NAME_MATCHES) ||
+           person_directory_ended_as(viewing->intake, entry, viewing->association, typed);
+}
+
+/* "provider" {find}: the {count} of supervisors with exactly that name or address, the {id} of one, and the name of
+ * another who is {similar} */
 static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error *error)
 {
-    g_autoptr(GPtrArray) entries = find(viewing, NULL, wf_text_in(asked, "find"), WF_NAME_MATCHES);
-    const char *id = "";
-    int count = entries->len > PROVIDERS_MAX ? PROVIDERS_MAX : 0;
+    const char *typed = wf_text_in(asked, "find");
+    g_autoptr(GPtrArray) entries = find(viewing, NULL, typed, WF_NAME_OTHER);
+    const char *id = "", *similar = "";
+    int count = 0, tried = 0;
     for (guint i = 0; i < entries->len && count < 2; i++) {
         const struct person_entry *entry = entries->pdata[i];
+        bool is_exact = is_named_exactly(viewing, entry, typed);
+        if (!is_exact && (similar[0] || ++tried > PROVIDERS_MAX))
+            continue;
         if (load_state(viewing, entry->id, error))
             return NULL;
-        if (may_provide(viewing)) {
-            id = entry->id;
-            count++;
-        }
+        if (!may_provide(viewing))
+            continue;
+        id = is_exact ? entry->id : id;
+        similar = is_exact ? similar : entry->name;
+        count += is_exact;
     }
-    return json_pack("{s:i s:s}", "count", count, "id", id);
+    return json_pack("{s:i s:s s:s}", "count", count, "id", id, "similar", similar);
 }
 
 /* ---- whom a row of a list means ---- */
@@ -446,22 +464,40 @@ static unsigned fit_of(const struct matching *matching, const struct person_entr
     return fit;
 }
 
+static void add_match(struct matching *matching, const struct person_entry *entry, unsigned fit)
+{
+    size_t at = 0;
+    while (at < matching->count && matching->best[at].entry != entry)
+        at++;
+    if (at < matching->count)
+        return;
+    for (; at > 0 && matching->best[at - 1].fit < fit; at--)
+        matching->best[at] = matching->best[at - 1];
+    matching->best[at].entry = entry;
+    matching->best[at].fit = fit;
+    matching->count = MIN(matching->count + 1, (size_t)MATCHES_MAX);
+}
+
 static void add_matches(struct matching *matching, const char *search)
 {
     g_autoptr(GPtrArray) found =
         find(matching->viewing, matching->viewing->association, search, WF_NAME_OTHER);
-    for (guint i = 0; i < found->len; i++) {
-        size_t at = 0;
-        while (at < matching->count && matching->best[at].entry != found->pdata[i])
-            at++;
-        if (at < matching->count)
-            continue;
-        unsigned fit = fit_of(matching, found->pdata[i], search);
-        for (; at > 0 && matching->best[at - 1].fit < fit; at--)
-            matching->best[at] = matching->best[at - 1];
-        matching->best[at].entry = found->pdata[i];
-        matching->best[at].fit = fit;
-        matching->count = MIN(matching->count + 1, (size_t)MATCHES_MAX);
+    for (guint i = 0; i < found->len; i++)
+        add_match(matching, found->pdata[i], fit_of(matching, found->pdata[i], search));
+}
+
+/* An old list has the address that someone had before a correction. */
+static void add_earlier_addresses(struct matching *matching)
+{
+    const struct viewing *viewing = matching->viewing;
+    for (const GSList *one = person_directory_ever_at(viewing->intake, matching->email); one;
+         one = one->next) {
+        const struct person_entry *entry = page_entry(
+            viewing, own_continued(viewing->intake, ((const struct person_entry *)one->data)->id));
+        if (entry && is_open(viewing, entry) &&
+            person_directory_had_address(viewing->intake, entry, viewing->association,
+                                         matching->email))
+            add_match(matching, entry, fit_of(matching, entry, matching->name) | FITS_ALIKE);
     }
 }
 
@@ -483,7 +519,9 @@ static bool has_died_here(const struct viewing *viewing, const struct person_ent
            person_died_on(viewing->state, viewing->association) != WF_NO_DATE;
 }
 
-static json_t *matches_json(const struct viewing *viewing, const json_t *row)
+/* `holder` (may be NULL) has the row's ID, under another name. */
+static json_t *matches_json(const struct viewing *viewing, const json_t *row,
+                            const struct person_entry *holder)
 {
     struct matching matching = {viewing, person_row_name(row), .email = wf_text_in(row, "email")};
     json_t *matches = json_object();
@@ -491,6 +529,11 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row)
     if (matching.best[0].fit != FITS_ALL)
         add_matches(&matching, matching.name);
     add_without_middle(&matching);
+    add_earlier_addresses(&matching);
+    if (holder) {
+        matching.count = MIN(matching.count, (size_t)MATCHES_MAX - 1);
+        add_match(&matching, holder, fit_of(&matching, holder, matching.name));
+    }
     for (size_t i = 0; i < matching.count; i++) {
         const struct person_entry *entry = matching.best[i].entry;
         unsigned fit = matching.best[i].fit;
@@ -501,6 +544,8 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row)
                          fit & FITS_LISTED));
         if (person_directory_ended_as(viewing->intake, entry, viewing->association, matching.name))
             wf_put_flag(json_object_get(matches, entry->id), "hadName", true);
+        if (entry == holder)
+            wf_put_flag(json_object_get(matches, entry->id), "hasId", true);
         if (has_died_here(viewing, entry))
             wf_put_flag(json_object_get(matches, entry->id), "hasDied", true);
     }
@@ -518,9 +563,9 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row,
     return json_pack("{s:s s:b s:b s:b s:o s:s* s:s* s:o*}", "id", id, "isOfNumber",
                      number->is_of_number, "isThere", there || is_portals, "isIncomplete",
                      there && (!there->name[0] || !there->email[0]), "matches",
-                     matches_json(viewing, row), "name", there ? there->name : NULL, "email",
-                     there ? email_of(viewing, there) : NULL, "hasDied",
-                     has_died_here(viewing, there) ? json_true() : NULL);
+                     matches_json(viewing, row, page_entry(viewing, number->holder)), "name",
+                     there ? there->name : NULL, "email", there ? email_of(viewing, there) : NULL,
+                     "hasDied", has_died_here(viewing, there) ? json_true() : NULL);
 }
 
 /* "entries": person_entries.h */

@@ -213,12 +213,41 @@ static void ask_whose_rating(struct staff_form *form, const struct staff_row *ro
     }
 }
 
+/* An application or a request for a rating would be accepted, and end at once. */
+static bool is_alive(struct page *page, const char *id)
+{
+    if (people_has_died(page, id))
+        page_problem(page, NULL,
+                     page_say(page, TEXT_PERSON_HAS_DIED, {"name", staff_name(page, id)}));
+    return !page_has_problems(page) && !page_is_waiting(page);
+}
+
+/* Under another address, the applicant is a new person to us. */
+static void ask_about_applicants_name(struct staff_form *form, const char *id)
+{
+    struct page *page = form->page;
+    const char *applicant = wf_text_in(form->facts, "applicant_id");
+    const char *name = wf_text_in(json_object_get(form->facts, "entered_person"), "name");
+    if (strcmp(id, applicant) == 0 || !wf_names_are_alike(name, staff_name(page, applicant)))
+        return;
+    wf_put(form->facts, "same_name", json_pack("{s:s}", "same_person", applicant));
+    if (!page_field(page, "newcomer")[0])
+        page_problem(page, "newcomer", TEXT_APPLICANTS_NAME);
+}
+
 static void read_rater(struct staff_form *form, const struct staff_row *row)
 {
     read_person(form, row);
     refuse_applicants_address(form, known_of(form));
-    if (known_of(form) && wf_flag_in(form->facts, "is_rating"))
+    if (!known_of(form))
+        return;
+    const char *id = wf_text_in(form->data, row->name);
+    if (!page_has_problems(form->page))
+        ask_about_applicants_name(form, id);
+    if (wf_flag_in(form->facts, "is_rating"))
         ask_whose_rating(form, row);
+    else
+        (void)is_alive(form->page, id);
 }
 
 /* The earlier rating gives way only to one that the file does not refuse. */
@@ -349,19 +378,6 @@ static bool is_new(struct staff_form *form, const json_t *newcomer, bool is_appl
                  page_say(page, is_named ? TEXT_NAME_ON_RECORD : TEXT_ADDRESS_ON_RECORD,
                           {"name", staff_name(page, id)}));
     return false;
-}
-
-/* The application would be accepted, and end at once. */
-static bool is_alive(struct page *page, const char *id)
-{
-    const json_t *found =
-        people_view(page, WF_MESSAGE_PEOPLE_READ, "rows", json_pack("{s:s}", "ids", id));
-    const json_t *person =
-        wf_flag_in(json_object_get(found, id), "hasDied") ? people_one(page, id) : NULL;
-    if (wf_number_in(person, "diedOn") != 0)
-        page_problem(page, NULL,
-                     page_say(page, TEXT_APPLICANT_HAS_DIED, {"name", staff_name(page, id)}));
-    return !page_has_problems(page) && !page_is_waiting(page);
 }
 
 /* No one is added for an act that would be refused. */

@@ -33,6 +33,8 @@ json_t *people_one(struct page *page, const char *id);
 /* The same, as it would be if the other record had ended in theirs. */
 json_t *people_joined(struct page *page, const char *id, const char *other, bool same_payments,
                       bool same_hours);
+/* By this association's own record.  Anyone may be asked about, also someone unknown. */
+bool people_has_died(struct page *page, const char *id);
 json_t *people_summary(struct page *page);
 int64_t people_count(const json_t *summary, const char *list);
 /* By last name.  "renewed" and "lapsed-in" read the fields "year" and "endorsement". */

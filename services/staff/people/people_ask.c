@@ -131,6 +131,14 @@ json_t *people_one(struct page *page, const char *id)
     return whole && open_reasons(page, whole, id) ? whole : NULL;
 }
 
+bool people_has_died(struct page *page, const char *id)
+{
+    const json_t *rows =
+        people_view(page, WF_MESSAGE_PEOPLE_READ, "rows", json_pack("{s:s}", "ids", id));
+    return wf_flag_in(json_object_get(rows, id), "hasDied") &&
+           wf_number_in(people_one(page, id), "diedOn") != 0;
+}
+
 json_t *people_joined(struct page *page, const char *id, const char *other, bool same_payments,
                       bool same_hours)
 {
@@ -232,7 +240,9 @@ struct import_source people_source(struct page *page)
 const char *people_supervisor(struct page *page, const char *typed, const char **problem)
 {
     struct import_source source = people_source(page);
-    return import_ask_supervisor(&source, typed, problem);
+    const char *similar = NULL, *id = import_ask_supervisor(&source, typed, problem, &similar);
+    *problem = page_say(page, *problem, {"name", similar});
+    return id;
 }
 
 const struct page_answer *people_act(struct page *page, const char *person, struct page_call call)

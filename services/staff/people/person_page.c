@@ -328,6 +328,36 @@ static json_t *question_of(struct page *page, int kind, const json_t *apart, con
                            strcmp(answer, two) == 0);
 }
 
+/* `like` is an endorsement, or NULL for any. */
+static bool holds(const json_t *person, const json_t *like)
+{
+    const json_t *held = json_object_get(person, "endorsements");
+    bool is = false;
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        is |= people_int(one, "status") == PEOPLE_STATUS(ACTIVE) &&
+              (!like || (people_int(one, "category") == people_int(like, "category") &&
+                         people_int(one, "ageLine") == people_int(like, "ageLine")));
+    }
+    return is;
+}
+
+/* Adds each leave, retirement, or ending of this record that the other one's active endorsement overrides. */
+static void add_overridden(struct page *page, const json_t *person, const json_t *joined,
+                           json_t *lines)
+{
+    const json_t *held = json_object_get(person, "endorsements");
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        int status = people_int(one, "status");
+        if (status != PEOPLE_STATUS(ACTIVE) && status != PEOPLE_STATUS(LAPSED) &&
+            holds(joined, holds(person, NULL) ? one : NULL))
+            (void)json_array_append_new(
+                lines, json_pack("{s:s s:s s:s}", "endorsement", people_title(page, one), "status",
+                                 people_status(one), "since", people_day(page, one, "since")));
+    }
+}
+
 /* The owners try the join on copies.  Returns the result with its questions, or NULL until they have answered. */
 static json_t *try_join(struct page *page, const json_t *stays, const json_t *ends)
 {
@@ -354,6 +384,13 @@ static json_t *try_join(struct page *page, const json_t *stays, const json_t *en
     if (!joined)
         return NULL;
     json_t *result = page_keep(page, person_model(page, joined));
+    json_t *overridden = page_keep(page, json_array());
+    add_overridden(page, stays, joined, overridden);
+    add_overridden(page, ends, joined, overridden);
+    if (json_array_size(overridden) > 0)
+        wf_put(result, "ask_active",
+               json_pack("{s:O s:b}", "overridden", overridden, "is_confirmed",
+                         page_field(page, "active")[0]));
     (void)json_object_update(result, asked);
     return result;
 }
@@ -376,6 +413,8 @@ static bool join(struct page *page, const char *other, const json_t *result)
         page_problem(page, "stays", TEXT_CHOOSE_RECORD);
     bool same_payments = is_said_same(page, result, PAYMENTS),
          same_hours = is_said_same(page, result, HOURS);
+    if (json_object_get(result, "ask_active") && !page_field(page, "active")[0])
+        page_problem(page, "active", TEXT_CONFIRM_ACTIVE);
     const char *reason = staff_reason(page);
     if (page_has_problems(page))
         return false;
@@ -401,7 +440,8 @@ static void compare(struct page *page, const json_t *person, const json_t *other
     if (!result)
         return;
     if (page->web.is_post && !page_field(page, "look")[0] && join(page, other_id, result)) {
-        page_done(page, staff_url(page, "/people/%s", chosen), TEXT_JOINED);
+        page_done(page, staff_url(page, "/people/%s", chosen),
+                  json_object_get(result, "ask_active") ? TEXT_JOINED_ACTIVE : TEXT_JOINED);
         return;
     }
     json_t *model = people_row_model(page, person), *records = json_array();
