@@ -108,7 +108,9 @@ static enum standing_reason kind_of_fee(const struct standing_work *work)
     int32_t kind = work->event->fee_kind;
     wf_date on = work->event->on;
     if (kind == STANDING_FEE_REINSTATEMENT)
-        return is_out(after->phase) ? STANDING_BECAUSE_NONE : STANDING_BECAUSE_FEE_KIND;
+        return is_out(after->phase) || standing_return_fee_removed(after) != NULL
+                   ? STANDING_BECAUSE_NONE
+                   : STANDING_BECAUSE_FEE_KIND;
     if ((kind != STANDING_FEE_RENEWAL && kind != STANDING_FEE_LATE) ||
         after->phase == STANDING_RETURNING)
         return STANDING_BECAUSE_FEE_KIND;

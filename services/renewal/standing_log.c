@@ -20,6 +20,18 @@ static void add_sentence(json_t *sentences, struct wf_buffer *text)
     wf_buffer_fini(text);
 }
 
+/* The undo of a lapse or a leave is none, since it gives the earlier date back. */
+static bool is_return(const struct standing_case *at, const struct standing *before)
+{
+    bool is = false;
+    for (int32_t i = 0; i < before->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        is |= before->designations[i].status != STANDING_IS_ACTIVE &&
+              one->status == STANDING_IS_ACTIVE && one->since == at->today;
+    }
+    return is;
+}
+
 /* What programs tell each other is left out, and so is what the person's record tells. */
 static void say_fact(const struct standing_case *at, const struct standing *before,
                      const struct standing_event *event, struct wf_buffer *out)
@@ -112,6 +124,8 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     json_auto_t *entry = json_pack("{s:O s:O}", "said", sentences, "letters", letters);
     wf_put_optional(entry, "actor",
                     event->fact_portal[0] != '\0' ? event->fact_portal : event->meta.actor);
+    if (is_return(at, before))
+        wf_put_flag(entry, "isReturn", true);
     if (event->is_bounced)
         wf_put_text(entry, "failed", templates[event->letter]);
     wf_steps_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, entry);
@@ -126,6 +140,21 @@ json_t *standing_log_answer(struct wf_store *store, const struct standing *stand
     return wf_steps_slice(asked, steps, SLICE_ROWS);
 }
 
+/* Appends the time of each return since then. */
+static int find_returns(struct wf_store *store, const char *kind, const char *id, wf_time since,
+                        json_t *returns, struct wf_error *error)
+{
+    json_auto_t *steps = json_array();
+    int result = wf_steps_read(store, kind, id, steps, error);
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        const json_t *step = json_array_get(steps, i);
+        if (wf_flag_in(step, "isReturn") && wf_number_in(step, "at") >= since)
+            (void)json_array_append(returns, json_object_get(step, "at"));
+    }
+    return result;
+}
+
+/* With `returns`, each row has the times of the person's returns instead. */
 json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -138,7 +167,8 @@ json_t *standing_view_letters(void *context, const json_t *asked, struct wf_erro
         (void)json_array_append_new(answers, letters);
         if (person && roster_open(roster, person) &&
             roster->at.standing->phase != STANDING_ERASED &&
-            wf_steps_letters(roster->store, LOG, id, wf_number_in(asked, "since"), letters, error))
+            (wf_flag_in(asked, "returns") ? find_returns : wf_steps_letters)(
+                roster->store, LOG, id, wf_number_in(asked, "since"), letters, error))
             return NULL;
     }
     return json_pack("{s:O}", "rows", answers);

@@ -130,7 +130,10 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
     struct standing_payment *payment = payment_of(work);
     if (payment == NULL)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
-    if (!wf_is_bulk_step(work->event->fact_portal, work->event->fact_event)) /* an import's Undo */
+    bool is_imports_undo = wf_is_bulk_step(work->event->fact_portal, work->event->fact_event);
+    if (is_imports_undo && standing_is_returned_with(after, payment))
+        return standing_refuse(STANDING_BECAUSE_FEE_SETTLED);
+    if (!is_imports_undo)
         wf_removed_add(&after->removed_payments, payment->id,
                        (struct wf_removed_entry){.on = payment->paid_on,
                                                  .until = payment->paid_on,

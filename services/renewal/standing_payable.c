@@ -114,7 +114,10 @@ static void add_renewal(struct standing_payables *rows, const struct standing_ca
 static void add_return(struct standing_payables *rows, const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
+    const struct wf_removed_entry *removed = standing_return_fee_removed(standing);
     wf_date since = standing_out_since(standing);
+    if (removed != NULL)
+        (void)add(rows, STANDING_FEE_REINSTATEMENT, 0, removed->amount, removed->on, 0);
     if (since == 0 || standing->cycle.due != 0 || standing->phase == STANDING_SANCTIONED)
         return;
     struct standing_return needs = standing_return_needs(at->policy, standing, at->today);

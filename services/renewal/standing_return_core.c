@@ -236,6 +236,38 @@ wf_date standing_returned_on(const struct standing *standing)
     return has_cycle && same == active && same == standing->returned_count ? kept->on : 0;
 }
 
+/* A return that is undone forgets its day. */
+static bool is_for_last_return(const struct standing *standing, wf_date paid_on)
+{
+    bool is = false;
+    for (int32_t i = 0; i < standing->returned_count; i++)
+        is |= paid_on >= standing->returned[i].since && paid_on <= standing->before_return.on;
+    return is;
+}
+
+bool standing_is_returned_with(const struct standing *standing,
+                               const struct standing_payment *payment)
+{
+    return payment->kind == STANDING_FEE_REINSTATEMENT &&
+           (is_for_last_return(standing, payment->paid_on) || standing->cycle.due != 0);
+}
+
+const struct wf_removed_entry *standing_return_fee_removed(const struct standing *standing)
+{
+    const struct wf_removed_entry *removed = NULL;
+    for (int32_t i = 0; standing->cycle.due != 0 && i < standing->removed_payments.count; i++) {
+        if (is_for_last_return(standing, standing->removed_payments.entries[i].on))
+            removed = &standing->removed_payments.entries[i];
+    }
+    for (int32_t i = 0; removed != NULL && i < standing->payment_count; i++) {
+        const struct standing_payment *payment = &standing->payments[i];
+        if (payment->kind == STANDING_FEE_REINSTATEMENT && payment->paid_on >= removed->on &&
+            (payment->paid_on > removed->on || payment->amount_minor == removed->amount))
+            return NULL;
+    }
+    return removed;
+}
+
 void standing_return_try(struct standing_work *work)
 {
     struct standing *after = work->after;

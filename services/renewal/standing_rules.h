@@ -235,6 +235,11 @@ void standing_return_try(struct standing_work *work);
 void standing_settle_return(struct standing *standing);
 /* The earliest date on which a designation that can return became inactive; 0 if none can. */
 wf_date standing_out_since(const struct standing *standing);
+/* Whether the payment is the fee of a return by request that is complete. */
+bool standing_is_returned_with(const struct standing *standing,
+                               const struct standing_payment *payment);
+/* A payment that was removed from such a return, and that no later one replaces; or NULL. */
+const struct wf_removed_entry *standing_return_fee_removed(const struct standing *standing);
 /* The due date for someone who returns today. */
 wf_date standing_return_due(const struct standing_work *work);
 

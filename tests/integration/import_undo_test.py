@@ -8,6 +8,7 @@ import random
 import re
 import signal
 import subprocess
+import urllib.parse
 
 from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, open_office, sees
 from system import wait_until
@@ -15,6 +16,7 @@ from system import wait_until
 FIRST = "Ada Bertram Cleo Dmitri Esperanza Fumiko Gustav Hyacinth".split()
 LAST = "Abacus Bellwether Cormorant Dovetail Evergreen Foxglove Gingham Huckleberry".split()
 NAMES = [f"{first} {last}" for first, last in zip(FIRST, LAST)]
+BY_REQUEST = "NAIMH"  # where a reinstatement takes no application
 
 
 def snapshot(office):
@@ -330,6 +332,56 @@ def check_letters(office):
     assert not office.system.redis("keys", f"*:s:person:{person}").strip(), "the key of someone who was added goes with them"
 
 
+def check_what_a_reinstatement_rests_on(office):
+    """It would not open again, so the Undo leaves its fee, hours, and membership.  A bounced check can be replaced."""
+    def take(member, base, kind, *rows):
+        done = member.get(f"{base}/import").submit("Start the trial run", file=("list.csv", as_csv(*rows)), kind=kind).submit("Import")
+        return urllib.parse.urljoin(done.path, done.named("a", "Undo").attributes["href"])
+
+    def undone(member, url):
+        office.system.wait_quiet()
+        return member.get(url).submit("Undo the import", reason="The wrong file.")
+
+    def bring_back(member, base, name):
+        url = take(member, base, "endorsed", [*HEADINGS, "Status"], [*office.row(name)[:4], f"{office.year - 1}-12-31", "Lapsed"])
+        if member is office.robin:  # the other stays on hold, and gets no letters
+            member.get(url.replace("/undo", "/release")).submit("Release the import")
+        return member.get(f"{base}/people").follow(name)
+
+    day, head = f"{office.year}-10-01", ["Name", "Amount", "Paid on", "Purpose"]
+    name, base, sam = "Ottilie Again", f"/staff/{BY_REQUEST}", office.workspace.add("coordinator", BY_REQUEST, "Sam Colleague")
+    page = bring_back(sam, base, name)
+    page.follow("Enter a reinstatement").submit("Save", ethics="yes")
+    hours = take(sam, base, "hours", ["Name", "Kind", "Hours", "Date"], [name, "Diversity training", "15", day])
+    member = take(sam, base, "memberships", ["Name", "Member through"], [name, f"{office.year + 2}-06-30"])
+    fee = take(sam, base, "payments", head, [name, "165", day, "Reinstatement"])
+    sees(undone(sam, fee), f"{name}: They were reinstated with this payment")
+    for url in hours, member:
+        sees(sam.get(url), f"Stays {name} They were reinstated")
+        sees(undone(sam, url), f"{name}: They were reinstated after the import")
+    page = sees(sam.get(page.path), "Active since", "$165", f"June 30, {office.year + 2}", "Remove the hours")
+    form = page.follow("Remove the payment").submit("Remove", reason="It bounced.").follow("Enter a payment")
+    page = sees(form.submit("Save", fee="reinstatement", amount="166"), "$166")
+    assert 'value="reinstatement"' not in page.follow("Enter a payment").html
+
+    name = "Percival Anew"
+    page = bring_back(office.robin, BASE, name).follow("Enter an application").submit("Open the file", category="FA-IMH", returning="yes")
+    file = page.path.removesuffix("/enter")
+    bring(office, False, "memberships", [["Name", "Member through"], [name, f"{office.year + 2}-06-30"]])
+    fee = take(office.robin, BASE, "payments", head, [name, "65", day, "Processing fee"])
+    for act in "ethics", "agreement":
+        office.robin.get(f"{file}/do/{act}").submit("Save")
+    for rater, role in ("Gray", "SUPERVISOR"), ("Noor", "RSC_PROVIDER"), ("Oakley", "COLLEAGUE"):
+        office.robin.get(f"{file}/do/rating").submit("Save", name=f"{rater} Tuppence", role=f"RATER_{role}", recommended="yes", endorsedCategory="MHM_C-IMH")
+    office.robin.get(f"{file}/do/submit").submit("Submit")
+    office.system.wait_quiet()
+    sees(office.robin.get(fee), f"For {name} (application)", f"went to {name}")
+    sees(undone(office.robin, fee), f"{name} (application): The application is approved or closed")
+    page = sees(office.robin.get(f"{file}/exceptions"), "$65").follow("Correct").submit("Take it out", reason="It bounced.")
+    page.follow("Enter the replacement payment").submit("Save", kind="FEE_PROCESSING", amountMinor="66")
+    sees(office.robin.get(f"{file}/exceptions"), "$66")
+
+
 def check_crashes(office):
     """With renewal down, the import cannot finish before its other programs are killed."""
     system, count = office.system, 501
@@ -369,6 +421,7 @@ def main():
         check_repeated_undo(office)
         check_list_behind_the_record(office)
         check_letters(office)
+        check_what_a_reinstatement_rests_on(office)
         check_crashes(office)
 
 

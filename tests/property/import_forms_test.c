@@ -163,6 +163,8 @@ static void put_endorsed(const struct style *style, struct line *line)
     }
     line->on = TODAY - 400 - roll(4000);
     line->until = TODAY + roll(400);
+    if (line->standing == IMPORT_LAPSED) /* with a later date it is a question */
+        line->until -= 400;
     put(line, cell);
     put(line, day_cell(style, line, line->on));
     put(line, day_cell(style, line, line->until));

@@ -94,6 +94,8 @@ static GString *read_list(enum import_kind kind, const char *csv, const char *re
 #define PAYMENTS "Name,Date,Amount"
 #define ZOOM "Name (Original Name),User Email,Total Duration (Minutes),Guest"
 #define CEUS "Name,Kind,Date,CEUs\nB,Training,2026-12-01,0.3\nC,Training,2026-12-01,2 hours"
+#define POINTS                                                                                     \
+    "Name,Kind,Date,Hours\nB,RSC,2026-12-01,1.30\nC,RSC,2026-12-01,1.50\nD,RSC,2026-12-01,1.3"
 #define PAID ",2026-12-01,25"
 #define TAKEN " 2026-12-01 2500"
 
@@ -325,6 +327,40 @@ static const struct {
      PAYMENTS ",Saldo,Balance due\nB" PAID ",15,0\nC" PAID ",0,15\nD" PAID ",\"15,50\",\nE" PAID
               ",0,$0.00",
      NULL, "2 ? Saldo: 15; 3 ? Balance due: 15; 4 ? Saldo: #,#; 5 E" TAKEN " # *"},
+    /* A second fee, and a second kind of hours */
+    {IMPORT_PAYMENTS,
+     "Name,Date,Renewal fee,Late fee,Processing fee,Exam,Transaction fee,Renewal year\nB" PAID
+     ",10,,,,\nC" PAID ",,1.50,,,\nD" PAID ",,,50,,\nE" PAID ",Paid,,,,\nF" PAID
+     ",0,0.00,,1.03,2026",
+     NULL,
+     "2 ? without Late fee; 3 ? without Processing fee; 4 ? without Exam; 5 ? without Late fee; 6 "
+     "F "
+     "renewal" TAKEN " # *"},
+    {IMPORT_PAYMENTS, PAYMENTS ",Late fee\nB" PAID ",10", "without Late fee=import",
+     "2 B" TAKEN " # *"},
+    {IMPORT_HOURS,
+     "Name,Date,Training hours,Number of RSC hours,Diversity,Course ID\nB,2026-12-01,3,2,,\n"
+     "C,2026-12-01,3,1:30,,\nD,2026-12-01,3,,3,\nE,2026-12-01,3,0,,17",
+     "kind of hours=Training",
+     "2 ? without Number of RSC hours; 3 ? without Number of RSC hours; 4 ? without Diversity; 5 E "
+     "Training 2026-12-01 300 # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Second payment,Total,Renewal fee paid\nB" PAID ",15,,\nC" PAID ",,35,\nD" PAID
+              ",,,0\nE" PAID ",,25,",
+     NULL,
+     "2 ? without Second payment; 3 ? without Total; 4 ? Renewal fee paid: 0; 5 E" TAKEN " # *"},
+    {IMPORT_HOURS,
+     "Name,Kind,Date,Hours,Day 2,Individual,Hours attended\nB,RSC,2026-12-01,3,4,,\n"
+     "C,RSC,2026-12-01,3,,1.5,\nD,RSC,2026-12-01,3,,,0\nE,RSC,2026-12-01,\"1,30\",,,",
+     NULL,
+     "2 ? without Day 2; 3 ? without Individual; 4 ? Hours attended: 0; 5 ? hours with a point # "
+     "*"},
+    /* Cells that can be read in two ways */
+    {IMPORT_HOURS, POINTS, NULL, "2 ? hours with a point; 3 C * 150; 4 D * 130"},
+    {IMPORT_HOURS, POINTS, "hours with a point=minutes", "2 B * 150; 3 C * 183; 4 D * 130"},
+    {IMPORT_HOURS, POINTS, "hours with a point=decimal", "2 B * 130; 3 C * 150; 4 D * 130"},
+    {0, HEAD "\nB,IFA (expired)" DAYS "\nOla RIP,IFS" DAYS "\nOla Rip,IFA" DAYS, NULL,
+     "2 ? lapsed before its date; 3 ? Name: RIP; 4 Ola Rip IFA" READ},
     /* A bank's directions */
     {IMPORT_PAYMENTS,
      PAYMENTS ",Details\nB" PAID ",Credit\nB" PAID ",Debit\nC" PAID ",ACH_DEBIT\nD" PAID

@@ -31,6 +31,9 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define PAID(id, on, amount) "{'id':'" #id "','on':" #on ",'amount':" #amount "}"
 #define FOR(purpose) IMPORT_PAYMENTS, "Name,Amount,Date,Purpose\nAna Sample,25,2026-12-10," purpose
 #define DUE(more) "{'payable':[{'kind':3,'due':20818,'until':20849" more "}]}" /* 2026-12-31 */
+#define AFTER_COMPLETE(due)                                                                        \
+    "{'payable':[{'kind':3,'due':21152,'until':21183},{'kind':3,'due':" #due ",'until':" #due      \
+    ",'isComplete':true}]}"
 #define ASKED "? on-record skip take skip-rest"
 
 static const struct test {
@@ -94,7 +97,9 @@ static const struct test {
     {"a heading for one", HOURS("Deceased\nAna Sample,Training,8,2026-12-10"),
      "? status-unclear † p1", .matches = ANA},
     {"one that is recorded", HOURS("Ana Sample (deceased),Training,8,2026-12-10"),
-     "? status-unclear", .matches = "'p1':{'name':'Ana Sample','hasDied':true}"},
+     "? status-unclear (died)", .matches = "'p1':{'name':'Ana Sample','hasDied':true}"},
+    {"one that the list does not know of", MEMBERSHIPS("Ana Sample,2027-12-31"),
+     "p1 membership.verified (died)", .matches = "'p1':{'name':'Ana Sample','hasDied':true}"},
     {"a training about death", IMPORT_HOURS,
      "Name,Kind,Hours,Date,Title\nAna Sample,Training,8,2026-12-10,Death and grief",
      "p1 renewal.activity.added", .matches = ANA},
@@ -164,6 +169,15 @@ static const struct test {
     {"in the season of a renewal that was made elsewhere", PAYMENT, "? which-renewal",
      .payments = DUE(",'earlierUntil':20797")},
     {"after it", PAYMENT, "p1 renewal.fee.paid 3", .payments = DUE(",'earlierUntil':20796")},
+    {"soon after a complete renewal", PAYMENT, "? which-renewal",
+     .payments = AFTER_COMPLETE(20787)},
+    {"long after it", PAYMENT, "p1 renewal.fee.paid 3", .payments = AFTER_COMPLETE(20700)},
+    {"a late fee with a check of its own", PAYMENT, "p1 renewal.fee.paid 4",
+     .row = {.purpose = IMPORT_FOR_LATE, .title = "302"},
+     .payments = "{'alike':[{'id':'list-x','on':20790,'amount':2500,'kind':3}]}"},
+    {"but a typed payment has no number", PAYMENT, ASKED,
+     .row = {.purpose = IMPORT_FOR_LATE, .title = "302"},
+     .payments = "{'alike':[{'id':'x','on':20790,'amount':2500,'kind':3}]}"},
     {"a late fee of that season", FOR("Late fee"), "? which-renewal",
      .payments = DUE(",'earlierUntil':20797")},
     {"that is for this one all the same", PAYMENT, "p1 renewal.fee.paid 3",
@@ -295,6 +309,8 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
         say_row(said, &list, import_row_at(&list, i), test->kind);
         memcpy(entry, import_row_at(&list, i)->whose.entry, WF_ID_MAX + 1);
     }
+    if (first->note && strstr(first->note, "death is on record"))
+        g_string_append(said, " (died)");
     for (guint i = 0; i < list.remarks->len; i++) {
         const struct import_remark *remark = list.remarks->pdata[i];
         if (remark->died)
@@ -404,12 +420,23 @@ END_TEST
 
 START_TEST(a_refund_finds_parts_and_does_not_miss_what_its_own_file_has)
 {
+#define PART_BACK(amount)                                                                          \
+    "Name,Amount,Date,How\nAna Sample,40,2026-12-10,check 950\nAna Sample," amount                 \
+    ",2026-12-12,check 950"
     static const struct test checks[] = {
         {"*2 payments from December 10, 2026*add up to $25*undo-payment?entry=x", IMPORT_PAYMENTS,
          HEAD "Ana Sample,-25,2026-12-15,,Paid,",
          .payments = "{'alike':[" PAID(x, 20797, 1500) "," PAID(y, 20797, 1000) "]}"},
         {"*2 payments from*", IMPORT_PAYMENTS, HEAD "Ana Sample,25,2026-12-11,,Bounced,",
          .payments = "{'alike':[" PAID(x, 20797, 1500) "," PAID(y, 20797, 1000) "]}"},
+        {"? payment-returned; *$40 in row 2, and pays back only a part*the $25 that you "
+         "kept*yourself.",
+         IMPORT_PAYMENTS, PART_BACK("-15"), .payments = "{'alike':[" PAID(x, 20500, 2500) "]}"},
+        {"*$40 in row 2*yourself.", IMPORT_PAYMENTS, PART_BACK("-25"),
+         .payments = "{'alike':[" PAID(x, 20790, 2500) "]}"},
+        {"*$40 from December 10, 2026*only a part of it, $25*enter the $15*entry=y",
+         IMPORT_PAYMENTS, PART_BACK("-25"),
+         .payments = "{'alike':[" PAID(x, 20500, 2500) "," PAID(y, 20797, 4000) "]}"},
         {"- Row 3 pays this payment back.; - money that went out, such as a refund",
          IMPORT_PAYMENTS,
          .csv = HEAD "Ana Sample,25,2026-12-10,T1,Completed,\n"
@@ -517,7 +544,7 @@ int main(void)
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
     tcase_add_loop_test(tcase, a_row_that_a_join_counted_once_is_asked_about, 0, 5);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
-    tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 4);
+    tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 7);
     tcase_add_test(tcase, a_transaction_on_record_says_who_paid);
     tcase_add_test(tcase, a_sanction_or_a_death_has_a_true_answer);
     tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);

@@ -175,6 +175,8 @@ static void note_record(struct import_list *list, struct import_row *row, const 
         return;
     row->whose.name = keep(list, name_of(row->id, person));
     row->whose.email = keep(list, wf_text_in(person, "email"));
+    if (wf_flag_in(person, "hasDied"))
+        import_add_note(list, row, TEXT_HAS_DIED);
 }
 
 void import_person_decide(struct import_list *list, struct import_row *row,

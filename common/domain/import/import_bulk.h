@@ -8,9 +8,10 @@
 enum { IMPORT_UNDO_DAYS = 30 };
 #define IMPORT_RELEASE "release"
 #define IMPORT_UNDO "undo"
-/* Words of BulkShared.  The first is an Undo's, for one of its `spared`.  The other stands before a word of
+/* Words of BulkShared.  The first two are an Undo's, for its `spared` and its `returned`.  The last stands before a word of
  * import_share(), for what a row replaces. */
 #define IMPORT_SPARED "joined"
+#define IMPORT_RETURNED_SINCE "returned"
 #define IMPORT_REPLACES "replaces-"
 
 /* As in a command and in a bulk act: "endorsed". */
@@ -59,7 +60,10 @@ struct import_undo {
     json_t *spared; /* as keys, those for whom everything stays, because they were joined since */
     json_t *joined; /* for import_whom() */
     json_t *applications; /* as keys, those of all these IDs that are no person's */
-    bool ends_import;     /* so it is to be sent even without items */
+    json_t *applicants;   /* by application: the person's ID */
+    json_t *
+        returned; /* as keys, those whose hours or membership stay, because they were reinstated since */
+    bool ends_import; /* so it is to be sent even without items */
 };
 /* The ID of the record in which one has ended, or else its own.  The members above have only such IDs. */
 const char *import_whom(const struct import_undo *undo, const char *id);

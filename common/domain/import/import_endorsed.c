@@ -221,6 +221,11 @@ static void judge_days(const struct import_reading *reading, struct import_row *
     else if (row->until <= row->endorsed)
         import_ask_cell(reading, row, source->until, "days-reversed", leave,
                         import_say(reading->list, TEXT_REVERSED, {"date", until}));
+    else if (row->says_lapsed && row->standing == IMPORT_LAPSED &&
+             row->until >= reading->answers->today &&
+             *import_cell(reading, row->place, source->until))
+        (void)import_confirm(reading, row, "status-unclear", "lapsed before its date",
+                             import_say(reading->list, TEXT_LAPSED_EARLY, {"date", until}));
     else if (has_passed && reading->answers->passed == IMPORT_PASSED_LEAVE)
         import_leave_out(row, TEXT_OUT_PASSED);
     else if (has_passed && !reading->answers->passed)

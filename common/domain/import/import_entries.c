@@ -15,7 +15,7 @@
 
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
-enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200 };
+enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200, LATE_CHECK_DAYS = 60 };
 enum { PARTS_MAX = 8 }; /* of one day's payments, since every choice of them is added up */
 
 struct comparing {
@@ -377,6 +377,21 @@ static bool may_be_joined(const struct import_row *row, const json_t *entry, con
            (!title[0] || !row->title[0] || g_ascii_strcasecmp(title, row->title) == 0);
 }
 
+/* A late fee often costs as much as the renewal.  It is surely another payment than an imported renewal fee if it is
+ * later and has another reference. */
+static bool is_later_fee(const struct import_row *row, const json_t *entry)
+{
+    struct import_row same = *row;
+    same.on = same.until = (wf_date)wf_number_in(entry, "on");
+    if (row->purpose != IMPORT_FOR_LATE || !row->title[0] || row->on <= same.on ||
+        wf_number_in(entry, "kind") != FEE(RENEWAL) ||
+        wf_number_in(entry, "amount") != row->hundredths ||
+        !g_str_has_prefix(wf_text_in(entry, "id"), "list-"))
+        return false;
+    import_name_entry(&same, "", 0);
+    return strcmp(same.whose.entry, wf_text_in(entry, "id")) != 0;
+}
+
 /* A new array of the entries that the row may be.  What only another row of this list stands for is no reason to ask. */
 static json_t *near_in_list(const struct comparing *at, const struct import_row *row,
                             const json_t *entries)
@@ -385,6 +400,8 @@ static json_t *near_in_list(const struct comparing *at, const struct import_row 
     for (size_t i = 0; i < json_array_size(entries); i++) {
         json_t *one = json_array_get(entries, i);
         g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
+        if (is_later_fee(row, one))
+            continue;
         if (!json_object_get(at->own, key) ||
             strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 ||
             may_be_joined(row, one, wf_text_in(at->own, key)))
@@ -644,6 +661,19 @@ static const json_t *renewal_paid(const struct import_row *row, const json_t *st
     return paid;
 }
 
+/* A check that comes soon after a renewal's due date was probably written for that one. */
+static bool follows_complete(const struct import_row *row, const json_t *standing, wf_date due)
+{
+    const json_t *all = json_object_get(standing, "payable");
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        int64_t last = wf_number_in(one, "due");
+        if (wf_flag_in(one, "isComplete") && last < due && row->on <= last + LATE_CHECK_DAYS)
+            return true;
+    }
+    return false;
+}
+
 /* Rows of one month share the question, as do rows that name one year. */
 static void judge_renewal(const struct comparing *at, struct import_row *row,
                           const json_t *standing)
@@ -654,21 +684,25 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
     wf_date due = (wf_date)wf_number_in(renewal, "due");
     bool is_early = row->on <= wf_number_in(renewal, "earlierUntil");
     bool names_other = row->named_year && row->named_year != wf_date_to_civil(due).year;
-    if (!is_early && !names_other)
+    bool is_second = !is_early && !row->named_year && follows_complete(row, standing, due);
+    if (!is_early && !is_second && !names_other)
         return;
     char on[WF_DATE_TEXT], until[WF_DATE_TEXT], year[12];
     wf_date_format(row->on, on);
     wf_date_format(due, until);
     (void)g_snprintf(year, sizeof year, "%d", (int)row->named_year);
     g_autoptr(GString) about = g_string_new("paid");
-    if (is_early)
+    if (is_early || is_second)
         g_string_append_printf(about, " in %.7s", on);
     if (names_other)
         g_string_append_printf(about, " for %s", year);
     g_string_append_printf(about, ", due %s", until);
     row->whose.doubt_about = g_string_chunk_insert_const(at->list->texts, about->str);
     row->whose.renewal_doubt =
-        import_say(at->list, is_early ? TEXT_MAY_BE_EARLIER : TEXT_NAMES_OTHER_YEAR,
+        import_say(at->list,
+                   is_early    ? TEXT_MAY_BE_EARLIER
+                   : is_second ? TEXT_MAY_BE_SECOND
+                               : TEXT_NAMES_OTHER_YEAR,
                    {"date", day(at, row->on)}, {"year", year}, {"due", day(at, due)});
 }
 

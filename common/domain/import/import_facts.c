@@ -50,6 +50,26 @@ static void read_topic(const struct import_reading *reading, struct import_row *
         import_remark(reading->list, row->number, TEXT_UNUSED_PROVIDER);
 }
 
+/* "1.30" may be an hour and a half, while "1.25" and "1.50" raise no doubt.  The answer is for all of them. */
+static void read_point(const struct import_reading *reading, struct import_row *row,
+                       const char *text)
+{
+    const char *point = text + strspn(text, "0123456789"), *about = "hours with a point";
+    int32_t part = row->hundredths % 100;
+    if ((*point != '.' && *point != ',') || strspn(point + 1, "0123456789") != 2 || part == 0 ||
+        part >= 60 || (!import_meant(reading, about) && (part % 5 != 0 || part % 25 == 0)))
+        return;
+    const char *answer =
+        import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "unit-unclear",
+                          .about = about,
+                          .text = import_say(reading->list, TEXT_WHICH_POINT, {"text", text}),
+                          .choices = {{"decimal", TEXT_AS_DECIMAL}, {"minutes", TEXT_AS_MINUTES}}});
+    if (g_strcmp0(answer, "minutes") == 0)
+        row->hundredths += (part * 100 + 30) / 60 - part;
+}
+
 /* A CEU is 10 hours by the standard, and 1 hour to many who award it.  A cell that names its own unit is clear. */
 static void read_unit(const struct import_reading *reading, struct import_row *row,
                       const char *words, const char *text)
@@ -58,6 +78,8 @@ static void read_unit(const struct import_reading *reading, struct import_row *r
     bool is_units = import_has_any(words, "ceu|ceus|c e u") ||
                     (import_has_any(words, "unit|units|credit|credits|points|ce|ces") &&
                      !import_has_any(words, "hour|hours|hrs|minutes"));
+    if (!is_units && !import_has_any(words, "minutes|min|mins") && !strpbrk(text, "mM"))
+        read_point(reading, row, text);
     if (!is_units || text[strspn(text, "0123456789.,/ ")])
         return;
     const char *answer =

@@ -168,6 +168,7 @@ struct import_row { /* texts live as long as the list and its table */
     char provider_id[WF_ID_MAX + 1];
     struct import_whose whose;
     bool says_died;   /* a cell or a heading may say that the person has died */
+    bool says_lapsed; /* the list does, and not an answer */
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_endorsed; /* the person holds some endorsement here */

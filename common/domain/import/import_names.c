@@ -119,6 +119,15 @@ char *import_name_key(const char *name)
 
 /* ---- a row's name ---- */
 
+/* "Ola RIP" and "Ola deceased" have no last name, but "Ola Rip" and "OLA RIP" may. */
+static bool is_no_last_name(const char *name, const char *word)
+{
+    g_autofree char *words = import_words(word);
+    return import_has_any(words, "deceased|died|lapsed|expired|inactive") ||
+           (g_ascii_isupper(name[0]) && g_ascii_islower(name[1]) &&
+            !(g_ascii_isupper(word[0]) && g_ascii_islower(word[1])));
+}
+
 /* Where "Jane Dorrow, deceased", "Jane Dorrow - ask Robin", or "Jane Dorrow*" stops being a name, or NULL. */
 static const char *find_addition(const char *name, enum import_kind kind)
 {
@@ -131,7 +140,9 @@ static const char *find_addition(const char *name, enum import_kind kind)
         bool is_break =
             strchr("([,", *at) || g_str_has_prefix(at, " - ") || g_str_has_prefix(at, " – ");
         bool is_third_word = *at == ' ' && at > strchr(name, ' ') && !found;
-        if ((is_break || is_third_word) && import_has_alarm(at, kind))
+        bool is_second_word = *at == ' ' && at == strchr(name, ' ') && !strchr(at + 1, ' ') &&
+                              !found && is_no_last_name(name, at + 1);
+        if ((is_break || is_second_word || is_third_word) && import_has_alarm(at, kind))
             found = at;
     }
     return found;

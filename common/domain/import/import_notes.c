@@ -36,6 +36,7 @@ enum content {
     FIGURES, /* amounts that are no debt */
     BILLED,  /* what was asked for, in a list that has the amount paid too */
     BALANCE,
+    SECOND,   /* another fee of ours, or more hours */
     OWED,     /* or paid for something else */
     RECEIVED, /* where zero is the bad news */
     UNKNOWN
@@ -71,6 +72,29 @@ static bool is_about_person(const struct import_reading *reading, const char *wo
            (import_rank(words, "state") && has_heading(reading, "city|town|suburb|zip|zipcode"));
 }
 
+static bool is_figure(const char *words)
+{
+    return import_has_only(words, "fee|fees|net|gross|tax|taxes|converted|shipping|insurance",
+                           "amount|on|sales|and|handling|paypal|stripe|square|processor|card|bank|"
+                           "merchant|transaction");
+}
+
+/* "Late fee" and "RSC hours", but not "Renewal year" or a processor's "Transaction fee". */
+static bool names_second(const char *words, enum import_kind kind)
+{
+    if (import_has_any(words, "id|ref|reference|code|year|date"))
+        return false;
+    if (kind == IMPORT_HOURS)
+        return import_has_any(words, "hour|hours|hrs|minutes|ceu|ceus|credits|supervision|"
+                                     "reflective|group|individual|day 1|day 2|day 3") ||
+               (import_topic_read(words) && !import_has_any(words, "number|no"));
+    if (kind != IMPORT_PAYMENTS || import_has_any(words, "number|no|due|overdue"))
+        return false;
+    return import_names_fee(words) || import_has_any(words, "exam|penalty|endorsement fee") ||
+           (import_has_any(words, "fee|fees|amount|payment|total|additional|extra|installment") &&
+            !is_figure(words));
+}
+
 /* People also write their notes beside the list, without a heading.  Beside Gross and Net, a Balance is PayPal's
  * running one. */
 static enum content content_of(const struct import_reading *reading, const char *words)
@@ -91,6 +115,8 @@ static enum content content_of(const struct import_reading *reading, const char 
                               "adeudo|pendiente|debe") ||
         import_rank(words, "amountdue|openamount"))
         return BALANCE;
+    if (names_second(words, reading->answers->kind))
+        return SECOND;
     if (import_has_any(words, "id|number|ref|reference") || import_rank(words, "transfer"))
         return CODES;
     if (import_rank(words, "statementdescriptor|sellermessage|islink"))
@@ -99,8 +125,7 @@ static enum content content_of(const struct import_reading *reading, const char 
         (reading->answers->kind == IMPORT_PAYMENTS && import_names_other(words) &&
          !import_has_any(words, "no|since|member")))
         return OWED;
-    if (import_has_only(words, "fee|fees|net|gross|tax|taxes|converted|shipping|insurance",
-                        "amount|on|sales|and|handling|paypal|stripe|processing|transaction"))
+    if (is_figure(words))
         return FIGURES;
     return import_has_any(words, "paid|received|captured|cleared|settled|collected|deposited")
                ? RECEIVED
@@ -251,6 +276,46 @@ static bool cell_matters(const struct import_reading *reading, const struct impo
     return !agrees && !is_method(words) && (content == BALANCE || !is_code(text, words));
 }
 
+/* A row brings one payment or one entry of hours, so an amount for another is a question.  True if it is one. */
+static bool judge_second(const struct import_reading *reading, struct import_row *row, size_t place,
+                         const char *text)
+{
+    bool is_hours = reading->answers->kind == IMPORT_HOURS;
+    const char *heading = import_column_title(reading->table, reading->list, place);
+    g_autofree char *words = import_words(text), *column = import_words(heading);
+    bool is_marked =
+        import_rank(words, "yes|y|x|paid|true") && import_has_any(column, "late|exam|penalty");
+    if (is_number(text) && !strpbrk(text, "123456789") &&
+        import_has_any(column, "paid|received|captured|cleared|settled|collected|deposited|"
+                               "attended|completed|earned") &&
+        !import_has_any(column, "late|exam|penalty") &&
+        !import_status_covers(reading, row, place)) {
+        judge(reading, row, heading, text, false); /* here zero is the bad news */
+        return true;
+    }
+    if (!is_hours && import_hundredths(text) == row->hundredths && !import_names_fee(column) &&
+        !import_has_any(column, "exam|penalty|fee|fees|additional|extra|installment|second|2|2nd"))
+        return true; /* the row's own amount again */
+    if (!is_marked && !(is_number(text) && strpbrk(text, "123456789")) &&
+        !(is_hours && import_duration(text, false)))
+        return false;
+    if (is_hours &&
+        import_has_only(column, "hours|hrs|minutes",
+                        "total|duration|in|attended|completed|earned") &&
+        import_duration(text, import_has_any(column, "minutes")) == row->hundredths)
+        return true; /* the row's own hours again */
+    const char *seen = import_column_says(reading, heading, text),
+               *used = import_heading(reading, IMPORT_AMOUNT);
+    if (!row->is_left_out &&
+        import_confirm(reading, row, "second-amount",
+                       import_say(reading->list, "without {{column}}", {"column", heading}),
+                       import_say(reading->list, is_hours ? TEXT_SECOND_HOURS : TEXT_SECOND_FEE,
+                                  {"seen", seen}, {"column", used})))
+        import_add_note(reading->list, row,
+                        import_say(reading->list, TEXT_SECOND_UNUSED, {"seen", seen}));
+    return true;
+}
+
 bool import_has_balance(const struct import_reading *reading, const struct import_row *row)
 {
     for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
@@ -294,6 +359,8 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
     for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
         const char *text = wf_table_cell(reading->table, row->place, place);
         bool is_note = reading->contents[place] == NOTES;
+        if (reading->contents[place] == SECOND && judge_second(reading, row, place, text))
+            continue;
         if (*text && reading->contents[place] != IGNORED &&
             (is_note || cell_matters(reading, row, place, text)))
             judge(reading, row, import_column_title(reading->table, reading->list, place), text,

@@ -195,8 +195,13 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
     if (!*text ||
         import_rank(words,
                     "payment|check|cheque|cash|card|creditcard|websitepayment|generalpayment|"
-                    "mobilepayment|expresscheckoutpayment|charge"))
+                    "mobilepayment|expresscheckoutpayment|charge")) {
+        /* Then a heading such as "Late fee" says it. */
+        g_autofree char *column = import_words(import_heading(reading, IMPORT_AMOUNT));
+        if (fees_in(column, &row->purpose) != 1 || import_names_other(column))
+            row->purpose = IMPORT_FOR_UNSAID;
         return true;
+    }
     read_year(reading, row, words);
     const char *about = import_form(reading, heading, text);
     const char *meant = import_meant(reading, about);

@@ -127,6 +127,93 @@ static void consider_all(struct finding *best, const struct wf_table *table,
     }
 }
 
+static void add_to_why(struct import_list *list, struct import_row *row, const char *text)
+{
+    g_autofree char *why =
+        g_strconcat(row->why, g_str_has_suffix(row->why, ".") ? " " : ". ", text, NULL);
+    row->why = g_string_chunk_insert(list->texts, why);
+}
+
+/* ---- a payment in the refund's own list ---- */
+
+static bool is_same_text(const char *one, const char *other)
+{
+    return one[0] && g_ascii_strcasecmp(one, other) == 0;
+}
+
+/* A check's number may stand in a column that is not read as the reference. */
+static bool share_check(const struct wf_table *table, const struct import_row *row,
+                        const struct import_row *paid)
+{
+    for (size_t i = 0; i < wf_table_cells(table, row->place); i++) {
+        const char *text = wf_table_cell(table, row->place, i);
+        if (!strpbrk(text, "0123456789") ||
+            !is_same_text(text, wf_table_cell(table, paid->place, i)))
+            continue;
+        g_autofree char *words = import_words(text);
+        if (import_has_any(words, "check|cheque|ck|chk"))
+            return true;
+    }
+    return is_same_text(row->title, paid->title);
+}
+
+/* The row of this list that a refund fits best, or NULL.  `paid_back` has the rows that any refund may be about. */
+static const struct import_row *find_listed(const struct wf_table *table,
+                                            const GPtrArray *paid_back,
+                                            const struct import_row *row, enum fit *best)
+{
+    const struct import_row *found = NULL;
+    for (guint i = 0; row->fate == IMPORT_PAID_BACK && i < paid_back->len; i++) {
+        const struct import_row *paid = paid_back->pdata[i];
+        if (paid->on > row->on || paid->hundredths < row->hundredths ||
+            !(is_same_text(row->name, paid->name) || is_same_text(row->email, paid->email)))
+            continue;
+        enum fit fit = share_check(table, row, paid)         ? SAME_REFERENCE
+                       : paid->is_left_out && paid->fate     ? NO_FIT
+                       : paid->hundredths == row->hundredths ? SAME_AMOUNT
+                                                             : LARGER;
+        if (fit > *best || (found && fit == *best && paid->on > found->on)) {
+            found = paid;
+            *best = fit;
+        }
+    }
+    return found;
+}
+
+/* Only a reference says more than being nearer in time, since every year's fee has the same amount. */
+static bool fits_better(const struct import_row *paid, enum fit fit, const struct finding *best)
+{
+    if (best->fit == SAME_REFERENCE || fit == SAME_REFERENCE)
+        return best->fit != SAME_REFERENCE;
+    int64_t later = paid->on - wf_number_in(best->payment, "on");
+    return ABS(later) > IMPORT_NEAR_DAYS || fit == best->fit ? later >= 0 : fit > best->fit;
+}
+
+/* Notes the payment on record that the row has become, if it was imported before. */
+static void find_imported(struct finding *found, const struct import_row *paid,
+                          const json_t *person, const json_t *all)
+{
+    for (size_t i = 0; paid && wf_flag_in(person, "isNamed") && i < json_array_size(all); i++) {
+        json_t *one = json_array_get(all, i);
+        if (wf_number_in(one, "on") == paid->on && wf_number_in(one, "amount") == paid->hundredths)
+            *found = (struct finding){LARGER, one, person};
+    }
+}
+
+static void tell_listed(const struct import_source *source, struct import_list *list,
+                        struct import_row *row, const struct import_row *paid)
+{
+    const char *locale = import_locale(source);
+    if (paid->hundredths > row->hundredths)
+        add_to_why(list, row,
+                   import_say(list, TEXT_RETURN_IN_LIST, {"row", wf_number(paid->number)},
+                              {"amount", wf_money(locale, source->currency, paid->hundredths)},
+                              {"rest", wf_money(locale, source->currency,
+                                                paid->hundredths - row->hundredths)}));
+}
+
+/* ---- what the row is told ---- */
+
 static void tell(const struct import_source *source, struct import_list *list,
                  struct import_row *row, const struct finding *best)
 {
@@ -135,6 +222,7 @@ static void tell(const struct import_source *source, struct import_list *list,
     int64_t amount = wf_number_in(best->payment, "amount");
     bool counts = best->fit && wf_number_in(best->payment, "refunded") <
                                    MIN(amount, row->hundredths ? row->hundredths : amount);
+    bool is_part = row->fate == IMPORT_PAID_BACK && amount > row->hundredths;
     int64_t parts = wf_number_in(best->payment, "parts");
     const char *found = parts                         ? TEXT_RETURN_PARTS
                         : best->fit == SAME_REFERENCE ? TEXT_RETURN_FOUND
@@ -151,33 +239,38 @@ static void tell(const struct import_source *source, struct import_list *list,
         const char *way = application[0] ? TEXT_RETURN_WAY_APPLICATION : TEXT_RETURN_WAY;
         g_string_append_printf(
             text, " %s",
-            import_say(list, parts ? TEXT_RETURN_WAY_PARTS : way, {"application", application}));
+            import_say(list,
+                       parts     ? TEXT_RETURN_WAY_PARTS
+                       : is_part ? TEXT_RETURN_ONLY_PART
+                                 : way,
+                       {"application", application},
+                       {"back", wf_money(locale, source->currency, row->hundredths)},
+                       {"rest", wf_money(locale, source->currency, amount - row->hundredths)}));
         row->whose.way_back = import_say(
             list,
             application[0] ? "/applications/{{at}}/do/drop-fee?item={{id}}"
                            : "/people/{{at}}/undo-payment?entry={{id}}",
             {"at", application[0] ? application : wf_text_in(best->person, "id")}, {"id", id});
     }
-    if (counts && (!row->is_left_out || amount > row->hundredths))
+    if (counts && !is_part && (!row->is_left_out || amount > row->hundredths))
         g_string_append_printf(text, " %s", TEXT_RETURN_PART);
     if (counts)
         import_remark(list, row->number, row->is_left_out ? TEXT_RETURNS_COUNT : text->str);
-    if (!row->is_left_out || (!best->fit && row->fate == IMPORT_UNPAID))
-        return;
-    g_autofree char *why =
-        g_strconcat(row->why, g_str_has_suffix(row->why, ".") ? " " : ". ", text->str, NULL);
-    row->why = g_string_chunk_insert(list->texts, why);
+    if (row->is_left_out && (best->fit || row->fate != IMPORT_UNPAID))
+        add_to_why(list, row, text->str);
 }
 
 bool import_judge_returns(const struct import_source *source, struct import_list *list)
 {
-    g_autoptr(GPtrArray) rows = g_ptr_array_new();
+    g_autoptr(GPtrArray) rows = g_ptr_array_new(), paid_back = g_ptr_array_new();
     g_autoptr(GHashTable) paying_back = g_hash_table_new(NULL, NULL);
     json_auto_t *sums = json_array();
     json_t *named = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         (void)g_hash_table_add(paying_back, GUINT_TO_POINTER(row->paid_back_in));
+        if (row->paid_back_in && row->on)
+            g_ptr_array_add(paid_back, row);
         if (!row->fate || !row->on)
             continue;
         g_ptr_array_add(rows, row);
@@ -199,12 +292,22 @@ bool import_judge_returns(const struct import_source *source, struct import_list
         return false;
     for (guint i = 0, at = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
-        struct finding best = {NO_FIT, NULL, NULL};
+        struct finding best = {NO_FIT, NULL, NULL}, imported = best;
+        enum fit fit = NO_FIT;
+        const struct import_row *paid = find_listed(source->table, paid_back, row, &fit);
         for (const json_t *person;
              (person = json_array_get(people, at)) && wf_number_in(person, "place") == i; at++) {
             json_auto_t *all =
                 import_both_alike(json_array_get(files, at), json_array_get(standings, at));
             consider_all(&best, source->table, row, person, all, sums);
+            find_imported(&imported, paid, person, all);
+        }
+        if (paid && fits_better(paid, fit, &best)) {
+            best = imported;
+            if (!imported.fit) {
+                tell_listed(source, list, row, paid);
+                continue;
+            }
         }
         /* A payment that this very list has is not missing. */
         if (best.fit || !(row->paid_back_in ||

@@ -245,6 +245,7 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
     if (verdict == FINE ||
         (verdict == LAPSED && kind == IMPORT_MEMBERSHIPS && row->until < reading->answers->today))
         return;
+    row->says_lapsed |= verdict == LAPSED && !contradicts;
     if (verdict == OUT && kind == IMPORT_ENDORSEMENTS && names_sanction(text))
         import_leave_out(row, import_say(reading->list, TEXT_OUT_SANCTION, {"seen", seen}));
     else if (verdict == OUT)

@@ -193,6 +193,11 @@ static void add_letters(struct import_undo *undo, const char *id, const json_t *
                     import_whom(undo, id), true);
 }
 
+static void note_applicant(const struct planning *plan, const json_t *row)
+{
+    wf_put_optional(plan->undo->applicants, wf_text_in(row, "id"), wf_text_in(row, "applicant"));
+}
+
 static json_t *ask_endorsed(const struct wf_bulk_port *port, const char *import,
                             bool only_unreleased)
 {
@@ -219,6 +224,7 @@ static bool add_run(const struct planning *plan, const char *run)
         const json_t *item = json_array_get(items, i), *steps = json_object_get(item, "undo");
         if (!steps)
             continue;
+        note_applicant(plan, item);
         (void)record_in(plan->records, wf_text_in(item, "id"), plan->since, steps);
         add_letters(plan->undo, wf_text_in(item, "id"), json_object_get(item, "letters"));
     }
@@ -234,6 +240,7 @@ static bool add_rest(const struct planning *plan, const char *undo)
     for (size_t i = 0; i < json_array_size(items); i++) {
         const json_t *item = json_array_get(items, i), *steps = json_object_get(item, "undo"),
                      *withdrawal = find_step(steps, WF_MESSAGE_IMPORT_WITHDRAWN);
+        note_applicant(plan, item);
         if (json_array_size(steps) > 0)
             (void)record_in(withdrawal && !json_equal(withdrawal, plan->withdrawal) ? plan->handed
                                                                                     : plan->records,
@@ -242,21 +249,57 @@ static bool add_rest(const struct planning *plan, const char *undo)
     return items != NULL;
 }
 
-static bool add_renewals_letters(const struct planning *plan)
+/* A new array with the letters that renewal has sent to each of the people since the import, or else with
+ * their returns.  NULL: it did not answer. */
+static json_t *ask_log(const struct planning *plan, json_t *people, bool wants_returns)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
+    return import_ask_rows(&source, WF_MESSAGE_RENEWALS_READ, "letters",
+                           json_pack("{s:O s:I s:b}", "rows", people, "since",
+                                     (json_int_t)plan->since, "returns", wants_returns));
+}
+
+/* Renewal also writes about what an application has granted. */
+static bool add_renewals_letters(const struct planning *plan)
+{
     json_auto_t *people = json_array();
     for (size_t i = 0; i < json_array_size(plan->undo->items); i++) {
         const json_t *item = json_array_get(plan->undo->items, i);
-        if (!wf_flag_in(item, "isApplication"))
-            (void)json_array_append(people, json_object_get(item, "id"));
+        (void)json_array_append(
+            people, wf_flag_in(item, "isApplication")
+                        ? json_object_get(plan->undo->applicants, wf_text_in(item, "id"))
+                        : json_object_get(item, "id"));
     }
-    json_auto_t *all =
-        import_ask_rows(&source, WF_MESSAGE_RENEWALS_READ, "letters",
-                        json_pack("{s:O s:I}", "rows", people, "since", (json_int_t)plan->since));
+    for (void *at = json_object_iter(plan->undo->returned); at;
+         at = json_object_iter_next(plan->undo->returned, at))
+        (void)json_array_append_new(people, json_string(json_object_iter_key(at)));
+    json_auto_t *all = ask_log(plan, people, false);
     for (size_t i = 0; i < json_array_size(all); i++)
         add_letters(plan->undo, json_string_value(json_array_get(people, i)),
                     json_array_get(all, i));
+    return all != NULL;
+}
+
+/* No reinstatement opens again.  The owner of a fee knows that and refuses, but hours and memberships belong to the
+ * person's record, which does not. */
+static bool spare_returned(const struct planning *plan, const char *kind)
+{
+    if (strcmp(kind, import_kind_name(IMPORT_HOURS)) != 0 &&
+        strcmp(kind, import_kind_name(IMPORT_MEMBERSHIPS)) != 0)
+        return true;
+    json_auto_t *people = json_array(), *records = json_copy(plan->records);
+    (void)json_object_update(records, plan->handed);
+    for (void *at = json_object_iter(records); at; at = json_object_iter_next(records, at))
+        (void)json_array_append(people, json_object_get(json_object_iter_value(at), "id"));
+    json_auto_t *all = ask_log(plan, people, true);
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const char *id = json_string_value(json_array_get(people, i));
+        if (json_array_size(json_array_get(all, i)) == 0 ||
+            json_object_get(plan->undo->returned, id))
+            continue;
+        wf_put_flag(plan->undo->returned, id, true);
+        wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_RETURNED_SINCE, 0);
+    }
     return all != NULL;
 }
 
@@ -347,6 +390,7 @@ static bool add_handed(const struct planning *plan, const json_t *undos)
             if (!shares(plan, plan->import, row, json_array_get(steps, 0)) &&
                 !(withdraws && json_object_get(endorsed, id)))
                 continue;
+            note_applicant(plan, row);
             (void)record_in(plan->handed, id, wf_number_in(row, "since"), steps);
             if (withdraws)
                 wf_put_flag(endorsed, id, true);
@@ -508,7 +552,7 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
 {
     const json_t *all = json_object_get(record, "steps");
     const char *id = wf_text_in(record, "id"), *heir = heir_of(plan, record, withdrawal);
-    if (spare_joined(plan, record))
+    if (json_object_get(plan->undo->returned, id) || spare_joined(plan, record))
         return;
     json_auto_t *steps = json_array();
     for (size_t i = 0; i < json_array_size(all); i++) {
@@ -593,7 +637,9 @@ static struct import_undo new_undo(void)
                                 json_object(),
                                 .spared = json_object(),
                                 .joined = json_object(),
-                                .applications = json_object()};
+                                .applications = json_object(),
+                                .applicants = json_object(),
+                                .returned = json_object()};
 }
 
 bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
@@ -628,7 +674,8 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
         (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
     for (size_t i = 0; have_come && i < json_array_size(runs); i++)
         have_come = add_run(&plan, json_string_value(json_array_get(runs, i)));
-    if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan))
+    if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan) ||
+        !spare_returned(&plan, wf_text_in(history, "kind")))
         return false;
     add_undos(&plan,
               strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
@@ -761,5 +808,7 @@ void import_undo_free(struct import_undo *undo)
     json_decref(undo->spared);
     json_decref(undo->joined);
     json_decref(undo->applications);
+    json_decref(undo->applicants);
+    json_decref(undo->returned);
     *undo = (struct import_undo){0};
 }

@@ -264,6 +264,10 @@ static void say_kept(const struct import_run *run, const struct import_undo *und
          at = json_object_iter_next(undo->spared, at))
         ctl_prose(run->ctl->json ? stderr : stdout, 0,
                   ctl_fill(TEXT_JOINED_SINCE, {"id", named(run, json_object_iter_key(at))}));
+    for (void *at = json_object_iter(undo->returned); at;
+         at = json_object_iter_next(undo->returned, at))
+        ctl_prose(run->ctl->json ? stderr : stdout, 0,
+                  ctl_fill(TEXT_RETURNED_SINCE, {"id", named(run, json_object_iter_key(at))}));
     json_object_foreach(undo->kept, import, people)
     {
         for (void *at = json_object_iter(people); at; at = json_object_iter_next(people, at))
@@ -285,8 +289,10 @@ static int judge_results(struct import_run *run, const json_t *items)
         refused++;
         ctl_prose(stderr, 0,
                   ctl_format("%s: %s",
-                             wf_flag_in(last, "isApplication") ? wf_text_in(last, "id")
-                                                               : named(run, wf_text_in(last, "id")),
+                             wf_flag_in(last, "isApplication")
+                                 ? ctl_format("%s, %s", wf_text_in(last, "id"),
+                                              named(run, wf_text_in(last, "applicant")))
+                                 : named(run, wf_text_in(last, "id")),
                              wf_text_in(last, "text")));
     }
     if (!last)

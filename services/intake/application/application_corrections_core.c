@@ -38,8 +38,11 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     if (place < 0)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
     const struct application_fee *fee = &after->fees[place];
-    if (!wf_is_bulk_step(work->event->meta.actor,
-                         work->event->meta.message_id)) /* an import's Undo */
+    bool is_imports_undo = wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);
+    if (is_imports_undo &&
+        (after->state == APPLICATION_EXAM_ELIGIBLE || application_state_is_final(after->state)))
+        return application_refuse(APPLICATION_REASON_FEE_SETTLED);
+    if (!is_imports_undo)
         wf_removed_add(&after->removed_fees, fee->payment,
                        (struct wf_removed_entry){
                            .on = fee->paid_on, .until = fee->paid_on, .amount = fee->amount_minor});
@@ -50,6 +53,15 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     after->recheck |= application_is_with_reviewers(after->state);
     application_corrected(work);
     return wf_applied();
+}
+
+/* A check can bounce after the decision, and staff then have to record the one that replaces it. */
+struct wf_verdict application_rule_fee_replaced(struct application_work *work)
+{
+    if (application_by_staff(work) && work->after->removed_fees.count > 0)
+        return application_rule_fee(work);
+    return work->after->state == APPLICATION_EXAM_ELIGIBLE ? application_rule_refuse_decided(work)
+                                                           : application_rule_refuse_ended(work);
 }
 
 /* A refund is a new fact, not a mistake, so the payment still counts. */

@@ -2,6 +2,7 @@
 #include "bulk.h"
 
 #include "person_log.h"
+#include "read_staff.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
 #include "wf_steps.h"
@@ -203,6 +204,35 @@ static int add_shared(const struct viewing *viewing, const json_t *asked, int32_
     return failed;
 }
 
+static void note_applicant(void *applicants, const char *id, const struct read_brief *brief)
+{
+    if (json_object_get(applicants, id))
+        wf_put_text(applicants, id, brief->applicant);
+}
+
+/* Each row about an application gets its `applicant`. */
+static int add_applicants(const struct viewing *viewing, const json_t *rows, struct wf_error *error)
+{
+    json_auto_t *applicants = json_object();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i),
+                     *step = json_array_get(json_object_get(row, "undo"), 0);
+        if (wf_flag_in(row, "isApplication") ||
+            g_strcmp0(json_string_value(json_array_get(step, 0)),
+                      wf_message_row(WF_MESSAGE_APPLICATION_FEE_WITHDRAWN)->type) == 0)
+            wf_put_flag(applicants, wf_text_in(row, "id"), true);
+    }
+    if (json_object_size(applicants) > 0 &&
+        read_files_each(viewing->intake, viewing->question->association, note_applicant, applicants,
+                        error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        wf_put_optional(row, "applicant", wf_text_in(applicants, wf_text_in(row, "id")));
+    }
+    return 0;
+}
+
 static json_t *view_parts(void *context, const json_t *asked, struct wf_error *error)
 {
     bool is_shared = strcmp(wf_text_in(asked, "view"), "shared") == 0;
@@ -219,6 +249,8 @@ static json_t *view_parts(void *context, const json_t *asked, struct wf_error *e
         if ((is_shared ? add_shared : add_items)(context, asked, number, rows, error))
             return NULL;
     }
+    if (add_applicants(context, rows, error))
+        return NULL;
     return json_pack("{s:O s:o*}", "rows", rows, "next",
                      number < parts ? json_integer(number) : NULL);
 }

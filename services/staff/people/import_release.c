@@ -204,8 +204,12 @@ static struct taking *open_taking(struct page *page, json_t *histories, json_t *
 
 static const char *name_of(struct page *page, const struct taking *taking, const char *id)
 {
-    if (json_object_get(taking->plan.applications, id))
-        return page_say(page, TEXT_APPLICATION_NUMBER, {"id", id});
+    const char *applicant = wf_text_in(taking->plan.applicants, id);
+    if (json_object_get(taking->plan.applications, id)) {
+        const char *whose = applicant[0] ? staff_name(page, applicant) : "";
+        return page_say(page, whose[0] ? TEXT_APPLICANT : TEXT_APPLICATION_NUMBER, {"id", id},
+                        {"name", whose});
+    }
     const char *name = staff_name(page, id);
     return name[0] ? name : page_say(page, TEXT_PERSON_NUMBER, {"id", id});
 }
@@ -246,6 +250,7 @@ static json_t *named_in(struct page *page, const struct taking *taking, json_t *
 static json_t *staying(struct page *page, const struct taking *taking)
 {
     json_t *all = page_keep(page, json_copy(taking->plan.spared)), *kept = taking->plan.kept;
+    (void)json_object_update(all, taking->plan.returned);
     for (void *at = json_object_iter(kept); at; at = json_object_iter_next(kept, at))
         (void)json_object_update(all, json_object_iter_value(at));
     return all;
@@ -313,6 +318,7 @@ static void show_check(struct page *page, const struct taking *taking)
     wf_put(model, "out", out);
     wf_put(model, "kept", kept_of(page, taking));
     wf_put(model, "spared", named_in(page, taking, taking->plan.spared));
+    wf_put(model, "returned", named_in(page, taking, taking->plan.returned));
     wf_put_flag(model, "has_kept", json_object_size(stays) > 0);
     wf_put_flag(model, "has_items", json_array_size(taking->plan.items) > 0);
     wf_put_flag(model, "is_again", wf_flag_in(taking->history, "isUndone"));

@@ -21,8 +21,13 @@ static json_t *noted_row(struct page *page, const json_t *item)
 {
     const char *id = wf_text_in(item, "id");
     bool is_application = wf_flag_in(item, "isApplication");
-    const char *name =
-        is_application ? page_say(page, TEXT_NOTED_APPLICATION, {"id", id}) : staff_name(page, id);
+    const char *applicant = wf_text_in(item, "applicant"),
+               *name = !is_application ? staff_name(page, id)
+                       : applicant[0]  ? staff_name(page, applicant)
+                                       : "";
+    if (is_application)
+        name = page_say(page, name[0] ? TEXT_NOTED_APPLICANT : TEXT_NOTED_APPLICATION, {"id", id},
+                        {"name", name});
     return json_pack("{s:s s:s* s:s s:s}", "row",
                      wf_number_in(item, "row") ? wf_number(wf_number_in(item, "row")) : "", "url",
                      is_application ? staff_url(page, "/applications/%s", id)
@@ -44,7 +49,9 @@ static void add_kept(struct page *page, json_t *rows)
         json_t *item = page_keep(page, json_copy(json_array_get(all, i)));
         const char *why = json_string_value(json_array_get(json_object_get(item, "what"), 0));
         wf_put_text(item, "text",
-                    g_strcmp0(why, IMPORT_SPARED) == 0 ? TEXT_JOINED_SINCE : TEXT_LATER_HAS_IT);
+                    g_strcmp0(why, IMPORT_SPARED) == 0           ? TEXT_JOINED_SINCE
+                    : g_strcmp0(why, IMPORT_RETURNED_SINCE) == 0 ? TEXT_RETURNED_SINCE
+                                                                 : TEXT_LATER_HAS_IT);
         wf_put_flag(item, "isApplication",
                     import_is_for_application(json_array_get(json_object_get(item, "undo"), 0)));
         if (!json_object_get(seen, wf_text_in(item, "id")))
@@ -96,7 +103,9 @@ static void show_progress(struct page *page)
                          {"date", staff_day(page, staff_date_of(page, begun))},
                          {"time", staff_clock(page, begun)}));
     wf_put_text(model, "went", wf_number(wf_number_in(bulk, "items") - refused));
-    wf_put_flag(model, "has_items", wf_number_in(bulk, "items") > 0);
+    /* An Undo has an item for each entry, and its result counts people. */
+    wf_put_flag(model, "has_items",
+                wf_number_in(bulk, "items") > 0 && !wf_flag_in(model, "is_undo"));
     wf_put_text(model, "refused", refused ? wf_number(refused) : "");
     wf_put_text(model, "unanswered",
                 unanswered ? wf_counted(unanswered, TEXT_ROW_HAS, TEXT_ROWS_HAVE) : "");
