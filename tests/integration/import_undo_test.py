@@ -357,7 +357,7 @@ def check_what_a_reinstatement_rests_on(office):
     fee = take(sam, base, "payments", head, [name, "165", day, "Reinstatement"])
     sees(undone(sam, fee), f"{name}: They were reinstated with this payment")
     for url in hours, member:
-        sees(sam.get(url), f"Stays {name} They were reinstated")
+        sees(sam.get(url), f"Stays {name} They were reinstated", "Emails since the import")
         sees(undone(sam, url), f"{name}: They were reinstated after the import")
     page = sees(sam.get(page.path), "Active since", "$165", f"June 30, {office.year + 2}", "Remove the hours")
     form = page.follow("Remove the payment").submit("Remove", reason="It bounced.").follow("Enter a payment")

@@ -321,6 +321,8 @@ static void show_check(struct page *page, const struct taking *taking)
     wf_put(model, "returned", named_in(page, taking, taking->plan.returned));
     wf_put_flag(model, "has_kept", json_object_size(stays) > 0);
     wf_put_flag(model, "has_items", json_array_size(taking->plan.items) > 0);
+    wf_put_flag(model, "tells_letters",
+                wf_flag_in(model, "has_items") || json_object_size(taking->plan.returned) > 0);
     wf_put_flag(model, "is_again", wf_flag_in(taking->history, "isUndone"));
     wf_put_flag(model, "can_send",
                 json_array_size(taking->plan.items) > 0 || taking->plan.ends_import);
