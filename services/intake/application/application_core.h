@@ -494,7 +494,7 @@ struct application_state {
     bool owes_welcome; /* the letters that follow the registration have not left */
     bool contested;    /* it needs a decision although the rules ask for no review.  SPEC 2.14 */
     bool
-        is_stopped; /* its approval was stopped, and a coordinator decides this round.  SPEC 2.22 */
+        is_stopped; /* a decision was stopped, and a coordinator decides this round.  SPEC 2.18, 2.22 */
     struct application_opposed opposed;
     struct application_grant grant;
     int32_t early_count;

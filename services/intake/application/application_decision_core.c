@@ -170,6 +170,28 @@ static enum application_reason_id may_review(struct application_work *work, int3
     return APPLICATION_REASON_NONE;
 }
 
+static void take_held_review(struct application_state *state,
+                             const struct application_pending *pending)
+{
+    struct application_reviewer *reviewer =
+        &state->reviewers[application_find_reviewer(state, pending->reviewer)];
+    reviewer->decision = pending->ruling.decision;
+    reviewer->decided_on = pending->ruling.on;
+    memcpy(reviewer->reasons, pending->ruling.reasons, sizeof reviewer->reasons);
+    memcpy(reviewer->words, pending->ruling.words, sizeof reviewer->words);
+}
+
+/* Whoever is counted first would otherwise win, against what the pages have announced. */
+static void contradict_held_review(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    take_held_review(after, &after->pending);
+    forget_pending(after);
+    if (!after->split)
+        application_tell(work, INTAKE_OUTCOME_REVIEW_SPLIT, 0);
+    after->split = after->is_stopped = true;
+}
+
 /* Only the review that ends the round is held.  The others can be changed until then. */
 struct wf_verdict application_rule_review(struct application_work *work)
 {
@@ -182,6 +204,9 @@ struct wf_verdict application_rule_review(struct application_work *work)
     struct application_reviewer *reviewer = &after->reviewers[place];
     if (strcmp(after->pending.reviewer, wish->reviewer) == 0)
         forget_pending(after);
+    if (after->pending.kind == PENDING_REVIEW && work->event->is_checked &&
+        after->pending.ruling.decision != wish->decision)
+        contradict_held_review(work);
     if (!after->pending.kind && would_settle(work, reviewer, wish))
         return hold(work, PENDING_REVIEW);
     reviewer->decision = wish->decision;
@@ -286,12 +311,7 @@ void application_release(struct application_work *work)
         memcpy(&after->ruling, &pending->ruling, sizeof after->ruling);
         application_resolve(work);
     } else {
-        struct application_reviewer *reviewer =
-            &after->reviewers[application_find_reviewer(after, pending->reviewer)];
-        reviewer->decision = pending->ruling.decision;
-        reviewer->decided_on = pending->ruling.on;
-        memcpy(reviewer->reasons, pending->ruling.reasons, sizeof reviewer->reasons);
-        memcpy(reviewer->words, pending->ruling.words, sizeof reviewer->words);
+        take_held_review(after, pending);
         application_resolve(work);
     }
 }

@@ -380,13 +380,15 @@ static json_t *view_held(void *context, const json_t *asked, struct wf_error *er
 
 /* ---- whom a typed name means ---- */
 
-/* Only people on a public registry, or whom this association verified, can be found this way. */
-static bool may_provide(const struct viewing *viewing)
+/* Only people on a public registry, or whom this association verified, can be found this way.  An exact name also finds
+ * those who were on one, since the hours may be from that time. */
+static bool may_provide(const struct viewing *viewing, bool is_exact)
 {
     const struct person_state *state = viewing->state;
     bool may = false;
     for (int32_t i = 0; i < state->standing_count; i++)
-        may |= state->standings[i].status == STANDING_ACTIVE;
+        may |= is_exact ? state->standings[i].status != 0
+                        : state->standings[i].status == STANDING_ACTIVE;
     for (int32_t i = 0; i < state->span_count; i++)
         may |= state->spans[i].is_verified &&
                strcmp(state->spans[i].association, viewing->association) == 0;
@@ -420,7 +422,7 @@ static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error
             continue;
         if (load_state(viewing, entry->id, error))
             return NULL;
-        if (!may_provide(viewing))
+        if (!may_provide(viewing, is_exact))
             continue;
         id = is_exact ? entry->id : id;
         similar = is_exact ? similar : entry->name;

@@ -619,6 +619,7 @@ static void decide_here(const struct words *words, struct application_event *eve
     event->is.act.decision.decision = NUMBER_OF(word_or(words, 1, "approve"), decisions);
     copy_word(event->is.act.decision.reviewer, words, 2, reviewer);
     event->is.act.seen = words->count > 3;
+    event->is_checked = true;
 }
 #define DECIDING(verb, its_kind, reviewer)                                                         \
     static void verb_##verb(const struct words *words, struct application_event *event)            \
