@@ -605,7 +605,8 @@ def a_join_asks_before_it_overrides_an_ending(office):
 
 
 def nobody_is_taken_for_someone_like_them(office):
-    office.trial(["ID", *HEADINGS], ["g118", *office.row("Gus Goodpay", "IFS")], ["g119", *office.row("Joann Leeds", "IMHM-C")]).submit("Import")
+    office.trial(["ID", *HEADINGS], ["g118", *office.row("Gus Goodpay", "IFS")], ["g119", *office.row("Joann Leeds", "IMHM-C")]
+                 ).submit("Import").follow("Release").submit("Release the import")
     sees(office.get("/people/g118/contact").submit("Correct", name="Gus Betterpay", email="gus@new.example", reason=WHY))
     office.system.wait_quiet()
     for headings, row, kind, said in (
@@ -618,8 +619,9 @@ def nobody_is_taken_for_someone_like_them(office):
                           ["Gus Betterpay", "Reflective supervision", "2", f"{office.year}-06-01", supervisor], kind="hours"), said)
     sees(office.get("/people/g119").follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY))
     office.system.wait_quiet()
-    sees(office.get("/people/g118/hours").submit("Save", topic="Reflective supervision", amount="2", supervisor="Joann Leeds",
-                                                 on=f"{office.year}-06-01"), "saved", "with Joann Leeds", "2 of 12")
+    sees(office.get("/people/g118/hours").submit("Save", topic="Reflective supervision", amount="1:30", supervisor="Joann Leeds",
+                                                 on=f"{office.year}-06-01"), "saved", "with Joann Leeds", "1.5 of 12")
+    sees(office.trial(HEADINGS, office.row("Joann Leeds", "IMHM-C")), "with another status")
     file = office.get("/paper?person=g118").submit("Open the file", category="MHS-IMH").path.removesuffix("/enter")
     asked = office.robin.get(file + "/do/rater").submit("Ask", name="Gus Betterpay", email="gus@work.example", role="RATER_COLLEAGUE")
     sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")

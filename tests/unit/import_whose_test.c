@@ -83,7 +83,7 @@ static const struct test {
      .matches = ANA_AT, .standing = "{}", .entries = "{'memberUntil':21184}",
      .row.member_until = 21183},
     {"and ends no endorsement", ENDORSED("ana@home.example"),
-     "- holds this endorsement here already, with another status", .matches = ANA_AT,
+     "- has this endorsement on record already, with another status", .matches = ANA_AT,
      .row.standing = IMPORT_LAPSED},
 
     {"a status of death", IMPORT_MEMBERSHIPS, "Name,Until,Status\nAna Sample,2027-12-31,Deceased",

@@ -1,5 +1,6 @@
 #include "import_acts.h"
 
+#include "import_reading.h"
 #include "wf_member.h"
 #include "wf_people.h"
 #include "wf_validate.h"
@@ -280,7 +281,9 @@ static wf_date read_day(const char *text, wf_date earliest, wf_date today, bool 
 void import_hours_read(struct import_hours *typed, struct import_row *row)
 {
     *row = (struct import_row){.topic = import_topic_read(typed->topic),
-                               .hundredths = import_hundredths(typed->amount)};
+                               .hundredths = strchr(typed->amount, ':')
+                                                 ? import_duration(typed->amount, false)
+                                                 : import_hundredths(typed->amount)};
     typed->faults[IMPORT_NO_KIND] = row->topic == IMPORT_NO_TOPIC;
     typed->faults[IMPORT_NO_AMOUNT] = row->hundredths == 0;
     row->on = row->until =

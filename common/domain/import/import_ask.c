@@ -256,7 +256,7 @@ static void judge_endorsement(const struct import_source *source, struct import_
             return;
         if (wf_flag_in(one, "isReplaceable"))
             note_replaced(list, row, one);
-        else if (!has_status(row, one))
+        else if (!has_status(row, one) || until == 0)
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
         else if (is_same && until > row->until)
             row->is_held = row->is_outdated = true;
