@@ -621,7 +621,7 @@ def nobody_is_taken_for_someone_like_them(office):
     office.system.wait_quiet()
     sees(office.get("/people/g118/hours").submit("Save", topic="Reflective supervision", amount="1:30", supervisor="Joann Leeds",
                                                  on=f"{office.year}-06-01"), "saved", "with Joann Leeds", "1.5 of 12")
-    sees(office.trial(HEADINGS, office.row("Joann Leeds", "IMHM-C")), "with another status")
+    sees(office.trial(HEADINGS, [*office.row("Joann Leeds", "IMHM-C")[:3], "2018-01-02", office.due]), "with another status")
     file = office.get("/paper?person=g118").submit("Open the file", category="MHS-IMH").path.removesuffix("/enter")
     asked = office.robin.get(file + "/do/rater").submit("Ask", name="Gus Betterpay", email="gus@work.example", role="RATER_COLLEAGUE")
     sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")

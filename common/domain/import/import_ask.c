@@ -256,10 +256,12 @@ static void judge_endorsement(const struct import_source *source, struct import_
             return;
         if (wf_flag_in(one, "isReplaceable"))
             note_replaced(list, row, one);
-        else if (!has_status(row, one) || until == 0)
+        else if (!has_status(row, one))
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
         else if (is_same && until > row->until)
             row->is_held = row->is_outdated = true;
+        else if (row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE))
+            import_leave_out(row, TEXT_OUT_OTHER_STATUS);
         else
             import_leave_out(row, TEXT_OUT_KNOWN);
         if (row->is_held)
