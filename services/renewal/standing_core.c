@@ -373,6 +373,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (verdict.step != WF_APPLIED)
         return verdict;
     standing_mind_death(&work);
+    standing_mind_payments(&next);
     standing_end_pause(&work);
     standing_set_aside(&work);
     done.audit_changed |= was->audit >= STANDING_AUDIT_ASKED && next.audit == STANDING_AUDIT_NEXT;

@@ -178,7 +178,8 @@ struct standing_designation {
         wf_date due; /* of that renewal; 0: none did */
         wf_date on;
         enum standing_loss lost;
-        bool is_told; /* the letter that corrects the confirmation is written */
+        bool is_told;              /* the letter that corrects the confirmation is written */
+        struct standing_term next; /* the term that had begun, until it goes on; due 0: none */
     } reopened;
 };
 
@@ -189,6 +190,9 @@ struct standing_payment {
     int32_t kind;           /* enum standing_fee; 0 in older records: a renewal fee */
     int64_t refunded_minor; /* total refunded */
     int64_t lost_minor;     /* the part refunded before it was used; it no longer counts */
+    wf_date heard_on;       /* it was entered; 0: by an earlier release */
+    wf_date after_due;      /* it came for a later renewal than this one, and never pays this one */
+    wf_date counts_on; /* stands for its date, once that renewal took time beyond it; 0: none */
 };
 
 /* An entry of hours, stored once for all designations.  SPEC 2.11. */
@@ -248,6 +252,7 @@ struct standing_cycle {
     wf_date no_sanction_on; /* attested */
     wf_date extended_until; /* more time was given; 0: none */
     bool extended_late;     /* extended after the due date, so the late fee stays */
+    wf_date on_time_until;  /* extended_late: an earlier extension was on time through this day */
     wf_date paid_from;      /* payments count for it from this day on */
     wf_date paid_until;     /* its renewal used the payments through this day; 0: none yet */
     int32_t reminders;      /* sent or skipped */

@@ -17,6 +17,17 @@ static bool was_given_back(const struct standing *standing, wf_date due)
     return was;
 }
 
+/* The day since which this cycle has waited behind an earlier renewal that opened again; 0: it has not. */
+static wf_date waited_since(const struct standing_work *work, wf_date due)
+{
+    for (int32_t i = 0; i < work->before->designation_count; i++) {
+        const struct standing_designation *was = &work->before->designations[i];
+        if (standing_is_reopened(was) && was->reopened.next.due == due)
+            return was->reopened.on;
+    }
+    return 0;
+}
+
 void standing_cycle_settle(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -31,10 +42,19 @@ void standing_cycle_settle(struct standing_work *work)
     }
     after->phase = STANDING_CURRENT;
     after->lifted_on = 0;
+    wf_date since = waited_since(work, due);
+    if (since != 0 && since < work->today) {
+        if (since > standing_in_time_until(work, due))
+            standing_give_late_time(work, since);
+        else
+            standing_give_time(work, since);
+        return;
+    }
     /* This due date passed while an earlier renewal was still open. */
-    if (due < work->today && (work->event->kind == STANDING_ON_TICK ||
-                              (work->before->cycle.due != 0 && due > work->before->cycle.due &&
-                               was_given_back(after, due))))
+    if (since == 0 && due < work->today &&
+        (work->event->kind == STANDING_ON_TICK ||
+         (work->before->cycle.due != 0 && due > work->before->cycle.due &&
+          was_given_back(after, due))))
         standing_give_time(work, work->today);
 }
 
@@ -105,6 +125,10 @@ static void renew(struct standing_work *work, struct standing_designation *one)
         due == work->after->cycle.due ? &work->after->cycle : &work->after->last;
     if (paid_until > cycle->paid_until)
         cycle->paid_until = paid_until;
+    /* The next cycle may have begun without this one, and must not use its late fee again. */
+    if (work->event->gives_back && due < work->after->cycle.due &&
+        paid_until >= work->after->cycle.paid_from && paid_until != 0)
+        work->after->cycle.paid_from = paid_until + 1;
     wf_date held_until =
         standing_held_until(work->after, (int32_t)(one - work->after->designations));
     wf_date hours_until = held_until < one->term.renewal_on ? held_until : one->term.renewal_on;
@@ -116,6 +140,10 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     standing_settle_due(one);
     one->term =
         (struct standing_term){.due = due_after_renewal(work, &one->last), .hours_from = due + 1};
+    if (one->reopened.due == due && one->reopened.next.due > due &&
+        (one->last.back_until == 0 || one->reopened.next.due == one->term.due))
+        one->term = one->reopened.next;
+    one->reopened.next = (struct standing_term){0};
     if (one->overdue)
         take_back_lapse(work, one);
     standing_report(work, one);
@@ -126,7 +154,7 @@ static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date d
 {
     unsigned told = 0;
     wf_date next = 0, lapsed_on = 0;
-    bool is_form = false;
+    bool is_form = false, was_any_held = false;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
         if ((renewed >> i & 1) == 0)
@@ -134,6 +162,8 @@ static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date d
         next = one->term.due;
         if (work->before->designations[i].overdue)
             lapsed_on = work->before->designations[i].since;
+        else
+            was_any_held = work->event->gives_back;
         is_form |= one->last.renewal_on != 0;
         bool was_asked =
             work->before->phase != STANDING_CURRENT && work->event->kind != STANDING_ON_GRANTED;
@@ -145,7 +175,7 @@ static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date d
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_ACCEPTED);
     mail->designations = (uint16_t)told;
     mail->due = next;
-    mail->until = lapsed_on;
+    mail->until = was_any_held ? 0 : lapsed_on;
     if (is_form)
         standing_audit_draw(work, standing_edition(work->association, due), renewed);
 }

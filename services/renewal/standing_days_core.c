@@ -45,8 +45,8 @@ wf_date standing_opens(const struct standing_work *work, wf_date due)
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due)
 {
     const struct standing_cycle *cycle = standing_cycle_of(work->after, due);
-    return standing_given(work, due,
-                          cycle->extended_late ? due : later(due, cycle->extended_until));
+    return standing_given(
+        work, due, later(due, cycle->extended_late ? cycle->on_time_until : cycle->extended_until));
 }
 
 static wf_date extended_until(const struct standing_work *work, wf_date due)
@@ -66,6 +66,14 @@ wf_date standing_last_day(const struct standing_work *work, wf_date due)
     const struct wf_edition *edition = standing_edition(work->association, due);
     return standing_given(work, due,
                           later(wf_policy_grace_end(edition, due), extended_until(work, due)));
+}
+
+wf_date standing_renew_by(const struct standing_work *work)
+{
+    wf_date due = work->after->cycle.due;
+    return work->after->phase == STANDING_GRACE && work->event->gives_back
+               ? standing_listed_until(work, due)
+               : standing_in_time_until(work, due);
 }
 
 wf_date standing_next_due(const struct standing_work *work, wf_date due)
@@ -135,11 +143,28 @@ void standing_give_time(struct standing_work *work, wf_date from)
     cycle->given = 0;
 }
 
+void standing_give_late_time(struct standing_work *work, wf_date from)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    wf_date until = standing_listed_until(work, cycle->due);
+    work->after->phase = STANDING_GRACE;
+    if (until - work->today >= STANDING_FAIR_DAYS)
+        return;
+    cycle->on_time_until = standing_in_time_until(work, cycle->due);
+    cycle->extended_until = work->today + later(until - from, STANDING_FAIR_DAYS);
+    cycle->extended_late = true;
+    cycle->undo.is_possible = false;
+    cycle->given = 0;
+}
+
 void standing_give_time_back(struct standing_work *work, wf_date from)
 {
     struct standing *after = work->after;
-    wf_date had = after->cycle.extended_until;
-    standing_give_time(work, from);
+    wf_date had = after->cycle.extended_until, due = after->cycle.due;
+    if (work->event->gives_back && due != 0 && from > standing_in_time_until(work, due))
+        standing_give_late_time(work, from);
+    else
+        standing_give_time(work, from);
     wf_date until = after->cycle.extended_until;
     for (int32_t i = 0; work->event->gives_back && until != had && i < after->designation_count;
          i++) {

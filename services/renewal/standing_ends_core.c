@@ -160,7 +160,7 @@ static void tell_back(struct standing_work *work, unsigned back, bool was_death)
     for (int32_t i = 0; i < work->after->designation_count; i++)
         active |= work->after->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
     if (was_death) {
-        if (work->after->phase == STANDING_OPEN)
+        if (work->after->phase == STANDING_OPEN || work->after->phase == STANDING_GRACE)
             (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, work->after->cycle.due);
         return;
     }
@@ -168,7 +168,7 @@ static void tell_back(struct standing_work *work, unsigned back, bool was_death)
         work, (back & active) != 0 ? STANDING_MAIL_RESTORED : STANDING_MAIL_UNENDED);
     mail->designations = (uint16_t)((back & active) != 0 ? back & active : back);
     if ((back & active) != 0)
-        mail->due = standing_in_time_until(work, work->after->cycle.due);
+        mail->due = standing_renew_by(work);
 }
 
 struct wf_verdict standing_undo_end(struct standing_work *work)
@@ -203,7 +203,7 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
         standing_go_on(after, &(struct standing_way_back){after->lifted_on, 0, return_on});
     if (after->cycle.due != work->before->cycle.due) {
         standing_give_time_back(work, from);
-        if (work->today >= standing_opens(work, after->cycle.due))
+        if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }
     tell_back(work, back, is_death);

@@ -129,7 +129,7 @@ static bool make_room(struct standing *standing)
 {
     if (standing->payment_count < STANDING_PAYMENTS_MAX)
         return true;
-    if (standing->payments[0].paid_on >= standing->cycle.paid_from)
+    if (standing_payment_day(&standing->payments[0]) >= standing->cycle.paid_from)
         return false;
     standing->payment_count--;
     memmove(&standing->payments[0], &standing->payments[1],
@@ -155,6 +155,32 @@ void standing_keep_payment(struct standing *standing, const struct standing_paym
     payments[place] = *payment;
 }
 
+void standing_mind_payments(struct standing *standing)
+{
+    wf_date last = standing->last.due, from = standing->cycle.paid_from;
+    if (last == 0 || (standing->cycle.due != 0 && standing->cycle.due < last))
+        return;
+    for (int32_t i = 0; i < standing->payment_count; i++) {
+        struct standing_payment *payment = &standing->payments[i];
+        if (payment->after_due == last && standing_payment_day(payment) < from)
+            payment->counts_on = from;
+    }
+}
+
+/* The renewal before the current one, if a payment of that date cannot be meant for it; else 0. */
+static wf_date comes_after(const struct standing_work *work, wf_date on)
+{
+    const struct standing *after = work->after;
+    wf_date last = after->last.due;
+    if (last == 0 || last >= after->cycle.due || on < standing_payable_from(work))
+        return 0;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (standing_is_open(&after->designations[i], last) && on <= standing_last_day(work, last))
+            return 0;
+    }
+    return last;
+}
+
 struct wf_verdict standing_pay(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -175,9 +201,14 @@ struct wf_verdict standing_pay(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     if (!make_room(after))
         return standing_refuse(STANDING_BECAUSE_PAYMENTS_FULL);
+    if (event->gives_back && payment.kind != STANDING_FEE_REINSTATEMENT) {
+        payment.heard_on = work->today;
+        payment.after_due = comes_after(work, payment.paid_on);
+    }
     standing_keep_payment(after, &payment);
+    standing_mind_payments(after);
     if (payment.kind != STANDING_FEE_REINSTATEMENT && payment.paid_on < after->cycle.paid_from &&
-        !is_overdue_somewhere(after)) {
+        payment.after_due == 0 && !is_overdue_somewhere(after)) {
         work->effects->told = STANDING_BECAUSE_PAID_ALREADY;
         work->effects->told_unchanged = true;
     }

@@ -111,6 +111,9 @@ static const struct record_member head[] = {
     RECORD(135, INT, standing, before_return.lifted_on),
     RECORD(136, INT, standing, before_return.no_sanction_on),
     RECORD(137, INT, standing, before_return.audit),
+    RECORD(138, INT, standing, cycle.on_time_until),
+    RECORD(139, INT, standing, last.on_time_until),
+    RECORD(140, INT, standing, aside.last.on_time_until),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -183,6 +186,13 @@ static const struct record_member designation[] = {
     RECORD(75, INT, standing_designation, last.back_until),
     RECORD(76, INT, standing_designation, left.back_until),
     RECORD(77, INT, standing_designation, left_last.back_until),
+    RECORD(78, INT, standing_designation, reopened.next.due),
+    RECORD(79, INT, standing_designation, reopened.next.hours_from),
+    RECORD(80, INT, standing_designation, reopened.next.renewal_on),
+    RECORD(81, BOOL, standing_designation, reopened.next.gives_rsc),
+    RECORD(82, INT, standing_designation, reopened.next.brought),
+    RECORD(83, INT, standing_designation, reopened.next.first_on),
+    RECORD(84, INT, standing_designation, reopened.next.back_until),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),
@@ -191,6 +201,9 @@ static const struct record_member payment[] = {
     RECORD(4, INT, standing_payment, kind),
     RECORD(5, LONG, standing_payment, refunded_minor),
     RECORD(6, LONG, standing_payment, lost_minor),
+    RECORD(7, INT, standing_payment, heard_on),
+    RECORD(8, INT, standing_payment, after_due),
+    RECORD(9, INT, standing_payment, counts_on),
 };
 static const struct record_member activity[] = {
     RECORD(1, TEXT, standing_activity, id),

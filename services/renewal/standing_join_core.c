@@ -117,6 +117,7 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     if (one->extended_until > sum->extended_until) {
         sum->extended_until = one->extended_until;
         sum->extended_late = one->extended_late;
+        sum->on_time_until = one->on_time_until;
         sum->undo = one->undo;
     }
     sum->paid_from = later(sum->paid_from, one->paid_from);

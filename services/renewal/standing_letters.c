@@ -267,6 +267,11 @@ static void fill_redated(struct letter *letter)
 static void fill_active(struct letter *letter)
 {
     put_date(letter, "next_due_on", letter->mail->due);
+    for (int32_t i = 0; i < letter->at->standing->designation_count; i++) {
+        if ((letter->mail->designations >> i & 1) != 0 &&
+            letter->at->standing->designations[i].since != letter->first->since)
+            return; /* no one date is true of them all */
+    }
     put_date(letter, "since_on", letter->first->since);
 }
 
@@ -327,6 +332,20 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_UNRETURNED] = fill_unreturned,
 };
 
+/* The receipt for a form names only what a form came for, while its list is about all that is open. */
+static uint16_t named_in(const struct letter *letter)
+{
+    const struct standing_mail *mail = letter->mail;
+    unsigned sent = 0;
+    for (int32_t i = 0; i < letter->at->standing->designation_count; i++) {
+        const struct standing_designation *one = &letter->at->standing->designations[i];
+        if (standing_is_open(one, mail->cycle_due) && one->term.renewal_on != 0)
+            sent |= 1u << i;
+    }
+    return mail->template == STANDING_MAIL_RECEIVED && sent != 0 ? (uint16_t)sent
+                                                                 : mail->designations;
+}
+
 static void fill(struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;
@@ -334,7 +353,7 @@ static void fill(struct letter *letter)
     letter->first = letter->at->standing->designations;
     for (unsigned bits = mail->designations; bits != 0 && (bits & 1) == 0; bits >>= 1)
         letter->first++;
-    struct standing_items categories = standing_category_items(letter->at, mail->designations);
+    struct standing_items categories = standing_category_items(letter->at, named_in(letter));
     standing_items_say(&categories, argument(letter, "categories"), NULL);
     fills[mail->template](letter);
 }

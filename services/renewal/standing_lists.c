@@ -43,6 +43,8 @@ static const char *list_name(int list)
 static bool is_on(const struct standing_summary *summary, int list)
 {
     switch (list) {
+    case STANDING_STAGE_LAPSED:
+        return summary->stage == STANDING_STAGE_LAPSED || summary->has_lapsed;
     case LIST_ENDORSED:
         return summary->is_endorsed;
     case LIST_OWING:

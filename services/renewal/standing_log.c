@@ -90,9 +90,10 @@ static void say_change(const struct standing_case *at, const struct standing_des
         text = TEXT_LOG_ACTIVE;
     else if (standing_is_reopened(is) && is->term.due == was->last.due)
         standing_say_reopened(at, is, out);
+    wf_date until = standing_held_until(at->standing, (int32_t)(is - at->standing->designations));
     if (text[0])
         wf_say(out, text, {"category", wf_category_name(is->category, is->age_line)},
-               {"until", wf_day(at->association->locale, is->term.due)});
+               {"until", wf_day(at->association->locale, until)});
 }
 
 void standing_log_plan(const struct standing_case *at, const struct standing *before,

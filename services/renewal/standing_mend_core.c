@@ -29,13 +29,59 @@ bool standing_tell_reopened(struct standing_work *work, wf_date due)
     return mail != NULL;
 }
 
+/* Whether the renewal that opens again was late, or would have been without what the event took back.  The mistake
+ * then cost no day on which it could have been on time. */
+static bool was_late(const struct standing_work *work, unsigned designations, wf_date due)
+{
+    const struct standing *before = work->before;
+    const struct standing_event *event = work->event;
+    struct standing_work then = standing_view(work->policy, before, work->today);
+    wf_date in_time_until = standing_in_time_until(&then, due);
+    bool is_late = before->phase == STANDING_GRACE && before->cycle.due == due;
+    for (int32_t i = 0; i < before->designation_count; i++)
+        is_late |= (designations >> i & 1) != 0 &&
+                   standing_form_day(&before->designations[i].last) > in_time_until;
+    for (int32_t i = 0; i < before->payment_count; i++) {
+        const struct standing_payment *one = &before->payments[i];
+        if (event->kind == STANDING_ON_FEE_WITHDRAWN && strcmp(one->id, event->reference) == 0)
+            is_late |= one->heard_on > in_time_until;
+        is_late |= one->paid_on > in_time_until && standing_pays_for(&then, one, due) &&
+                   one->paid_on <= standing_cycle_of(before, due)->paid_until;
+    }
+    for (int32_t i = 0; i < before->exception_count; i++)
+        is_late |= before->exceptions[i].due == due && before->exceptions[i].on > in_time_until &&
+                   (strcmp(before->exceptions[i].requirement, "renewal-fee") == 0 ||
+                    (event->kind == STANDING_ON_EXCEPTION_WITHDRAWN &&
+                     strcmp(before->exceptions[i].id, event->reference) == 0));
+    return is_late && event->gives_back && work->today > in_time_until;
+}
+
+/* A payment that was entered without a note of its renewal gets one before an earlier renewal is judged again. */
+static void set_money_apart(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    wf_date last = after->last.due;
+    if (!work->event->gives_back || last == 0 || last >= after->cycle.due)
+        return;
+    for (int32_t i = 0; i < after->payment_count; i++) {
+        struct standing_payment *one = &after->payments[i];
+        bool is_later = one->paid_on > standing_last_day(work, last) ||
+                        (one->heard_on == 0 && after->last.paid_until != 0);
+        if (is_later && one->after_due < last && standing_pays_for(work, one, after->cycle.due))
+            one->after_due = last;
+    }
+}
+
 static void reopen(struct standing_work *work, unsigned designations, enum standing_loss lost)
 {
     struct standing *after = work->after;
+    set_money_apart(work);
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
         if ((designations >> i & 1) == 0)
             continue;
+        if (work->event->gives_back)
+            one->reopened.next = one->term;
         one->term = one->last;
         one->last = (struct standing_term){0};
         one->reopened.due = one->term.due;
@@ -48,8 +94,12 @@ static void reopen(struct standing_work *work, unsigned designations, enum stand
     after->cycle.paid_until = 0;
     if (after->audit == STANDING_AUDIT_ASKED)
         standing_audit_put_off(after);
-    standing_give_time(work, work->today);
-    standing_cycle_open(work);
+    if (was_late(work, designations, after->cycle.due)) {
+        standing_give_late_time(work, work->today);
+    } else {
+        standing_give_time(work, work->today);
+        standing_cycle_open(work);
+    }
     if (lost == STANDING_LOST_FORM)
         (void)standing_tell_reopened(work,
                                      after->designations[__builtin_ctz(designations)].term.due);
@@ -57,15 +107,49 @@ static void reopen(struct standing_work *work, unsigned designations, enum stand
         standing_ask_later(work);
 }
 
-static bool lacks_for_last(const struct standing_work *work, const struct standing *standing,
-                           const struct standing_designation *held)
+static unsigned lacks_for_last(const struct standing_work *work, const struct standing *standing,
+                               const struct standing_designation *held)
 {
     struct standing_work judging = *work;
     struct standing_designation one = *held;
     int64_t owed = 0;
     judging.after = (struct standing *)standing;
     one.term = one.last;
-    return standing_lacks(&judging, &one, &owed) != 0;
+    return standing_lacks(&judging, &one, &owed);
+}
+
+/* A renewal without a form has no date, so it is judged both as of its due date and as of today. */
+static bool has_lost(const struct standing_work *work, int32_t place)
+{
+    const struct standing_designation *is = &work->after->designations[place],
+                                      *was = &work->before->designations[place];
+    unsigned lacks = lacks_for_last(work, work->after, is),
+             lacked = lacks_for_last(work, work->before, was);
+    if (!work->event->gives_back)
+        return lacks != 0 && lacked == 0;
+    if (standing_cycle_of(work->after, is->last.due)->due == 0)
+        return false; /* its facts are no longer kept, as after a lapse */
+    struct standing_work then = *work;
+    then.today = work->today < is->last.due ? work->today : is->last.due;
+    unsigned lost_then =
+        lacks_for_last(&then, work->after, is) & ~lacks_for_last(&then, work->before, was);
+    return (lacks & (~lacked | lost_then)) != 0;
+}
+
+/* A renewal that stands may now rest on money that it had passed on to the next one. */
+static void use_money_again(struct standing_work *work, const struct standing_designation *held)
+{
+    struct standing *after = work->after;
+    struct standing_designation one = *held;
+    if (!work->event->gives_back || held->last.due != after->last.due ||
+        after->last.due >= after->cycle.due)
+        return;
+    one.term = one.last;
+    wf_date until = standing_paid_until(work, &one);
+    if (until > after->last.paid_until)
+        after->last.paid_until = until;
+    if (until != 0 && until >= after->cycle.paid_from)
+        after->cycle.paid_from = until + 1;
 }
 
 /* A renewal reopens only if this event removed something it needed, never because a rule
@@ -73,14 +157,17 @@ static bool lacks_for_last(const struct standing_work *work, const struct standi
 void standing_judge_last(struct standing_work *work, enum standing_loss lost)
 {
     unsigned lacking = 0;
+    set_money_apart(work);
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
         /* Earlier releases reopened no renewal that had needed no form. */
         bool is_renewed = work->event->gives_back ? one->last.due != 0 : one->last.renewal_on != 0;
-        if (one->status == STANDING_IS_ACTIVE && is_renewed &&
-            lacks_for_last(work, work->after, one) &&
-            !lacks_for_last(work, work->before, &work->before->designations[i]))
+        if (one->status != STANDING_IS_ACTIVE || !is_renewed)
+            continue;
+        if (has_lost(work, i))
             lacking |= 1u << i;
+        else if (lost == STANDING_LOST_PAYMENT || lost == STANDING_LOST_EXCEPTION)
+            use_money_again(work, one);
     }
     if (lacking != 0)
         reopen(work, lacking, lost);
@@ -155,10 +242,10 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
     if (payment->refunded_minor + amount > payment->amount_minor)
         return standing_refuse(STANDING_BECAUSE_REFUND_TOO_HIGH);
-    bool is_used =
-        payment->kind == STANDING_FEE_REINSTATEMENT
-            ? cycle->due != 0
-            : payment->paid_on < cycle->paid_from || payment->paid_on <= cycle->paid_until;
+    wf_date day = standing_payment_day(payment);
+    bool is_used = payment->kind == STANDING_FEE_REINSTATEMENT
+                       ? cycle->due != 0
+                       : day < cycle->paid_from || day <= cycle->paid_until;
     payment->refunded_minor += amount;
     if (!is_used)
         payment->lost_minor += amount;
@@ -352,6 +439,8 @@ struct wf_verdict standing_extend(struct standing_work *work)
     take_up(work, due);
     if (work->event->gives_back)
         standing_take_up_aside(work);
+    if (work->event->gives_back && is_late && !after->cycle.extended_late)
+        after->cycle.on_time_until = standing_in_time_until(work, due);
     after->cycle.undo.is_possible = true;
     after->cycle.undo.extended_until = after->cycle.extended_until;
     after->cycle.undo.extended_late = after->cycle.extended_late;

@@ -70,18 +70,53 @@ static int64_t fee_owed(const struct standing_work *work, const struct standing_
     return most;
 }
 
+wf_date standing_payment_day(const struct standing_payment *payment)
+{
+    return payment->counts_on != 0 ? payment->counts_on : payment->paid_on;
+}
+
+bool standing_pays_for(const struct standing_work *work, const struct standing_payment *payment,
+                       wf_date due)
+{
+    const struct standing *standing = work->after;
+    wf_date running = standing->cycle.due;
+    if (payment->kind == STANDING_FEE_REINSTATEMENT || due <= payment->after_due ||
+        payment->paid_on > standing_last_day(work, due))
+        return false;
+    /* While an earlier renewal is open again, new money is for that one. */
+    if (payment->heard_on != 0 && due == standing->last.due && due > running &&
+        running > payment->after_due)
+        return false;
+    return standing_payment_day(payment) >= standing_cycle_of(standing, due)->paid_from;
+}
+
+/* The time that a reopened renewal got may reach into the next one, which must not wait for its end. */
+wf_date standing_payable_from(const struct standing_work *work)
+{
+    const struct standing *standing = work->after;
+    wf_date from = standing->cycle.paid_from, due = standing->cycle.due, last = standing->last.due;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (last == 0 || one->reopened.due != last || one->last.due != last || one->term.due != due)
+            continue;
+        wf_date begins = wf_fee_cycle_begins(standing_edition(work->association, due), due);
+        wf_date ended = wf_policy_grace_end(standing_edition(work->association, last), last);
+        begins = begins > ended ? begins : ended + 1;
+        from = begins < from ? begins : from;
+    }
+    return from;
+}
+
 static struct fee fee_of(const struct standing_work *work, const struct standing_designation *one)
 {
     wf_date due = one->term.due;
-    wf_date last_day = standing_last_day(work, due);
     struct fee fee = {.owed = fee_owed(work, one),
                       .late = standing_late_fee(work, due),
                       .in_time_until = standing_in_time_until(work, due)};
     for (int32_t i = 0; i < work->after->payment_count; i++) {
         const struct standing_payment *payment = &work->after->payments[i];
         int64_t counts = payment->amount_minor - payment->lost_minor;
-        if (payment->kind == STANDING_FEE_REINSTATEMENT || payment->paid_on > last_day ||
-            payment->paid_on < standing_cycle_of(work->after, due)->paid_from)
+        if (!standing_pays_for(work, payment, due))
             continue;
         fee.paid += counts;
         if (payment->paid_on <= fee.in_time_until)
@@ -122,6 +157,11 @@ wf_date standing_paid_until(const struct standing_work *work,
     wf_date due = one->term.due;
     wf_date until = is_paid_in_time(one, &fee) ? fee.in_time_until : standing_last_day(work, due);
     const struct standing_exception *waiver = standing_waiver(work->after, due, "renewal-fee");
+    for (int32_t i = 0; i < work->after->payment_count; i++) {
+        const struct standing_payment *payment = &work->after->payments[i];
+        if (payment->counts_on > until && standing_pays_for(work, payment, due))
+            until = payment->counts_on;
+    }
     if (waiver == NULL)
         return until;
     /* A waiver forgives only the rest.  One that came before this cycle's money could count uses none. */

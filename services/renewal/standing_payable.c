@@ -4,6 +4,8 @@
 
 #include "wf_fees.h"
 
+#include <string.h>
+
 /* A check that arrives this long after a renewal's last day was probably still written for it. */
 enum { LATE_CHECK_DAYS = 60 };
 
@@ -24,15 +26,17 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
 {
     const struct standing *standing = at->standing;
     struct standing_work view = standing_view(at->policy, standing, at->today);
-    wf_date last = standing->last.due, on = payment->paid_on;
+    wf_date last = standing->last.due, next = standing->cycle.due;
     if (payment->kind == STANDING_FEE_REINSTATEMENT)
         return 0;
-    bool fits_last =
-        last != 0 && on >= standing->last.paid_from && on <= standing_last_day(&view, last);
-    bool fits_next = standing->cycle.due != 0 && on >= standing->cycle.paid_from;
+    bool fits_last = standing_pays_for(&view, payment, last);
+    bool fits_next =
+        next > payment->after_due && standing_payment_day(payment) >= standing->cycle.paid_from;
     if (fits_last && (!fits_next || is_missed(&view)))
         return last;
-    return fits_next ? standing->cycle.due : 0;
+    if (!fits_next && payment->after_due != 0 && payment->after_due >= last)
+        return standing_due_after(at->association, payment->after_due);
+    return fits_next ? next : 0;
 }
 
 struct standing_spent standing_payment_spent(const struct standing_case *at,
@@ -47,6 +51,10 @@ struct standing_spent standing_payment_spent(const struct standing_case *at,
                       standing_owed_due(&view) == 0 && payment->amount_minor > payment->lost_minor;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         wf_date renewed = standing->designations[i].last.due;
+        /* A renewal that opened again may have been paid in the season of this one. */
+        if (standing_payment_day(payment) < standing_cycle_of(standing, renewed)->paid_from &&
+            payment->heard_on != 0)
+            continue;
         if (spent.due == 0 && renewed != 0 && payment->kind != STANDING_FEE_REINSTATEMENT &&
             on >= wf_fee_cycle_begins(standing_edition(at->association, renewed), renewed) &&
             on <= standing_last_day(&view, renewed))
@@ -55,7 +63,7 @@ struct standing_spent standing_payment_spent(const struct standing_case *at,
     return spent;
 }
 
-static int64_t owed_for(const struct standing_case *at, wf_date due)
+int64_t standing_owed_for(const struct standing_case *at, wf_date due)
 {
     int64_t most = 0, owed = 0;
     for (int32_t i = 0; i < at->standing->designation_count; i++) {
@@ -101,14 +109,15 @@ static void add_renewal(struct standing_payables *rows, const struct standing_ca
 {
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
     wf_date due = cycle->due, until = standing_last_day(&view, due);
-    int64_t owed = owed_for(at, due), late = standing_late_fee(&view, due);
+    wf_date from = cycle == &at->standing->cycle ? standing_payable_from(&view) : cycle->paid_from;
+    int64_t owed = standing_owed_for(at, due), late = standing_late_fee(&view, due);
     bool is_late = late > 0 && owed > 0 && at->today > standing_in_time_until(&view, due);
     if (!is_late || owed > late)
-        (void)add(rows, STANDING_FEE_RENEWAL, due, owed, cycle->paid_from, until);
+        (void)add(rows, STANDING_FEE_RENEWAL, due, owed, from, until);
     if (is_late)
-        (void)add(rows, STANDING_FEE_LATE, due, owed < late ? owed : late, cycle->paid_from, until);
+        (void)add(rows, STANDING_FEE_LATE, due, owed < late ? owed : late, from, until);
     if (is_late && owed <= late)
-        (void)add(rows, STANDING_FEE_RENEWAL, due, 0, cycle->paid_from, until);
+        (void)add(rows, STANDING_FEE_RENEWAL, due, 0, from, until);
 }
 
 static void add_return(struct standing_payables *rows, const struct standing_case *at)
@@ -126,25 +135,47 @@ static void add_return(struct standing_payables *rows, const struct standing_cas
         needs.is_by_application;
 }
 
+struct standing_removal standing_removal(const struct standing_case *at, enum standing_kind kind,
+                                         const char *id, wf_time now)
+{
+    struct standing after;
+    struct standing_effects effects;
+    struct standing_event event = {.kind = kind, .gives_back = true};
+    struct standing_removal removal = {0};
+    memcpy(event.reference, id, strlen(id) + 1);
+    if (standing_step(at->policy, at->standing, &event, now, &after, &effects).step != WF_APPLIED)
+        return removal;
+    struct standing_case then = {at->policy, at->association, &after, at->today};
+    struct standing_work view = standing_view(at->policy, &after, at->today);
+    for (int32_t i = 0; i < after.designation_count; i++) {
+        wf_date due = after.designations[i].term.due;
+        if (due < at->standing->designations[i].term.due)
+            removal = (struct standing_removal){due, standing_owed_for(&then, due),
+                                                at->today > standing_in_time_until(&view, due)};
+    }
+    return removal;
+}
+
 struct standing_payables standing_payables(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
     const struct standing_cycle *cycle = &standing->cycle, *last = &standing->last;
     struct standing_work view = standing_view(at->policy, standing, at->today);
     struct standing_payables rows = {0};
+    wf_date from = standing_payable_from(&view);
     bool is_offered = is_missed(&view);
-    bool is_likeliest = is_offered && owed_for(at, last->due) > 0 &&
+    bool is_likeliest = is_offered && standing_owed_for(at, last->due) > 0 &&
                         at->today <= standing_last_day(&view, last->due) + LATE_CHECK_DAYS;
     if (is_likeliest)
         add_renewal(&rows, at, last);
-    if (cycle->due != 0 && cycle->paid_from <= at->today)
+    if (cycle->due != 0 && from <= at->today)
         add_renewal(&rows, at, cycle);
     add_return(&rows, at);
     if (is_offered && !is_likeliest)
         add_renewal(&rows, at, last);
-    if (!is_offered && cycle->due != 0 && last->due != 0 && cycle->paid_from > last->paid_from)
-        add(&rows, STANDING_FEE_RENEWAL, last->due, 0, last->paid_from, cycle->paid_from - 1)
-            ->is_complete = true;
+    if (!is_offered && cycle->due != 0 && last->due != 0 && from > last->paid_from)
+        add(&rows, STANDING_FEE_RENEWAL, last->due, 0, last->paid_from, from - 1)->is_complete =
+            true;
     for (int32_t i = 0; i < rows.count; i++)
         rows.rows[i].earlier_until =
             rows.rows[i].due != 0 ? earlier_until(at, rows.rows[i].due) : 0;

@@ -31,4 +31,16 @@ struct standing_spent {
 struct standing_spent standing_payment_spent(const struct standing_case *at,
                                              const struct standing_payment *payment);
 
+/* What is still owed for the renewal that is due on a day, with any late fee. */
+int64_t standing_owed_for(const struct standing_case *at, wf_date due);
+
+/* What would follow if a payment or an exception were taken back now. */
+struct standing_removal {
+    wf_date due; /* of the renewal that would open again; 0: none */
+    int64_t owed;
+    bool is_late;
+};
+struct standing_removal standing_removal(const struct standing_case *at, enum standing_kind kind,
+                                         const char *id, wf_time now);
+
 #endif

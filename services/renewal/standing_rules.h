@@ -42,6 +42,8 @@ wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
 wf_date standing_listed_until(const struct standing_work *work, wf_date due);
 /* The last day whose facts count for the renewal, with the late fee where there is one. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due);
+/* The day that the letter after an undo names: the last on time, or for a late renewal the last on the registry. */
+wf_date standing_renew_by(const struct standing_work *work);
 /* The next due date.  Skips any that passed during an extension. */
 wf_date standing_next_due(const struct standing_work *work, wf_date due);
 /* Switches to the cycle ending on `due` (0: none) and keeps the current one as `last`. */
@@ -52,6 +54,8 @@ bool standing_mind_days(struct standing_work *work);
 /* Resets a deadline lost through someone else's mistake.  The person gets the days that were
  * left on `from`, and at least STANDING_FAIR_DAYS.  SPEC 2.15. */
 void standing_give_time(struct standing_work *work, wf_date from);
+/* The same for a renewal that was late already.  It stays late. */
+void standing_give_late_time(struct standing_work *work, wf_date from);
 /* The same for someone who was inactive by mistake, and so owes one renewal for all that time. */
 void standing_give_time_back(struct standing_work *work, wf_date from);
 
@@ -63,6 +67,13 @@ wf_date standing_form_day(const struct standing_term *term);
 /* WF_NEED_... that a designation lacks for its term, and the fee that is still owed. */
 uint16_t standing_lacks(const struct standing_work *work, const struct standing_designation *one,
                         int64_t *fee_owed);
+/* The day that says which cycle a payment belongs to. */
+wf_date standing_payment_day(const struct standing_payment *payment);
+/* Whether a payment counts for the renewal that is due on a day. */
+bool standing_pays_for(const struct standing_work *work, const struct standing_payment *payment,
+                       wf_date due);
+/* The earliest date of a new payment for the current cycle. */
+wf_date standing_payable_from(const struct standing_work *work);
 /* The renewal uses up the payments through this day; 0 if it was free. */
 wf_date standing_paid_until(const struct standing_work *work,
                             const struct standing_designation *one);
@@ -93,6 +104,8 @@ struct wf_verdict standing_submit(struct standing_work *work);
 /* Gives the term the date of the event's form. */
 void standing_date_form(struct standing_term *term, const struct standing_event *event);
 struct wf_verdict standing_pay(struct standing_work *work);
+/* Called after each step: money for the current cycle stays there, however long the one before has taken. */
+void standing_mind_payments(struct standing *standing);
 /* Puts it in its place.  A full list loses its oldest. */
 void standing_keep_payment(struct standing *standing, const struct standing_payment *payment);
 struct wf_verdict standing_sign(struct standing_work *work);

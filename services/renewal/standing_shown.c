@@ -76,6 +76,20 @@ static json_t *reopened(const SHOWING *at, const struct standing_designation *on
     return said(&words);
 }
 
+static struct standing_removal removal(const SHOWING *at, enum standing_kind kind, const char *id)
+{
+    return at->audience == TO_COORDINATOR ? standing_removal(at->of, kind, id, at->now)
+                                          : (struct standing_removal){0};
+}
+
+/* What a waiver of the fee would forgive. */
+static int64_t fee_owed(const SHOWING *at)
+{
+    if (at->standing->phase == STANDING_RETURNING)
+        return standing_return_needs(at->of->policy, at->standing, at->of->today).fee_missing_minor;
+    return at->summary.due != 0 ? standing_owed_for(at->of, at->summary.due) : 0;
+}
+
 static json_t *missing_words(const SHOWING *at)
 {
     struct standing_items items = {0};

@@ -73,10 +73,13 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     const struct standing_cycle *doubted = standing_to_decide(&view);
     bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
     bool is_inactive = false, is_blocked = owed != 0 && standing_audit_outlasts_lapse(standing);
+    bool has_lapsed = false;
     wf_date reopened_on = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         is_inactive |= standing_is_inactive(standing, i);
+        has_lapsed |=
+            one->status == STANDING_IS_LAPSED && !(owed != 0 && standing_is_open(one, owed));
         if (standing_is_reopened(one) && one->term.due == owed && one->reopened.on > reopened_on)
             reopened_on = one->reopened.on;
     }
@@ -94,6 +97,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_audited = standing->audit >= STANDING_AUDIT_ASKED || is_blocked,
         .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED || is_blocked,
         .is_audit_short = standing_audit_is_short(&view),
+        .has_lapsed = has_lapsed,
         .is_inactive = is_inactive,
         .is_unindexed = standing_is_unindexed(standing),
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,

@@ -788,7 +788,7 @@ static void tell_restored(struct standing_work *work)
             since = one->since;
         }
         if (letters[n].status == STANDING_IS_ACTIVE && designations != 0)
-            since = standing_in_time_until(work, work->after->cycle.due);
+            since = standing_renew_by(work);
         tell(work, letters[n].template, (uint16_t)designations, since);
     }
 }
@@ -993,7 +993,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     if (after->cycle.due != work->before->cycle.due && after->cycle.due != 0 &&
         (work->before->cycle.due == 0 || work->event->gives_back)) {
         standing_give_time_back(work, from);
-        if (work->today >= standing_opens(work, after->cycle.due))
+        if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }
     tell_restored(work);

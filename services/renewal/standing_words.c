@@ -154,24 +154,26 @@ static void list_form(struct standing_items *items, const struct standing_case *
                       const struct standing_mail *about, const Endorse__V1__Judgement *judgement)
 {
     struct standing_items parts = {.language = items->language};
-    struct wf_buffer words = {0};
-    const char *text = TEXT_FORM_ATTESTING;
+    struct wf_buffer words = {0}, categories = {0};
     unsigned lacking = 0;
     int64_t fee = 0;
     for (int32_t i = 0; i < at->standing->designation_count; i++) {
         if (standing_missing(at->policy, at->standing, i, at->today, &fee) & WF_NEED_SUBMISSION)
             lacking |= about->designations & 1u << i;
     }
-    if (standing_edition(at->association, about->cycle_due)->renewal_attested) {
+    if (standing_edition(at->association, about->cycle_due)->renewal_attested)
         list_renewal_hours(&parts, judgement);
-    } else if (lacking != about->designations) {
-        parts = standing_category_items(at, (uint16_t)lacking);
-        text = TEXT_FORM_FOR;
-    }
     standing_items_say(&parts, &words, NULL);
-    wf_say(item(items), in(items, words.length > 0 ? text : TEXT_FORM),
-           {"hours", wf_buffer_string(&words)}, {"categories", wf_buffer_string(&words)});
+    const char *text = words.length > 0 ? TEXT_FORM_ATTESTING : TEXT_FORM;
+    if (lacking != 0 && lacking != about->designations) {
+        struct standing_items some = standing_category_items(at, (uint16_t)lacking);
+        standing_items_say(&some, &categories, NULL);
+        text = words.length > 0 ? TEXT_FORM_FOR_ATTESTING : TEXT_FORM_FOR;
+    }
+    wf_say(item(items), in(items, text), {"hours", wf_buffer_string(&words)},
+           {"categories", wf_buffer_string(&categories)});
     wf_buffer_fini(&words);
+    wf_buffer_fini(&categories);
 }
 
 static void list_fee(struct standing_items *items, const struct standing_case *at,
@@ -378,6 +380,20 @@ static wf_date state_since(const struct standing *standing)
     return since != 0 ? since : standing->phase_since;
 }
 
+/* Whether all that they held here went to another association. */
+static bool has_moved_away(const struct standing *standing)
+{
+    bool has_moved = false;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->status == STANDING_IS_ARCHIVED && one->term.due == 0 && one->left.due != 0)
+            has_moved = true;
+        else if (one->status != STANDING_IS_NOTHING)
+            return false;
+    }
+    return has_moved && standing->phase == STANDING_LAPSED && standing->joined_to[0] == '\0';
+}
+
 /* The story has no clock, so it judges on the day that the state began. */
 static void say_state(const struct standing_case *at, struct wf_buffer *out)
 {
@@ -400,10 +416,11 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     wf_date opens = standing->phase == STANDING_CURRENT ? opening_of(at) : 0;
     wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
     standing_items_say(&items, &missing, NULL);
-    wf_say(out, is_complete ? TEXT_COMPLETE : texts[standing->phase],
-           {"since", day_at(at, state_since(standing))}, {"due", day_at(at, cycle.due)},
-           {"opens", day_at(at, opens)}, {"missing", wf_buffer_string(&missing)},
-           {"late-until", day_at(at, late_until)}, {"listed-until", day_at(at, cycle.listed_until)},
+    const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
+    wf_say(out, is_complete ? TEXT_COMPLETE : text, {"since", day_at(at, state_since(standing))},
+           {"due", day_at(at, cycle.due)}, {"opens", day_at(at, opens)},
+           {"missing", wf_buffer_string(&missing)}, {"late-until", day_at(at, late_until)},
+           {"listed-until", day_at(at, cycle.listed_until)},
            {"leave-until", day_at(at, standing->leave_until)},
            {"full", day_at(at, first_full_due(at))});
     wf_buffer_fini(&missing);
