@@ -140,12 +140,14 @@ def check_renewal_by_hand(office):
     page.follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{office.year}-03-02")
     office.system.wait_quiet()
     renewed = sees(office.person(AVERY), "Up to date", f"through December 31, {office.year + 1}")
-    reopened = sees(renewed.follow("Remove the payment").submit("Remove", reason=WHY), "$25 to pay", "We removed the payment of $25 on")
+    removing = sees(renewed.follow("Remove the payment"), "$25, paid on", f"The renewal due December 31, {office.year} depends on this", "They will owe $25")
+    reopened = sees(removing.submit("Remove", reason=WHY), "$25 to pay", "We removed the payment of $25 on")
     assert reopened.text.count("because a payment that it needed was removed") == 2, "in a note, and in the history"
     sees(sees(office.get("/today"), "1 person has a renewal that is open again").follow("1 person has a renewal"), AVERY)
-    waived = sees(reopened.follow("Waive: Fee").submit("Waive it", reason=WHY), "Up to date", f"Robin Example: {WHY}")
+    waived = sees(sees(reopened.follow("Waive: Fee"), "Amount forgiven $25").submit("Waive it", reason=WHY), "Up to date", f"Robin Example: {WHY}")
     assert "open again" not in office.get("/today").text
-    sees(waived.follow("Undo the waiver").submit("Undo", reason=WHY), "$25 to pay")
+    undone = sees(sees(waived.follow("Undo the waiver"), "They will owe $25").submit("Undo", reason=WHY), "$25 to pay")
+    sees(undone.follow("Enter a payment").submit("Save", amount="2500"), "$2500 is far more than the $25 that they owe", "Yes, they paid", status=422)
 
 
 def check_own_renewal(office):

@@ -67,6 +67,8 @@ const char *people_list_title(struct page *page, const char *list); /* NULL: no 
 const char *people_unreachable(const json_t *person);
 /* A new model of a table's row. */
 json_t *people_row_model(struct page *page, const json_t *person);
+json_t *people_hours_model(struct page *page, const json_t *person, const json_t *entry);
+json_t *people_waiver_model(struct page *page, const json_t *person, const json_t *waiver);
 json_t *people_row_models(struct page *page, const json_t *people);
 /* A bar with three shares, as HTML. */
 const char *people_shares(struct page *page, const int64_t counts[static 3],

@@ -152,12 +152,17 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
 {
     json_t *facts = bulk->form.facts;
     wf_date ends = page->today;
+    int64_t owed = 0;
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
         const json_t *person = json_array_get(bulk->in, i);
         wf_date own =
             people_int(person, people_int(person, "due") < page->today ? "lastDay" : "due");
         ends = MAX(ends, people_int(person, "due") != 0 ? own : MAX(own, leave_end(person)));
+        owed += wf_number_in(person, "feeOwed");
     }
+    if (wf_flag_in(facts, "is_waive") && owed > 0 &&
+        strcmp(wf_text_in(facts, "requirement"), "renewal-fee") == 0)
+        wf_put_text(facts, "forgiven", people_money(page, owed));
     wf_put_text(facts, "usual_end", people_iso(page, ends + USUAL_EXTENSION_DAYS));
     wf_put_text(facts, "lead", bulk->form.row->hint);
     wf_put_flag(facts, "is_undone_singly", bulk->form.row->button[0]);

@@ -35,6 +35,9 @@ static void write_endorsements(struct page *page, struct wf_sheet *sheet, const 
         wf_sheet_text(sheet, wf_text_in(person, "missing"));
         wf_sheet_date(sheet, people_iso(page, people_int(person, "remindedOn")));
         wf_sheet_text(sheet, wf_text_in(person, "id"));
+        wf_sheet_date(
+            sheet,
+            people_iso(page, wf_flag_in(person, "isOwing") ? people_int(person, "lastDay") : 0));
         wf_sheet_end_row(sheet);
     }
 }

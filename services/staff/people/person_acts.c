@@ -247,6 +247,29 @@ static const char *entry_words(struct page *page, const json_t *person)
         {"day", people_day(page, entry, "from")});
 }
 
+/* What a form that removes something is about, and the renewal that would open again. */
+static void add_removed(struct page *page, json_t *facts, const json_t *person)
+{
+    const json_t *id = page_keep(page, json_string(page_field(page, "entry"))), *entry = NULL;
+    if (strcmp(page->second_id, "undo-payment") == 0) {
+        entry = files_find(json_object_get(person, "payments"), "id", id);
+        wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
+    } else if (strcmp(page->second_id, "undo-waiver") == 0) {
+        entry = files_find(json_object_get(person, "exceptions"), "id", id);
+        wf_put(facts, "removed_waiver", entry ? people_waiver_model(page, person, entry) : NULL);
+    } else if (strcmp(page->second_id, "undo-hours") == 0) {
+        const json_t *hours = files_find(json_object_get(person, "hours"), "id", id);
+        wf_put(facts, "removed_hours", hours ? people_hours_model(page, person, hours) : NULL);
+    }
+    int64_t owed = wf_number_in(entry, "reopensOwed");
+    wf_put_flag(facts, "is_foreseen", entry != NULL);
+    if (people_int(entry, "reopensDue") != 0)
+        wf_put(facts, "reopens",
+               json_pack("{s:s s:s s:b}", "due", people_day(page, entry, "reopensDue"), "debt",
+                         owed > 0 ? people_money(page, owed) : "", "is_late",
+                         wf_flag_in(entry, "reopensLate")));
+}
+
 static json_t *facts_of(struct page *page, json_t *person)
 {
     const json_t *needs = json_object_get(person, "needs");
@@ -304,6 +327,7 @@ void person_act_page(struct page *page)
                     wf_text_in(json_object_get(person, "signature"), "version"));
         wf_put_flag(form.facts, "undoes_change",
                     form.act->message == WF_MESSAGE_STANDING_CHANGE_WITHDRAWN);
+        add_removed(page, form.facts, person);
         staff_form_show(&form, "people_act.html");
     }
 }

@@ -100,7 +100,7 @@ static json_t *needs_model(struct page *page, const json_t *person)
 
 typedef json_t *item_f(struct page *page, const json_t *person, const json_t *item);
 
-static json_t *hours_model(struct page *page, const json_t *person, const json_t *entry)
+json_t *people_hours_model(struct page *page, const json_t *person, const json_t *entry)
 {
     const char *id = wf_text_in(entry, "id");
     enum import_topic topic = import_topic_of(people_int(entry, "topic"), wf_flag_in(entry, "peer"),
@@ -120,7 +120,7 @@ static json_t *hours_model(struct page *page, const json_t *person, const json_t
                      wf_text_in(doubt, "text"), "is_others", wf_flag_in(entry, "isOthers"));
 }
 
-static json_t *waiver_model(struct page *page, const json_t *person, const json_t *waiver)
+json_t *people_waiver_model(struct page *page, const json_t *person, const json_t *waiver)
 {
     const char *by = wf_text_in(waiver, "by");
     (void)person;
@@ -213,7 +213,7 @@ static json_t *person_model(struct page *page, const json_t *person)
     wf_put(model, "needs", needs_model(page, person));
     wf_put_text(model, "waiting", waiting_for(page, person));
     wf_put_text(model, "member_until", people_day(page, person, "memberUntil"));
-    add_items(page, model, person, "hours", hours_model);
+    add_items(page, model, person, "hours", people_hours_model);
     add_items(page, model, person, "payments", payment_model);
     add_offers(page, model, person);
     return model;
@@ -253,7 +253,7 @@ void person_page(struct page *page)
     wf_put_text(model, "postal", wf_text_in(person, "postal"));
     wf_put_flag(model, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(model, "extended", people_day(page, person, "extendedUntil"));
-    add_items(page, model, person, "exceptions", waiver_model);
+    add_items(page, model, person, "exceptions", people_waiver_model);
     add_items(page, model, person, "sanctions", sanction_model);
     add_signature(page, model, json_object_get(person, "signature"));
     people_add_ends(page, model, person);
@@ -286,7 +286,7 @@ static const char *const kinds[KINDS] = {"payments", "hours"};
 static const char *line_of(struct page *page, int kind, const json_t *person, const json_t *entry)
 {
     const json_t *is =
-        page_keep(page, (kind == HOURS ? hours_model : payment_model)(page, person, entry));
+        page_keep(page, (kind == HOURS ? people_hours_model : payment_model)(page, person, entry));
     return page_say(page,
                     kind == PAYMENTS             ? TEXT_JOIN_PAYMENT
                     : wf_text_in(is, "until")[0] ? TEXT_JOIN_SPAN

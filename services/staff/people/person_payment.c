@@ -8,6 +8,9 @@
 
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
+/* When an amount is far above what is owed; in minor units. */
+enum { FAR_TIMES = 3, FAR_BY = 10000, FAR_WITHOUT_DEBT = 24900 };
+
 static const char *purpose(struct page *page, const json_t *row)
 {
     const char *due = people_day(page, row, "due");
@@ -28,6 +31,22 @@ static const json_t *return_of(const json_t *person)
     return NULL;
 }
 
+/* Tells apart payments of one day and amount; "" if there is no other. */
+static const char *place_among_alike(struct page *page, const json_t *person, const json_t *payment)
+{
+    const json_t *payments = json_object_get(person, "payments");
+    int count = 0, place = 0;
+    for (size_t i = 0; i < json_array_size(payments); i++) {
+        const json_t *one = json_array_get(payments, i);
+        count += people_int(one, "on") == people_int(payment, "on") &&
+                 wf_number_in(one, "amount") == wf_number_in(payment, "amount");
+        place = one == payment ? count : place;
+    }
+    return count > 1 ? page_say(page, TEXT_PLACE, {"place", page_format(page, "%d", place)},
+                                {"count", page_format(page, "%d", count)})
+                     : "";
+}
+
 json_t *payment_model(struct page *page, const json_t *person, const json_t *payment)
 {
     const json_t *way_back = return_of(person);
@@ -35,8 +54,9 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
     bool is_misplaced = people_int(payment, "kind") == FEE(REINSTATEMENT) &&
                         wf_flag_in(way_back, "isByApplication") &&
                         people_int(payment, "on") >= people_int(way_back, "from");
-    return json_pack("{s:s s:s s:s s:s s:s s:b s:b}", "entry", wf_text_in(payment, "id"), "amount",
-                     people_money(page, wf_number_in(payment, "amount")), "refunded",
+    return json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b}", "place",
+                     place_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"),
+                     "amount", people_money(page, wf_number_in(payment, "amount")), "refunded",
                      refunded ? people_money(page, refunded) : "", "day",
                      people_day(page, payment, "on"), "purpose", purpose(page, payment),
                      "is_misplaced", is_misplaced, "is_unused", wf_flag_in(payment, "isUnused"));
@@ -72,9 +92,36 @@ static const char *state_of(struct page *page, const json_t *row)
         return TEXT_IS_COMPLETE;
     if (people_int(row, "kind") == FEE(LATE))
         return page_say(page, TEXT_IS_PART, {"amount", people_money(page, owed)});
-    return page_say(page, owed > 0 ? TEXT_IS_OWED : TEXT_IS_NOT_OWED,
-                    {"amount", people_money(page, owed)},
-                    {"until", is_over ? people_day(page, row, "until") : ""});
+    const char *state = page_say(page, owed > 0 ? TEXT_IS_OWED : TEXT_IS_NOT_OWED,
+                                 {"amount", people_money(page, owed)},
+                                 {"until", is_over ? people_day(page, row, "until") : ""});
+    wf_date on_time = people_int(row, "onTimeUntil");
+    if (on_time == 0)
+        return state;
+    return page_format(page, "%s %s", state,
+                       page_say(page, on_time < page->today ? TEXT_WAS_EXTENDED : TEXT_IS_EXTENDED,
+                                {"until", staff_day(page, on_time)}));
+}
+
+/* A transfer takes no payments along, so whoever records it must know of those for the next renewal. */
+static int64_t paid_ahead(const json_t *person)
+{
+    const json_t *payments = json_object_get(person, "payments"),
+                 *held = json_object_get(person, "endorsements");
+    int64_t sum = 0;
+    wf_date due = 0;
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE) &&
+            (due == 0 || people_int(one, "dueOn") < due))
+            due = people_int(one, "dueOn");
+    }
+    for (size_t i = 0; due != 0 && i < json_array_size(payments); i++) {
+        const json_t *one = json_array_get(payments, i);
+        if (people_int(one, "due") >= due)
+            sum += wf_number_in(one, "amount") - wf_number_in(one, "refunded");
+    }
+    return sum;
 }
 
 void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
@@ -92,6 +139,8 @@ void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
     }
     wf_put_flag(facts, "has_purposes", json_array_size(choices) > 0);
     wf_put(facts, "purposes", choices);
+    wf_put_text(facts, "paid_ahead",
+                paid_ahead(person) > 0 ? people_money(page, paid_ahead(person)) : "");
     wf_put_flag(facts, "returns_by_application", wf_flag_in(return_of(person), "isByApplication"));
     wf_put_text(facts, "owed", owed > 0 ? wf_hundredths(owed, "", "") : "");
 }
@@ -111,6 +160,26 @@ static void ask_meant(struct staff_form *form, const json_t *row, wf_date on)
             page_say(page, TEXT_MAY_BE_EARLIER, {"until", people_day(page, row, "earlierUntil")}));
 }
 
+/* A slip of the decimal point is worth a question; a check that also covers the late fee or a membership is not.  The
+ * answer stands for one amount. */
+static void ask_amount(struct staff_form *form, const json_t *row)
+{
+    struct page *page = form->page;
+    int64_t amount = wf_number_in(form->data, "amountMinor"), owed = wf_number_in(row, "owed");
+    if (amount <= (owed > 0 ? FAR_TIMES * owed : FAR_WITHOUT_DEBT) || amount < owed + FAR_BY)
+        return;
+    const char *answer = wf_hundredths(amount, "", "");
+    bool is_answered = strcmp(page_field(page, "much"), answer) == 0;
+    wf_put(form->facts, "much",
+           json_pack("{s:s s:s s:b}", "answer", answer, "sum", people_money(page, amount),
+                     "is_answered", is_answered));
+    if (!is_answered)
+        page_problem(page, "much",
+                     page_say(page, owed > 0 ? TEXT_FAR_ABOVE : TEXT_FAR_ABOVE_ANY,
+                              {"amount", people_money(page, amount)},
+                              {"owed", people_money(page, owed)}));
+}
+
 /* A payment counts by its date, so one that would count for something else than was chosen is not sent.  Where
  * nothing can be paid, the owner says why. */
 static void read_purpose(struct staff_form *form, const struct staff_row *field)
@@ -126,6 +195,7 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
                                                                   : TEXT_NO_PURPOSE);
     if (!row || !wf_date_parse(wf_text_in(form->data, "paidOn"), &on))
         return;
+    ask_amount(form, row);
     if (on < people_int(row, "from"))
         page_problem(page, "on",
                      page_say(page, TEXT_TOO_EARLY, {"from", people_day(page, row, "from")}));

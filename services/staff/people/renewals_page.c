@@ -96,8 +96,11 @@ static void add_own_dates(struct page *page, json_t *models, const json_t *rows,
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *person = json_array_get(rows, i);
         bool is_later = wf_flag_in(person, "isOwing") && people_int(person, "due") > due;
+        bool is_late = wf_flag_in(person, "isOwing") && people_int(person, "due") < page->today;
         wf_put_text(json_array_get(models, i), "own_due",
-                    is_later ? people_day(page, person, "due") : "");
+                    is_later && !is_late ? people_day(page, person, "due") : "");
+        wf_put_text(json_array_get(models, i), "own_last_day",
+                    is_late ? people_day(page, person, "lastDay") : "");
     }
 }
 
