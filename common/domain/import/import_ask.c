@@ -256,11 +256,10 @@ static void judge_endorsement(const struct import_source *source, struct import_
             return;
         if (wf_flag_in(one, "isReplaceable"))
             note_replaced(list, row, one);
-        else if (!has_status(row, one))
-            import_leave_out(row, TEXT_OUT_OTHER_STATUS);
-        else if (is_same && until > row->until)
+        else if (has_status(row, one) && is_same && until > row->until)
             row->is_held = row->is_outdated = true;
-        else if (row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE))
+        else if (!has_status(row, one) ||
+                 (row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE)))
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
         else
             import_leave_out(row, TEXT_OUT_KNOWN);

@@ -133,8 +133,12 @@ json_t *people_one(struct page *page, const char *id)
 
 bool people_has_died(struct page *page, const char *id)
 {
-    const json_t *rows =
-        people_view(page, WF_MESSAGE_PEOPLE_READ, "rows", json_pack("{s:s}", "ids", id));
+    /* A stand-in is refused the records of raters. */
+    struct page_call call = {.message = WF_MESSAGE_PEOPLE_READ,
+                             .to = "intake",
+                             .is_optional = true,
+                             .data = json_pack("{s:s s:s}", "view", "rows", "ids", id)};
+    const json_t *rows = page_query(page, &call)->json;
     return wf_flag_in(json_object_get(rows, id), "hasDied") &&
            wf_number_in(people_one(page, id), "diedOn") != 0;
 }
