@@ -260,18 +260,50 @@ void standing_audit_put_off(struct standing *standing)
     standing->audit_until = 0;
 }
 
-void standing_audit_resume(struct standing_work *work, unsigned designations)
+void standing_audit_keep(struct standing_work *work)
+{
+    const struct standing *before = work->before;
+    work->after->aside.audit = before->audit;
+    work->after->aside.audit_days =
+        before->audit_until != 0 ? before->audit_until - work->today : 0;
+}
+
+static void take_up(struct standing_work *work, unsigned designations)
 {
     struct standing *after = work->after;
-    const struct standing_aside *aside = &after->aside;
-    if (after->audit == STANDING_AUDIT_NEXT && aside->audit >= STANDING_AUDIT_ASKED) {
-        after->audit = aside->audit;
-        work->effects->audit_changed = true;
-        if (after->audit == STANDING_AUDIT_ASKED)
-            ask_for_records(work, designations,
-                            aside->audit_days > STANDING_FAIR_DAYS ? aside->audit_days
-                                                                   : STANDING_FAIR_DAYS);
-    }
-    if (after->asks_at == 0)
+    int32_t days = after->aside.audit_days;
+    if (after->audit != STANDING_AUDIT_NEXT || after->aside.audit < STANDING_AUDIT_ASKED)
+        return;
+    after->audit = after->aside.audit;
+    work->effects->audit_changed = true;
+    if (after->audit == STANDING_AUDIT_ASKED)
+        ask_for_records(work, designations, days > STANDING_FAIR_DAYS ? days : STANDING_FAIR_DAYS);
+    else
+        tell(work, STANDING_MAIL_AUDIT_FAILED);
+}
+
+void standing_audit_resume(struct standing_work *work, unsigned designations)
+{
+    take_up(work, designations);
+    if (work->after->asks_at == 0)
         standing_audit_recount(work);
+}
+
+/* Earlier releases put off even a failed audit at a lapse, and only a lapse sets one aside in their journals. */
+static bool was_put_off_for_good(const struct standing_work *work)
+{
+    return blocked_designations(work->before) != 0 && !work->event->gives_back &&
+           work->event->asked == 0 && !work->after->before_return.is_kept;
+}
+
+/* A transfer that is no Undo brings the audit as it stands now, so the one that was left here is out of date. */
+void standing_audit_come_back(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    if (after->cycle.due == 0 || after->aside.audit < STANDING_AUDIT_ASKED)
+        return;
+    if (work->event->target[0] == '\0' && !was_put_off_for_good(work))
+        take_up(work, active_designations(after));
+    after->aside.audit = STANDING_AUDIT_NONE;
+    after->aside.audit_days = 0;
 }

@@ -376,6 +376,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     standing_mind_payments(&next);
     standing_end_pause(&work);
     standing_set_aside(&work);
+    standing_audit_come_back(&work);
     done.audit_changed |= was->audit >= STANDING_AUDIT_ASKED && next.audit == STANDING_AUDIT_NEXT;
     next.is_indexed = standing_out_since(&next) != 0;
     if (next.phase != was->phase || next.phase_since == 0 ||

@@ -283,8 +283,12 @@ static enum standing_reason correction_refusal(const struct standing_work *work,
         return STANDING_BECAUSE_NONE;
     if (right->endorsed_on > work->today)
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
+    /* A first due date that passed by itself is no renewal. */
+    bool has_renewed =
+        one->last.renewal_on != 0 ||
+        (one->last.due != 0 && standing_waiver(work->after, one->last.due, "submission") != NULL);
     if ((one->since != one->endorsed_on && right->endorsed_on >= one->since) ||
-        (one->last.due != 0 && right->endorsed_on > one->last.due))
+        (has_renewed && right->endorsed_on > one->last.due))
         return STANDING_BECAUSE_STARTS_TOO_LATE;
     return STANDING_BECAUSE_NONE;
 }

@@ -392,6 +392,17 @@ static void count_row(struct walk *walk, const struct row *row)
         add_to(counts, name, 1);
 }
 
+/* Whoever has lapsed but can still renew late may yet change the rate. */
+static void count_late(void *person, void *item, void *context)
+{
+    const struct walk *walk = context;
+    const struct standing_summary *summary = &((const struct roster_entry *)item)->summary;
+    (void)person;
+    if (summary->is_owing && year_of(summary->due) == walk->last &&
+        summary->due < walk->roster->at.today)
+        add_to(json_array_get(walk->context, 0), "late", 1);
+}
+
 json_t *figures_view(void *roster, const json_t *asked, struct wf_error *error)
 {
     json_auto_t *years = json_array();
@@ -400,6 +411,7 @@ json_t *figures_view(void *roster, const json_t *asked, struct wf_error *error)
         (void)json_array_append_new(years, json_object());
     if (walk_years(&walk, asked, YEARS_SHOWN, error))
         return NULL;
+    g_hash_table_foreach(walk.roster->entries, count_late, &walk);
     return json_pack("{s:O s:i}", "years", years, "knownSince", walk.known_since);
 }
 

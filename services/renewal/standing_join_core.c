@@ -245,6 +245,11 @@ static void take_exceptions(struct standing *after, const struct standing *their
 static void take_audit(struct standing *after, const struct standing *theirs)
 {
     after->audited_due = later(after->audited_due, theirs->audited_due);
+    /* An audit that waits for the person's return goes on waiting here. */
+    if (theirs->aside.audit > after->aside.audit) {
+        after->aside.audit = theirs->aside.audit;
+        after->aside.audit_days = theirs->aside.audit_days;
+    }
     if (theirs->audit <= after->audit)
         return;
     after->audit = theirs->audit;

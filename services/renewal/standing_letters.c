@@ -173,6 +173,25 @@ static wf_date audited_from(const struct standing_designation *one, wf_date toda
     return from > one->endorsed_on ? from : one->endorsed_on;
 }
 
+/* A return may have begun a new term, but the audit is still about the hours before it. */
+static void put_audited_from(struct letter *letter)
+{
+    const struct standing *standing = letter->at->standing;
+    const struct standing_designation *one = letter->first;
+    bool has_come_back = one->last.due == 0 && one->since == letter->at->today;
+    for (int32_t i = 0; has_come_back && i < standing->returned_count + standing->replaced_count;
+         i++) {
+        const struct standing_designation *was =
+            i < standing->returned_count ? &standing->returned[i]
+                                         : &standing->replaced[i - standing->returned_count];
+        if (was->category == one->category && was->age_line == one->age_line &&
+            was->term.due != 0 && was->term.due < letter->first->term.due &&
+            (one == letter->first || was->term.due > one->term.due))
+            one = was;
+    }
+    put_date(letter, "hours-from", audited_from(one, letter->at->today));
+}
+
 /* The audit's deadline is the association's.  The last third of the time is left for it to read the records. */
 static void fill_audit(struct letter *letter)
 {
@@ -182,7 +201,7 @@ static void fill_audit(struct letter *letter)
     put_date(letter, "records-by", until - (until - at->today) / 3);
     if (at->standing->is_audit_short)
         put_text(letter, "cause", TEXT_CAUSE_SHORT);
-    put_date(letter, "hours-from", audited_from(letter->first, at->today));
+    put_audited_from(letter);
     put_text(letter, "consequence",
              wf_policy_edition(at->association, until + 1)->audit_lapses ? TEXT_AUDIT_LAPSES
                                                                          : TEXT_AUDIT_HOLDS);
@@ -191,9 +210,14 @@ static void fill_audit(struct letter *letter)
 /* The time also runs out if staff enter no result, so that letter blames no one. */
 static void fill_audit_failed(struct letter *letter)
 {
+    enum standing_kind kind = letter->event->kind;
+    bool has_run_out =
+        kind == STANDING_ON_TICK && letter->at->standing->phase_since != letter->at->today;
     put_text(letter, "cause",
-             letter->event->kind == STANDING_ON_AUDIT ? TEXT_AUDIT_NOT_MET : TEXT_AUDIT_TIME_OVER);
-    put_date(letter, "hours-from", audited_from(letter->first, letter->at->today));
+             kind == STANDING_ON_AUDIT ? TEXT_AUDIT_NOT_MET
+             : has_run_out             ? TEXT_AUDIT_TIME_OVER
+                                       : TEXT_AUDIT_STILL_OPEN);
+    put_audited_from(letter);
 }
 
 /* ---- changes of status ---- */

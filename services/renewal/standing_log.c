@@ -32,6 +32,18 @@ static bool is_return(const struct standing_case *at, const struct standing *bef
     return is;
 }
 
+static bool is_moving_back(const struct standing_case *at, const struct standing *before,
+                           const struct standing_event *event)
+{
+    bool is = false;
+    for (int32_t i = 0; i < before->designation_count; i++) {
+        const struct standing_designation *was = &before->designations[i];
+        is |= was->category == event->category && was->age_line == event->age_line &&
+              standing_undoes_move(event, was, at->today);
+    }
+    return is;
+}
+
 /* What programs tell each other is left out, and so is what the person's record tells. */
 static void say_fact(const struct standing_case *at, const struct standing *before,
                      const struct standing_event *event, struct wf_buffer *out)
@@ -46,6 +58,13 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
     case STANDING_ON_JOINED:
     case STANDING_ON_SANCTION_ASKED:
     case STANDING_ON_ADDRESS_REPLACED:
+        break;
+    case STANDING_ON_GRANTED:
+        if (event->is_transfer)
+            wf_say(out, is_moving_back(at, before, event) ? TEXT_LOG_MOVED_BACK : TEXT_LOG_MOVED_IN,
+                   {"category", wf_category_name(event->category, event->age_line)});
+        else
+            standing_say_event(event, locale, out);
         break;
     case STANDING_ON_MEMBER:
     case STANDING_ON_MEMBER_ENDED:

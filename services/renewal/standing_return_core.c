@@ -164,8 +164,8 @@ bool standing_owes_statement(const struct standing_policy *policy, const struct 
 
 /* ---- coming back ---- */
 
-/* A return during an open renewal counts as that renewal.  This is our choice; no source covers
- * it. */
+/* A return during an open renewal counts as that renewal, unless `keeps_term` says otherwise.  This is our
+ * choice; no source covers it. */
 wf_date standing_return_due(const struct standing_work *work)
 {
     const struct wf_edition *edition = wf_policy_edition(work->association, work->today);
@@ -214,6 +214,16 @@ static void keep_for_undo(struct standing_work *work, wf_date due)
     }
 }
 
+/* Designations that kept their terms may be due on different days. */
+static bool has_term_of_return(const struct standing_before_return *kept,
+                               const struct standing_designation *was,
+                               const struct standing_designation *one)
+{
+    return one->term.due == kept->due ||
+           (was->status == STANDING_IS_ON_LEAVE && one->term.due == was->term.due) ||
+           (kept->last_due == kept->due && one->term.due > kept->due && one->last.due == 0);
+}
+
 /* What is active must be just what the return made so, or the undo would also end something decided since. */
 wf_date standing_returned_on(const struct standing *standing)
 {
@@ -229,7 +239,7 @@ wf_date standing_returned_on(const struct standing *standing)
             same += was->category == one->category && was->age_line == one->age_line &&
                     was->endorsed_on == one->endorsed_on &&
                     strcmp(was->application, one->application) == 0 && one->since == kept->on &&
-                    one->term.due == kept->due;
+                    has_term_of_return(kept, was, one);
         }
     }
     bool has_cycle = kept->last_due == kept->due || kept->last_due == standing->last.due;
@@ -268,6 +278,31 @@ const struct wf_removed_entry *standing_return_fee_removed(const struct standing
     return removed;
 }
 
+/* A leave that is short, or over by the due date, must not be a way around a renewal. */
+static bool keeps_term(const struct standing_work *work, const struct standing_designation *one)
+{
+    return work->after->before_return.is_kept && one->status == STANDING_IS_ON_LEAVE &&
+           one->term.due != 0 &&
+           (work->today <= standing_in_time_until(work, one->term.due) ||
+            work->today - one->since < STANDING_FAIR_DAYS);
+}
+
+/* Only days that the leave took come back, or a leave of one day would buy more time.  The signature for the
+ * return also serves the renewal. */
+static void resume_renewal(struct standing_work *work, wf_date left_on, wf_date signed_on)
+{
+    struct standing *after = work->after;
+    wf_date due = after->cycle.due, opens = standing_opens(work, due);
+    int32_t lost = work->today - (left_on > opens ? left_on : opens);
+    int32_t lacking = STANDING_FAIR_DAYS - (standing_in_time_until(work, due) - work->today);
+    if (after->last.due == 0 && after->aside.due == due)
+        memcpy(&after->last, &after->aside.last, sizeof after->last);
+    if (lost > 0 && lacking > 0)
+        after->cycle.given += lost < lacking ? lost : lacking;
+    if (after->cycle.ethics_on == 0 && opens != 0 && signed_on >= opens)
+        after->cycle.ethics_on = signed_on;
+}
+
 void standing_return_try(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -275,18 +310,22 @@ void standing_return_try(struct standing_work *work)
     if (after->phase != STANDING_RETURNING ||
         standing_return_needs(work->policy, after, work->today).missing != 0)
         return;
-    wf_date due = standing_return_due(work);
+    wf_date due = standing_return_due(work), left_on = 0, signed_on = after->cycle.ethics_on;
     keep_for_undo(work, due);
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
         if (!can_return(one))
             continue;
+        if (!keeps_term(work, one)) {
+            one->last = (struct standing_term){0};
+            one->term =
+                (struct standing_term){.due = due, .hours_from = standing_hours_begin(work, due)};
+        } else if (one->term.due == after->last.due) {
+            left_on = one->since;
+        }
         one->status = STANDING_IS_ACTIVE;
         one->since = work->today;
         one->overdue = false;
-        one->last = (struct standing_term){0};
-        one->term =
-            (struct standing_term){.due = due, .hours_from = standing_hours_begin(work, due)};
         standing_report(work, one);
         back |= 1u << i;
     }
@@ -294,6 +333,13 @@ void standing_return_try(struct standing_work *work)
     if (wf_policy_edition(work->association, work->today)->reinstate_audit)
         after->audit = STANDING_AUDIT_NEXT;
     standing_cycle_settle(work);
+    if (after->before_return.is_kept)
+        due = after->before_return.due = after->cycle.due;
+    if (left_on != 0) {
+        resume_renewal(work, left_on, signed_on);
+        due = work->today <= standing_in_time_until(work, due) ? standing_in_time_until(work, due)
+                                                               : standing_listed_until(work, due);
+    }
     tell(work, STANDING_MAIL_REINSTATED, back)->due = due;
 }
 

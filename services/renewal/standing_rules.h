@@ -166,6 +166,10 @@ void standing_audit_ask_again(struct standing_work *work);
 void standing_audit_put_off(struct standing *standing);
 /* Brings back the audit that was set aside, with its lost time. */
 void standing_audit_resume(struct standing_work *work, unsigned designations);
+/* Sets aside the audit that this step found. */
+void standing_audit_keep(struct standing_work *work);
+/* No audit stays aside while anything is active, by whatever way that came about. */
+void standing_audit_come_back(struct standing_work *work);
 
 /* ---- standing_late_core.c: SPEC 3.1 ---- */
 /* Whether this deadline is paused for an unsent letter. */

@@ -139,13 +139,16 @@ void standing_set_aside(struct standing_work *work)
     if ((kind == STANDING_ON_ARCHIVED || kind == STANDING_ON_TRANSFERRED) &&
         work->event->gives_back && work->after->cycle.due != 0)
         memset(&work->after->aside, 0, sizeof work->after->aside);
+    /* The audit that came back with a grant waits again if the grant is taken back. */
+    if (kind == STANDING_ON_GRANT_WITHDRAWN && before->before_grant.is_kept &&
+        before->audit >= STANDING_AUDIT_ASKED && work->after->cycle.due == 0)
+        standing_audit_keep(work);
     if (!(is_audit_owed || (can_be_undone && work->event->gives_back)) || before->cycle.due == 0 ||
         work->after->cycle.due != 0)
         return;
     struct standing_aside *aside = &work->after->aside;
     aside->due = before->cycle.due;
-    aside->audit = before->audit;
-    aside->audit_days = before->audit_until != 0 ? before->audit_until - work->today : 0;
+    standing_audit_keep(work);
     memcpy(&aside->last, &before->last, sizeof aside->last);
 }
 
@@ -885,9 +888,12 @@ static struct standing_sanction take_last_sanction(struct standing *standing)
     return last;
 }
 
-/* Whoever got no other letter about the undo still hears that the sanction was a mistake. */
+/* Everyone hears that the sanction was a mistake.  The letters of a leave and a retirement do not say so. */
 static void tell_unsanctioned(struct standing_work *work, wf_date on)
 {
+    if (work->after->cycle.due == 0 && work->effects->mail_count != 0)
+        tell(work, STANDING_MAIL_UNSANCTIONED,
+             holding(work->after, bit(STANDING_IS_ON_LEAVE) | bit(STANDING_IS_EMERITUS)), on);
     if (work->effects->mail_count == 0)
         tell_inactive(work, STANDING_MAIL_UNSANCTIONED, on);
     if (work->effects->mail_count == 0)
@@ -954,6 +960,8 @@ static struct wf_verdict undo_return(struct standing_work *work)
     after->cycle.ethics_on = kept.ethics_on;
     if (after->audit == STANDING_AUDIT_NEXT)
         after->audit = kept.audit;
+    if (after->audit >= STANDING_AUDIT_ASKED)
+        standing_audit_keep(work);
     standing_audit_put_off(after);
     standing_rest(work);
     standing_go_on(after, &(struct standing_way_back){kept.lifted_on, kept.no_sanction_on, 0});

@@ -51,7 +51,7 @@ def check_import(office):
     imported = sees(trial.submit("Import 8 rows"), "8 rows imported")
     sees(trial.submit("Import 8 rows"), "Nothing new was imported", "already on record")
     sees(office.get("/renewals"), "8 people are endorsed")
-    assert "First steps" not in sees(office.get("/today"), "An import waits for your release", "Last day to undo an import").text
+    assert "First steps" not in sees(office.get("/today"), "An import waits to be released", "Last day to undo an import").text
     assert not office.letters(AVERY, "")
     sees(imported.follow("Release").submit("Release the import"), "started for 8 people")
     office.advance("1d")

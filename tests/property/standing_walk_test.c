@@ -137,6 +137,19 @@ static void registry_agrees(const struct standing *state)
     }
 }
 
+/* Whatever blocks a renewal, on time or late, is shown: an audit runs for whoever is active, or staff can settle it. */
+static void nothing_blocks_in_secret(const struct standing *state, wf_date today)
+{
+    bool is_running = state->cycle.due != 0;
+    ck_assert_msg(!is_running || state->aside.audit < STANDING_AUDIT_ASKED,
+                  "an audit is hidden in %s", standing_phase_name(state->phase));
+    for (int32_t i = 0; is_running && i < state->designation_count; i++) {
+        int64_t fee = 0;
+        if ((standing_missing(&policy, state, i, today, &fee) & WF_NEED_AUDIT) != 0)
+            ck_assert_int_eq(state->audit, STANDING_AUDIT_FAILED);
+    }
+}
+
 static void deadline_agrees(const struct standing *state, wf_time deadline)
 {
     bool running = state->phase == STANDING_CURRENT || state->phase == STANDING_OPEN ||
@@ -396,6 +409,7 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
     history->times[history->count++] = now;
     wf_time deadline = standing_next_deadline(&policy, state);
     registry_agrees(state);
+    nothing_blocks_in_secret(state, (wf_date)(now / WF_DAY));
     deadline_agrees(state, deadline);
     tick_moves(state, deadline);
 }

@@ -239,7 +239,8 @@ void figures_page(struct page *page)
         rate_of(page, &year), "years", years, "is_known", json_array_size(years) > 0);
     if (!is_running(page, number))
         wf_put_number(model, "later", number + 1);
-    wf_put_flag(model, "is_open", count_of(page, &year, OPEN, NULL) > 0);
+    wf_put_flag(model, "is_open",
+                count_of(page, &year, OPEN, NULL) + wf_number_in(year.renewals, "late") > 0);
     wf_put_text(model, "known_since", people_day(page, renewals, "knownSince"));
     wf_put_text(model, "registry_part", table_of(page, &year, TEXT_REGISTRY, registry));
     wf_put_text(model, "work_part", table_of(page, &year, TEXT_WORK, work));
@@ -277,7 +278,8 @@ static const char *how_left(json_t *row, const json_t *person)
         const json_t *one = json_array_get(held, i);
         if (people_int(one, "category") == people_int(row, "category") &&
             people_int(one, "ageLine") == people_int(row, "ageLine") &&
-            people_int(one, "since") == people_int(row, "on"))
+            people_int(one, "since") == people_int(row, "on") &&
+            people_int(one, "status") == people_int(row, "detail"))
             return people_status(one);
     }
     wf_put_number(row, "status", wf_number_in(row, "detail"));
