@@ -613,9 +613,13 @@ def nobody_is_taken_for_someone_like_them(office):
     office.system.wait_quiet()
     for headings, row, kind, said in (
             (["ID", *HEADINGS], ["g118", *office.row("Flo Other")], "endorsed", "This ID is on record under another name"),
+            (["ID", *HEADINGS], ["g118", *office.row("Gus Betterpay", "IFS", "gus@third.example")], "endorsed", "Which address is right?"),
+            (["ID", "Name", "Email", "Member through"], ["g118", "Gus Betterpay", email_of("Joann Leeds"), office.due], "memberships",
+             "and the email address of Joann Leeds"),
             (HEADINGS, office.row("Gus Goodpay"), "endorsed", "Is it one of these people?"),
             (["ID", "Name", "Kind", "Hours", "Date"], ["g118", "Joann Leeds", "Training", "2", f"{office.year}-06-01"], "hours", "This ID is on")):
         sees(office.trial(headings, row, kind=kind), "0 ready", said, "Gus Betterpay")
+    sees(office.trial(["ID", *HEADINGS], ["g118", *office.row("Gus Thirdname", "IFS", "gus@new.example")]), "name on record stays Gus Betterpay")
     for supervisor, said in ("Ann Lee", "If you mean Joann Leeds"), ("Leeds, Joann", "1 ready"), ("Joann Leeds, LCSW", "1 ready"):
         sees(office.trial(["Name", "Kind", "Hours", "Date", "Supervisor"],
                           ["Gus Betterpay", "Reflective supervision", "2", f"{office.year}-06-01", supervisor], kind="hours"), said)
@@ -625,6 +629,8 @@ def nobody_is_taken_for_someone_like_them(office):
                                                  on=f"{office.year}-06-01"), "saved", "with Joann Leeds", "1.5 of 12")
     sees(office.trial(HEADINGS, [*office.row("Joann Leeds", "IMHM-C")[:3], "2018-01-02", office.due]), "with another status")
     file = office.get("/paper?person=g118").submit("Open the file", category="MHS-IMH").path.removesuffix("/enter")
+    office.system.wait_quiet()
+    sees(office.trial(HEADINGS, [*office.row("Gus Betterpay", "IMHS", "gus@new.example")[:3], "2021-03-04", office.due]), "an open application here")
     asked = office.robin.get(file + "/do/rater").submit("Ask", name="Gus Betterpay", email="gus@work.example", role="RATER_COLLEAGUE")
     sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")
 

@@ -120,6 +120,22 @@ static bool can_move(const struct import_row *row, const char *email)
     return has_other_address(row, email) && (!email[0] || wf_email_is_valid(email));
 }
 
+/* Returns the person in words. */
+static const char *offer_person(struct import_list *list, struct import_row *row, const char *id,
+                                const json_t *person)
+{
+    const char *name = name_of(id, person), *email = wf_text_in(person, "email");
+    import_offer(
+        list, row, id,
+        say_person(list,
+                   can_move(row, email) && email[0] ? TEXT_SAME_PERSON_KEEPS : TEXT_SAME_PERSON,
+                   name, email));
+    if (can_move(row, email))
+        import_offer(list, row, joined(list, id, "", WITH_ADDRESS),
+                     say_person(list, TEXT_SAME_PERSON_MOVES, name, row->email));
+    return say_person(list, TEXT_PERSON_AT, name, email);
+}
+
 /* Returns who was offered. */
 static const char *offer_people(struct import_list *list, struct import_row *row,
                                 const struct import_answers *answers, json_t *matches)
@@ -128,18 +144,8 @@ static const char *offer_people(struct import_list *list, struct import_row *row
     const json_t *person = NULL;
     json_object_foreach(matches, id, person)
     {
-        const char *name = name_of(id, person), *email = wf_text_in(person, "email");
-        if (!import_person_may_be(answers, person))
-            continue;
-        people = joined(list, people, "; ", say_person(list, TEXT_PERSON_AT, name, email));
-        import_offer(
-            list, row, id,
-            say_person(list,
-                       can_move(row, email) && email[0] ? TEXT_SAME_PERSON_KEEPS : TEXT_SAME_PERSON,
-                       name, email));
-        if (can_move(row, email))
-            import_offer(list, row, joined(list, id, "", WITH_ADDRESS),
-                         say_person(list, TEXT_SAME_PERSON_MOVES, name, row->email));
+        if (import_person_may_be(answers, person))
+            people = joined(list, people, "; ", offer_person(list, row, id, person));
     }
     import_offer(list, row, "new",
                  answers->kind == IMPORT_ENDORSEMENTS ? TEXT_OTHER_PERSON : TEXT_OTHER_PERSON_OUT);
@@ -167,6 +173,29 @@ static void ask_who(struct import_list *list, struct import_row *row,
                                {"people", offer_people(list, row, answers, matches)}));
 }
 
+/* The row's ID has found the record, and its address is not the record's. */
+static void ask_about_address(struct import_list *list, struct import_row *row,
+                              const struct import_match *match)
+{
+    json_t *matches = json_object_get(match->found, "matches");
+    const json_t *own = json_object_get(matches, row->id);
+    bool is_anothers = match->has_email && !match->whose && strcmp(match->similar, row->id) != 0;
+    if (!own || wf_flag_in(own, "hasEmail") || !has_other_address(row, wf_text_in(own, "email")))
+        return;
+    if (!is_anothers && !(match->asks_address && wf_email_is_valid(wf_text_in(own, "email"))))
+        return;
+    const char *person = offer_person(list, row, row->id, own);
+    const char *other = is_anothers ? offer_person(list, row, match->similar,
+                                                   json_object_get(matches, match->similar))
+                                    : "";
+    g_autofree char *option =
+        g_strdup_printf("--person %u=%s (or %u=%s%s)", row->number, row->id, row->number,
+                        is_anothers ? match->similar : row->id, is_anothers ? "" : WITH_ADDRESS);
+    import_list_ask(list, row, "person-known", option,
+                    import_say(list, is_anothers ? TEXT_ADDRESS_OF_ANOTHER : TEXT_OTHER_ADDRESS,
+                               {"person", person}, {"other", other}));
+}
+
 static void note_record(struct import_list *list, struct import_row *row, const json_t *found)
 {
     const json_t *person = json_object_get(json_object_get(found, "matches"), row->id);
@@ -178,6 +207,8 @@ static void note_record(struct import_list *list, struct import_row *row, const 
     row->whose.email = keep(list, wf_text_in(person, "email"));
     if (wf_flag_in(person, "hasDied"))
         import_add_note(list, row, TEXT_HAS_DIED);
+    if (wf_flag_in(person, "isApplying"))
+        import_add_note(list, row, TEXT_IS_APPLYING);
 }
 
 void import_person_decide(struct import_list *list, struct import_row *row,
@@ -206,6 +237,8 @@ void import_person_decide(struct import_list *list, struct import_row *row,
     (void)g_strlcpy(row->id, match->id, sizeof row->id);
     row->is_there = match->is_there;
     note_record(list, row, match->found);
+    if (row->is_there && !row->is_left_out)
+        ask_about_address(list, row, match);
     if (is_new || row->is_there || !match->similar)
         return;
     if (match->whose)

@@ -56,7 +56,10 @@ json_t *import_ask_matches(const struct import_source *source, const struct impo
     json_t *rows = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
-        (void)json_array_append_new(rows, import_row_json(row, row->given_id));
+        json_t *asked = import_row_json(row, row->given_id);
+        if (row->category)
+            wf_put_flag(asked, "isEndorsed", true);
+        (void)json_array_append_new(rows, asked);
     }
     return import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "match",
                            json_pack("{s:o}", "rows", rows));
@@ -172,7 +175,14 @@ static void take_person(const struct import_answers *answers, struct import_list
     struct import_match match = import_match_of(answers, row, found);
     unsigned questions = row->questions;
     bool is_no_one = g_strcmp0(import_person_answer(answers, row), "new") == 0;
+    match.asks_address = answers->kind == IMPORT_ENDORSEMENTS;
     import_person_decide(list, row, answers, &match);
+    const json_t *person = json_object_get(json_object_get(found, "matches"), row->id);
+    if (match.asks_address && row->is_there && wf_text_in(person, "name")[0] &&
+        !has_name(row, person))
+        import_add_note(list, row,
+                        row->whose.hint = import_say(list, TEXT_NAME_NOT_TAKEN,
+                                                     {"name", wf_text_in(person, "name")}));
     /* What is on record stays.  A missing address is added, also after an import that was cut short. */
     row->is_known |= row->is_there &&
                      (answers->kind != IMPORT_ENDORSEMENTS || !wf_flag_in(found, "isIncomplete"));

@@ -521,6 +521,18 @@ static bool has_died_here(const struct viewing *viewing, const struct person_ent
            person_died_on(viewing->state, viewing->association) != WF_NO_DATE;
 }
 
+static bool is_applying(const struct viewing *viewing, const struct person_entry *entry)
+{
+    const struct person_state *state = viewing->state;
+    bool is = false;
+    if (load_state(viewing, entry->id, &(struct wf_error){0}))
+        return false;
+    const struct person_link *open = NULL;
+    for (int32_t place = 0; (open = person_next_application(state, &place));)
+        is |= strcmp(open->association, viewing->association) == 0;
+    return is;
+}
+
 /* `holder` (may be NULL) has the row's ID, under another name. */
 static json_t *matches_json(const struct viewing *viewing, const json_t *row,
                             const struct person_entry *holder)
@@ -546,6 +558,9 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row,
                          fit & FITS_LISTED));
         if (person_directory_ended_as(viewing->intake, entry, viewing->association, matching.name))
             wf_put_flag(json_object_get(matches, entry->id), "hadName", true);
+        if (wf_flag_in(row, "isEndorsed") && (fit & (FITS_NAME | FITS_EMAIL)) &&
+            is_applying(viewing, entry))
+            wf_put_flag(json_object_get(matches, entry->id), "isApplying", true);
         if (entry == holder)
             wf_put_flag(json_object_get(matches, entry->id), "hasId", true);
         if (has_died_here(viewing, entry))
@@ -577,7 +592,7 @@ static json_t *view_entries(void *context, const json_t *asked, struct wf_error 
     return person_entries(viewing->intake, viewing->association, viewing->account, asked, error);
 }
 
-/* "match" {rows: [{id, name, bare, email}]}: the ID that each row would get, and who fits it best */
+/* "match" {rows: [{id, name, bare, email, isEndorsed}]}: the ID that each row would get, and who fits it best */
 static json_t *view_match(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
