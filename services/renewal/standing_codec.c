@@ -457,6 +457,7 @@ static void read_granted(struct wf_payload_reader *reader,
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&
         strncmp(event->meta.from.id, event->meta.self.id, strlen(event->association) + 1) != 0;
     event->asked = from->asked;
+    event->minds_held = from->minds_held;
     event->needs_statement = from->needs_statement;
     if (event->on == 0)
         refuse(reader, "endorsed_on is empty");

@@ -170,6 +170,12 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         bool audits = take_audit(work);
         if (strcmp(one->application, event->reference) == 0)
             return event->asked != 0 || audits ? wf_applied() : wf_ignored();
+        if (event->minds_held) {
+            one->also.on = event->on;
+            one->also.applied_on = event->applied_on;
+            memcpy(one->also.application, event->reference, sizeof one->also.application);
+            return wf_applied();
+        }
         if (event->until != 0) { /* a duplicate from the person's other record */
             struct wf_verdict verdict = standing_keep_older(work, one);
             return take_extension(work) || audits ? wf_applied() : verdict;

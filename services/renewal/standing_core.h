@@ -181,6 +181,11 @@ struct standing_designation {
         bool is_told;              /* the letter that corrects the confirmation is written */
         struct standing_term next; /* the term that had begun, until it goes on; due 0: none */
     } reopened;
+    struct standing_approval { /* of an application, when this was held already.  SPEC 2.3 */
+        wf_date on;            /* 0: there is none */
+        wf_date applied_on;
+        char application[WF_ID_MAX + 1];
+    } also;
 };
 
 struct standing_payment {
@@ -383,6 +388,7 @@ struct standing_event {
     bool is_checked;        /* ETHICS: staff entered it, so its version needs no decision */
     bool is_return;         /* GRANTED: a reinstatement */
     bool needs_statement;   /* GRANTED: if one is owed, it stops an asked grant */
+    bool minds_held;        /* GRANTED: false in facts of earlier releases, and in a transfer */
     wf_date extended_until; /* GRANTED: the time that a joined record had been given */
     bool is_transfer;       /* GRANTED: by the standing at another association */
     uint32_t asked;         /* GRANTED: not 0 if the application waits for an answer */
@@ -452,7 +458,8 @@ _Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and cop
     X(AUDIT_CLEARED, "audit-cleared")                                                              \
     X(REDATED, "renewal-redated")                                                                  \
     X(REOPENED, "renewal-reopened")                                                                \
-    X(UNRETURNED, "reinstatement-withdrawn")
+    X(UNRETURNED, "reinstatement-withdrawn")                                                       \
+    X(UNRETIRED, "retirement-withdrawn")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)

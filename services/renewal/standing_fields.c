@@ -193,6 +193,9 @@ static const struct record_member designation[] = {
     RECORD(82, INT, standing_designation, reopened.next.brought),
     RECORD(83, INT, standing_designation, reopened.next.first_on),
     RECORD(84, INT, standing_designation, reopened.next.back_until),
+    RECORD(85, INT, standing_designation, also.on),
+    RECORD(86, INT, standing_designation, also.applied_on),
+    RECORD(87, TEXT, standing_designation, also.application),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

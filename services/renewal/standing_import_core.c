@@ -75,6 +75,7 @@ struct wf_verdict standing_import(struct standing_work *work)
         return standing_refuse(reason);
     if (one == NULL)
         one = &after->designations[after->designation_count++];
+    const struct standing_approval also = one->also;
     *one = (struct standing_designation){.category = event->category,
                                          .age_line = event->age_line,
                                          .status = STANDING_IS_ACTIVE,
@@ -88,6 +89,7 @@ struct wf_verdict standing_import(struct standing_work *work)
     one->term = (struct standing_term){.due = event->until,
                                        .hours_from = standing_hours_begin(work, event->until)};
     memcpy(one->application, event->reference, sizeof one->application);
+    one->also = also;
     if (event->imported_as)
         arrive_ended(work, one);
     if (after->phase == STANDING_SANCTIONED && one->status != STANDING_IS_LAPSED) {
@@ -152,7 +154,7 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
             continue;
         if (work->today > one->imported_on + STANDING_UNDO_DAYS)
             return standing_refuse(STANDING_BECAUSE_IMPORT_SETTLED);
-        if (work->event->spares_changed && is_changed(after, one))
+        if (one->also.on != 0 || (work->event->spares_changed && is_changed(after, one)))
             return standing_refuse(STANDING_BECAUSE_IMPORT_CHANGED);
         is_known = true;
         *one = (struct standing_designation){

@@ -59,6 +59,13 @@ static void take_form(struct standing_term *own, const struct standing_term *the
 /* Both hold it: the earlier start and the later due date stay. */
 static void unite(struct standing_designation *own, const struct standing_designation *theirs)
 {
+    if (own->also.on == 0)
+        own->also = theirs->also;
+    if (own->imported_on != 0 && theirs->imported_on == 0) { /* the import's Undo must spare it */
+        own->also.on = theirs->active_since;
+        own->also.applied_on = theirs->applied_on;
+        memcpy(own->also.application, theirs->application, sizeof own->also.application);
+    }
     if (theirs->endorsed_on < own->endorsed_on) {
         own->endorsed_on = theirs->endorsed_on;
         own->applied_on = theirs->applied_on;

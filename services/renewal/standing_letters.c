@@ -348,6 +348,7 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_UNLIFTED] = fill_since,
     [STANDING_MAIL_ENDED] = fill_ended,
     [STANDING_MAIL_UNENDED] = fill_categories,
+    [STANDING_MAIL_UNRETIRED] = fill_categories,
     [STANDING_MAIL_AUDIT_ORDERED] = fill_audit,
     [STANDING_MAIL_AUDIT_WITHDRAWN] = fill_categories,
     [STANDING_MAIL_AUDIT_FAILED] = fill_audit_failed,

@@ -334,10 +334,33 @@ static void go_back(struct standing_work *work, struct standing_sanction *later)
     memset(&after->before_grant, 0, sizeof after->before_grant);
 }
 
+/* One of two approvals was taken back, and the designation rests on what is left.  It keeps its due date. */
+static struct wf_verdict withdraw_one_of_two(struct standing_work *work,
+                                             struct standing_designation *one)
+{
+    if (one->also.on != work->event->on) {
+        if (one->since == one->active_since)
+            one->since = one->also.on;
+        if (one->endorsed_on == one->active_since) {
+            one->endorsed_on = one->also.on;
+            one->applied_on = one->also.applied_on;
+        }
+        one->active_since = one->also.on;
+        memcpy(one->application, one->also.application, sizeof one->application);
+        standing_report(work, one);
+    }
+    memset(&one->also, 0, sizeof one->also);
+    return wf_applied();
+}
+
 struct wf_verdict standing_withdraw_grant(struct standing_work *work)
 {
     struct standing_designation *one =
         standing_find(work->after, work->event->category, work->event->age_line);
+    if (one != NULL && one->also.on != 0 &&
+        (one->also.on == work->event->on ||
+         (one->active_since == work->event->on && one->imported_on == 0)))
+        return withdraw_one_of_two(work, one);
     if (one == NULL || one->status == STANDING_IS_NOTHING || one->active_since != work->event->on)
         return wf_ignored();
     struct standing_designation replaced = take_replaced(work->after, one);

@@ -215,6 +215,8 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         if (one->category == event->category && one->age_line == event->age_line) {
             message.asked = event->asked;
             message.needs_statement = event->needs_statement;
+            message.minds_held = event->minds_held;
+            message.is_return = event->minds_held && event->is_return;
         }
         wf_plan_send(plan, WF_MESSAGE_ENDORSEMENT_GRANTED, target, &message.base);
     }

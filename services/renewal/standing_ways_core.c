@@ -971,6 +971,15 @@ static struct wf_verdict undo_return(struct standing_work *work)
     return wf_applied();
 }
 
+/* Only the letter to someone who is active again says by itself that there was a mistake. */
+static void tell_unretired(struct standing_work *work)
+{
+    uint16_t inactive = holding(work->after, bit(STANDING_IS_ON_LEAVE) | bit(STANDING_IS_LAPSED));
+    if (work->event->change == STANDING_CHANGE_RETIREMENT && work->event->gives_back)
+        tell(work, STANDING_MAIL_UNRETIRED,
+             holding(work->before, bit(STANDING_IS_EMERITUS)) & inactive, 0);
+}
+
 struct wf_verdict standing_undo_change(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -1004,6 +1013,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }
+    tell_unretired(work);
     tell_restored(work);
     standing_take_up_aside(work);
     standing_try(work);

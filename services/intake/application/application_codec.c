@@ -99,6 +99,8 @@ static const struct record_member head[] = {
     RECORD(113, LONG, application_state, unreached_at),
     RECORD(114, LONG, application_state, noted_at),
     RECORD(115, TEXT, application_state, continues_as),
+    RECORD(116, INT, application_state, grant.held_since),
+    RECORD(117, INT, application_state, grant.held_until),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),

@@ -321,6 +321,7 @@ union application_content {
     struct application_grant_answer {
         uint32_t asked;
         struct application_sanction stopped_by; /* SANCTION_NONE: it is on the registry */
+        wf_date held_since, held_until;         /* 0: this grant put it there */
     } answer;
     struct application_mail {
         int32_t state;
@@ -430,6 +431,7 @@ struct application_grant {
     bool was_emerging;         /* these three: as they were before it */
     wf_time emerging_ends;
     wf_date decided_on;
+    wf_date held_since, held_until; /* the applicant held it already; 0: they did not */
 };
 
 /* Whether a return can tell from `spans` that it is not needed.  Stored: never change a number.  SPEC 2.14 */
@@ -555,6 +557,7 @@ enum application_mail_id {
     X(EXTENDED, "application-extended")                                                            \
     X(PAUSED, "application-paused")                                                                \
     X(RESUMED, "application-resumed")                                                              \
+    X(HELD, "application-held")                                                                    \
     X(NOT_NEEDED, "application-not-needed")                                                        \
     X(NO_TRANSFER, "application-no-transfer")                                                      \
     X(RATER, "application-rater")                                                                  \

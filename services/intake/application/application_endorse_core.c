@@ -64,7 +64,9 @@ static void announce(struct application_work *work)
     struct application_effect *effect = application_push(work, APPLICATION_TELL);
     effect->outcome = after->emerging ? INTAKE_OUTCOME_EMERGING : INTAKE_OUTCOME_ENDORSED;
     memcpy(effect->event, after->grant.event, sizeof effect->event);
-    if (after->emerging)
+    if (after->grant.held_since != 0)
+        application_mail(work, APPLICATION_MAIL_HELD, after->decided_on);
+    else if (after->emerging)
         application_mail(work, APPLICATION_MAIL_EMERGING, after->emerging_until);
     else if (!after->registration.returning) /* renewal welcomes them back */
         application_mail(work, APPLICATION_MAIL_ENDORSED, after->decided_on);
@@ -98,6 +100,8 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
         (after->state != APPLICATION_ENDORSED && !after->emerging))
         return wf_ignored();
     after->grant.is_awaited = false;
+    after->grant.held_since = answer->held_since;
+    after->grant.held_until = answer->held_until;
     if (answer->stopped_by.state == SANCTION_NONE) {
         announce(work);
         return wf_applied();
@@ -121,8 +125,10 @@ bool application_emerging_over(struct application_work *work)
     effect->outcome = INTAKE_OUTCOME_EMERGING_ENDED;
     effect->from = after->state;
     effect->day = after->emerging_until;
-    (void)application_push(work, APPLICATION_ARCHIVE);
-    application_mail(work, APPLICATION_MAIL_EMERGING_ENDED, after->emerging_until);
+    if (after->grant.held_since == 0) { /* else the endorsement never rested on this application */
+        (void)application_push(work, APPLICATION_ARCHIVE);
+        application_mail(work, APPLICATION_MAIL_EMERGING_ENDED, after->emerging_until);
+    }
     after->emerging = false;
     after->emerging_ends = 0;
     if (after->state == APPLICATION_EMERGING)

@@ -260,6 +260,10 @@ DECODING(grant_answered, GrantAnswered)
 {
     is->answer.asked = from->asked;
     fill_sanction(reader, from->stopped_by, &is->answer.stopped_by);
+    if (!from->held_since_on[0])
+        return;
+    PAYLOAD_DATE(reader, is->answer.held_since, from, held_since_on);
+    PAYLOAD_DATE(reader, is->answer.held_until, from, renewal_due_on);
 }
 DECODING(person_facts, PersonFacts)
 {

@@ -389,6 +389,12 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         if (state->registration.transfer_from[0])
             put_other_association(draft);
         break;
+    case APPLICATION_MAIL_HELD:
+        put_day(draft, "approved-on", effect->day);
+        put_day(draft, "endorsed-on", state->grant.held_since);
+        if (state->grant.held_until >= draft->today)
+            put_day(draft, "renew-by", state->grant.held_until);
+        break;
     case APPLICATION_MAIL_EMERGING:
         put_day(draft, "endorsed-on", state->decided_on);
         put_day(draft, "emerging-until", effect->day);
@@ -422,10 +428,11 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "corrected-on", effect->day);
         if (effect->index)
             put(draft, "revoked",
-                state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER
-                : !state->registration.returning     ? TEXT_REVOKED
-                : state->sanction.ended_on           ? TEXT_REVOKED_INACTIVE
-                                                     : TEXT_REVOKED_LAPSED);
+                state->grant.held_since != 0           ? TEXT_REVOKED_HELD
+                : state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER
+                : !state->registration.returning       ? TEXT_REVOKED
+                : state->sanction.ended_on             ? TEXT_REVOKED_INACTIVE
+                                                       : TEXT_REVOKED_LAPSED);
         break;
     case APPLICATION_MAIL_EXTENDED:
         put_day(draft, "until", effect->day);

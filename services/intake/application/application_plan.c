@@ -133,10 +133,15 @@ static void link_person(struct planning *planning, const struct application_effe
 
 enum { STANDING = 32 + WF_ID_MAX + 2 };
 
-static void name_standing(const struct application_registration *registration,
-                          char standing[static STANDING])
+/* After a join, the endorsements are with the record that goes on. */
+static const char *holder(const struct application_state *state)
 {
-    (void)snprintf(standing, STANDING, "%s~%s", registration->association, registration->person);
+    return state->continues_as[0] ? state->continues_as : state->registration.person;
+}
+
+static void name_standing(const struct application_state *state, char standing[static STANDING])
+{
+    (void)snprintf(standing, STANDING, "%s~%s", state->registration.association, holder(state));
 }
 
 static void grant(struct planning *planning, const struct application_effect *effect)
@@ -151,11 +156,11 @@ static void grant(struct planning *planning, const struct application_effect *ef
     wf_date_format(effect->day, endorsed);
     if (planning->after->emerging)
         wf_date_format(planning->after->emerging_until, emerging_until);
-    name_standing(registration, standing);
+    name_standing(planning->after, standing);
     message.emerging = planning->after->emerging;
     message.emerging_until_on = emerging_until;
     message.association = (char *)registration->association;
-    message.person_id = (char *)registration->person;
+    message.person_id = (char *)holder(planning->after);
     message.category = (Endorse__V1__Category)registration->category;
     message.age_line = (Endorse__V1__AgeLine)registration->age_line;
     message.application_id = (char *)planning->id;
@@ -163,6 +168,7 @@ static void grant(struct planning *planning, const struct application_effect *ef
     message.endorsed_on = endorsed;
     message.edition = (char *)planning->after->edition;
     message.is_return = registration->returning;
+    message.minds_held = true;
     if (effect->outcome != INTAKE_OUTCOME_NONE) {
         message.asked = planning->after->grant.asked;
         message.needs_statement = requirements_would_need_statement(planning->after);
@@ -176,7 +182,7 @@ static void tell_standing(struct planning *planning, const char *type, struct wf
     char standing[STANDING];
     message.type = (char *)type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
-    name_standing(&planning->after->registration, standing);
+    name_standing(planning->after, standing);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
 

@@ -145,15 +145,21 @@ void files_add_lapses(struct page *page, json_t *model, const char *person)
                              .patience = WF_SECOND};
     const json_t *held =
         wf_id_is_valid(id) ? json_object_get(page_query(page, &call)->json, "endorsements") : NULL;
-    json_t *lapses = json_array();
+    json_t *lapses = json_array(), *holds = json_array();
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
         if (people_int(one, "status") == PEOPLE_STATUS(LAPSED))
             files_append(lapses,
                          json_pack("{s:s s:s s:s}", "lapsed", people_title(page, one), "lapsed_on",
                                    people_day(page, one, "since"), "lapsed_id", person));
+        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE))
+            files_append(holds, json_pack("{s:s s:s s:s}", "held", people_title(page, one), "kind",
+                                          people_kind(page, people_int(one, "category"),
+                                                      people_int(one, "ageLine")),
+                                          "holder", person));
     }
     wf_put(model, "lapses", lapses);
+    wf_put(model, "holds", holds);
 }
 
 bool files_add_evidence(struct page *page, json_t *file)

@@ -380,6 +380,22 @@ static bool is_new(struct staff_form *form, const json_t *newcomer, bool is_appl
     return false;
 }
 
+/* The form for a known person says what they hold.  Here a typed address has only now led to their record. */
+static bool is_not_held(struct staff_form *form, const char *applicant)
+{
+    struct page *page = form->page;
+    json_t *theirs = page_keep(page, json_object());
+    files_add_lapses(page, theirs, applicant);
+    const json_t *held = files_find(json_object_get(theirs, "holds"), "kind",
+                                    page_keep(page, json_string(page_field(page, "category"))));
+    if (!held || page_field(page, "again")[0])
+        return !page_is_waiting(page);
+    wf_put_text(form->facts, "asks_held", applicant);
+    page_problem(page, "again",
+                 page_say(page, TEXT_HELD_ALREADY, {"endorsement", wf_text_in(held, "held")}));
+    return false;
+}
+
 /* No one is added for an act that would be refused. */
 static bool may_begin(struct staff_form *form, const json_t *newcomer)
 {
@@ -392,6 +408,8 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
     if (!newcomer && applicant[0] && !is_alive(form->page, applicant))
         return false;
     if (newcomer && !is_new(form, newcomer, applicant[0]))
+        return false;
+    if (applicant[0] && !page_field(form->page, "person")[0] && !is_not_held(form, applicant))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
     return !newcomer || form->send(form, trial)->is_ok;

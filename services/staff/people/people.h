@@ -121,4 +121,7 @@ const char *people_ending(const json_t *endorsement);
 void people_ends_facts(struct page *page, json_t *facts, const json_t *person);
 void people_add_ends(struct page *page, json_t *model, const json_t *person);
 
+/* The applications that a filter finds, each with the name of its stage; NULL: no answer yet. */
+json_t *people_files_by(struct page *page, const char *filter, const char *value);
+
 #endif

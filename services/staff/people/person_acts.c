@@ -328,6 +328,8 @@ void person_act_page(struct page *page)
         wf_put_flag(form.facts, "undoes_change",
                     form.act->message == WF_MESSAGE_STANDING_CHANGE_WITHDRAWN);
         add_removed(page, form.facts, person);
+        if (form.act->message == WF_MESSAGE_STANDING_FEE_PAID)
+            payment_add_bar(page, person, form.facts);
         staff_form_show(&form, "people_act.html");
     }
 }

@@ -10,7 +10,7 @@
 enum { FILES_FOR_MAX = 10 };
 
 /* `filter` is "person" or "find". */
-static json_t *files_by(struct page *page, const char *filter, const char *value)
+json_t *people_files_by(struct page *page, const char *filter, const char *value)
 {
     json_t *asked = json_pack("{s:s s:s s:s}", "view", "list", filter, value, "stage", "any");
     json_t *rows = json_object_get(page_ask(page, WF_MESSAGE_FILES_ASKED, "intake", asked), "rows");
@@ -35,7 +35,7 @@ static const char *table_of(struct page *page, const json_t *people, bool with_f
     json_t *rows = people_row_models(page, people);
     for (size_t i = 0; with_files && i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        (void)json_object_set(row, "files", files_by(page, "person", wf_text_in(row, "id")));
+        (void)json_object_set(row, "files", people_files_by(page, "person", wf_text_in(row, "id")));
     }
     json_t *model = page_keep(page, json_pack("{s:o}", "rows", rows));
     return json_array_size(rows) > 0 ? page_render(page, "people_table.html", model) : "";
@@ -58,7 +58,7 @@ void people_page(struct page *page)
     wf_put_text(model, "near", table_of(page, near_rows, false));
     wf_put_text(model, "pages", typed[0] ? "" : staff_pages(page, found->len));
     if (found->len + near->len == 0 && wf_id_is_valid(typed))
-        (void)json_object_set(model, "file", files_by(page, "find", typed));
+        (void)json_object_set(model, "file", people_files_by(page, "find", typed));
     wf_put_flag(model, "is_cut", typed[0] && found->len > STAFF_PAGE_ROWS);
     page_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
 }
@@ -225,7 +225,7 @@ static void add_ended(struct page *page, json_t *model, const json_t *person)
     json_t *ended = json_object_get(person, "endedRecords");
     wf_put(model, "ended", ended ? json_incref(ended) : json_array());
     for (size_t i = 0; i < json_array_size(ended); i++) {
-        json_t *files = files_by(page, "person", wf_text_in(json_array_get(ended, i), "id"));
+        json_t *files = people_files_by(page, "person", wf_text_in(json_array_get(ended, i), "id"));
         for (size_t k = 0; k < json_array_size(files); k++) {
             json_t *file = json_array_get(files, k);
             if (!files_find(json_object_get(model, "files"), "id", json_object_get(file, "id")))
@@ -237,7 +237,7 @@ static void add_ended(struct page *page, json_t *model, const json_t *person)
 void person_page(struct page *page)
 {
     const json_t *person = people_one(page, page->id);
-    json_t *files = files_by(page, "person", page->id);
+    json_t *files = people_files_by(page, "person", page->id);
     if (!person || !files)
         return;
     if (json_object_get(person, "joinedTo")) {
@@ -453,7 +453,7 @@ static void compare(struct page *page, const json_t *person, const json_t *other
         wf_put_flag(record, "is_chosen", strcmp(chosen, wf_text_in(both[i], "id")) == 0);
         wf_put_flag(record, "has_portal", wf_flag_in(both[i], "hasPortal"));
         add_items(page, record, both[i], "payments", payment_model);
-        json_t *files = files_by(page, "person", wf_text_in(both[i], "id"));
+        json_t *files = people_files_by(page, "person", wf_text_in(both[i], "id"));
         wf_put(record, "files", files ? json_copy(files) : json_array());
         add_ended(page, record, both[i]);
         with_files += json_array_size(json_object_get(record, "files")) > 0;

@@ -145,6 +145,27 @@ void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
     wf_put_text(facts, "owed", owed > 0 ? wf_hundredths(owed, "", "") : "");
 }
 
+void payment_add_bar(struct page *page, const json_t *person, json_t *facts)
+{
+    const json_t *files = people_files_by(page, "person", wf_text_in(person, "id"));
+    const char *state = wf_text_in(person, "state"), *bar = "";
+    json_t *open = json_array();
+    if (wf_flag_in(person, "hasDied"))
+        bar = TEXT_BAR_DIED;
+    else if (strcmp(state, "sanctioned") == 0)
+        bar = TEXT_BAR_SANCTIONED;
+    else if (json_array_size(json_object_get(person, "payable")) == 0 &&
+             people_int(person, "due") == 0)
+        bar = TEXT_BAR_NOT_ACTIVE;
+    for (size_t i = 0; i < json_array_size(files); i++) {
+        json_t *file = json_array_get(files, i);
+        if (strcmp(wf_text_in(file, "stage"), "closed") != 0)
+            (void)json_array_append(open, file);
+    }
+    wf_put_optional(facts, "bar", bar);
+    wf_put(facts, "open_files", open);
+}
+
 /* The answer stands for one date and one renewal. */
 static void ask_meant(struct staff_form *form, const json_t *row, wf_date on)
 {

@@ -5,6 +5,8 @@
 #include "staff_form.h"
 
 json_t *payment_model(struct page *page, const json_t *person, const json_t *payment);
+/* What the form says first: why nothing can be paid on it, and which applications take their own fees. */
+void payment_add_bar(struct page *page, const json_t *person, json_t *facts);
 /* The choices, and what is "owed" for the likeliest. */
 void payment_add_facts(struct page *page, const json_t *person, json_t *facts);
 /* Its row must follow that of "paidOn". */

@@ -419,11 +419,14 @@ static void verb_opposed(const struct words *words, struct application_event *ev
     verb_sanction(&former, event);
     event->is.facts.opposed = (struct application_opposed){.count = 1, .files = {{"app-0"}}};
 }
-/* answer <state> <as of>: the standing answers the latest grant; application_script.c fills in its number */
+/* answer <state> <as of>, or answer held: the standing answers the latest grant; application_script.c fills in its number */
 static void verb_answer(const struct words *words, struct application_event *event)
 {
     event->kind = APPLICATION_EVENT_GRANT_ANSWERED;
-    fill_sanction(words, &event->is.answer.stopped_by);
+    if (words->count > 1 && strcmp(words->word[1], "held") == 0)
+        event->is.answer.held_since = event->is.answer.held_until = 1;
+    else
+        fill_sanction(words, &event->is.answer.stopped_by);
 }
 /* against <request> <state>: a report of a rater who does not recommend */
 static void verb_against(const struct words *words, struct application_event *event)

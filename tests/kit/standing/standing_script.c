@@ -225,6 +225,7 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_GRANTED:
         if (strcmp(word, "asked") == 0) {
             event->asked = 1;
+            event->minds_held = true;
             event->needs_statement = event->is_return;
             break;
         }
