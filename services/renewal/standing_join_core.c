@@ -56,15 +56,25 @@ static void take_form(struct standing_term *own, const struct standing_term *the
     own->gives_rsc |= theirs->gives_rsc;
 }
 
+/* The designation has another origin, so this approval stands beside it.  SPEC 2.3. */
+static void keep_approval(struct standing_designation *own, const struct standing_designation *of)
+{
+    own->also.on = of->active_since;
+    own->also.applied_on = of->applied_on;
+    memcpy(own->also.application, of->application, sizeof own->also.application);
+}
+
 /* Both hold it: the earlier start and the later due date stay. */
 static void unite(struct standing_designation *own, const struct standing_designation *theirs)
 {
     if (own->also.on == 0)
         own->also = theirs->also;
-    if (own->imported_on != 0 && theirs->imported_on == 0) { /* the import's Undo must spare it */
-        own->also.on = theirs->active_since;
-        own->also.applied_on = theirs->applied_on;
-        memcpy(own->also.application, theirs->application, sizeof own->also.application);
+    if (own->imported_on == 0 && theirs->endorsed_on < own->endorsed_on) {
+        keep_approval(own, own);
+        own->imported_on = theirs->imported_on;
+        memcpy(own->application, theirs->application, sizeof own->application);
+    } else if (theirs->imported_on == 0) {
+        keep_approval(own, theirs);
     }
     if (theirs->endorsed_on < own->endorsed_on) {
         own->endorsed_on = theirs->endorsed_on;
@@ -86,7 +96,15 @@ static void arrive(struct standing_work *work, struct standing_designation *own,
                    const struct standing_designation *theirs)
 {
     bool was_sanctioned = own->status == STANDING_IS_SANCTIONED;
+    const struct standing_designation was = *own;
     *own = *theirs;
+    /* If its approval is taken back, what this record had comes back. */
+    if (was.status != STANDING_IS_NOTHING && own->status == STANDING_IS_ACTIVE &&
+        own->status_over == STANDING_IS_NOTHING && own->imported_on == 0) {
+        standing_keep_replaced(work->after, &was);
+        own->status_over = was.status;
+        own->since_over = was.since;
+    }
     if (own->status != STANDING_IS_ACTIVE || work->after->phase != STANDING_SANCTIONED)
         return;
     own->sanctioned_on = own->since;

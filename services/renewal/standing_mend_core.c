@@ -270,6 +270,12 @@ static struct standing_designation take_replaced(struct standing *standing,
     return taken;
 }
 
+void standing_keep_replaced(struct standing *standing, const struct standing_designation *one)
+{
+    (void)take_replaced(standing, one);
+    memcpy(&standing->replaced[standing->replaced_count++], one, sizeof *one);
+}
+
 bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one)
 {
@@ -301,7 +307,7 @@ void standing_mind_grant(struct standing_work *work, const struct standing_desig
     if (work->event->asked == 0 || after->joined_to[0] != '\0')
         return;
     if (one->status != STANDING_IS_NOTHING)
-        memcpy(&after->replaced[after->replaced_count++], one, sizeof *one);
+        standing_keep_replaced(after, one);
     if (after->cycle.due != 0)
         return;
     after->before_grant.is_kept = true;
@@ -357,6 +363,8 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
 {
     struct standing_designation *one =
         standing_find(work->after, work->event->category, work->event->age_line);
+    if (standing_passes_on(work->after, work->event))
+        return wf_applied();
     if (one != NULL && one->also.on != 0 &&
         (one->also.on == work->event->on ||
          (one->active_since == work->event->on && one->imported_on == 0)))

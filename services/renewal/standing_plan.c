@@ -2,6 +2,7 @@
 #include "standing_log.h"
 #include "standing_registry.h"
 #include "standing_roster.h"
+#include "standing_rules.h"
 #include "standing_sanction.h"
 
 #include "wf_bulk_key.h"
@@ -251,6 +252,27 @@ static void hand_on(const struct standing *all, const struct standing *after, bo
     wf_fields_fini(&fields);
 }
 
+static void pass_on_withdrawal(const struct standing *standing, const struct standing_event *event,
+                               struct wf_plan *plan)
+{
+    g_autofree char *target = g_strdup_printf("%s~%s", standing->association, standing->joined_to);
+    Endorse__V1__EndorsementWithdrawn grant = ENDORSE__V1__ENDORSEMENT_WITHDRAWN__INIT;
+    Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
+    struct wf_buffer packed = {0};
+    char on[WF_DATE_TEXT];
+    wf_date_format(event->on, on);
+    grant.association = (char *)standing->association;
+    grant.category = (Endorse__V1__Category)event->category;
+    grant.age_line = (Endorse__V1__AgeLine)event->age_line;
+    grant.from_on = on;
+    wf_pack(&grant.base, &packed);
+    message.type = (char *)wf_message_row(WF_MESSAGE_ENDORSEMENT_WITHDRAWN)->type;
+    message.data = (ProtobufCBinaryData){packed.length, (uint8_t *)packed.data};
+    message.hands_all = true;
+    wf_plan_send(plan, WF_MESSAGE_STANDING_FACT, target, &message.base);
+    wf_buffer_fini(&packed);
+}
+
 /* ---- the registry (SPEC 5) ---- */
 
 /* Remembers for whoever has the link since when an entry is gone; true if that changed. */
@@ -343,6 +365,8 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     if (done->hands_on)
         hand_on(what->handed.person[0] != '\0' ? what->handed.all : before, standing,
                 what->same_payments, plan);
+    if (standing_passes_on(standing, what))
+        pass_on_withdrawal(standing, what, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
     tell_reason(&at, event, done->told, done->told_unchanged, plan);

@@ -28,6 +28,14 @@ static inline struct standing_work standing_view(const struct standing_policy *p
                                   .after = (struct standing *)standing};
 }
 
+/* An application that was approved before a join still writes to the record that ended.  SPEC 2.18. */
+static inline bool standing_passes_on(const struct standing *standing,
+                                      const struct standing_event *event)
+{
+    return event->kind == STANDING_ON_GRANT_WITHDRAWN && event->hands_all &&
+           standing->joined_to[0] != '\0';
+}
+
 /* Letters go out in the morning, not at midnight. */
 #define STANDING_MORNING (9 * WF_HOUR)
 
@@ -266,6 +274,7 @@ struct wf_verdict standing_refund_fee(struct standing_work *work);
 struct wf_verdict standing_withdraw_form(struct standing_work *work);
 /* Keeps what a grant is about to replace. */
 void standing_mind_grant(struct standing_work *work, const struct standing_designation *one);
+void standing_keep_replaced(struct standing *standing, const struct standing_designation *one);
 /* Whether the grant is a transfer that brings back what this standing sent away. */
 bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one);

@@ -51,6 +51,8 @@ static const struct {
     {"slowly; transferred", "answer"},
     {"slowly; in under-review; @2026-10-15; decide v1 approve 2026-10-15", "answer"},
     {"transferred", "undecide -"},
+    {"slowly; in endorsed", "answer held"},
+    {"in endorsed; S: looked recall; +30", "looked tick superseded"},
 };
 
 static struct application_script script;

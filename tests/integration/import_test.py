@@ -230,8 +230,10 @@ def check_whose_rows(system):
         assert name not in entries(system)
     unpaid = sees(page_of("Lou Gone").follow("Enter a payment").submit("Save", amount="50"), "Nothing can be paid on this page", status=422)
     unpaid.follow("enter a reinstatement application").named("button", "Open the file")
+    sees(page_of("Rob Whose").follow("Enter an application"), "They are already endorsed as")
 
     file = cora.get(base + "/paper").submit("Open the file", name="Pia Paper", email="pia@whose.example", category="FS-IMH")
+    sees(cora.get(page_of("Pia Paper").url + "/payment"), "No payment can be saved here", "enter it on the application for")
     paid = f"Name,Amount,Date\nPia Paper,1.23,{day}\n"
     sees(answered(sees(trial("payments", paid), "Which fee is that for?"), "Registration fee"), "1 row imported")
     paid = paid.replace("1.23", "4.56")

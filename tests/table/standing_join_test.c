@@ -104,6 +104,28 @@ START_TEST(whichever_record_stays_has_all_of_both_once)
 }
 END_TEST
 
+START_TEST(an_approval_from_before_the_join_can_be_taken_back)
+{
+    static const char *const others[][2] = {
+        {LAPSED, "lapsed: FS-IMH lapsed"},
+        {"2026-03-01 import FS i1 endorsed 2011-03-25 until 2026-12-31",
+         "current due 2026-12-31: FS-IMH active"},
+        {"2026-03-01 member 2030-06-30", "none: FS-IMH none"}};
+    struct standing approved = live("2026-03-01 grant FS app app-2 asked", "2026-03-02");
+    struct standing other = live(others[_i][0], "2026-03-02");
+    struct standing left = join(&other, &approved, "2026-03-02", false), stays = state;
+    struct standing_event event = event_of(STANDING_ON_GRANT_WITHDRAWN, "2026-03-01");
+    char told[200];
+    event.hands_all = true;
+    state = left;
+    ck_assert_int_eq(step(&event, noon("2026-03-02")).step, WF_APPLIED);
+    state = stays;
+    ck_assert_int_eq(step(&event, noon("2026-03-02")).step, WF_APPLIED);
+    script_tell_state(told, sizeof told);
+    ck_assert_str_eq(told, others[_i][1]);
+}
+END_TEST
+
 START_TEST(the_earlier_start_stays_and_both_categories_renew_with_one_fee)
 {
     struct standing one = live(FA MEMBER HOURS SIGNED FORM, "2026-11-02");
@@ -159,6 +181,7 @@ int main(void)
                         2 * sizeof cases / sizeof cases[0]);
     tcase_add_test(tests, the_earlier_start_stays_and_both_categories_renew_with_one_fee);
     tcase_add_loop_test(tests, an_import_that_is_not_released_stays_so, 0, 2);
+    tcase_add_loop_test(tests, an_approval_from_before_the_join_can_be_taken_back, 0, 3);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
                         STANDING_STATE_COUNT * STANDING_STATE_COUNT);
     suite_add_tcase(suite, tests);

@@ -355,14 +355,20 @@ struct wf_verdict application_rule_extension_undone(struct application_work *wor
 
 /* ---- decisions ---- */
 
+/* Any other approval can be taken back, and its letter then says that the endorsement stays. */
+bool application_is_superseded(const struct application_work *work)
+{
+    return work->event->grant_is_superseded && work->after->registration.returning;
+}
+
 enum application_reason_id application_why_grant_stays(const struct application_work *work)
 {
     const struct application_event *event = work->event;
     if (event->kind != APPLICATION_EVENT_RECALL && !application_revokes(work))
         return APPLICATION_REASON_NONE;
-    return event->grant_is_superseded ? APPLICATION_REASON_SUPERSEDED
-           : event->grant_has_moved   ? APPLICATION_REASON_MOVED_AWAY
-                                      : APPLICATION_REASON_NONE;
+    return application_is_superseded(work) ? APPLICATION_REASON_SUPERSEDED
+           : event->grant_has_moved        ? APPLICATION_REASON_MOVED_AWAY
+                                           : APPLICATION_REASON_NONE;
 }
 
 bool application_revokes(const struct application_work *work)

@@ -299,7 +299,7 @@ void application_release(struct application_work *work)
     struct application_state *after = work->after;
     const struct application_pending *pending = &work->before->pending;
     bool grant_stays = pending->kind == PENDING_RECALL &&
-                       (work->event->grant_has_moved || work->event->grant_is_superseded);
+                       (work->event->grant_has_moved || application_is_superseded(work));
     forget_pending(after);
     if (!application_association(work) || grant_stays) {
         after->overtaken_at = work->now;

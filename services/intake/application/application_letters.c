@@ -426,9 +426,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_CORRECTED:
         put_day(draft, "corrected-on", effect->day);
-        if (effect->index)
+        if (effect->index) /* 2: the endorsement rests on something else */
             put(draft, "revoked",
-                state->grant.held_since != 0           ? TEXT_REVOKED_HELD
+                effect->index == 2                     ? TEXT_REVOKED_HELD
                 : state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER
                 : !state->registration.returning       ? TEXT_REVOKED
                 : state->sanction.ended_on             ? TEXT_REVOKED_INACTIVE

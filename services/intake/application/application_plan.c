@@ -181,6 +181,7 @@ static void tell_standing(struct planning *planning, const char *type, struct wf
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     char standing[STANDING];
     message.type = (char *)type;
+    message.hands_all = true; /* a standing that has ended in a join passes a withdrawal on */
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     name_standing(planning->after, standing);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);

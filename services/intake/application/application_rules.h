@@ -118,6 +118,8 @@ void application_ask_again(struct application_work *work);
 /* Revokes any grant; the review continues as if nothing had been decided. */
 void application_undecide(struct application_work *work);
 bool application_revokes(const struct application_work *work);
+/* Whether it is a return on which the endorsement no longer rests. */
+bool application_is_superseded(const struct application_work *work);
 /* Call it after the event's rule.  NONE, unless that rule would revoke a grant that cannot be taken back. */
 enum application_reason_id application_why_grant_stays(const struct application_work *work);
 /* Tells the owner what a correction or an exception has changed. */

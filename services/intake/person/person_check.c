@@ -178,7 +178,7 @@ void person_check_grant(const struct person_state *person, const char *id,
         if (one->category != wish->category || one->age_line != wish->age_line)
             continue;
         if (strcmp(one->association, wish->association) == 0)
-            *is_superseded = wish->returning && !is_its;
+            *is_superseded = !is_its && (wish->returning || one->status != 0);
         else if (is_its && one->status == STANDING_ACTIVE)
             *has_moved = true;
     }

@@ -423,10 +423,12 @@ static void verb_opposed(const struct words *words, struct application_event *ev
 static void verb_answer(const struct words *words, struct application_event *event)
 {
     event->kind = APPLICATION_EVENT_GRANT_ANSWERED;
-    if (words->count > 1 && strcmp(words->word[1], "held") == 0)
-        event->is.answer.held_since = event->is.answer.held_until = 1;
-    else
+    if (words->count > 1 && strcmp(words->word[1], "held") == 0) {
+        (void)wf_date_parse("2011-03-25", &event->is.answer.held_since);
+        (void)wf_date_parse("2028-12-31", &event->is.answer.held_until);
+    } else {
         fill_sanction(words, &event->is.answer.stopped_by);
+    }
 }
 /* against <request> <state>: a report of a rater who does not recommend */
 static void verb_against(const struct words *words, struct application_event *event)

@@ -55,6 +55,18 @@ void free_supervision(struct wf_policy_book *rules)
     }
 }
 
+/* No shipped policy offers both a leave and emeritus status, but an association can. */
+static void offer_leave_beside_emeritus(struct wf_policy_book *rules)
+{
+    for (int32_t a = 0; a < rules->count; a++) {
+        struct wf_association *one = &rules->associations[a];
+        for (int32_t e = 0; e < one->edition_count; e++) {
+            if (one->editions[e].emeritus)
+                one->editions[e].leave_months_max = 24;
+        }
+    }
+}
+
 void setup(void)
 {
     if (shipped == NULL)
@@ -63,6 +75,7 @@ void setup(void)
     ck_assert_ptr_nonnull(book);
     memcpy(book, shipped, sizeof *book);
     free_supervision(book);
+    offer_leave_beside_emeritus(book);
     static struct wf_ethics_book ethics;
     ethics.count = 1;
     ethics.codes[0] =
