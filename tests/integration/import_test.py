@@ -233,7 +233,8 @@ def check_whose_rows(system):
     sees(page_of("Rob Whose").follow("Enter an application"), "They are already endorsed as")
 
     file = cora.get(base + "/paper").submit("Open the file", name="Pia Paper", email="pia@whose.example", category="FS-IMH")
-    sees(cora.get(page_of("Pia Paper").url + "/payment"), "No payment can be saved here", "enter it on the application for")
+    payment = page_of("Pia Paper").named("a", "Enter a membership").attributes["href"].replace("/membership", "/payment")
+    sees(cora.get(payment), "No payment can be saved here", "enter it on the application for")
     paid = f"Name,Amount,Date\nPia Paper,1.23,{day}\n"
     sees(answered(sees(trial("payments", paid), "Which fee is that for?"), "Registration fee"), "1 row imported")
     paid = paid.replace("1.23", "4.56")
