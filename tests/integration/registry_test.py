@@ -12,7 +12,7 @@ from system import wait_until
 from workspace import Workspace
 
 VALID, ENDED = "This endorsement is valid today.", "No longer on the registry since"
-WORLDLY = "Nguyễn Thị Mẫu <b> & Пример 王小例 예시 مثال उदाहरण"
+WORLDLY = "Nguyễn Thị Mẫu <b>& Пример 王小例 예시 مثال उदाहरण"
 
 
 def check(house, text):
