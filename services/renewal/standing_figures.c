@@ -45,12 +45,17 @@ static char *yearly_index(const char *kind, const char *association, int32_t yea
     return g_strdup_printf("%s:%s:%d", kind, association, (int)year);
 }
 
+uint16_t figures_mark(const char *payment)
+{
+    return (uint16_t)(g_str_hash(payment) % UINT16_MAX);
+}
+
 /* The mark tells two equal payments of one day apart, and keeps no reference to either. */
 static struct roster_payment payment_of(const struct standing_payment *payment)
 {
     return (struct roster_payment){
         payment->paid_on, payment->amount_minor - payment->refunded_minor,
-        g_str_hash(payment->id) % UINT16_MAX, payment->kind == STANDING_FEE_REINSTATEMENT};
+        figures_mark(payment->id), payment->kind == STANDING_FEE_REINSTATEMENT};
 }
 
 static void plan_payments(struct wf_plan *plan, const struct standing_event *event,

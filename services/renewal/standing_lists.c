@@ -347,6 +347,44 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
     return json_pack("{s:o}", "rows", answers);
 }
 
+static void add_payer(const struct roster *roster, const char *person, const json_t *rows,
+                      json_t *answers)
+{
+    const struct standing *standing = roster->at.standing;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        for (int32_t k = 0; k < standing->payment_count; k++) {
+            if (strcmp(standing->payments[k].id, wf_text_in(json_array_get(rows, i), "id")) == 0)
+                wf_put_flag(json_object_get(json_array_get(answers, i), "people"), person, true);
+        }
+    }
+}
+
+/* "payers" {rows: [{id}]}: {rows}, with the {people} who have a payment of that ID, as keys. */
+static json_t *view_payers(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    const json_t *rows = json_object_get(asked, "rows");
+    bool is_asked[4096] = {false}; /* by mark, so that few standings are opened */
+    json_t *answers = json_array();
+    GHashTableIter each;
+    struct roster_entry *entry = NULL;
+    (void)error;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        is_asked[figures_mark(wf_text_in(json_array_get(rows, i), "id")) % sizeof is_asked] = true;
+        (void)json_array_append_new(answers, json_pack("{s:{}}", "people"));
+    }
+    for (g_hash_table_iter_init(&each, roster->entries);
+         g_hash_table_iter_next(&each, NULL, (void **)&entry);) {
+        bool may_have = false;
+        for (guint k = 0; k < entry->payments->len; k++)
+            may_have |= is_asked[g_array_index(entry->payments, struct roster_payment, k).mark %
+                                 sizeof is_asked];
+        if (may_have && roster_open(roster, entry->person))
+            add_payer(roster, entry->person, rows, answers);
+    }
+    return json_pack("{s:o}", "rows", answers);
+}
+
 /* The renewal that a new fee pays, after the fees before it. */
 static void put_renewal(json_t *answer, const struct roster *roster, const struct standing *before,
                         const struct standing_event *fee)
@@ -430,6 +468,7 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                                            {"rows", view_rows},
                                            {"fees", view_fees},
                                            {"payments", view_payments},
+                                           {"payers", view_payers},
                                            {"figures", figures_view},
                                            {"deadlines", view_deadlines},
                                            {"imports", view_imports},

@@ -73,6 +73,8 @@ void roster_forget(struct standing_service *service);
 /* standing_figures.c.  SPEC 4.4. */
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,
                   const struct standing *before, const struct standing_case *at);
+/* The mark in struct roster_payment of the payment with this ID. */
+uint16_t figures_mark(const char *payment);
 /* Fills what the figures read of an entry. */
 void figures_note(struct roster_entry *entry, const struct standing *standing);
 /* "figures" {year}: {years, knownSince}.  `years` goes back from that one, and has each figure's count, "paidMinor",

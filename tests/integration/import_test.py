@@ -263,6 +263,15 @@ def check_whose_rows(system):
         sees(as_another(asked))
     assert cora.get(file.path).text.count("6.25 hours") >= 4
 
+    # A corrected list names the payment on record, whoever has it and wherever it is.
+    head = "Name,Amount,Date,Transaction ID,Item\n"
+    for payer, amount, item, way in ("Dana Beth Whose", 11, "Renewal", "their page"), ("Pia Paper", 12, "Processing fee", "their application"):
+        assert terminal("payments", f"{head}{payer},{amount},{day},9XK{amount},{item}\n")["imported"]
+        for name, paid in (payer, amount + 2), ("Rob Whose", amount):
+            sees(trial("payments", f"{head}{name},{paid},{day},9XK{amount},{item}\n"), payer, f"payment of ${amount} from", f"remove it on {way}")
+    told = terminal("hours", f"Name,Kind,Hours,Date\nPia Paper,Training,2,{day}\nDana Beth Whose,Training,30,{day}\n", "--dry-run")
+    assert [row["question"] for row in told["questions"]] == ["hours-of-applicant"] and "more hours than fit" in told["leftOut"][0]["why"], dump(told)
+
 
 def check_many(system):
     count = 5000 if os.environ.get("ENDORSE_VARIANTS") == "all" else 2100  # earlier releases took 2,000 in the workspace

@@ -354,14 +354,14 @@ def check_what_a_reinstatement_rests_on(office):
     page.follow("Enter a reinstatement").submit("Save", ethics="yes")
     hours = take(sam, base, "hours", ["Name", "Kind", "Hours", "Date"], [name, "Diversity training", "15", day])
     member = take(sam, base, "memberships", ["Name", "Member through"], [name, f"{office.year + 2}-06-30"])
-    fee = take(sam, base, "payments", head, [name, "165", day, "Reinstatement"])
+    fee = take(sam, base, "payments", head, [name, "25", day, "Reinstatement"])
     sees(undone(sam, fee), f"{name}: They were reinstated with this payment")
     for url in hours, member:
         sees(sam.get(url), f"Stays {name} They were reinstated", "Emails since the import")
         sees(undone(sam, url), f"{name}: They were reinstated after the import")
-    page = sees(sam.get(page.path), "Active since", "$165", f"June 30, {office.year + 2}", "Remove the hours")
+    page = sees(sam.get(page.path), "Active since", "$25", f"June 30, {office.year + 2}", "Remove the hours")
     form = page.follow("Remove the payment").submit("Remove", reason="It bounced.").follow("Enter a payment")
-    page = sees(form.submit("Save", fee="reinstatement", amount="166"), "$166")
+    page = sees(form.submit("Save", fee="reinstatement", amount="26"), "$26")
     assert 'value="reinstatement"' not in page.follow("Enter a payment").html
 
     name = "Percival Anew"

@@ -562,8 +562,11 @@ def a_join_asks_about_alike_entries(office):
         office.endorse(office.row(old), office.row(new, "IFS"))
         ended, stays = id_of(office, old), id_of(office, new)
         for name, check, title in (old, "1001", "Morning: Sleep"), (new, "2077", "Afternoon: Feeding"):
-            office.trial(["Email", "Amount", "Date", "Check number"], [email_of(name), "7", day, check],
-                         [email_of(name), "3", day, "555"], kind="payments").submit("Import")
+            trial = office.trial(["Email", "Amount", "Date", "Check number"], [email_of(name), "7", day, check],
+                                 [email_of(name), "3", day, "555"], kind="payments")
+            # Someone else may have check 555 already.
+            trial.submit("Import", **{field.attributes["name"]: "take" for field in trial.all("select")})
+            office.system.wait_quiet()
             office.trial(["Email", "Kind", "Hours", "Date", "Title"], [email_of(name), "Training", "3", day, title],
                          [email_of(name), "Diversity training", "1", day, "Evening"], kind="hours").submit("Import")
         office.system.wait_quiet()

@@ -2,7 +2,7 @@
 /* Random lists of every kind, in the forms that people and programs give them.  Each row is made from facts.  A row
  * that is ready must have exactly those facts, one that does not count is never ready, and one in a form that we
  * promise to read needs no question.  A row with a note is ready only after one answer for its column.  ENDORSE_SEED gives other lists. */
-#include "import_list.h"
+#include "import_entries.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -437,11 +437,182 @@ START_TEST(each_row_is_right_or_asked_about)
 }
 END_TEST
 
+/* ---- money that must not come in unasked ---- */
+
+/* Stands for the owners.  Avery Sample and Kim are endorsed, and each owes `owed`. */
+struct ledger {
+    json_t *lent, *payments; /* [{person, id, on, amount}] */
+    int32_t owed;
+};
+
+static json_t *answer_of(const struct ledger *ledger, const char *view, const json_t *row)
+{
+    const char *name = wf_text_in(row, "name");
+    if (strcmp(view, "match") == 0)
+        return json_pack("{s:s s:{s:{s:s}}}", "id", "new", "matches",
+                         strchr(name, ' ') ? "p1" : "p2", "name", name);
+    json_t *answer = json_pack("{s:b s:[] s:[] s:[{s:i s:i}]}", "isTaken", true, "alike", "payers",
+                               "payable", "kind", 3, "owed", ledger->owed);
+    for (size_t i = 0; i < json_array_size(ledger->payments); i++) {
+        json_t *one = json_array_get(ledger->payments, i);
+        if (strcmp(view, "payments") == 0 &&
+            strcmp(wf_text_in(one, "person"), wf_text_in(row, "person")) == 0 &&
+            wf_number_in(one, "on") >= wf_number_in(row, "on") &&
+            wf_number_in(one, "on") <= wf_number_in(row, "until"))
+            (void)json_array_append(json_object_get(answer, "alike"), one);
+        if (strcmp(wf_text_in(one, "id"), wf_text_in(row, "id")) == 0)
+            (void)json_array_append(json_object_get(answer, "payers"), one);
+    }
+    return answer;
+}
+
+static json_t *ask_ledger(void *context, enum wf_message owner, const char *view, json_t *arguments)
+{
+    const struct ledger *ledger = context;
+    json_auto_t *asked = arguments;
+    const json_t *rows = json_object_get(asked, "rows");
+    json_t *answer = json_pack("{s:[]}", "rows");
+    (void)owner;
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        (void)json_array_append_new(json_object_get(answer, "rows"),
+                                    answer_of(ledger, view, json_array_get(rows, i)));
+    (void)json_array_append_new(ledger->lent, answer);
+    return answer;
+}
+
+/* Enters the rows that are ready, and returns their sum. */
+static int32_t import_money(struct ledger *ledger, const char *file, const char *answer)
+{
+    g_autoptr(GPtrArray) readings = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(readings, g_strdup(answer));
+    struct import_answers answers = {.kind = IMPORT_PAYMENTS, .today = TODAY, .readings = readings};
+    struct wf_table *table = NULL;
+    struct import_list list;
+    struct wf_error error = {0};
+    int32_t sum = 0;
+    if (wf_table_read(wf_bytes_of(file), &table, &error) ||
+        import_list_read(table, &answers, &list, &error))
+        ck_abort_msg("%s\n%s", error.text, file);
+    const struct import_source source = {ask_ledger, ledger, NULL, "USD", table};
+    ck_assert(import_judge_people(&source, &answers, &list));
+    for (guint i = 0; i < list.rows->len; i++)
+        import_row_at(&list, i)->is_endorsed = true;
+    ck_assert(import_judge_entries(&source, &answers, &list));
+    g_autoptr(GPtrArray) ready = import_ready_rows(&list);
+    for (guint i = 0; i < ready->len; i++) {
+        const struct import_row *row = ready->pdata[i];
+        sum += row->hundredths;
+        (void)json_array_append_new(ledger->payments,
+                                    json_pack("{s:s s:s s:i s:i}", "person", row->id, "id",
+                                              row->whose.entry, "on", row->on, "amount",
+                                              row->hundredths));
+    }
+    import_list_free(&list);
+    wf_table_free(&table);
+    return sum;
+}
+
+struct money {
+    const char *name, *reference;
+    wf_date on;
+    int32_t dollars;
+};
+
+/* `rest` has the status, the type, and the memo. */
+static const char *money_line(struct money money, const char *rest)
+{
+    char on[WF_DATE_TEXT];
+    wf_date_format(money.on, on);
+    return SAY("%s,%s,%s,%d,%s\n", money.name, money.reference, on, (int)money.dollars, rest);
+}
+
+static void expect(struct ledger *ledger, const char *rows, const char *answer, int32_t dollars)
+{
+    const char *file = SAY("Name,%s,Date,Amount,Status,Type,Memo\n%s",
+                           PICK("Check #", "Transaction ID", "Reference"), rows);
+    int32_t sum = import_money(ledger, file, answer);
+    ck_assert_msg(sum == 100 * dollars, "%d cents are ready, and not $%d\n%s", sum, dollars, file);
+}
+
+static void check_return(struct ledger *ledger, struct money paid)
+{
+    struct money back = paid, other = {"Kim", "77", paid.on, paid.dollars + 1};
+    bool has_section = roll(5) == 0;
+    back.on += roll(20);
+    back.reference = PICK(paid.reference, "", "R9");
+    back.name = PICK(paid.name, paid.name, "", "A. Sample");
+    const char *says =
+        has_section ? "Paid,,"
+                    : PICK("Returned,,", "Refunded,,", "Chargeback,,", "Reversed,,", "Void,,",
+                           "NSF,,", "Rtn,,", "Completed,Refund,", "Paid,,check bounced");
+    const char *good = SAY("%s%s", money_line(paid, "Deposited,,"), money_line(other, "Paid,,")),
+               *bad = !has_section && roll(9) == 0 ? PICK(SAY("Check %s bounced\n", paid.reference),
+                                                          "Avery's check was returned\n")
+                                                   : money_line(back, says);
+    bool is_last = roll(2) || !strchr(bad, ','); /* a note would be the heading of the rows below */
+    expect(ledger,
+           has_section ? SAY("%s%s\n%s", good, PICK("Refunds", "Returned by bank"), bad)
+           : is_last   ? SAY("%s%s", good, bad)
+                       : SAY("%s%s", bad, good),
+           "", other.dollars);
+}
+
+static void check_second_try(struct ledger *ledger, struct money paid)
+{
+    struct money first = {paid.name, "R9", paid.on - 1 - roll(9), paid.dollars};
+    expect(ledger,
+           SAY("%s%s", money_line(first, PICK("Failed,,", "Declined,,", "Returned,,")),
+               money_line(paid, "Paid,,")),
+           "", paid.dollars);
+}
+
+static void check_correction(struct ledger *ledger, struct money paid)
+{
+    struct money again = paid;
+    int fact = roll(4);
+    again.dollars += fact == 0 || fact == 3 ? 1 + roll(20) : 0;
+    again.on -= fact == 1 || fact == 3 ? 1 + roll(365) : 0;
+    again.name = fact == 2 ? "Kim" : paid.name;
+    expect(ledger, money_line(paid, "Paid,,"), "", paid.dollars);
+    expect(ledger, money_line(again, "Paid,,"), "", 0);
+    again.reference = "R9";
+    if (fact != 1)
+        expect(ledger, money_line(again, "Paid,,"), "", again.dollars);
+}
+
+static void check_slip(struct ledger *ledger, struct money paid)
+{
+    struct money slip = paid;
+    slip.dollars *= roll(2) ? 10 : 100;
+    expect(ledger, money_line(slip, "Paid,,"), "", 0);
+    if (slip.dollars == 100 * paid.dollars)
+        expect(ledger, money_line(slip, "Paid,,"), "unit of the amounts=cents", paid.dollars);
+}
+
+START_TEST(no_return_correction_or_slip_comes_in_unasked)
+{
+    static void (*const checks[])(struct ledger *, struct money) = {check_return, check_second_try,
+                                                                    check_correction, check_slip};
+    const char *seed = getenv("ENDORSE_SEED");
+    dice = g_rand_new_with_seed(seed ? (guint32)strtoul(seed, NULL, 10) : 1);
+    texts = g_string_chunk_new(4096);
+    for (int i = 0; i < LISTS / 2; i++) {
+        struct money paid = {"Avery Sample", SAY("%s%d", PICK("", "9XK", "ch_"), 300 + roll(600)),
+                             TODAY - 30 - roll(200), 15 + roll(140)};
+        json_auto_t *lent = json_array(), *payments = json_array();
+        checks[_i](&(struct ledger){lent, payments, 100 * paid.dollars}, paid);
+    }
+    g_string_chunk_free(texts);
+    g_rand_free(dice);
+}
+END_TEST
+
 int main(void)
 {
     TCase *lists = tcase_create("lists");
     tcase_set_timeout(lists, 60);
     tcase_add_test(lists, each_row_is_right_or_asked_about);
+    tcase_add_loop_test(lists, no_return_correction_or_slip_comes_in_unasked, 0, 4);
     Suite *suite = suite_create("import_forms");
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);

@@ -155,7 +155,8 @@ static const struct {
      "2 Ada Mock a@x.example IFS 555-0100 1 Elm St, Salem, MA 01970" READ " member 2027-06-30 # *"},
     /* Columns */
     {0, "Name,Supervisor Email,Endorsement,Since,License expires\nB,s@x.example,IFS" DAYS, NULL,
-     "2 ? day-missing # We do not import these columns: \"Supervisor Email\", \"License "
+     "2 ? day-missing # We check whether they bear on a row, but store nothing from these columns: "
+     "\"Supervisor Email\", \"License "
      "expires\"."},
     {0,
      "Name of Employer,Full Name,Last Name,Endorsement,Since,Until\nClinic,Ada Mock,Mock,IFS" DAYS,

@@ -143,6 +143,15 @@ static const struct test {
     {"two rows alike", HOURS("Ana Sample,Training,3,2026-12-10\nAna Sample,Training,3,2026-12-10"),
      "p1 renewal.activity.added; ? on-record skip take skip-rest", .matches = ANA},
 
+    {"hours of an applicant", HOURS("Ana Sample,Training,8,2026-12-10"), "? hours-of-applicant",
+     .standing = "{}", .entries = "{'isApplying':true}"},
+    {"hours that would be refused", HOURS("Ana Sample,Training,30,2026-12-10"), "- Too many.",
+     .entries = "{'refusal':'Too many.'}"},
+    {"far more than an application's fee", PAYMENTS("Ana Sample,,250,2026-12-10"), "? amount-high",
+     .standing = "{}", .entries = OWES, .fee = "2=A1:processing"},
+    {"its fee in cents", PAYMENTS("Ana Sample,,2500,2026-12-10"), "? unit-unclear",
+     .standing = "{}", .entries = OWES},
+
     {"an applicant pays what is owed", PAYMENT, "A1 application.fee.paid 2", .standing = "{}",
      .entries = OWES},
     {"once", PAYMENTS("Ana Sample,,25,2026-12-10\nAna Sample,,25,2026-12-11"),
@@ -353,6 +362,21 @@ START_TEST(only_the_same_file_or_the_same_title_is_surely_on_record)
 }
 END_TEST
 
+START_TEST(corrected_hours_name_the_entry_on_record)
+{
+    static const char *const rows[] = {"Ana Sample,Training,4,2026-12-10",
+                                       "Ana Sample,Training,3,2026-12-11"};
+    char entry[WF_ID_MAX + 1];
+    g_free(judged(&(struct test){"", HOURS(ROW), .row.title = "Sleep"}, entry));
+    g_autofree char *csv = g_strconcat("Name,Kind,Hours,Date\n", rows[_i], NULL),
+                    *entries =
+                        g_strdup_printf("{'alike':[{'id':'%s','on':20797,'amount':300}]}", entry);
+    g_free(judged(&(struct test){"", IMPORT_HOURS, csv, .entries = entries, .row.title = "Sleep"},
+                  entry));
+    ck_assert_msg(strstr(last_question, "remove it on their page"), "%s", last_question);
+}
+END_TEST
+
 /* Both rows were imported, each for its own record, and a join of the two kept only the entry of the last. */
 START_TEST(a_row_that_a_join_counted_once_is_asked_about)
 {
@@ -543,6 +567,7 @@ int main(void)
     tcase_add_loop_test(tcase, a_row_is_right_or_asked_about, 0, G_N_ELEMENTS(tests));
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
     tcase_add_loop_test(tcase, a_row_that_a_join_counted_once_is_asked_about, 0, 5);
+    tcase_add_loop_test(tcase, corrected_hours_name_the_entry_on_record, 0, 2);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 7);
     tcase_add_test(tcase, a_transaction_on_record_says_who_paid);

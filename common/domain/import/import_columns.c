@@ -301,10 +301,11 @@ static int choose_sheet(struct wf_table *table, const struct import_answers *ans
             wf_table_choose(table, i);
             return 0;
         }
-        if (sheet->is_hidden || sheet->rows < 2 || i >= LOOKED_AT || best == ANSWERED)
+        if (sheet->is_hidden || sheet->rows < 2 || i >= LOOKED_AT || best > 2 * ANSWERED)
             continue;
         wf_table_choose(table, i);
-        unsigned score = find_header(table, answers, list);
+        unsigned score = 2 * find_header(table, answers, list);
+        score += score > 0 && !import_is_outdated(sheet->name);
         chosen = score > best ? i : chosen;
         best = MAX(best, score);
     }

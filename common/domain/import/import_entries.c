@@ -29,6 +29,7 @@ struct comparing {
     json_t *shared;               /* "<person> <ID>" of the entries that an earlier row may be */
     json_t *listed;               /* by person: [{row, on, amount}] */
     GHashTable *on_record, *fees; /* those answers */
+    GHashTable *meanings;         /* and `readings` */
     bool skips_all;
 };
 
@@ -59,6 +60,13 @@ const char *import_fee_name(int64_t kind)
     const ProtobufCEnumValue *value =
         protobuf_c_enum_descriptor_get_value(&endorse__v1__fee_kind__descriptor, (int)kind);
     return wf_label("fee", value ? value->name : "", TEXT_FEE_RENEWAL);
+}
+
+static bool is_confirmed(const struct comparing *at, struct import_row *row, const char *code,
+                         const char *about, const char *text)
+{
+    return import_confirm(&(struct import_reading){.list = at->list, .meanings = at->meanings}, row,
+                          code, about, text);
 }
 
 /* ---- a row that may be on record ---- */
@@ -148,6 +156,18 @@ static void compare_memberships(const struct comparing *at)
             import_leave_out(
                 row, import_say(at->list, TEXT_OUT_LATER_ROW, {"row", wf_number(best->number)}));
         }
+    }
+}
+
+static void note_replaced_days(const struct comparing *at, const GPtrArray *rows)
+{
+    for (guint i = 0; i < rows->len; i++) {
+        struct import_row *row = rows->pdata[i];
+        wf_date endorsed = row->whose.replaces.endorsed, until = row->whose.replaces.until;
+        if (row->whose.replaces.import && (endorsed != row->endorsed || until != row->until))
+            import_add_note(at->list, row,
+                            import_say(at->list, TEXT_REPLACES_DAYS, {"date", day(at, endorsed)},
+                                       {"until", day(at, until)}));
     }
 }
 
@@ -487,13 +507,18 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
     json_auto_t *near = near_in_list(at, row, alike), *gone = near_in_list(at, row, removed);
     const json_t *kept = find_other(at, row, near),
                  *other = kept ? kept : find_other(at, row, gone);
+    if (!row->is_left_out && row->whose.corrects && !other)
+        return is_said_to_count(at, row, row->whose.corrects, false);
     if (row->is_left_out || (!other && !row->same_as))
         return !row->is_left_out;
     if (!other)
         return is_said_to_count(
             at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}),
             false);
-    bool counts = is_said_to_count(at, row, question_about(at, row, other, !kept), !kept);
+    bool counts = is_said_to_count(
+        at, row,
+        kept && row->whose.corrects ? row->whose.corrects : question_about(at, row, other, !kept),
+        !kept);
     /* Until the question is answered, the row may be that entry.  The answer "another" takes that back. */
     if (kept && counts)
         import_share(at->list, row, row->whose.entry);
@@ -511,7 +536,15 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
         row->whose.has = import_say(at->list, TEXT_HAS_HOURS,
                                     {"entries", wf_counted(count, TEXT_ENTRY, TEXT_ENTRIES)},
                                     {"date", day(at, wf_number_in(found, "last"))});
-    (void)compare_entry(at, row, found, NULL);
+    if (!compare_entry(at, row, found, NULL))
+        return;
+    if (json_object_get(found, "refusal"))
+        import_leave_out(
+            row, g_string_chunk_insert_const(at->list->texts, wf_text_in(found, "refusal")));
+    else if (wf_flag_in(found, "isApplying") &&
+             (row->is_endorsed || is_confirmed(at, row, "hours-of-applicant", "hours of applicants",
+                                               TEXT_ONLY_APPLICANT)))
+        import_add_note(at->list, row, TEXT_NOT_FOR_APPLICATION);
 }
 
 /* ---- which fee a payment is for ---- */
@@ -706,6 +739,86 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
                    {"date", day(at, row->on)}, {"year", year}, {"due", day(at, due)});
 }
 
+/* ---- an amount that does not fit ---- */
+
+bool import_is_far_above(int64_t amount, int64_t owed)
+{
+    enum { FAR_TIMES = 3, FAR_BY = 10000, FAR_WITHOUT_DEBT = 24900 };
+    return amount > (owed > 0 ? FAR_TIMES * owed : FAR_WITHOUT_DEBT) && amount >= owed + FAR_BY;
+}
+
+/* What has the amount that is `owed` for the fee, or NULL. */
+static const json_t *debt_of(const struct import_row *row, const json_t *fee,
+                             const json_t *standing)
+{
+    bool is_return = row->whose.fee_kind == FEE(REINSTATEMENT);
+    if (row->whose.application)
+        return fee;
+    const json_t *renewal = is_return ? NULL : renewal_paid(row, standing);
+    return renewal ? renewal : payable(row, standing, is_return);
+}
+
+/* The answer stands for one amount against one debt. */
+static void judge_amount(const struct comparing *at, struct import_row *row, const json_t *debt)
+{
+    int64_t owed = wf_number_in(debt, "owed");
+    g_autofree char *key =
+        g_strdup_printf("%s %lld", row->id, (long long)wf_number_in(debt, "due"));
+    if (import_is_far_above(row->hundredths, owed))
+        (void)is_confirmed(
+            at, row, "amount-high",
+            import_say(at->list, "{{amount}} for {{owed}}",
+                       {"amount", wf_hundredths(row->hundredths, "", "")},
+                       {"owed", wf_hundredths(owed, "", "")}),
+            import_say(at->list, owed > 0 ? TEXT_FAR_TOO_MUCH : TEXT_MUCH_FOR_NOTHING,
+                       {"amount", amount(at, row->hundredths)}, {"owed", amount(at, owed)}));
+    if (row->whose.fee_kind != FEE(RENEWAL) || !json_object_get(debt, "owed"))
+        return;
+    if (wf_number_in(at->paid, key) >= owed)
+        import_add_note(at->list, row, TEXT_NOTHING_OWED);
+    wf_put_number(at->paid, key, wf_number_in(at->paid, key) + row->hundredths);
+}
+
+/* Sets *owes if any of the debts is open.  True if the amount is 100 times one of them, or their sum. */
+static bool is_hundredfold(const struct import_row *row, const json_t *debts, bool *owes)
+{
+    int64_t sum = 0;
+    bool is = false;
+    for (size_t i = 0; i < json_array_size(debts); i++) {
+        int64_t owed = wf_number_in(json_array_get(debts, i), "owed");
+        sum += owed;
+        is |= row->hundredths == 100 * owed || row->hundredths == 100 * sum;
+    }
+    *owes |= sum > 0;
+    return is;
+}
+
+/* Some processors count in cents.  The answer "cents" takes effect where the cells are read. */
+static void ask_cents(const struct comparing *at, const json_t *standings)
+{
+    const struct import_reading reading = {.list = at->list, .meanings = at->meanings};
+    const struct import_row *example = NULL;
+    for (guint i = 0; i < at->rows->len; i++) {
+        const struct import_row *row = at->rows->pdata[i];
+        bool owes = false;
+        if (is_hundredfold(row, json_object_get(json_array_get(at->people, i), "fees"), &owes) ||
+            is_hundredfold(row, json_object_get(json_array_get(standings, i), "payable"), &owes))
+            example = example ? example : row;
+        else if (owes || row->hundredths % 100 != 0)
+            return;
+    }
+    if (!example)
+        return;
+    const struct import_question question = {
+        .code = "unit-unclear",
+        .about = IMPORT_AMOUNTS_UNIT,
+        .text = import_say(at->list, TEXT_MAY_BE_CENTS, {"amount", amount(at, example->hundredths)},
+                           {"owed", amount(at, example->hundredths / 100)}),
+        .choices = {{"cents", TEXT_IN_CENTS}, {"dollars", TEXT_IN_DOLLARS}}};
+    for (guint i = 0; i < at->rows->len; i++)
+        (void)import_choose(&reading, at->rows->pdata[i], &question);
+}
+
 static void choose_fee(const struct comparing *at, struct import_row *row, const json_t *open,
                        const json_t *standing)
 {
@@ -733,6 +846,7 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
                             import_say(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
         else
             judge_renewal(at, row, standing);
+        judge_amount(at, row, debt_of(row, fee, standing));
     }
 }
 
@@ -744,7 +858,7 @@ static void compare_payment(const struct comparing *at, struct import_row *row, 
         row->whose.has = import_say(at->list, TEXT_HAS_PAYMENT,
                                     {"amount", amount(at, wf_number_in(last, "amount"))},
                                     {"date", day(at, wf_number_in(last, "on"))});
-    if (compare_entry(at, row, found, standing))
+    if (import_has_part(row, IMPORT_PART_FACT) && compare_entry(at, row, found, standing))
         choose_fee(at, row, json_object_get(found, "fees"), standing);
 }
 
@@ -770,16 +884,32 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     json_auto_t *own = json_object(), *paid = json_object(), *shared = json_object(),
                 *listed = json_object();
     g_autoptr(GHashTable) on_record = import_answers_index(answers->on_record),
-                          fees = import_answers_index(answers->fees);
-    struct comparing at = {source, answers,   list, rows,
-                           people, own,       paid, shared,
-                           listed, on_record, fees, skips_all(answers->on_record)};
+                          fees = import_answers_index(answers->fees),
+                          meanings = import_answers_index(answers->readings);
+    struct comparing at = {source,
+                           answers,
+                           list,
+                           rows,
+                           people,
+                           own,
+                           paid,
+                           shared,
+                           listed,
+                           on_record,
+                           fees,
+                           meanings,
+                           skips_all(answers->on_record)};
     if (!is_payments && !is_hours) {
+        note_replaced_days(&at, ready);
         compare_memberships(&at);
         compare_contacts(&at);
         return true;
     }
     name_entries(&at);
+    if (!import_find_corrected(source, answers->kind, list, rows, own))
+        return false;
+    if (is_payments)
+        ask_cents(&at, standings);
     for (guint i = 0; i < rows->len; i++) {
         if (is_hours)
             compare_hours(&at, rows->pdata[i], json_array_get(people, i));

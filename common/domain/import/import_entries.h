@@ -21,6 +21,9 @@ static inline bool import_is_another(const json_t *found, const char *field)
 {
     return !json_object_get(found, "alike") || strcmp(wf_text_in(found, "answer"), field) == 0;
 }
+/* A slip of the decimal point is worth a question; a check that also covers the late fee or a membership is not.  In
+ * minor units. */
+bool import_is_far_above(int64_t amount, int64_t owed);
 /* The name of a FeeKind. */
 const char *import_fee_name(int64_t kind);
 
@@ -42,6 +45,10 @@ bool import_find_payers(const struct import_source *source, const struct import_
                         const struct import_list *list, json_t *found);
 /* Tells each row of money that went back which payment on record still counts.  As import_judge_f. */
 bool import_judge_returns(const struct import_source *source, struct import_list *list);
+/* import_repeats.c: gives `whose.corrects` to each of the rows that has the reference or title of an entry on record,
+ * with other facts.  `own` has "<person> <ID>" for the rows themselves.  False: an owner did not answer. */
+bool import_find_corrected(const struct import_source *source, enum import_kind kind,
+                           struct import_list *list, const GPtrArray *rows, const json_t *own);
 /* Names those on record whom a row calls dead, unless their death is recorded.  As import_judge_f. */
 bool import_judge_deaths(const struct import_source *source, struct import_list *list);
 

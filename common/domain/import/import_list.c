@@ -216,8 +216,10 @@ static bool take_other_row(struct import_reading *reading, const struct import_r
     bool is_bare = !*import_cell(reading, row->place, IMPORT_EMAIL) &&
                    !*import_cell(reading, row->place, IMPORT_DATE) &&
                    !*import_cell(reading, row->place, IMPORT_ENDORSED);
-    bool is_heading =
-        filled < 2 || (is_bare && (!*row->name || import_is_status(text, reading->answers->kind)));
+    bool has_number = *import_cell(reading, row->place, IMPORT_ID) && strpbrk(text, "0123456789") &&
+                      !strchr(text, ' ');
+    bool is_heading = filled < 2 || (is_bare && ((!*row->name && !has_number) ||
+                                                 import_is_status(text, reading->answers->kind)));
     is_total &= !*import_cell(reading, row->place, IMPORT_EMAIL) &&
                 !*import_cell(reading, row->place, IMPORT_ENDORSED);
     if (!is_heading && !is_total && !repeats_header(reading, row->place))
@@ -242,6 +244,7 @@ static void read_row(struct import_reading *reading, size_t at)
     if (take_other_row(reading, &row))
         return;
     import_contact_read(reading, &row);
+    row.says_back = reading->answers->kind == IMPORT_PAYMENTS && import_says_back(reading, &row);
     if (import_is_left_out(reading, row.number))
         import_leave_out(&row, TEXT_OUT_ASKED);
     else if (!*row.name && (is_endorsed || !*row.email))
@@ -362,6 +365,8 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
         import_payments_survey(&reading);
     for (size_t row = list->header + 1; row < wf_table_rows(table); row++)
         read_row(&reading, row);
+    if (answers->kind == IMPORT_PAYMENTS)
+        import_paybacks_judge(&reading);
     return 0;
 }
 

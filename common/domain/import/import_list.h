@@ -123,6 +123,8 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
         *way_back; /* of a payment that went back: the page that removes it, under /staff/A */
     /* The question whether a payment is for another renewal, and what its answer is about. */
     const char *renewal_doubt, *doubt_about;
+    const char
+        *corrects; /* the question whether it corrects an entry with its reference or title */
     int32_t fee_kind;
     char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
     bool takes_address;        /* someone said that the row's is the right one */
@@ -161,6 +163,7 @@ struct import_row { /* texts live as long as the list and its table */
         IMPORT_PAID_BACK /* a row of its own */
     } fate;
     unsigned paid_back_in; /* the row of this list that pays it back, or may; 0: none */
+    bool says_back;        /* a cell or its section may say that money went back */
     wf_date on;            /* of a payment, or the first day of hours */
     int32_t hundredths;    /* of hours, or of the currency */
     enum import_topic topic;

@@ -12,11 +12,12 @@ static const char *currency_of(const struct import_reading *reading)
     return answers->policy ? wf_policy_edition(answers->policy, answers->today)->currency : "USD";
 }
 
-/* "-25.00", "$-25", and an accountant's "(25.00)". */
+/* "-25.00", "$-25", a bank's "25.00-", and an accountant's "(25.00)". */
 static bool is_negative(const char *amount)
 {
     const char *sign = amount + strspn(amount, "USAD$ ");
-    return (*sign == '-' || *sign == '(' || g_str_has_prefix(sign, "−")) &&
+    return (*sign == '-' || *sign == '(' || g_str_has_prefix(sign, "−") ||
+            g_str_has_suffix(sign, "-")) &&
            strpbrk(sign, "123456789");
 }
 
@@ -45,6 +46,15 @@ static bool is_zero(const char *amount)
     return strchr(amount, '0') && !amount[strspn(amount, "0.,$ ")];
 }
 
+/* A whole number of cents, also where a spreadsheet has made "$4,500.00" of it, or 0. */
+static int32_t whole_cents(const char *text)
+{
+    size_t length = strlen(text);
+    if (length <= 6 && strspn(text, "0123456789") == length)
+        return (int32_t)g_ascii_strtoll(text, NULL, 10);
+    return import_hundredths(text) % 100 == 0 ? import_hundredths(text) / 100 : 0;
+}
+
 /* The association's own currency may stand beside the number, as "USD" or "US$".  Any other makes it no amount. */
 static int32_t amount_of(const struct import_reading *reading, const char *text)
 {
@@ -52,6 +62,8 @@ static int32_t amount_of(const struct import_reading *reading, const char *text)
     g_autoptr(GString) rest = g_string_new(text);
     (void)g_string_replace(rest, currency, "", 1);
     (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
+    if (g_strcmp0(import_meant(reading, IMPORT_AMOUNTS_UNIT), "cents") == 0)
+        return whole_cents(g_strstrip(rest->str));
     return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
 }
 
@@ -87,6 +99,17 @@ static bool is_sure_refund(const struct import_reading *reading, size_t row)
 static struct import_payback *payback_of(const struct import_reading *reading, const char *id)
 {
     return *id ? g_hash_table_lookup(reading->paybacks, id) : NULL;
+}
+
+int32_t import_size_of(const struct import_reading *reading, const struct import_row *row)
+{
+    return size_of(reading, import_amount_cell(reading, row));
+}
+
+bool import_is_placed(const struct import_reading *reading, const struct import_row *row)
+{
+    return payback_of(reading, row->title) ||
+           (is_negative(import_amount_cell(reading, row)) && *reference_of(reading, row->place));
 }
 
 static void add_payback(struct import_reading *reading, size_t row)
@@ -165,7 +188,7 @@ static bool read_refund(const struct import_reading *reading, struct import_row 
     const char *text = import_cell(reading, row->place, IMPORT_REFUND),
                *heading = import_heading(reading, IMPORT_REFUND);
     g_autofree char *words = import_words(text);
-    int32_t back = import_hundredths(text + (*text == '-'));
+    int32_t back = amount_of(reading, text + (*text == '-'));
     if (!*text || strcmp(text, "-") == 0 || is_zero(text) ||
         import_rank(words, "no|n|false|none|na"))
         return false;
@@ -204,18 +227,6 @@ static void read_receiver(const struct import_reading *reading, struct import_ro
         if (import_rank(heading, "toemailaddress|toemail"))
             row->email = wf_table_cell(reading->table, row->place, place);
     }
-}
-
-/* A failed attempt is not among these, since it often comes just before a payment that is good. */
-static bool says_returned(const struct import_reading *reading, const struct import_row *row)
-{
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
-        g_autofree char *words = import_words(wf_table_cell(reading->table, row->place, place));
-        if (import_has_any(words, "refund|refunded|reversal|reversed|returned|bounced|nsf|"
-                                  "chargeback|dispute|disputed|void|voided"))
-            return true;
-    }
-    return false;
 }
 
 /* An invoice has its date and amount before anyone pays it. */
@@ -265,8 +276,7 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
     } else if (is_fee && is_negative(text)) {
         row->fate = IMPORT_PAID_BACK;
         read_receiver(reading, row);
-    } else if (is_fee && (row->is_left_out || row->questions) &&
-               (is_refunded || says_returned(reading, row))) {
+    } else if (is_fee && (row->is_left_out || row->questions) && (is_refunded || row->says_back)) {
         row->fate = IMPORT_RETURNED;
     }
 }

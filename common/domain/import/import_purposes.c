@@ -226,7 +226,8 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
                           .about = about,
                           .text = import_say(reading->list, TEXT_WHICH_FEE,
                                              {"text", import_short(reading->list, text, 200)}),
-                          .choices = {{"renewal", TEXT_FOR_RENEWAL},
+                          .choices = {{"renewal", import_has_any(words, "late") ? TEXT_FOR_BOTH
+                                                                                : TEXT_FOR_RENEWAL},
                                       {"late", TEXT_FOR_LATE},
                                       {"reinstatement", TEXT_FOR_REINSTATEMENT},
                                       {"application", TEXT_FOR_APPLICATION}}});

@@ -102,6 +102,8 @@ char *import_name_key(const char *name);
 void import_status_survey(struct import_reading *reading);
 /* Whether the text has a word that puts a row in doubt, such as "pending". */
 bool import_has_alarm(const char *text, enum import_kind kind);
+/* Whether a sheet's name warns against using it, as "Do not use (old)" does. */
+bool import_is_outdated(const char *name);
 /* Whether the text is nothing but a status, such as "Lapsed members". */
 bool import_is_status(const char *text, enum import_kind kind);
 /* A row that names no one may be the heading of those below. */
@@ -150,6 +152,17 @@ bool import_purpose_takes_note(const struct import_reading *reading, struct impo
 void import_payments_survey(struct import_reading *reading);
 /* The amount, and whether it was received, kept, and meant for a fee.  It reads the row's status too. */
 void import_payment_read(struct import_reading *reading, struct import_row *row);
+/* The row's amount without its sign, or 0. */
+int32_t import_size_of(const struct import_reading *reading, const struct import_row *row);
+/* Whether the row is a negative one that names its payment's ID, or is a payment that such a row names. */
+bool import_is_placed(const struct import_reading *reading, const struct import_row *row);
+#define IMPORT_AMOUNTS_UNIT "unit of the amounts" /* what the answer "cents" is about */
+
+/* ---- import_paybacks.c ---- */
+/* Whether a cell of the row, or its section, may say that money went back. */
+bool import_says_back(const struct import_reading *reading, const struct import_row *row);
+/* Once all rows are read, asks about each payment that another row may take back. */
+void import_paybacks_judge(const struct import_reading *reading);
 
 /* ---- import_categories.c ---- */
 enum { IMPORT_NAMED_MAX = 6, IMPORT_BOTH_AGES = 3 };

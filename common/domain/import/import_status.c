@@ -71,6 +71,13 @@ bool import_has_alarm(const char *text, enum import_kind kind)
     return import_has_any(words, kinds[kind].alarms);
 }
 
+bool import_is_outdated(const char *name)
+{
+    g_autofree char *words = import_words(name);
+    return import_has_any(words, "old|not use|don t use|dont use|obsolete|outdated|superseded|"
+                                 "backup|archive|draft|ignore");
+}
+
 static enum verdict verdict_of(const char *text, enum import_kind kind)
 {
     static const char *const fillers[] = {" members ",      " people ",        " endorsees ",
@@ -148,7 +155,7 @@ void import_status_survey(struct import_reading *reading)
          row < wf_table_rows(table) && !reading->needs_mark[0]; row++)
         reading->needs_mark[0] = verdict_of(import_cell(reading, row, IMPORT_STATUS), kind) == FINE;
     reading->section_ages = wf_table_sheets(table) > 1 ? import_ages_read(sheet) : 0;
-    reading->section = import_has_alarm(sheet, kind) ? sheet : NULL;
+    reading->section = import_has_alarm(sheet, kind) || import_is_outdated(sheet) ? sheet : NULL;
     for (size_t row = 0; row < reading->list->header; row++) {
         for (size_t place = 0; place < wf_table_cells(table, row); place++) {
             if (!import_has_alarm(wf_table_cell(table, row, place), kind))

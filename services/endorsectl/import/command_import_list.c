@@ -234,6 +234,21 @@ static void record_undo(const struct import_run *run, const struct import_undo *
     ctl_record_group(run->ctl, run->association, TEXT_UNDID_IMPORT, NULL, ids, reason);
 }
 
+static const char *letter_title(const char *template)
+{
+#define MAIL_TITLE(name, group, title) {name, title},
+    static const struct wf_value titles[] = {
+        {"records-joined", TEXT_LETTER_JOINED},
+        {"address-changed", TEXT_LETTER_FORMER},
+#include "../../courier/mail_titles.def"
+    };
+#undef MAIL_TITLE
+    size_t i = 0;
+    while (i < G_N_ELEMENTS(titles) && strcmp(titles[i].name, template) != 0)
+        i++;
+    return i < G_N_ELEMENTS(titles) ? titles[i].value : template;
+}
+
 static void say_letters(const struct import_run *run, json_t *letters)
 {
     const char *letter = NULL;
@@ -241,7 +256,7 @@ static void say_letters(const struct import_run *run, json_t *letters)
     json_object_foreach(letters, letter, people)
     {
         ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(TEXT_LETTER_LEFT, {"letter", letter},
+                  ctl_fill(TEXT_LETTER_LEFT, {"letter", letter_title(letter)},
                            {"people", wf_counted(json_object_size(people), "person", "people")}));
     }
 }

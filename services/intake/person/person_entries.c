@@ -7,6 +7,7 @@
 #include "person_check.h"
 #include "person_directory.h"
 #include "person_opened.h"
+#include "person_rules.h"
 #include "read_staff.h"
 #include "wf_views.h"
 
@@ -39,6 +40,19 @@ static json_t *add_hours(const struct looking *at, json_t *answer, const char *i
     return entry;
 }
 
+/* The terminal has no dry run of a row, so it learns here what would be refused. */
+static void put_refusal(const struct looking *at, json_t *answer)
+{
+    struct person_activity activity = {.rsc = (int32_t)wf_number_in(at->row, "amount"),
+                                       .from = (wf_date)wf_number_in(at->row, "on"),
+                                       .until = (wf_date)wf_number_in(at->row, "until")};
+    (void)g_strlcpy(activity.provider, wf_text_in(at->row, "provider"), sizeof activity.provider);
+    enum person_reason_id fault = person_hours_fault(&activity, wf_text_in(at->row, "person"),
+                                                     wf_worker_now(at->intake->worker));
+    if (fault != PERSON_REASON_NONE)
+        wf_put_text(answer, "refusal", person_reasons[fault].text);
+}
+
 static void put_hours(const struct looking *at, json_t *answer)
 {
     bool is_supervision = wf_flag_in(at->row, "isSupervision");
@@ -55,6 +69,12 @@ static void put_hours(const struct looking *at, json_t *answer)
     wf_view_removed(answer, &at->person.removed_hours, at->row, true);
     wf_put_number(answer, "count", at->person.activity_count);
     wf_put_number(answer, "last", last);
+    put_refusal(at, answer);
+    const struct person_link *open = NULL;
+    for (int32_t place = 0; (open = person_next_application(&at->person, &place));) {
+        if (strcmp(open->association, at->association) == 0)
+            wf_put_flag(answer, "isApplying", true);
+    }
 }
 
 static void put_filed_hours(const struct looking *at, json_t *answer)
@@ -117,17 +137,23 @@ static void note_ended(void *context, const char *id, const struct read_brief *b
         wf_put_flag(theirs, id, true);
 }
 
-/* A damaged application is left out. */
+/* A damaged application is left out.  True if it was read into at->file. */
+static bool load_file(struct looking *at, const char *id, int *result, struct wf_error *error)
+{
+    struct wf_load load = {.kind = "application", .id = id};
+    *result = wf_store_load(wf_worker_store(at->intake->worker), &load, 1, error);
+    memset(&at->file, 0, sizeof at->file);
+    bool is_read = !*result && !application_read(&load.fields, &at->file, &(struct wf_error){0}) &&
+                   strcmp(at->file.registration.association, at->association) == 0;
+    wf_fields_fini(&load.fields);
+    return is_read;
+}
+
 static int add_application(struct looking *at, const char *id, bool is_hours, json_t *answer,
                            struct wf_error *error)
 {
-    struct wf_load load = {.kind = "application", .id = id};
-    int result = wf_store_load(wf_worker_store(at->intake->worker), &load, 1, error);
-    memset(&at->file, 0, sizeof at->file);
-    bool is_read = !result && !application_read(&load.fields, &at->file, &(struct wf_error){0}) &&
-                   strcmp(at->file.registration.association, at->association) == 0;
-    wf_fields_fini(&load.fields);
-    if (!is_read)
+    int result = 0;
+    if (!load_file(at, id, &result, error))
         return result;
     if (is_hours) {
         put_filed_hours(at, answer);
@@ -190,6 +216,70 @@ static int answer_row(struct looking *at, const struct own *own, const char *of,
     return result;
 }
 
+/* ---- who has a payment with this ID ---- */
+
+struct paying {
+    const json_t *rows;
+    json_t *files; /* by application: its applicant */
+};
+
+static void note_paying(void *context, const char *id, const struct read_brief *brief)
+{
+    const struct paying *paying = context;
+    for (size_t k = 0; k < G_N_ELEMENTS(brief->payments); k++) {
+        for (size_t i = 0; brief->payments[k].minor > 0 && i < json_array_size(paying->rows); i++) {
+            if (brief->payments[k].on == wf_number_in(json_array_get(paying->rows, i), "on"))
+                wf_put_text(paying->files, id, brief->applicant);
+        }
+    }
+}
+
+static void add_payer(const struct looking *at, const struct own *own, const char *person,
+                      const char *application, json_t *answer)
+{
+    const char *id = own_continued(at->intake, person),
+               *name = person_directory_name(at->intake, id, at->association);
+    if (!person_entry_is_known_at(person_directory_get(at->intake, id), at->association) ||
+        own_person(own, id) != OWN_OTHER ||
+        json_array_size(json_object_get(answer, "payers")) == ALIKE_MAX)
+        return;
+    (void)json_array_append_new(json_object_get(answer, "payers"),
+                                json_pack("{s:s s:s s:s s:s s:I s:I}", "person", id, "name",
+                                          name[0] ? name : id, "application", application, "id",
+                                          wf_text_in(at->row, "id"), "on",
+                                          (json_int_t)wf_number_in(at->row, "on"), "amount",
+                                          (json_int_t)wf_number_in(at->row, "amount")));
+}
+
+static int put_payers(struct looking *at, const struct own *own, const json_t *rows,
+                      json_t *answers, struct wf_error *error)
+{
+    json_auto_t *files = json_object();
+    int result = read_files_each(at->intake, at->association, note_paying,
+                                 &(struct paying){rows, files}, error);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        at->row = json_array_get(rows, i);
+        json_t *people = json_object_get(at->row, "people");
+        (void)json_array_append_new(answers, json_pack("{s:[]}", "payers"));
+        for (void *one = json_object_iter(people); one; one = json_object_iter_next(people, one))
+            add_payer(at, own, json_object_iter_key(one), "", json_array_get(answers, i));
+    }
+    for (void *one = json_object_iter(files); one && !result;
+         one = json_object_iter_next(files, one)) {
+        if (!load_file(at, json_object_iter_key(one), &result, error))
+            continue;
+        for (size_t i = 0; i < json_array_size(rows); i++) {
+            at->row = json_array_get(rows, i);
+            for (int32_t k = 0; k < at->file.fee_count; k++) {
+                if (strcmp(at->file.fees[k].payment, wf_text_in(at->row, "id")) == 0)
+                    add_payer(at, own, json_string_value(json_object_iter_value(one)),
+                              json_object_iter_key(one), json_array_get(answers, i));
+            }
+        }
+    }
+    return result;
+}
+
 json_t *person_entries(struct intake *intake, const char *association, const char *account,
                        const json_t *asked, struct wf_error *error)
 {
@@ -208,7 +298,9 @@ json_t *person_entries(struct intake *intake, const char *association, const cha
             wf_put(ended, wf_text_in(json_array_get(rows, i), "person"), json_object());
         result = read_files_each(intake, association, note_ended, at, error);
     }
-    for (size_t i = 0; result == 0 && i < json_array_size(rows); i++) {
+    if (strcmp(wf_text_in(asked, "of"), "payers") == 0)
+        result = put_payers(at, &own, rows, answers, error);
+    for (size_t i = json_array_size(answers); result == 0 && i < json_array_size(rows); i++) {
         at->row = json_array_get(rows, i);
         (void)json_array_append_new(answers, json_object());
         result = answer_row(at, &own, wf_text_in(asked, "of"), json_array_get(answers, i), error);

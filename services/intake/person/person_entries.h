@@ -10,9 +10,11 @@
  * stranger.  `of` is
  *   "memberships": {memberUntil, phone, postal}
  *   "hours": {count, last, alike: [{id, on, until, amount, isSameProvider}]}, those that share a day with the row.
- *            They are the application's if the row names one.
+ *            They are the application's if the row names one.  Otherwise it may have {refusal, isApplying} too.
  *   "payments": {alike: [{id, on, amount, refunded, application, kind}], fees: [{application, kind, owed, isReturn}]},
  *            of applications, also of ended ones.  They are those of the row's days, or any if it has no amount.
+ *   "payers", for rows of {id, on, amount, people}: {payers: [{person, name, application, id, on, amount}]}, those who have
+ *            a payment of that ID on an application, and the `people` whom renewal named.
  * The directory must be fresh (person_directory.h). */
 json_t *person_entries(struct intake *intake, const char *association, const char *account,
                        const json_t *asked, struct wf_error *error);

@@ -91,10 +91,10 @@ static bool overlaps(const struct person_state *state, const struct person_activ
     return false;
 }
 
-static enum person_reason_id implausible(const struct person_work *work,
-                                         const struct person_activity *activity)
+enum person_reason_id person_hours_fault(const struct person_activity *activity, const char *person,
+                                         wf_time now)
 {
-    wf_date tomorrow = wf_time_to_utc_date(work->now) + 1; /* a portal may be east of us */
+    wf_date tomorrow = wf_time_to_utc_date(now) + 1; /* a portal may be east of us */
     int64_t hours = (int64_t)activity->training + activity->rsc;
     if (activity->until < activity->from)
         return PERSON_REASON_DATES_REVERSED;
@@ -106,11 +106,18 @@ static enum person_reason_id implausible(const struct person_work *work,
         return PERSON_REASON_HOURS_IMPLAUSIBLE;
     if (activity->training > 0 && activity->topic == 0)
         return PERSON_REASON_TOPIC_MISSING;
-    if (strcmp(activity->provider, work->event->meta.self.id) == 0)
-        return PERSON_REASON_PROVIDER_IS_SELF;
-    if (activity->rsc > 0 && overlaps(work->after, activity))
+    return strcmp(activity->provider, person) == 0 ? PERSON_REASON_PROVIDER_IS_SELF
+                                                   : PERSON_REASON_NONE;
+}
+
+static enum person_reason_id implausible(const struct person_work *work,
+                                         const struct person_activity *activity)
+{
+    enum person_reason_id fault =
+        person_hours_fault(activity, work->event->meta.self.id, work->now);
+    if (fault == PERSON_REASON_NONE && activity->rsc > 0 && overlaps(work->after, activity))
         return PERSON_REASON_ACTIVITY_OVERLAPS;
-    return PERSON_REASON_NONE;
+    return fault;
 }
 
 /* Stops following a provider once no entry names them. */

@@ -19,6 +19,9 @@ typedef struct wf_verdict person_rule(struct person_work *work);
 struct person_effect *person_push(struct person_work *work, enum person_effect_id kind,
                                   int32_t index);
 struct wf_verdict person_refuse(enum person_reason_id reason);
+/* Why these hours would be refused, whatever the person has on record. */
+enum person_reason_id person_hours_fault(const struct person_activity *activity, const char *person,
+                                         wf_time now);
 person_rule person_rule_nothing_new;
 person_rule person_rule_refuse_erased;
 person_rule person_rule_refuse_joined;

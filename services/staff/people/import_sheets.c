@@ -14,15 +14,16 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
     const struct wf_edition *edition =
         wf_policy_edition(trial->answers.policy, trial->answers.today);
     const char *locale = trial->answers.policy->locale;
-    return import_say(&trial->list, readings[trial->answers.kind],
-                      {"endorsement", row->category > 0
-                                          ? wf_category_title(edition, row->category, row->age_line)
-                                          : ""},
-                      {"since", wf_day(locale, row->endorsed)},
-                      {"until", wf_day(locale, row->until)}, {"date", wf_day(locale, row->on)},
-                      {"amount", wf_money(locale, edition->currency, row->hundredths)},
-                      {"kind", import_topic_name(row->topic)},
-                      {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
+    bool is_range = trial->answers.kind == IMPORT_HOURS && row->until != row->on;
+    return import_say(
+        &trial->list, is_range ? TEXT_READ_HOURS_RANGE : readings[trial->answers.kind],
+        {"endorsement",
+         row->category > 0 ? wf_category_title(edition, row->category, row->age_line) : ""},
+        {"since", wf_day(locale, row->endorsed)}, {"until", wf_day(locale, row->until)},
+        {"date", wf_day(locale, row->on)},
+        {"amount", wf_money(locale, edition->currency, row->hundredths)},
+        {"kind", import_topic_name(row->topic)},
+        {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
 }
 
 static void copy_cells(struct wf_sheet *sheet, const struct trial *trial, size_t place)

@@ -1,5 +1,6 @@
 #include "person_payment.h"
 
+#include "import_entries.h"
 #include "people.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -7,9 +8,6 @@
 #include "payment_texts.def"
 
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
-
-/* When an amount is far above what is owed; in minor units. */
-enum { FAR_TIMES = 3, FAR_BY = 10000, FAR_WITHOUT_DEBT = 24900 };
 
 static const char *purpose(struct page *page, const json_t *row)
 {
@@ -181,13 +179,12 @@ static void ask_meant(struct staff_form *form, const json_t *row, wf_date on)
             page_say(page, TEXT_MAY_BE_EARLIER, {"until", people_day(page, row, "earlierUntil")}));
 }
 
-/* A slip of the decimal point is worth a question; a check that also covers the late fee or a membership is not.  The
- * answer stands for one amount. */
+/* The answer stands for one amount. */
 static void ask_amount(struct staff_form *form, const json_t *row)
 {
     struct page *page = form->page;
     int64_t amount = wf_number_in(form->data, "amountMinor"), owed = wf_number_in(row, "owed");
-    if (amount <= (owed > 0 ? FAR_TIMES * owed : FAR_WITHOUT_DEBT) || amount < owed + FAR_BY)
+    if (!import_is_far_above(amount, owed))
         return;
     const char *answer = wf_hundredths(amount, "", "");
     bool is_answered = strcmp(page_field(page, "much"), answer) == 0;

@@ -1,0 +1,269 @@
+/* A treasurer often writes a return as a second row with the same amount and no sign.  The first row then looks as good
+ * as any, so it can be judged only when all rows are read. */
+#include "import_reading.h"
+
+#include <string.h>
+
+#include "import_reading_texts.def"
+
+#define FAILED "failed|declined|denied|rejected|canceled|cancelled"
+#define SURELY_BACK "refunded|reversed|returned|bounced|void|voided|chargeback"
+/* A failed attempt is not among these, since it often comes just before a payment that is good. */
+static const char back_words[] = SURELY_BACK
+    "|refund|refunds|reversal|reversals|returns|bounce|nsf|chargebacks|charge back|charged back|"
+    "dispute|disputes|disputed|voids|insufficient|dishonored|dishonoured|stop payment|stopped|"
+    "sent back|paid back|reimbursed|reimbursement|return item|ach return|check return|credit memo|"
+    "reembolso|devuelto";
+
+static bool names_return(const char *text)
+{
+    g_autofree char *words = import_words(text);
+    return (!strchr(text, '@') || strchr(text, ' ')) &&
+           (import_has_any(words, back_words) || import_rank(words, "return"));
+}
+
+static unsigned cells_that_say_back(const struct import_reading *reading, size_t row)
+{
+    unsigned count = 0;
+    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
+        const char *text = wf_table_cell(reading->table, row, place);
+        if (!text[strspn(text, "0.,$- ")])
+            continue;
+        g_autofree char *words = import_words(text);
+        count += names_return(text) ||
+                 (!import_rank(words, "no|n|false|none|na") &&
+                  names_return(wf_table_cell(reading->table, reading->list->header, place)));
+    }
+    return count;
+}
+
+/* A status that we do not know, such as "Rtn", may be a bank's word for it. */
+static bool is_strange(const char *status)
+{
+    g_autofree char *words = import_words(status);
+    return strpbrk(words, "abcdefghijklmnopqrstuvwxyz") &&
+           !import_is_status(status, IMPORT_PAYMENTS) && !import_has_any(words, FAILED) &&
+           !import_rank(words, "yes|y|x|ok|no|n|na|due");
+}
+
+bool import_says_back(const struct import_reading *reading, const struct import_row *row)
+{
+    return (reading->section && !reading->is_title && names_return(reading->section)) ||
+           cells_that_say_back(reading, row->place) > 0 ||
+           is_strange(import_cell(reading, row->place, IMPORT_STATUS));
+}
+
+/* ---- the payments that a row can be about ---- */
+
+/* Takes the text.  An empty one is no key. */
+static void add_key(GPtrArray *keys, const char *sort, char *text)
+{
+    if (text[strspn(text, " ")])
+        g_ptr_array_add(keys, g_strconcat(sort, " ", text, NULL));
+    g_free(text);
+}
+
+static GPtrArray *keys_of_person(const struct import_row *row)
+{
+    GPtrArray *keys = g_ptr_array_new_with_free_func(g_free);
+    add_key(keys, "name", import_name_key(row->name));
+    add_key(keys, "name", import_name_key(row->meant_for ? row->meant_for : ""));
+    add_key(keys, "email", g_ascii_strdown(row->email, -1));
+    add_key(keys, "id", g_ascii_strdown(row->given_id, -1));
+    return keys;
+}
+
+/* A reference may stand in any cell, or among its words: "check 300 bounced". */
+static GPtrArray *keys_of_references(const struct import_reading *reading, size_t row)
+{
+    GPtrArray *keys = g_ptr_array_new_with_free_func(g_free);
+    const int32_t *at = reading->list->columns;
+    for (int32_t place = 0; (size_t)place < wf_table_cells(reading->table, row); place++) {
+        const char *text = wf_table_cell(reading->table, row, (size_t)place);
+        if (place == at[IMPORT_AMOUNT] || place == at[IMPORT_DATE] || place == at[IMPORT_ID])
+            continue;
+        g_auto(GStrv) each = g_strsplit_set(text, " #,;:()", 0);
+        add_key(keys, "reference", import_words(text));
+        for (char **word = each; *word; word++)
+            add_key(keys, "reference", import_words(*word));
+    }
+    return keys;
+}
+
+/* Each word of a name.  Initials say too little. */
+static void add_words(GPtrArray *keys, const char *text)
+{
+    g_autofree char *words = import_words(text);
+    g_auto(GStrv) each = g_strsplit(words, " ", 0);
+    for (char **word = each; *word; word++) {
+        if (strlen(*word) > 1)
+            add_key(keys, "word", g_strdup(*word));
+    }
+}
+
+static void index_payment(GHashTable *index, struct import_row *row)
+{
+    g_autoptr(GPtrArray) keys = keys_of_person(row);
+    add_key(keys, "reference", import_words(row->title));
+    add_words(keys, row->name);
+    add_key(keys, "amount", g_strdup_printf("%d", (int)row->hundredths));
+    for (guint i = 0; i < keys->len; i++) {
+        if (!g_hash_table_contains(index, keys->pdata[i]))
+            (void)g_hash_table_insert(index, g_strdup(keys->pdata[i]), g_ptr_array_new());
+        g_ptr_array_add(g_hash_table_lookup(index, keys->pdata[i]), row);
+    }
+}
+
+/* Takes the keys.  A new array, which may have a row twice. */
+static GPtrArray *find_payments(GHashTable *index, GPtrArray *keys)
+{
+    GPtrArray *rows = g_ptr_array_new();
+    for (guint i = 0; i < keys->len; i++) {
+        GPtrArray *found = g_hash_table_lookup(index, keys->pdata[i]);
+        if (found)
+            g_ptr_array_extend(rows, found, NULL, NULL);
+    }
+    g_ptr_array_unref(keys);
+    return rows;
+}
+
+/* ---- what becomes of them ---- */
+
+static void ask(const struct import_reading *reading, struct import_row *paid,
+                const struct import_row *back)
+{
+    if (paid->paid_back_in || paid == back)
+        return;
+    paid->paid_back_in = back->number;
+    (void)import_confirm(
+        reading, paid, "payment-returned",
+        import_say(reading->list, "row {{row}} returned", {"row", wf_number(paid->number)}),
+        import_say(reading->list, TEXT_MAY_BE_BACK, {"row", wf_number(back->number)}));
+}
+
+/* A check can be deposited again after its return, and a refund can be reversed. */
+static bool is_certain(const struct import_reading *reading, const struct import_row *paid,
+                       const struct import_row *back)
+{
+    g_autofree char *status = import_words(import_cell(reading, back->place, IMPORT_STATUS));
+    return back->is_left_out && import_rank(status, SURELY_BACK) && back->on > paid->on &&
+           back->hundredths == paid->hundredths && strpbrk(paid->title, "0123456789") &&
+           g_ascii_strcasecmp(back->title, paid->title) == 0 &&
+           cells_that_say_back(reading, back->place) == 1;
+}
+
+/* Whatever a later row with the payment's own reference says, it may be the last word on it. */
+static bool may_undo(const struct import_reading *reading, const struct import_row *paid,
+                     const struct import_row *back)
+{
+    g_autofree char *status = import_words(import_cell(reading, back->place, IMPORT_STATUS));
+    bool has_failed = import_has_any(status, FAILED);
+    return g_ascii_strcasecmp(back->title, paid->title) == 0 &&
+           (back->on > paid->on || (has_failed && back->on == paid->on));
+}
+
+static bool goes_back(const struct import_row *row)
+{
+    return (row->says_back || row->fate == IMPORT_PAID_BACK) &&
+           (row->is_left_out || row->questions);
+}
+
+/* A bank may write "B. Sample" for the payer. */
+static void ask_namesakes(const struct import_reading *reading, GHashTable *index,
+                          const struct import_row *back)
+{
+    GPtrArray *keys = g_ptr_array_new_with_free_func(g_free);
+    const char *last = strrchr(back->name, ' ');
+    add_words(keys, last ? last : back->name);
+    g_autoptr(GPtrArray) rows = find_payments(index, keys);
+    for (guint i = 0; i < rows->len; i++) {
+        struct import_row *paid = rows->pdata[i];
+        if (paid->hundredths == back->hundredths && paid->on <= back->on &&
+            g_ascii_tolower(*paid->name) == g_ascii_tolower(*back->name))
+            ask(reading, paid, back);
+    }
+}
+
+/* A line such as "Check 300 bounced" is no one's row. */
+static void judge_footnote(const struct import_reading *reading, GHashTable *index, size_t place)
+{
+    GPtrArray *keys = keys_of_references(reading, place);
+    for (size_t i = 0; i < wf_table_cells(reading->table, place); i++)
+        add_words(keys, wf_table_cell(reading->table, place, i));
+    g_autoptr(GPtrArray) rows = find_payments(index, keys);
+    for (guint i = 0; i < rows->len; i++)
+        ask(reading, rows->pdata[i],
+            &(struct import_row){.number = wf_table_row_number(reading->table, place)});
+}
+
+static void judge_row(const struct import_reading *reading, GHashTable *index,
+                      const struct import_row *back, bool is_return)
+{
+    g_autoptr(GPtrArray) theirs = find_payments(index, keys_of_person(back)),
+                         named = find_payments(index, keys_of_references(reading, back->place));
+    bool is_placed = false;
+    for (guint i = 0; i < named->len; i++) {
+        struct import_row *paid = named->pdata[i];
+        bool is_theirs = g_ptr_array_find(theirs, paid, NULL);
+        if (!is_return && !(is_theirs && may_undo(reading, paid, back)))
+            continue;
+        is_placed |= is_theirs;
+        if (is_theirs && !paid->paid_back_in && is_certain(reading, paid, back)) {
+            paid->paid_back_in = back->number;
+            import_leave_out(paid, import_say(reading->list, TEXT_PAID_BACK_IN,
+                                              {"row", wf_number(back->number)}));
+        }
+        ask(reading, paid, back);
+    }
+    if (!is_return || is_placed)
+        return;
+    if (theirs->len == 0)
+        ask_namesakes(reading, index, back);
+    /* A bank's "Returned item" names no one, so only its amount is left to go by. */
+    if (back->says_back && named->len == 0 && theirs->len == 0 &&
+        ((!*back->name && !*back->email) || names_return(back->name))) {
+        g_autofree char *key = g_strdup_printf("amount %d", (int)import_size_of(reading, back));
+        GPtrArray *alike = g_hash_table_lookup(index, key);
+        if (alike)
+            g_ptr_array_extend(theirs, alike, NULL, NULL);
+    }
+    for (guint i = 0; i < theirs->len; i++) {
+        struct import_row *paid = theirs->pdata[i];
+        bool replaces = *paid->title && *back->title && back->on && paid->on > back->on;
+        if (!replaces)
+            ask(reading, paid, back);
+    }
+}
+
+void import_paybacks_judge(const struct import_reading *reading)
+{
+    g_autoptr(GHashTable) index =
+        g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+    g_autoptr(GPtrArray) returns = g_ptr_array_new(), others = g_ptr_array_new();
+    for (guint i = 0; i < reading->list->rows->len; i++) {
+        struct import_row *row = import_row_at(reading->list, i);
+        if (goes_back(row))
+            g_ptr_array_add(returns, row);
+        else if (*row->title && (row->is_left_out || row->questions) && !row->paid_back_in)
+            g_ptr_array_add(others, row);
+    }
+    for (guint i = 0; i < reading->list->rows->len; i++) {
+        struct import_row *row = import_row_at(reading->list, i);
+        if (!row->is_left_out && !goes_back(row))
+            index_payment(index, row);
+    }
+    for (guint i = 0; i < returns->len; i++) {
+        const struct import_row *row = returns->pdata[i];
+        if (!import_is_placed(reading, row))
+            judge_row(reading, index, row, true);
+    }
+    for (guint i = 0; i < others->len; i++)
+        judge_row(reading, index, others->pdata[i], false);
+    for (size_t place = reading->list->header + 1, next = 0; place < wf_table_rows(reading->table);
+         place++) {
+        if (next < reading->list->rows->len && import_row_at(reading->list, next)->place == place)
+            next++;
+        else if (cells_that_say_back(reading, place) > 0)
+            judge_footnote(reading, index, place);
+    }
+}

@@ -1,0 +1,160 @@
+/* A corrected list has a transaction or a training again, with other facts.  No reference or title is stored, but an
+ * entry's ID comes from it.  So the row's reference with the entry's facts gives that ID if they are the same. */
+#include "import_entries.h"
+
+#include "import_reading.h"
+#include "wf_locale.h"
+
+#include "import_whose_texts.def"
+
+/* A year can be mistyped, but supervision under one title is often weekly. */
+enum { PAYMENT_DAYS = 366, SUPERVISION_DAYS = 6 };
+
+struct searching {
+    const struct import_source *source;
+    enum import_kind kind;
+    struct import_list *list;
+    const json_t *own;
+};
+
+static bool has_title(const struct import_row *row, const json_t *entry)
+{
+    struct import_row same = *row;
+    same.on = (wf_date)wf_number_in(entry, "on");
+    same.until = MAX(same.on, (wf_date)wf_number_in(entry, "until"));
+    same.hundredths = (int32_t)wf_number_in(entry, "amount");
+    /* Other hours on another day are another session. */
+    if (row->topic && same.hundredths != row->hundredths &&
+        (same.on > row->until || same.until < row->on))
+        return false;
+    for (same.topic = IMPORT_NO_TOPIC; same.topic <= (row->topic ? IMPORT_PEER : IMPORT_NO_TOPIC);
+         same.topic++) {
+        import_name_entry(&same, "", 0);
+        if (strcmp(same.whose.entry, wf_text_in(entry, "id")) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* What another row of this list stands for is no reason to ask. */
+static bool is_listed(const struct searching *at, const char *person, const json_t *entry)
+{
+    g_autofree char *key = g_strconcat(person, " ", wf_text_in(entry, "id"), NULL);
+    return json_object_get(at->own, key) != NULL;
+}
+
+static void tell(const struct searching *at, struct import_row *row, const char *person,
+                 const json_t *entry)
+{
+    const char *locale = import_locale(at->source), *application = wf_text_in(entry, "application");
+    int64_t amount = wf_number_in(entry, "amount");
+    bool is_hours = at->kind == IMPORT_HOURS;
+    const char *way =
+        import_say(at->list, application[0] ? TEXT_REMOVE_ON_APPLICATION : TEXT_REMOVE_ON_PAGE,
+                   {"application", application});
+    row->whose.corrects = import_say(
+        at->list, is_hours ? TEXT_CORRECTS_HOURS : TEXT_CORRECTS_PAYMENT, {"person", person},
+        {"amount", is_hours ? wf_hundredths(amount, "hour", "hours")
+                            : wf_money(locale, at->source->currency, amount)},
+        {"date", wf_day(locale, (wf_date)wf_number_in(entry, "on"))},
+        {"reference", import_short(at->list, row->title, 80)}, {"way", way});
+}
+
+static bool find_theirs(const struct searching *at, const GPtrArray *rows)
+{
+    json_auto_t *asked = json_array(), *files = NULL, *standings = NULL;
+    for (guint i = 0; i < rows->len; i++) {
+        const struct import_row *row = rows->pdata[i];
+        bool is_supervision = row->topic >= IMPORT_SUPERVISION;
+        int32_t days = at->kind == IMPORT_PAYMENTS ? PAYMENT_DAYS
+                       : is_supervision            ? SUPERVISION_DAYS
+                                                   : IMPORT_NEAR_DAYS;
+        (void)json_array_append_new(asked,
+                                    json_pack("{s:s s:i s:i s:i s:b}", "person", row->id, "on",
+                                              row->on - days, "until", row->until + days, "amount",
+                                              row->hundredths, "isSupervision", is_supervision));
+    }
+    if (!import_ask_entries(at->source, at->kind, asked, &files, &standings))
+        return false;
+    for (guint i = 0; i < rows->len; i++) {
+        struct import_row *row = rows->pdata[i];
+        json_auto_t *all =
+            import_both_alike(json_array_get(files, i), json_array_get(standings, i));
+        for (size_t k = 0; k < json_array_size(all) && !row->whose.corrects; k++) {
+            const json_t *one = json_array_get(all, k);
+            if (!is_listed(at, row->id, one) && has_title(row, one))
+                tell(at, row, import_row_person(at->list, row), one);
+        }
+    }
+    return true;
+}
+
+/* The ID of an entry does not depend on whose it is. */
+static bool find_others(const struct searching *at, const GPtrArray *rows)
+{
+    json_auto_t *asked = json_array();
+    for (guint i = 0; i < rows->len; i++) {
+        const struct import_row *row = rows->pdata[i];
+        (void)json_array_append_new(asked, json_pack("{s:s s:i s:i}", "id", row->whose.entry, "on",
+                                                     row->on, "amount", row->hundredths));
+    }
+    json_auto_t *standings = import_ask_rows(at->source, WF_MESSAGE_RENEWALS_READ, "payers",
+                                             json_pack("{s:O}", "rows", asked));
+    for (guint i = 0; standings && i < rows->len; i++)
+        (void)json_object_update(json_array_get(asked, i), json_array_get(standings, i));
+    json_auto_t *found =
+        standings ? import_ask_rows(at->source, WF_MESSAGE_PEOPLE_READ, "entries",
+                                    json_pack("{s:O s:s}", "rows", asked, "of", "payers"))
+                  : NULL;
+    for (guint i = 0; found && i < rows->len; i++) {
+        struct import_row *row = rows->pdata[i];
+        const json_t *payers = json_object_get(json_array_get(found, i), "payers");
+        for (size_t k = 0; k < json_array_size(payers) && !row->whose.corrects; k++) {
+            const json_t *one = json_array_get(payers, k);
+            if (!is_listed(at, wf_text_in(one, "person"), one))
+                tell(at, row, wf_text_in(one, "name"), one);
+        }
+    }
+    return found != NULL;
+}
+
+/* One check often pays two fees, or for two people, but it does so on one day.  A processor's ID is one person's. */
+static void find_in_list(const struct searching *at, const GPtrArray *rows)
+{
+    int32_t place = at->list->columns[IMPORT_TITLE];
+    g_autofree char *heading = import_words(
+        place < 0 ? "" : wf_table_cell(at->source->table, at->list->header, (size_t)place));
+    bool is_processors = import_has_any(heading, "id|transaction");
+    g_autoptr(GHashTable) first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < rows->len; i++) {
+        struct import_row *row = rows->pdata[i];
+        g_autofree char *title = g_utf8_casefold(row->title, -1),
+                        *key = g_strconcat(is_processors ? "" : row->id, " ", title, NULL);
+        const struct import_row *other = g_hash_table_lookup(first, key);
+        if (!other)
+            (void)g_hash_table_insert(first, g_steal_pointer(&key), row);
+        else if (!row->whose.corrects && (other->on != row->on || strcmp(other->id, row->id) != 0))
+            row->whose.corrects =
+                import_say(at->list, TEXT_CORRECTS_ROW, {"row", wf_number(other->number)},
+                           {"reference", import_short(at->list, row->title, 80)});
+    }
+}
+
+bool import_find_corrected(const struct import_source *source, enum import_kind kind,
+                           struct import_list *list, const GPtrArray *rows, const json_t *own)
+{
+    const struct searching at = {source, kind, list, own};
+    g_autoptr(GPtrArray) titled = g_ptr_array_new();
+    for (guint i = 0; i < rows->len; i++) {
+        const struct import_row *row = rows->pdata[i];
+        /* "Cash" is no reference. */
+        if (kind == IMPORT_HOURS ? row->title[0] != '\0'
+                                 : strpbrk(row->title, "0123456789") != NULL)
+            g_ptr_array_add(titled, rows->pdata[i]);
+    }
+    if (!find_theirs(&at, titled) || (kind == IMPORT_PAYMENTS && !find_others(&at, titled)))
+        return false;
+    if (kind == IMPORT_PAYMENTS)
+        find_in_list(&at, titled);
+    return true;
+}
