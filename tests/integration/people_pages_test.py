@@ -517,9 +517,9 @@ def typed_people_are_recognized(office):
         page = office.robin.get(file.path.replace("/enter", "/do/" + form))
         return page.submit(button, **{"name": name, "role": "RATER_TEACHER"} | more | fields)
 
-    office.endorse(office.row(old), office.row(new, "IFS"), office.row(lettered, email="zora@home.example"))
+    office.endorse(office.row(old), office.row(new, "IFS"), office.row(lettered, "IFS", "zora@home.example"))
     ended, stays = id_of(office, old), id_of(office, new)
-    own = paper(old, email_of(old))
+    own = sees(paper(old, email_of(old)), "already endorsed", status=422).submit("Open the file", again="yes")
     office.get(f"/people/{stays}/sanction").submit("Record a sanction", reason=WHY)
     office.system.wait_quiet()
     check = sees(office.get(f"/people/{ended}/join?other={stays}"), "This record has to stay", "besides those of the applications")
