@@ -180,6 +180,21 @@ static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date d
         standing_audit_draw(work, standing_edition(work->association, due), renewed);
 }
 
+void standing_renew_again(struct standing_work *work, struct standing_designation *one,
+                          const struct standing_designation *was)
+{
+    int64_t owed = 0;
+    if (!standing_is_reopened(one) || one->reopened.lost != STANDING_LOST_DATE ||
+        (standing_lacks(work, was, &owed) & ~STANDING_NEEDS_OF_THE_DAY) == 0 ||
+        (standing_lacks(work, one, &owed) & ~STANDING_NEEDS_OF_THE_DAY) != 0)
+        return;
+    renew(work, one);
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_ACCEPTED);
+    mail->designations = (uint16_t)(1u << (one - work->after->designations));
+    mail->due = one->term.due;
+    standing_cycle_settle(work);
+}
+
 static void try_cycle(struct standing_work *work, wf_date due)
 {
     unsigned complete = 0;

@@ -310,9 +310,12 @@ static enum standing_reason due_refusal(const struct standing_work *work,
 {
     if (one->term.renewal_on != 0 || one->last.renewal_on != 0)
         return STANDING_BECAUSE_DUE_HAS_FORM;
-    if (due <= one->last.due || due < one->endorsed_on)
-        return STANDING_BECAUSE_DUE_UNFIT;
-    if (one->last.due != 0 && wf_policy_due_now(work->association, due) != due)
+    if (due < one->endorsed_on)
+        return STANDING_BECAUSE_DUE_BEFORE_START;
+    if (due == one->last.due && standing_last_is_complete(work, one))
+        return STANDING_BECAUSE_DUE_RENEWED; /* it would pass again at once */
+    if (one->last.due != 0 && due > one->last.due &&
+        wf_policy_due_now(work->association, due) != due)
         return STANDING_BECAUSE_DUE_OFF_RULES; /* standing_mind_days() would move it again */
     if (work->event->is_undone)
         return STANDING_BECAUSE_NONE;
@@ -328,6 +331,8 @@ static void move_due(struct standing_work *work, struct standing_designation *on
 {
     struct standing *after = work->after;
     bool had_lapsed = one->overdue;
+    if (due <= one->last.due) /* a renewal without a form had led to the wrong date */
+        one->last = (struct standing_term){0};
     one->term.due = due;
     one->term.hours_from = one->last.due != 0 ? one->last.due + 1 : standing_hours_begin(work, due);
     one->term.brought = one->term.brought != 0 ? due : 0;
@@ -382,9 +387,11 @@ struct wf_verdict standing_correct(struct standing_work *work)
     bool moves = right.due != 0 && right.due != one->term.due;
     if (!renames && !moves && right.endorsed_on == was.endorsed_on)
         return wf_ignored();
+    struct standing_designation redated = *one;
+    redate(&redated, right.endorsed_on);
     enum standing_reason reason = correction_refusal(work, one, &right);
     if (reason == STANDING_BECAUSE_NONE && moves)
-        reason = due_refusal(work, one, right.due);
+        reason = due_refusal(work, &redated, right.due);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     if (renames)
@@ -398,8 +405,10 @@ struct wf_verdict standing_correct(struct standing_work *work)
     one->granted = first;
     if (first.due == 0 || first.due == one->term.due)
         standing_settle_due(one);
-    if (one->is_last_redated && !moves)
+    if (!moves && (!event->is_undone || one->is_last_redated))
         standing_judge_redated(work, one, &as_dated);
+    else if (!moves && right.endorsed_on != was.endorsed_on)
+        standing_renew_again(work, one, &as_dated);
     standing_report(work, one);
     if (renames || right.endorsed_on != was.endorsed_on)
         work->effects->corrected = (uint16_t)(1u << (one - work->after->designations));

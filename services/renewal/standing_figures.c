@@ -124,6 +124,8 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
                                    .point = standing_point_of(one),
                                    .renewed_for = is_void ? 0 : standing_renewed_for(standing, i),
                                    .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
+                                   .applied_on = one->applied_on,
+                                   .endorsed_on = one->endorsed_on,
                                    .known_on = one->imported_on != 0 ? one->imported_on
                                                : one->edition[0]     ? one->active_since
                                                                      : 0};
@@ -160,7 +162,8 @@ struct walk {
     GHashTable *kept; /* person -> struct kept, in the order of their steps */
     GHashTable *seen; /* a fact can be in an index and in the state, or in two joined records */
     struct kept reading;
-    struct row row;      /* the one being made */
+    struct row row;                 /* the one being made */
+    const struct roster_held *held; /* whose history is being counted */
     wf_date known_since; /* the first import, or the first endorsement that was earned here */
 };
 
@@ -227,6 +230,15 @@ static void report_once(struct walk *walk, enum standing_figure figure, wf_date 
         walk->each(walk, &row);
 }
 
+/* Meeting such a due date is no renewal, so owing or missing it must not lower the rate. */
+static bool needs_no_form(const struct walk *walk, const struct roster_held *held, wf_date began,
+                          wf_date due)
+{
+    const struct wf_edition *edition = standing_edition(walk->roster->at.association, due);
+    wf_date applied_on = began == held->endorsed_on ? held->applied_on : began;
+    return (wf_policy_first_free(edition, applied_on, began, due) & WF_NEED_SUBMISSION) != 0;
+}
+
 static void report_point(void *context, enum standing_figure figure,
                          const struct standing_point *point)
 {
@@ -234,7 +246,8 @@ static void report_point(void *context, enum standing_figure figure,
     walk->row.figure = figure;
     walk->row.on = figure == STANDING_FIGURE_LAPSED ? point->since : point->on;
     walk->row.detail = point->status;
-    walk->row.is_missed = point->figure == STANDING_FIGURE_LAPSED;
+    walk->row.is_missed = point->figure == STANDING_FIGURE_LAPSED &&
+                          !needs_no_form(walk, walk->held, point->began, point->on);
     if (figure < STANDING_FIGURE_COUNT)
         walk->each(walk, &walk->row);
 }
@@ -277,6 +290,7 @@ static void walk_history(struct walk *walk, const struct roster_held *held, guin
                                         (int32_t)is[FIGURE], (wf_date)is[ON], (wf_date)is[BEGAN]});
     }
     count = standing_history_add(history, count, held->point);
+    walk->held = held;
     for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++)
         standing_history_count(history, count, walk->row.year, report_point, walk);
     if (count > 0 && (held->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))
@@ -335,7 +349,8 @@ static void walk_entry(void *person, void *item, void *context)
         if (owner == entry || !holds_too(owner, held))
             walk_history(walk, held, i, kept, kept_count);
         report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_for, 0, 0);
-        if (held->due != 0 && held->due == entry->summary.due && entry->summary.is_owing)
+        if (held->due != 0 && held->due == entry->summary.due && entry->summary.is_owing &&
+            !needs_no_form(walk, held, held->endorsed_on, held->due))
             report_once(walk, STANDING_FIGURE_OPEN, held->due, 0, 0);
     }
     for (const struct kept *one = kept; one != kept + kept_count; one++) {

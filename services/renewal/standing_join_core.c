@@ -91,6 +91,40 @@ static void unite(struct standing_designation *own, const struct standing_design
     take_form(&own->term, &theirs->term);
 }
 
+/* A renewal that passed as a first one does not count if the other record's earlier start shows that it was not. */
+static bool take_back_unearned(const struct standing_work *work, const struct standing *record,
+                               struct standing_designation *one,
+                               const struct standing_designation *other)
+{
+    struct standing_designation joined = *one;
+    joined.endorsed_on = other->endorsed_on;
+    joined.applied_on = other->applied_on;
+    if (other->endorsed_on >= one->endorsed_on || !standing_was_spared(work, record, &joined, one))
+        return false;
+    standing_step_back(work, one, STANDING_LOST_DATE);
+    return true;
+}
+
+/* True: a renewal that one of the records had as complete is open again. */
+static bool unite_earned(struct standing_work *work, struct standing_designation *own,
+                         const struct standing_designation *handed)
+{
+    struct standing_designation theirs = *handed;
+    const struct standing_designation was = *own;
+    bool is_back = take_back_unearned(work, work->before, own, handed);
+    if (take_back_unearned(work, work->event->handed.all, &theirs, own) &&
+        theirs.term.due >= own->term.due) {
+        own->reopened = theirs.reopened;
+        is_back = true;
+    }
+    unite(own, &theirs);
+    if (is_back && !standing_is_reopened(own)) { /* the other record has renewed */
+        own->reopened = was.reopened;
+        return false;
+    }
+    return is_back;
+}
+
 /* An imported one keeps its import, and still waits for the release of that. */
 static void arrive(struct standing_work *work, struct standing_designation *own,
                    const struct standing_designation *theirs)
@@ -113,21 +147,23 @@ static void arrive(struct standing_work *work, struct standing_designation *own,
         standing_tell_sanctioned(work, own);
 }
 
-static void take_designation(struct standing_work *work, const struct standing_designation *theirs)
+/* True: a renewal is open again. */
+static bool take_designation(struct standing_work *work, const struct standing_designation *theirs)
 {
     struct standing *after = work->after;
     struct standing_designation *own = standing_find(after, theirs->category, theirs->age_line);
-    bool is_active = theirs->status == STANDING_IS_ACTIVE;
+    bool is_active = theirs->status == STANDING_IS_ACTIVE, reopens = false;
     if (own == NULL)
         own = &after->designations[after->designation_count++];
     if (is_active && own->status == STANDING_IS_ACTIVE)
-        unite(own, theirs);
+        reopens = unite_earned(work, own, theirs);
     else if (is_active || own->status == STANDING_IS_NOTHING ||
              (own->status != STANDING_IS_ACTIVE && moves(own) && theirs->since > own->since))
         arrive(work, own, theirs);
     else
-        return;
+        return false;
     standing_report(work, own);
+    return reopens;
 }
 
 /* ---- cycles ---- */
@@ -304,6 +340,18 @@ static void take_state(struct standing_work *work, const struct standing *theirs
     }
 }
 
+/* The person may have relied on the record that said "renewed".  If the other one was late, that stays so. */
+static void ask_again(struct standing_work *work)
+{
+    if (work->after->phase == STANDING_GRACE) {
+        standing_give_late_time(work, work->today);
+    } else {
+        standing_give_time(work, work->today);
+        standing_cycle_open(work);
+    }
+    standing_ask_later(work);
+}
+
 struct wf_verdict standing_take_over(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -315,9 +363,10 @@ struct wf_verdict standing_take_over(struct standing_work *work)
         work->effects->hands_on = true;
         return wf_applied();
     }
+    bool reopens = false;
     for (int32_t i = 0; i < theirs->designation_count; i++) {
         if (moves(&theirs->designations[i]))
-            take_designation(work, &theirs->designations[i]);
+            reopens |= take_designation(work, &theirs->designations[i]);
     }
     take_state(work, theirs);
     take_cycles(work, theirs);
@@ -332,6 +381,8 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     after->reminded_by_hand_on = later(after->reminded_by_hand_on, theirs->reminded_by_hand_on);
     if (standing_is_unreleased(theirs) && !standing_is_unreleased(after))
         standing_give_time(work, work->today);
+    if (reopens)
+        ask_again(work);
     standing_try(work);
     return wf_applied();
 }

@@ -140,7 +140,10 @@ static void tally_entry(void *person, void *item, void *context)
     tally->audit_until = (wf_date)earliest(tally->audit_until, summary->audit_until);
     tally->doubted_since = (wf_date)earliest(tally->doubted_since, summary->doubted_since);
     tally->reopened_on = MAX(tally->reopened_on, summary->reopened_on);
-    if (summary->is_owing)
+    if (summary->is_owing && /* an earlier reminder was about the renewal before */
+        summary->reminded_on >=
+            wf_fee_cycle_begins(standing_edition(tally->roster->at.association, summary->due),
+                                summary->due))
         tally->reminded_on = MAX(tally->reminded_on, summary->reminded_on);
     if (summary->is_to_confirm)
         tally->waits_since = (wf_date)earliest(tally->waits_since, summary->form_on);

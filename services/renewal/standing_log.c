@@ -101,7 +101,8 @@ static void say_change(const struct standing_case *at, const struct standing_des
 {
     bool is_active = is->status == STANDING_IS_ACTIVE;
     const char *text = "";
-    if (was->status == STANDING_IS_ACTIVE && is->status == STANDING_IS_LAPSED)
+    if ((was->status == STANDING_IS_ACTIVE && is->status == STANDING_IS_LAPSED) ||
+        (was->status == STANDING_IS_ON_LEAVE && standing_leave_ran_out(at->standing, is)))
         text = TEXT_LOG_LAPSED;
     else if (is_active && is->last.due == was->term.due && is->term.due > was->term.due)
         text = TEXT_LOG_RENEWED;

@@ -72,6 +72,19 @@ static void set_money_apart(struct standing_work *work)
     }
 }
 
+void standing_step_back(const struct standing_work *work, struct standing_designation *one,
+                        enum standing_loss lost)
+{
+    if (work->event->gives_back)
+        one->reopened.next = one->term;
+    one->term = one->last;
+    one->last = (struct standing_term){0};
+    one->reopened.due = one->term.due;
+    one->reopened.on = work->today;
+    one->reopened.lost = lost;
+    one->reopened.is_told = false;
+}
+
 static void reopen(struct standing_work *work, unsigned designations, enum standing_loss lost)
 {
     struct standing *after = work->after;
@@ -80,19 +93,14 @@ static void reopen(struct standing_work *work, unsigned designations, enum stand
         struct standing_designation *one = &after->designations[i];
         if ((designations >> i & 1) == 0)
             continue;
-        if (work->event->gives_back)
-            one->reopened.next = one->term;
-        one->term = one->last;
-        one->last = (struct standing_term){0};
-        one->reopened.due = one->term.due;
-        one->reopened.on = work->today;
-        one->reopened.lost = lost;
-        one->reopened.is_told = false;
+        standing_step_back(work, one, lost);
         standing_report(work, one);
     }
     standing_cycle_settle(work);
     after->cycle.paid_until = 0;
-    if (after->audit == STANDING_AUDIT_ASKED)
+    /* A new date leaves an audit open, since its Undo could not bring that back. */
+    if (after->audit == STANDING_AUDIT_ASKED &&
+        (lost != STANDING_LOST_DATE || work->event->is_undone))
         standing_audit_put_off(after);
     if (was_late(work, designations, after->cycle.due)) {
         standing_give_late_time(work, work->today);
@@ -173,12 +181,27 @@ void standing_judge_last(struct standing_work *work, enum standing_loss lost)
         reopen(work, lacking, lost);
 }
 
-/* A first renewal may ask for less, so a wrong date can have completed one. */
+bool standing_last_is_complete(const struct standing_work *work,
+                               const struct standing_designation *one)
+{
+    return lacks_for_last(work, work->after, one) == 0;
+}
+
+/* A first renewal may ask for less, so a wrong date can have completed one.  After a lapse, its facts are gone. */
+bool standing_was_spared(const struct standing_work *work, const struct standing *standing,
+                         const struct standing_designation *one,
+                         const struct standing_designation *was)
+{
+    if (one->last.due < one->endorsed_on || standing_cycle_of(standing, one->last.due)->due == 0)
+        return false;
+    return (lacks_for_last(work, standing, one) & ~STANDING_NEEDS_OF_THE_DAY) != 0 &&
+           (lacks_for_last(work, standing, was) & ~STANDING_NEEDS_OF_THE_DAY) == 0;
+}
+
 void standing_judge_redated(struct standing_work *work, const struct standing_designation *one,
                             const struct standing_designation *was)
 {
-    if (one->status == STANDING_IS_ACTIVE && one->last.due != 0 &&
-        lacks_for_last(work, work->after, one) && !lacks_for_last(work, work->after, was))
+    if (one->status == STANDING_IS_ACTIVE && standing_was_spared(work, work->after, one, was))
         reopen(work, 1u << (one - work->after->designations), STANDING_LOST_DATE);
 }
 

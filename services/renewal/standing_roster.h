@@ -18,7 +18,8 @@ struct roster_held {
     int32_t category, age_line;
     struct standing_point point;
     wf_date renewed_for, due;
-    wf_date known_on; /* it was imported or granted; 0: not known */
+    wf_date known_on;                /* it was imported or granted; 0: not known */
+    wf_date applied_on, endorsed_on; /* they say which due date is the first */
 };
 struct roster_payment {
     wf_date on;

@@ -36,6 +36,9 @@ static inline bool standing_passes_on(const struct standing *standing,
            standing->joined_to[0] != '\0';
 }
 
+/* These are checked on the day of a renewal.  One that was complete stays so, whatever becomes of them. */
+#define STANDING_NEEDS_OF_THE_DAY ((unsigned)(WF_NEED_MEMBERSHIP | WF_NEED_AUDIT))
+
 /* Letters go out in the morning, not at midnight. */
 #define STANDING_MORNING (9 * WF_HOUR)
 
@@ -105,6 +108,9 @@ void standing_cycle_settle(struct standing_work *work);
 void standing_cycle_open(struct standing_work *work);
 /* Renews every designation that meets its requirements. */
 void standing_cycle_try(struct standing_work *work);
+/* Completes a renewal that only a wrong date of endorsement had opened again; `was` has that date. */
+void standing_renew_again(struct standing_work *work, struct standing_designation *one,
+                          const struct standing_designation *was);
 struct wf_verdict standing_cycle_time(struct standing_work *work);
 
 /* ---- standing_facts_core.c: SPEC 2.4 to 2.6 ---- */
@@ -287,7 +293,17 @@ struct wf_verdict standing_except(struct standing_work *work);
 struct wf_verdict standing_withdraw_exception(struct standing_work *work);
 /* Reopens a renewal that depended on something just withdrawn. */
 void standing_judge_last(struct standing_work *work, enum standing_loss lost);
-/* The same for one that depended on the date of endorsement that `was` had. */
+/* Whether the last renewal lacks something by the dates of `one` that the dates of `was` spared it. */
+bool standing_was_spared(const struct standing_work *work, const struct standing *standing,
+                         const struct standing_designation *one,
+                         const struct standing_designation *was);
+/* Whether the last renewal would be complete if it were judged today. */
+bool standing_last_is_complete(const struct standing_work *work,
+                               const struct standing_designation *one);
+/* Puts a designation back into its last term, and notes why. */
+void standing_step_back(const struct standing_work *work, struct standing_designation *one,
+                        enum standing_loss lost);
+/* Reopens a renewal that depended on the date of endorsement that `was` had. */
 void standing_judge_redated(struct standing_work *work, const struct standing_designation *one,
                             const struct standing_designation *was);
 /* Writes the letter that takes back the confirmation of the renewal due on a day.  False: none is owed. */

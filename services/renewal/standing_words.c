@@ -203,7 +203,9 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
                                              const char *language)
 {
     const struct wf_edition *edition = standing_edition(at->association, about->cycle_due);
-    bool is_late = at->today > about->due || about->template == STANDING_MAIL_LATE;
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    bool costs_more = (at->today > about->due || about->template == STANDING_MAIL_LATE) &&
+                      standing_late_fee(&view, about->cycle_due) > 0;
     Endorse__V1__Judgement *judgement = standing_judge_cycle(at, about);
     struct standing_items items = {.language = language};
     if ((about->missing & WF_NEED_SUBMISSION) != 0)
@@ -215,7 +217,7 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
     list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
-             is_late ? TEXT_FEE_LATE : TEXT_FEE);
+             costs_more ? TEXT_FEE_LATE : TEXT_FEE);
     /* After the due date, membership must reach the date of the form, which may not exist yet. */
     bool is_undated = at->today > about->cycle_due && (about->missing & WF_NEED_SUBMISSION) != 0;
     if (gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL)
@@ -327,9 +329,11 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
                                           TEXT_RETIREMENT, TEXT_MOVE};
     const struct standing_event *what = event;
     wf_say(out,
-           what->change == STANDING_CHANGE_LIFT     ? TEXT_LIFT_WITHDRAWN
-           : what->change == STANDING_CHANGE_RETURN ? TEXT_RETURN_WITHDRAWN
-                                                    : texts[what->kind],
+           what->change == STANDING_CHANGE_LIFT         ? TEXT_LIFT_WITHDRAWN
+           : what->change == STANDING_CHANGE_LEAVE      ? TEXT_LEAVE_WITHDRAWN
+           : what->change == STANDING_CHANGE_RETIREMENT ? TEXT_RETIREMENT_WITHDRAWN
+           : what->change == STANDING_CHANGE_RETURN     ? TEXT_RETURN_WITHDRAWN
+                                                        : texts[what->kind],
            {"category", wf_category_name(what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
            {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},

@@ -319,7 +319,8 @@ def endings_and_corrections(office):
     shows("Infant Family Specialist", "March 4, 2018")
     sees(office.trial(HEADINGS, office.row(ben)), "this endorsement was corrected here")
     page = sees(page.follow("Correct the due date").submit("Save", on=f"{office.year + 1}-12-31", reason=WHY), f"December 31, {office.year + 1}")
-    page = page.follow("Undo the correction").submit("Undo", reason=WHY)
+    undo = sees(page.follow("Undo the correction"), "After the Undo: Infant Family Associate", "endorsed on May 20, 2019, renewed through")
+    page = undo.submit("Undo", reason=WHY)
     shows("Infant Family Associate", "May 20, 2019")
     wait_until("both due dates", lambda: len(office.letters(ben, "corrected the date")) == 2)
     page = sees(page.follow("Start an audit").submit("Start", reason=WHY), "An audit is open")
@@ -638,6 +639,15 @@ def nobody_is_taken_for_someone_like_them(office):
     sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")
 
 
+def a_first_due_date_without_a_form_does_not_lower_the_rate(office):
+    sam, base = office.workspace.add("coordinator", "VAIMH"), "/staff/VAIMH"
+    rows = office.row("Lorna Longheld"), [*office.row("Nell Newcomer")[:3], f"{office.year}-02-05", office.due]
+    trial = sam.get(base + "/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows)))
+    trial.submit("Import").follow("Release").submit("Release the import")
+    wait_until("both to owe", lambda: "Nell Newcomer" in sam.get(base + "/renewals?list=owing").text)
+    assert "Nell Newcomer" not in sees(sam.get(f"{base}/figures/open?year={office.year}"), "Lorna Longheld").text
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -658,3 +668,4 @@ if __name__ == "__main__":
         a_join_shows_who_rated(opened)
         a_join_asks_before_it_overrides_an_ending(opened)
         nobody_is_taken_for_someone_like_them(opened)
+        a_first_due_date_without_a_form_does_not_lower_the_rate(opened)

@@ -15,6 +15,9 @@
 #define FORM "; 2026-11-01 submit FA"
 #define RENEWED FA MEMBER HOURS SIGNED PAID FORM
 #define LAPSED "2025-03-01 grant FS endorsed 2020-06-01"
+#define VA "at VAIMH; " /* a first renewal needs only membership there */
+#define PASSED VA "2026-03-01 grant FA; 2026-03-01 member 2030-06-30"
+#define VA_SENT VA FA HOURS SIGNED "; 2026-11-01 fee renewal 55" FORM
 
 static const struct {
     const char *what, *one, *other, *today, *state;
@@ -46,6 +49,14 @@ static const struct {
      "2027-11-02", "open due 2027-12-31: FA-IMH active", 1, 25, false},
     {"one has renewed", RENEWED, FA, "2026-11-02", "current due 2027-12-31: FA-IMH active", 1, 25,
      false},
+    {"a first renewal that was not the first", VA FA, PASSED, "2026-11-02",
+     "open due 2026-12-31: FA-IMH active", 0, -1, false},
+    {"unless the other has renewed", VA_SENT MEMBER, PASSED, "2026-11-02",
+     "current due 2027-12-31: FA-IMH active", 1, -1, false},
+    {"or the two complete it", VA_SENT, PASSED HOURS, "2026-11-02",
+     "current due 2027-12-31: FA-IMH active", 1, -1, false},
+    {"it is the first by either date", VA "2026-02-01 grant FA", PASSED, "2026-11-02",
+     "current due 2027-12-31: FA-IMH active", 0, -1, false},
     {"one has nothing", FA PAID, "2026-11-01 member 2030-06-30", "2026-11-02",
      "open due 2026-12-31: FA-IMH active", 1, 0, false},
     {"a waiver", FA MEMBER HOURS SIGNED FORM, FA HOURS "; 2026-11-01 except x1 waive renewal-fee",
@@ -126,6 +137,16 @@ START_TEST(an_approval_from_before_the_join_can_be_taken_back)
 }
 END_TEST
 
+START_TEST(a_renewal_that_a_join_opens_has_its_letter_and_its_time)
+{
+    struct standing both[] = {live(VA FA, "2026-12-20"), live(PASSED, "2026-12-20")};
+    (void)join(&both[_i], &both[1 - _i], "2026-12-20", false);
+    ck_assert(standing_is_reopened(&state.designations[0]));
+    ticks_until("2027-01-19");
+    ck_assert(state.designations[0].reopened.is_told && state.phase == STANDING_OPEN);
+}
+END_TEST
+
 START_TEST(the_earlier_start_stays_and_both_categories_renew_with_one_fee)
 {
     struct standing one = live(FA MEMBER HOURS SIGNED FORM, "2026-11-02");
@@ -180,6 +201,7 @@ int main(void)
     tcase_add_loop_test(tests, whichever_record_stays_has_all_of_both_once, 0,
                         2 * sizeof cases / sizeof cases[0]);
     tcase_add_test(tests, the_earlier_start_stays_and_both_categories_renew_with_one_fee);
+    tcase_add_loop_test(tests, a_renewal_that_a_join_opens_has_its_letter_and_its_time, 0, 2);
     tcase_add_loop_test(tests, an_import_that_is_not_released_stays_so, 0, 2);
     tcase_add_loop_test(tests, an_approval_from_before_the_join_can_be_taken_back, 0, 3);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,

@@ -151,6 +151,12 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
         wf_put_text(facts, "held_title", people_title(page, one));
         wf_put_text(facts, "endorsed", people_day(page, one, "endorsedOn"));
         wf_put_text(facts, "held_due", people_day(page, one, "dueOn"));
+        const json_t *first = json_object_get(one, "granted");
+        if (first == NULL)
+            continue;
+        wf_put_text(facts, "first_title", people_title(page, first));
+        wf_put_text(facts, "first_endorsed", people_day(page, first, "endorsedOn"));
+        wf_put_text(facts, "first_due", people_day(page, first, "dueOn"));
     }
 }
 
