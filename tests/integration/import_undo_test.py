@@ -295,7 +295,7 @@ def check_repeated_undo(office):
     head, rows = ["Name", "Amount", "Paid on", "Transaction ID"], [[name, "11", f"{office.year}-10-04", f"U{n}"] for n, name in enumerate(NAMES[:2])]
     number = bring(office, False, "payments", [head, *rows])
     ada = office.workspace.add("coordinator", ASSOCIATION, "Ada Colleague", person=office.person(NAMES[0]).path.rpartition("/")[2])
-    sees(ada.get(f"{BASE}/import/{number}/undo").submit("Undo the import", reason="The wrong file."), "For 1, something stays")
+    sees(ada.get(f"{BASE}/import/{number}/undo").submit("Undo the import", reason="The wrong file."), "Some of it stays")
     office.system.wait_quiet()
     bring(office, False, "payments", [head, rows[1]])
     assert f"{number}/undo" in sees(office.get("/import"), "undone only in part").html

@@ -1,14 +1,15 @@
 /* links: wf_import */
 /* Random lists of every kind, in the forms that people and programs give them.  Each row is made from facts.  A row
  * that is ready must have exactly those facts, one that does not count is never ready, and one in a form that we
- * promise to read needs no question.  A row with a note is ready only after one answer for its column.  ENDORSE_SEED gives other lists. */
+ * promise to read needs no question.  A row with a note, or with a mark, a date, or an address under an invented heading,
+ * is ready only after an answer for its column.  ENDORSE_SEED gives other lists. */
 #include "import_entries.h"
 
 #include <check.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { LISTS = 400, ROWS = 10, COLUMNS_MAX = 16, TODAY = 20805 /* 2026-12-18 */ };
+enum { LISTS = 400, ROWS = 10, COLUMNS_MAX = 20, TODAY = 20805 /* 2026-12-18 */ };
 
 static GRand *dice;
 static GStringChunk *texts;
@@ -237,11 +238,31 @@ static void put_hours(const struct style *style, struct line *line)
 static const char *strange_cell(const struct style *style, struct line *line)
 {
     if (style->kind < IMPORT_PAYMENTS || roll(8))
-        return PICK("", "", "A-1204", "2026-01-05");
+        return PICK("", "", "A-1204");
     line->has_note = true;
     return style->kind == IMPORT_HOURS
                ? PICK("Registered", "No", "Signed up only")
                : PICK("Annual dues", "T-shirt", "Family", "25.00", "Not yet");
+}
+
+/* No table can know this heading. */
+static const char *invented_heading(void)
+{
+    return SAY("%s%s%s%s", PICK("Zor", "Quil", "Bex", "Date vam", "New fli"),
+               PICK("ba", "nu", "ki"), PICK("x", "med", "th"),
+               PICK("", "?", " on", " date", " email"));
+}
+
+/* Under such a heading, a mark may say that the row does not count, and a date or an address may be the right one. */
+static const char *doubtful_cell(const struct style *style, struct line *line)
+{
+    if (roll(6))
+        return "";
+    line->has_note = true;
+    if (roll(2))
+        return PICK("2009-01-05", "Jan 8, 2009", "1/28/2009", "new@home.example");
+    return style->kind == IMPORT_HOURS ? PICK("No", "X", "40%")
+                                       : PICK("No", "N", "FALSE", "Yes", "X", "✓");
 }
 
 /* Someone else's columns, and a note that may take the row back. */
@@ -284,8 +305,9 @@ static void put_headings(struct style *style)
     }
     if (style->has_status)
         put(line, "Status");
+    put(line, invented_heading());
     put(line, PICK("Bucket", "Plan name", "Ledger line", "Stage"));
-    put(line, PICK("Supervisor's Email Address", "To Email Address", "Do Not Email"));
+    put(line, PICK("Supervisor's Email Address", "To Email Address", "Employer email"));
     put(line, PICK("Date of birth", "License expiration date", "Hire date"));
     put(line, PICK("Name of Employer", "Agency name", "License type"));
     put(line, PICK("Notes", "Comments"));
@@ -327,6 +349,7 @@ static GString *make_list(struct style *style, struct line lines[static ROWS])
         lines[i] = (struct line){.number = ++number, .count = 1};
         put_person(style, &lines[i], i);
         puts_of[style->kind](style, &lines[i]);
+        put(&lines[i], doubtful_cell(style, &lines[i]));
         put(&lines[i], strange_cell(style, &lines[i]));
         put_others(&lines[i]);
         lines[i].is_void |= i >= section;
@@ -347,7 +370,7 @@ static bool is_right(const struct import_row *row, const struct line *line, enum
            row->topic == line->topic;
 }
 
-/* Says of the first note in each column that none there matters. */
+/* Says of the first note in each column that none there matters, and the same of a second date or address. */
 static void answer_notes(const struct import_list *list, GPtrArray *readings)
 {
     g_autoptr(GHashTable) columns = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -357,6 +380,8 @@ static void answer_notes(const struct import_list *list, GPtrArray *readings)
         if (strcmp(one->code, "note-unclear") == 0 &&
             g_hash_table_add(columns, g_strndup(one->about, strcspn(one->about, ":"))))
             g_ptr_array_add(readings, g_strconcat(one->about, "=import-all", NULL));
+        if (strcmp(one->code, "column-unclear") == 0)
+            g_ptr_array_add(readings, g_strconcat(one->about, "=import", NULL));
     }
 }
 

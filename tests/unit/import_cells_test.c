@@ -155,14 +155,14 @@ static const struct {
      "2 Ada Mock a@x.example IFS 555-0100 1 Elm St, Salem, MA 01970" READ " member 2027-06-30 # *"},
     /* Columns */
     {0, "Name,Supervisor Email,Endorsement,Since,License expires\nB,s@x.example,IFS" DAYS, NULL,
-     "2 ? day-missing # We check whether they bear on a row, but store nothing from these columns: "
+     "2 ? day-missing # We store nothing from these columns: "
      "\"Supervisor Email\", \"License "
-     "expires\"."},
+     "expires\". We ask about some*"},
     {0,
      "Name of Employer,Full Name,Last Name,Endorsement,Since,Until\nClinic,Ada Mock,Mock,IFS" DAYS,
      NULL, "2 Ada Mock IFS*"},
     {0, "Name,Surname,Endorsement,Since,Until\nAda,Mock,IFS" DAYS, NULL, "2 Ada Mock IFS" READ},
-    {0, HEAD "\nB,IFS" DAYS ",died", NULL, "2 ? column E: died # *\"column E\"."},
+    {0, HEAD "\nB,IFS" DAYS ",died", NULL, "2 ? column E: died # *\"column E\". We ask*"},
     {IMPORT_PAYMENTS, "Name,Date,Amount,Amount\nB,2026-12-01,25,30", NULL,
      "Two columns could hold the amount.*"},
     {IMPORT_PAYMENTS, "Name,Date,Amount due\nB,2026-12-01,25", NULL,
@@ -290,7 +290,7 @@ static const struct {
               ",\"Dec 2, 2026\"",
      NULL,
      "2 ? Fund name: Gala; 3 ? Fund name: Family; 4 ? Fund name: Renewal; 5 ? Fund name: DUES-#; 6 "
-     "? Fund name: TRUE; 7 G" TAKEN "; 8 H" TAKEN "; 9 I" TAKEN " # *"},
+     "? Fund name: TRUE; 7 G" TAKEN "; 8 H" TAKEN "; 9 ? Fund name: date # *"},
     {IMPORT_PAYMENTS,
      PAYMENTS ",Fund,Owed\nB" PAID ",Gala,5\nC" PAID ",bounced,\nD" PAID ",Renewal for Ben Mock,",
      "Fund=import-all|Owed=import-all",
@@ -328,6 +328,40 @@ static const struct {
      PAYMENTS ",Saldo,Balance due\nB" PAID ",15,0\nC" PAID ",0,15\nD" PAID ",\"15,50\",\nE" PAID
               ",0,$0.00",
      NULL, "2 ? Saldo: 15; 3 ? Balance due: 15; 4 ? Saldo: #,#; 5 E" TAKEN " # *"},
+    /* A second date or address */
+    {IMPORT_PAYMENTS,
+     "Name,Check date,Amount,Deposit date,Date received\nB" PAID ",2026-12-08,2026-12-04", NULL,
+     "2 B" TAKEN " # *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Written,Available on\nB" PAID ",2026-11-20,2026-12-03\nC" PAID ",2026-12-01,", NULL,
+     "2 ? Written: date; 3 C" TAKEN " # *"},
+    {IMPORT_MEMBERSHIPS,
+     "Name,Expiration date,New expiration date\nB,2027-03-01,2028-03-01\nC,2027-03-01,",
+     "New expiration date: date=use", "2 B 2028-03-01; 3 C 2027-03-01"},
+    {0, HEAD ",Old email,New email\nB,IFS" DAYS ",a@x.example,b@x.example", NULL,
+     "2 ? Old email: email ? New email: email # *"},
+    {0, HEAD ",Old email,New email\nB,IFS" DAYS ",a@x.example,b@x.example", "New email: email=use",
+     "2 B b@x.example IFS" READ " # *: \"Old email\". *"},
+    {0, HEAD ",Email,Updated email\nB,IFS" DAYS ",a@x.example,b@x.example", NULL,
+     "2 ? Updated email: email # *"},
+    /* Marks, dates, and percentages */
+    {0,
+     HEAD ",Still endorsed?,Opt out of registry,DOD,Gender,Newsletter,Join date\nB,IFS" DAYS
+          ",Yes,No,,X,No,2018-01-05\nC,IFS" DAYS ",No\nD,IFS" DAYS "\nE,IFS" DAYS
+          ",Yes,Yes\nF,IFS" DAYS ",Yes,,2026-01-20",
+     NULL,
+     "2 B IFS" READ "; 3 ? Still endorsed?: No; 4 ? Still endorsed?: empty; 5 ? Opt out of "
+     "registry: Yes; 6 ? DOD: #-#-# # *"},
+    {IMPORT_MEMBERSHIPS,
+     "Name,Until,Member?,Do not email,Date left,Visits\nB,2027-03-01,No,,,1\n"
+     "C,2027-03-01,Yes,X,,0\nD,2027-03-01,Yes,,\"May 3, 2026\",7",
+     NULL, "2 ? Member?: No; 3 ? Do not email: X; 4 ? Date left: date # *"},
+    {IMPORT_HOURS,
+     "Name,Kind,Date,Hours,Withdrew,% complete\nB,RSC,2026-12-01,1,2026-11-20,\n"
+     "C,RSC,2026-12-01,1,,40\nD,RSC,2026-12-01,1,,100",
+     NULL, "2 ? Withdrew: date; 3 ? % complete: 40; 4 D * 100 # *"},
+    {IMPORT_PAYMENTS, PAYMENTS ",Check no\nB" PAID ",300\n,2026-12-05,-25,0300", NULL,
+     "2 ? row 2 returned; 3 - *"},
     /* A second fee, and a second kind of hours */
     {IMPORT_PAYMENTS,
      "Name,Date,Renewal fee,Late fee,Processing fee,Exam,Transaction fee,Renewal year\nB" PAID

@@ -759,7 +759,8 @@ static const json_t *debt_of(const struct import_row *row, const json_t *fee,
 }
 
 /* The answer stands for one amount against one debt. */
-static void judge_amount(const struct comparing *at, struct import_row *row, const json_t *debt)
+static void judge_amount(const struct comparing *at, struct import_row *row, const json_t *debt,
+                         const json_t *last)
 {
     int64_t owed = wf_number_in(debt, "owed");
     g_autofree char *key =
@@ -774,7 +775,11 @@ static void judge_amount(const struct comparing *at, struct import_row *row, con
                        {"amount", amount(at, row->hundredths)}, {"owed", amount(at, owed)}));
     if (row->whose.fee_kind != FEE(RENEWAL) || !json_object_get(debt, "owed"))
         return;
-    if (wf_number_in(at->paid, key) >= owed)
+    /* Where the fee is 0, nothing is owed before the first payment either. */
+    bool has_paid = wf_number_in(at->paid, key) > 0 ||
+                    (last && (wf_flag_in(last, "isUnused") ||
+                              wf_number_in(last, "due") >= wf_number_in(debt, "due")));
+    if (has_paid && wf_number_in(at->paid, key) >= owed)
         import_add_note(at->list, row, TEXT_NOTHING_OWED);
     wf_put_number(at->paid, key, wf_number_in(at->paid, key) + row->hundredths);
 }
@@ -846,7 +851,7 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
                             import_say(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
         else
             judge_renewal(at, row, standing);
-        judge_amount(at, row, debt_of(row, fee, standing));
+        judge_amount(at, row, debt_of(row, fee, standing), json_object_get(standing, "last"));
     }
 }
 
@@ -983,7 +988,9 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
         const char *text =
             g_string_chunk_insert_const(list->texts, wf_text_in(json_array_get(all, i), "text"));
         if (!wf_flag_in(json_array_get(all, i), "isTaken")) {
-            import_leave_out(paying->pdata[i], text[0] ? text : TEXT_OUT_HERE);
+            import_leave_out(paying->pdata[i],
+                             text[0] ? import_say(list, TEXT_OUT_REFUSED, {"why", text})
+                                     : TEXT_OUT_HERE);
             continue;
         }
         note_renewal(source, answers, list, paying->pdata[i], json_array_get(all, i));

@@ -153,6 +153,10 @@ const char *import_cell(const struct import_reading *reading, size_t row, enum i
         if (corrected)
             return corrected;
     }
+    size_t preferred = reading->preferred[column];
+    const char *better = preferred ? wf_table_cell(reading->table, row, preferred - 1) : "";
+    if (strpbrk(better, "@0123456789"))
+        return better;
     const char *for_all = column == IMPORT_DATE    ? reading->meeting_day
                           : column == IMPORT_TITLE ? reading->meeting_title
                                                    : NULL;
@@ -353,7 +357,8 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
                                      .paybacks = paybacks,
                                      .sharings = sharings,
                                      .harmless = harmless};
-    import_remark_sheets_and_columns(table, list);
+    import_unused_survey(&reading);
+    import_remark_sheets_and_columns(&reading);
     reading.meeting_day = find_above(&reading, IMPORT_DATE, "Start Time");
     reading.meeting_title = find_above(&reading, IMPORT_TITLE, "Topic");
     import_days_survey(&reading);

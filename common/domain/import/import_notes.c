@@ -146,9 +146,13 @@ void import_notes_survey(struct import_reading *reading)
     }
 }
 
-static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
-                const char *seen)
+static void ask(const struct import_reading *reading, struct import_row *row, const char *heading,
+                const char *about, const char *seen)
 {
+    g_autofree char *column = g_ascii_strdown(heading, -1);
+    if (row->is_left_out ||
+        (!import_meant(reading, about) && g_hash_table_contains(reading->harmless, column)))
+        return;
     static const struct wf_value standings[] = {[IMPORT_LAPSED] = {"lapsed", TEXT_AS_LAPSED},
                                                 [IMPORT_INACTIVE] = {"inactive", TEXT_AS_INACTIVE},
                                                 [IMPORT_EMERITUS] = {"emeritus", TEXT_AS_EMERITUS}};
@@ -182,7 +186,7 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
                   const char *text, bool is_note)
 {
     enum import_kind kind = reading->answers->kind;
-    g_autofree char *words = import_words(text), *column = g_ascii_strdown(heading, -1);
+    g_autofree char *words = import_words(text);
     const char *seen = import_column_says(reading, heading, text);
     if (strcmp(text, "-") == 0 || import_rank(words, "na|none|nonotes"))
         return;
@@ -190,10 +194,13 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
     if (import_has_alarm(text, kind) || (is_note && import_status_agrees(text, row, kind)) ||
         (kind == IMPORT_PAYMENTS && is_purpose(reading, row, heading, text, is_note)))
         return;
-    const char *about = import_form(reading, heading, text);
-    if (!row->is_left_out &&
-        (import_meant(reading, about) || !g_hash_table_contains(reading->harmless, column)))
-        ask(reading, row, about, seen);
+    ask(reading, row, heading, import_form(reading, heading, text), seen);
+}
+
+void import_note_ask(const struct import_reading *reading, struct import_row *row,
+                     const char *heading, const char *text, const char *about)
+{
+    ask(reading, row, heading, about, import_column_says(reading, heading, text));
 }
 
 void import_note_judge(const struct import_reading *reading, struct import_row *row,
@@ -356,9 +363,13 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
         import_note_judge(reading, row, import_heading(reading, IMPORT_AMOUNT), amount);
     if (topic && row->topic && !names_topic(topic))
         import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), topic);
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+    size_t width = MAX(wf_table_cells(reading->table, row->place),
+                       wf_table_cells(reading->table, reading->list->header));
+    for (size_t place = 0; place < width; place++) {
         const char *text = wf_table_cell(reading->table, row->place, place);
         bool is_note = reading->contents[place] == NOTES;
+        if (!is_note && import_unused_read(reading, row, place))
+            continue;
         if (reading->contents[place] == SECOND && judge_second(reading, row, place, text))
             continue;
         if (*text && reading->contents[place] != IGNORED &&

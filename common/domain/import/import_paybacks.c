@@ -63,6 +63,12 @@ static void add_key(GPtrArray *keys, const char *sort, char *text)
     g_free(text);
 }
 
+/* A bank writes check 300 as 0300. */
+static void add_reference(GPtrArray *keys, const char *text)
+{
+    add_key(keys, "reference", import_words(text + strspn(text, "0")));
+}
+
 static GPtrArray *keys_of_person(const struct import_row *row)
 {
     GPtrArray *keys = g_ptr_array_new_with_free_func(g_free);
@@ -83,9 +89,9 @@ static GPtrArray *keys_of_references(const struct import_reading *reading, size_
         if (place == at[IMPORT_AMOUNT] || place == at[IMPORT_DATE] || place == at[IMPORT_ID])
             continue;
         g_auto(GStrv) each = g_strsplit_set(text, " #,;:()", 0);
-        add_key(keys, "reference", import_words(text));
+        add_reference(keys, text);
         for (char **word = each; *word; word++)
-            add_key(keys, "reference", import_words(*word));
+            add_reference(keys, *word);
     }
     return keys;
 }
@@ -104,7 +110,7 @@ static void add_words(GPtrArray *keys, const char *text)
 static void index_payment(GHashTable *index, struct import_row *row)
 {
     g_autoptr(GPtrArray) keys = keys_of_person(row);
-    add_key(keys, "reference", import_words(row->title));
+    add_reference(keys, row->title);
     add_words(keys, row->name);
     add_key(keys, "amount", g_strdup_printf("%d", (int)row->hundredths));
     for (guint i = 0; i < keys->len; i++) {

@@ -124,6 +124,12 @@ static void add_payback(struct import_reading *reading, size_t row)
         back->refunded += size_of(reading, import_cell(reading, row, IMPORT_AMOUNT));
 }
 
+/* A bank writes check 300 as 0300. */
+static char *return_key(const char *text)
+{
+    return g_ascii_strdown(text + strspn(text, "0"), -1);
+}
+
 /* PayPal lists a refund as a row of its own, and may still call the payment completed. */
 void import_payments_survey(struct import_reading *reading)
 {
@@ -146,7 +152,7 @@ void import_payments_survey(struct import_reading *reading)
         }
         for (size_t place = 0; place < wf_table_cells(table, row); place++)
             (void)g_hash_table_insert(reading->returns,
-                                      g_ascii_strdown(wf_table_cell(table, row, place), -1),
+                                      return_key(wf_table_cell(table, row, place)),
                                       GUINT_TO_POINTER(wf_table_row_number(table, row)));
     }
     for (size_t row = header + 1; row < wf_table_rows(table); row++) {
@@ -164,7 +170,7 @@ static bool judge_returns(const struct import_reading *reading, struct import_ro
     const struct import_payback *own = payback_of(reading, row->title);
     unsigned back = own ? own->row : 0;
     for (size_t i = 0; !back && i < G_N_ELEMENTS(columns); i++) {
-        g_autofree char *text = g_ascii_strdown(import_cell(reading, row->place, columns[i]), -1);
+        g_autofree char *text = return_key(import_cell(reading, row->place, columns[i]));
         back = *text ? GPOINTER_TO_UINT(g_hash_table_lookup(reading->returns, text)) : 0;
     }
     if (!own && debit_place(reading, row->place) >= 0)

@@ -50,7 +50,7 @@ bool import_names_other(const char *words)
 }
 
 /* "Renewal 2025", "2025-26", and "FY25", but not "check 2025".  Of two years, the renewal is due in the first. */
-static void read_year(const struct import_reading *reading, struct import_row *row,
+void import_year_read(const struct import_reading *reading, struct import_row *row,
                       const char *words)
 {
     int32_t now = wf_date_to_civil(reading->answers->today).year;
@@ -174,7 +174,7 @@ bool import_purpose_takes_note(const struct import_reading *reading, struct impo
     bool had_name = *row->name;
     struct rest rest = rest_of(reading, row, text, named > 0);
     if (named > 0 || !rest.has_any)
-        read_year(reading, row, words);
+        import_year_read(reading, row, words);
     if (named == 1 && !row->purpose && (rest.name || !rest.has_any))
         row->purpose = purpose;
     if (rest.name)
@@ -202,7 +202,7 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
             row->purpose = IMPORT_FOR_UNSAID;
         return true;
     }
-    read_year(reading, row, words);
+    import_year_read(reading, row, words);
     const char *about = import_form(reading, heading, text);
     const char *meant = import_meant(reading, about);
     bool is_other = import_has_any(words, others),

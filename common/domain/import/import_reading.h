@@ -6,6 +6,16 @@
 
 enum { IMPORT_YEARS_AHEAD = 10 }; /* few people pay for longer */
 
+/* What import_unused.c knows of a column. */
+struct import_unused {
+    enum import_column rival; /* whose dates it may replace, or IMPORT_COLUMN_COUNT */
+    bool is_watched;          /* it is not used, and not known to be harmless */
+    bool may_have_email, is_start, is_percent, has_year;
+    bool is_yes_good, is_no_good;
+    bool has_yes;     /* a good one, so any other cell may mean no */
+    bool is_counting; /* its 1 and 0 are numbers, and not marks */
+};
+
 /* What is known of the whole list while its rows are read. */
 struct import_reading {
     const struct wf_table *table;
@@ -24,6 +34,8 @@ struct import_reading {
     bool is_last_first;   /* the heading or most names say "Sample, Blake" */
     uint8_t watches[WF_TABLE_COLUMNS_MAX];  /* how import_status.c looks at each column */
     uint8_t contents[WF_TABLE_COLUMNS_MAX]; /* what import_notes.c expects in each column */
+    struct import_unused unused[WF_TABLE_COLUMNS_MAX];
+    size_t preferred[IMPORT_COLUMN_COUNT]; /* the place + 1 of a column that an answer puts first */
     GHashTable
         *harmless; /* the headings, in lower case, of which someone said that no note matters */
     bool needs_mark[2];  /* by status and paid: an empty cell there is not good enough */
@@ -74,7 +86,7 @@ void import_remark(struct import_list *list, unsigned row, const char *text);
 /* The heading, or words for a column without one. */
 const char *import_column_title(const struct wf_table *table, struct import_list *list,
                                 size_t place);
-void import_remark_sheets_and_columns(const struct wf_table *table, struct import_list *list);
+void import_remark_sheets_and_columns(const struct import_reading *reading);
 
 /* ---- import_columns.c ---- */
 /* Whether the words have one of the keys, and otherwise only harmless ones. */
@@ -133,12 +145,24 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
 /* Asks about a text that we do not understand, unless an answer says that it does not matter. */
 void import_note_judge(const struct import_reading *reading, struct import_row *row,
                        const char *heading, const char *text);
+/* The same for a cell that needs no look at its words. */
+void import_note_ask(const struct import_reading *reading, struct import_row *row,
+                     const char *heading, const char *text, const char *about);
 /* Whether the row has a cell for what is still owed. */
 bool import_has_balance(const struct import_reading *reading, const struct import_row *row);
 /* The cell of an amount, without a note in parentheses after it. */
 const char *import_amount_cell(const struct import_reading *reading, const struct import_row *row);
 
+/* ---- import_unused.c ---- */
+/* Comes before any cell is read, since an answer can change which column is. */
+void import_unused_survey(struct import_reading *reading);
+/* Judges a date, an email address, a mark, or a percentage.  False: the cell is left to import_notes.c. */
+bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t place);
+
 /* ---- import_purposes.c ---- */
+/* Notes the year that a payment is said to be for. */
+void import_year_read(const struct import_reading *reading, struct import_row *row,
+                      const char *words);
 /* Which fee a payment is for, and whose.  False: it is for something else. */
 bool import_purpose_read(const struct import_reading *reading, struct import_row *row);
 /* Whether the words name a fee, and whether they name something else that people pay for. */

@@ -79,8 +79,10 @@ static void remark_sheets(const struct wf_table *table, struct import_list *list
     }
 }
 
-void import_remark_sheets_and_columns(const struct wf_table *table, struct import_list *list)
+void import_remark_sheets_and_columns(const struct import_reading *reading)
 {
+    const struct wf_table *table = reading->table;
+    struct import_list *list = reading->list;
     bool is_unused[WF_TABLE_COLUMNS_MAX + 1] = {false};
     g_autoptr(GString) titles = g_string_new(NULL);
     remark_sheets(table, list);
@@ -91,6 +93,8 @@ void import_remark_sheets_and_columns(const struct wf_table *table, struct impor
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         if (list->columns[column] >= 0)
             is_unused[list->columns[column]] = false;
+        if (reading->preferred[column])
+            is_unused[reading->preferred[column] - 1] = false;
     }
     for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++) {
         if (is_unused[place])

@@ -110,13 +110,20 @@ bool import_status_agrees(const char *text, const struct import_row *row, enum i
 enum watch { UNWATCHED, WORDS, STATUS, FLAG };
 static const enum import_column status_columns[] = {IMPORT_STATUS, IMPORT_PAID};
 
+/* In a cell, "DoD" is an employer. */
+static bool names_death_column(const char *heading)
+{
+    g_autofree char *words = import_words(heading);
+    return import_has_any(words, DEATHS) || import_rank(words, "dod");
+}
+
 /* Anything under "Deceased" or "Refunded on" matters, and so does what is not plainly good under "Dues status". */
 static enum watch watch_of(const char *heading, enum import_kind kind)
 {
     g_autofree char *words = import_words(heading);
     if (import_has_any(words, "name|email|address|card|cvc|avs|marital|employment"))
         return WORDS;
-    if (import_has_any(words, kinds[kind].alarms) || import_has_any(words, DEATHS))
+    if (import_has_any(words, kinds[kind].alarms) || names_death_column(words))
         return FLAG;
     return import_has_any(words, "status|standing|paid|active|captured|renewed|attended|enabled")
                ? STATUS
@@ -402,10 +409,10 @@ static bool says_died(const struct import_reading *reading, const struct import_
         if (!*text || place == at[IMPORT_NAME] || place == at[IMPORT_FIRST] ||
             place == at[IMPORT_LAST] || place == at[IMPORT_TITLE] || place == at[IMPORT_TOPIC])
             continue;
-        does = names_death(text) ||
-               (reading->watches[place] == FLAG &&
-                is_alarming(row, reading->answers->kind, FLAG, text) &&
-                names_death(wf_table_cell(reading->table, reading->list->header, (size_t)place)));
+        does = names_death(text) || (reading->watches[place] == FLAG &&
+                                     is_alarming(row, reading->answers->kind, FLAG, text) &&
+                                     names_death_column(wf_table_cell(
+                                         reading->table, reading->list->header, (size_t)place)));
     }
     return does;
 }

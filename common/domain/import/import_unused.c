@@ -1,0 +1,250 @@
+/* No list of dangerous headings is complete, so a date, an email address, a yes or no, or a percentage in an unused
+ * column is a question unless its heading is known to be harmless.  A gap in the lists here costs one answer. */
+#include "import_reading.h"
+
+#include <string.h>
+
+#include "import_reading_texts.def"
+
+#define WHEN "date|day|time|on|at|of|utc|gmt|s"
+#define EXPIRY "until|thru|through|expires|expiry|expiration|exp|due|valid"
+#define BANKED "deposit|deposited|received|receipt|posted|posting|post|entered|entry|cleared"
+
+/* ---- headings ---- */
+
+/* What Wild Apricot and MemberClicks export for everyone. */
+static const char exported[] =
+    "subscribedtoemails|optedin|eventannouncements|memberemailsandnewsletters|"
+    "emaildeliverydisabled|emaildeliverydisabledautomatically|receivingemailsdisabled|"
+    "administrationaccess|administratorrole|accesstoprofilebyothers|photoalbumsenabled|"
+    "termsofuseaccepted|donor|eventregistrant|renewaldatelastchanged|levellastchanged|"
+    "membersince|membershipenabled|balance|totaldonated";
+
+/* Every word has to be known, since "Removed from newsletter and registry" is about more than a newsletter. */
+static bool is_harmless(const struct import_reading *reading, const char *words)
+{
+    enum import_kind kind = reading->answers->kind;
+    if (import_rank(words, exported) ||
+        import_has_only(words,
+                        "birth|birthday|birthdate|dob|born|gender|sex|initial|mi|suffix|region|"
+                        "newsletter|newsletters|join|joined|hire|hired|updated|modified|created|"
+                        "login|student|bilingual|volunteer",
+                        WHEN "|middle|last|profile|record|member|subscribed|to") ||
+        import_has_only(words, "license|licensed|licensure",
+                        WHEN "|" EXPIRY "|issued|type|number|no"))
+        return true;
+    if (kind < IMPORT_PAYMENTS)
+        return import_has_only(words, "paid|payment|renewed", WHEN "|last|dues") ||
+               import_rank(words, "lastrenewal|lastrenewaldate");
+    if (kind == IMPORT_HOURS)
+        return import_has_only(words, "leave|registration|registered|submitted|entered|approved",
+                               WHEN) &&
+               !import_rank(words, "onleave|leave|leavedate");
+    /* What the bank did later matters only if the list may have no better day. */
+    g_autofree char *used = import_words(import_heading(reading, IMPORT_DATE));
+    return import_has_only(words, EXPIRY "|available|transfer|payout|invoice|closing",
+                           WHEN "|renewal|renewed|member|membership|card|automatic|effective") ||
+           (import_has_any(used, "check|cheque|paid|payment") &&
+            import_has_only(words, BANKED, WHEN "|bank"));
+}
+
+/* Someone else's address, or a further one that does not replace the first. */
+static bool is_other_address(const char *words)
+{
+    return import_rank(words, "updatedby") ||
+           (!import_has_any(words, "new|updated|current|correct|corrected|changed") &&
+            import_has_any(words, "supervisor|provider|employer|agency|manager|trainer|host|"
+                                  "emergency|billing|to|receipt|customer|bundle|username|work|home|"
+                                  "personal|primary|alternate|secondary|other|2"));
+}
+
+/* The used column whose dates this one may be meant to replace, or IMPORT_COLUMN_COUNT. */
+static enum import_column rival_of(const char *words, enum import_kind kind)
+{
+    if (kind >= IMPORT_PAYMENTS)
+        return IMPORT_DATE;
+    if (import_has_any(words, EXPIRY "|renewal"))
+        return kind == IMPORT_ENDORSEMENTS && import_has_any(words, "member|membership|dues")
+                   ? IMPORT_MEMBER_UNTIL
+                   : IMPORT_UNTIL;
+    return kind == IMPORT_ENDORSEMENTS &&
+                   import_has_only(words, "endorsed|endorsement|earned|awarded|issued|effective",
+                                   WHEN "|new|corrected|original|first|since")
+               ? IMPORT_ENDORSED
+               : IMPORT_COLUMN_COUNT;
+}
+
+/* ---- cells ---- */
+
+enum form { OTHER, EMPTY, YES, NO, MARK /* may be either */, DAY, ADDRESS };
+
+static wf_date day_in(const struct import_reading *reading, const char *text)
+{
+    wf_date day = 0, other = 0;
+    enum import_day read = import_day_read(text, reading->dates, &day, &other);
+    return read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER ? day : 0;
+}
+
+/* Whichever order the list's own dates have, this column may have the other. */
+static enum form form_of(const char *text)
+{
+    wf_date day = 0, other = 0;
+    if (!*text || strcmp(text, "-") == 0)
+        return EMPTY;
+    if (strchr(text, '@') && !strchr(text, ' '))
+        return ADDRESS;
+    if ((strpbrk(text + 1, "-/ ") || strchr(text, '.') != strrchr(text, '.')) &&
+        !strchr(text, '$') &&
+        import_day_read(text, IMPORT_DATES_UNKNOWN, &day, &other) != IMPORT_DAY_WRONG)
+        return DAY;
+    g_autofree char *words = import_words(text);
+    if (strcmp(text, "0") == 0 || import_rank(words, "no|n|false"))
+        return NO;
+    if (strcmp(text, "1") == 0 || strcmp(text, "✓") == 0 || strcmp(text, "✔") == 0 ||
+        (import_rank(words, "yes|y|x|true") && !strchr(text, '?')))
+        return YES;
+    return !words[1] || g_str_has_prefix(words, " yes ") || g_str_has_prefix(words, " no ") ? MARK
+                                                                                            : OTHER;
+}
+
+static const char *about_of(const struct import_reading *reading, const char *heading,
+                            enum form form)
+{
+    return import_form(reading, heading, form == DAY ? "date" : "email");
+}
+
+/* ---- the list as a whole ---- */
+
+static bool is_used(const struct import_reading *reading, size_t place)
+{
+    bool is = false;
+    for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) /* "Paid" may hold another day */
+        is |= reading->list->columns[column] == (int32_t)place &&
+              (column != IMPORT_PAID || reading->answers->kind != IMPORT_PAYMENTS);
+    return is;
+}
+
+/* Under "Still endorsed?" a yes is good news, and under "Opt out" a no.  Under other headings either may be. */
+static void survey_marks(const struct import_reading *reading, size_t place, const char *words,
+                         struct import_unused *column)
+{
+    column->is_yes_good = import_has_only(
+        words, "current|member|endorsed|consent|passed|list|listed|publish|public|registry",
+        "still|is|currently|to|be|on|in|the|exam|name|directory|y|n");
+    column->is_no_good = import_has_only(words, "opt out|opted out|do not|unlisted|hide|removed",
+                                         "opt|opted|out|do|not|of|from|the|registry|directory|list|"
+                                         "publish|email|mail|contact|call|name|y|n");
+    for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++) {
+        const char *text = wf_table_cell(reading->table, row, place);
+        column->has_yes |= column->is_yes_good && !column->has_yes && form_of(text) == YES;
+        column->is_counting |=
+            *text && !text[strspn(text, "0123456789")] && (text[1] || *text > '1');
+    }
+}
+
+static void take_answer(struct import_reading *reading, size_t place, const char *heading,
+                        enum form form, enum import_column rival)
+{
+    if (rival != IMPORT_COLUMN_COUNT &&
+        g_strcmp0(import_meant(reading, about_of(reading, heading, form)), "use") == 0)
+        reading->preferred[rival] = place + 1;
+}
+
+void import_unused_survey(struct import_reading *reading)
+{
+    enum import_kind kind = reading->answers->kind;
+    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
+        const char *heading = wf_table_cell(reading->table, reading->list->header, place),
+                   *title = import_column_title(reading->table, reading->list, place);
+        g_autofree char *words = import_words(heading);
+        struct import_unused *column = &reading->unused[place];
+        if (is_used(reading, place) || import_answer(reading->answers->columns, heading))
+            continue;
+        column->is_watched = !is_harmless(reading, words);
+        column->may_have_email = !is_other_address(words);
+        column->is_start = kind == IMPORT_MEMBERSHIPS &&
+                           import_has_only(words, "start|started|since", WHEN "|member|membership");
+        column->is_percent =
+            strchr(heading, '%') || import_has_any(words, "percent|percentage|pct");
+        column->has_year = kind == IMPORT_PAYMENTS &&
+                           import_has_any(words, "year|yr|fy|period|cycle") &&
+                           !import_has_any(words, "card|birth|since|endorsed|joined");
+        column->rival = rival_of(words, kind);
+        if (column->is_watched && kind < IMPORT_PAYMENTS)
+            survey_marks(reading, place, words, column);
+        take_answer(reading, place, title, DAY, column->rival);
+        take_answer(reading, place, title, ADDRESS, IMPORT_EMAIL);
+    }
+}
+
+/* ---- one row ---- */
+
+static void ask_which(const struct import_reading *reading, struct import_row *row, size_t place,
+                      enum form form, enum import_column rival)
+{
+    size_t preferred = reading->preferred[rival];
+    const char *heading = import_column_title(reading->table, reading->list, place),
+               *used = preferred ? import_column_title(reading->table, reading->list, preferred - 1)
+                                 : import_heading(reading, rival),
+               *seen = import_column_says(reading, heading,
+                                          wf_table_cell(reading->table, row->place, place));
+    (void)import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "column-unclear",
+            .about = about_of(reading, heading, form),
+            .text = import_say(reading->list,
+                               !*used        ? TEXT_WHETHER_COLUMN
+                               : form == DAY ? TEXT_WHICH_DAY_COLUMN
+                                             : TEXT_WHICH_COLUMN,
+                               {"seen", seen}, {"used", used}),
+            .choices = {
+                {"import", import_say(reading->list, TEXT_COLUMN_HARMLESS, {"column", heading})},
+                {preferred ? NULL : "use",
+                 import_say(reading->list, TEXT_USE_COLUMN, {"column", heading})}}});
+}
+
+static bool stands_out(const struct import_unused *column, enum import_kind kind, enum form form,
+                       const char *text)
+{
+    if (kind == IMPORT_HOURS && (column->is_percent || g_str_has_suffix(text, "%")))
+        return g_ascii_isdigit(*text) && g_ascii_strtod(text, NULL) < 100;
+    if (kind >= IMPORT_PAYMENTS || (column->is_counting && g_ascii_isdigit(*text)))
+        return false; /* import_notes.c asks about every word in payments and hours */
+    return form == YES  ? !column->is_yes_good
+           : form == NO ? !column->is_no_good
+                        : form == MARK || column->has_yes;
+}
+
+bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t place)
+{
+    const struct import_unused *column = &reading->unused[place];
+    const char *text = wf_table_cell(reading->table, row->place, place);
+    if (!column->is_watched || row->is_left_out || import_status_covers(reading, row, place))
+        return false;
+    const char *heading = import_column_title(reading->table, reading->list, place);
+    enum form form = form_of(text);
+    if (column->has_year) {
+        g_autofree char *words = import_words(text);
+        import_year_read(reading, row, words);
+    }
+    if (form == ADDRESS) {
+        /* Choosing one column settles the others, unless they were chosen too. */
+        bool is_settled = reading->preferred[IMPORT_EMAIL] &&
+                          !import_meant(reading, about_of(reading, heading, form));
+        if (column->may_have_email && !is_settled && g_ascii_strcasecmp(text, row->email) != 0)
+            ask_which(reading, row, place, form, IMPORT_EMAIL);
+    } else if (form == DAY && column->rival != IMPORT_COLUMN_COUNT) {
+        if (day_in(reading, text) !=
+            day_in(reading, import_cell(reading, row->place, column->rival)))
+            ask_which(reading, row, place, form, column->rival);
+    } else if (form == DAY) {
+        if (!column->is_start || day_in(reading, text) > reading->answers->today)
+            import_note_ask(reading, row, heading, text, about_of(reading, heading, form));
+    } else if (stands_out(column, reading->answers->kind, form, text)) {
+        import_note_ask(reading, row, heading, text, import_form(reading, heading, text));
+    } else {
+        return false;
+    }
+    return true;
+}
