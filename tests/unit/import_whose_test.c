@@ -201,6 +201,14 @@ static const struct test {
     {"a year in a note", IMPORT_PAYMENTS,
      "Name,Amount,Date,Purpose,Notes\nAna Sample,25,2026-12-10,Renewal,for 2025", "? which-renewal",
      .payments = DUE("")},
+    {"a year in a column", IMPORT_PAYMENTS,
+     "Name,Amount,Date,Renewal year\nAna Sample,25,2026-12-10,2025", "? which-renewal",
+     .payments = DUE("")},
+    {"a fee of 0 was not paid before", PAYMENT, "p1 renewal.fee.paid 3",
+     .payments = DUE(",'owed':0")},
+    {"a fee that was paid before", PAYMENT, "p1 renewal.fee.paid 3 (second)",
+     .payments = "{'payable':[{'kind':3,'due':20818,'until':20849,'owed':0}],'last':{'on':20700,'"
+                 "due':20818}}"},
     {"a check's number is no year", FOR("Renewal check #2019"), "p1 renewal.fee.paid 3",
      .payments = DUE("")},
     {"the year of the missed renewal that it pays", FOR("Renewal 2025"), "p1 renewal.fee.paid 3",
@@ -320,6 +328,8 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
     }
     if (first->note && strstr(first->note, "death is on record"))
         g_string_append(said, " (died)");
+    if (first->note && strstr(first->note, "not a second payment"))
+        g_string_append(said, " (second)");
     for (guint i = 0; i < list.remarks->len; i++) {
         const struct import_remark *remark = list.remarks->pdata[i];
         if (remark->died)
