@@ -340,18 +340,6 @@ static void take_state(struct standing_work *work, const struct standing *theirs
     }
 }
 
-/* The person may have relied on the record that said "renewed".  If the other one was late, that stays so. */
-static void ask_again(struct standing_work *work)
-{
-    if (work->after->phase == STANDING_GRACE) {
-        standing_give_late_time(work, work->today);
-    } else {
-        standing_give_time(work, work->today);
-        standing_cycle_open(work);
-    }
-    standing_ask_later(work);
-}
-
 struct wf_verdict standing_take_over(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -381,8 +369,11 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     after->reminded_by_hand_on = later(after->reminded_by_hand_on, theirs->reminded_by_hand_on);
     if (standing_is_unreleased(theirs) && !standing_is_unreleased(after))
         standing_give_time(work, work->today);
-    if (reopens)
-        ask_again(work);
+    /* The person may have relied on the record that said "renewed".  If the other one was late, that stays so. */
+    if (reopens) {
+        standing_ask_again(work, after->phase == STANDING_GRACE);
+        standing_ask_later(work);
+    }
     standing_try(work);
     return wf_applied();
 }

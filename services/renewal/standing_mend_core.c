@@ -72,6 +72,36 @@ static void set_money_apart(struct standing_work *work)
     }
 }
 
+/* Nobody must lapse for a fee while we hold money that is dated in time for it. */
+static void call_money_back(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    wf_date due = after->cycle.due;
+    bool lacks_fee = false;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        int64_t owed = 0;
+        lacks_fee |= standing_is_open(&after->designations[i], due) &&
+                     (standing_lacks(work, &after->designations[i], &owed) & WF_NEED_FEE) != 0;
+    }
+    for (int32_t i = 0; lacks_fee && i < after->payment_count; i++) {
+        struct standing_payment *one = &after->payments[i];
+        if (one->after_due == due &&
+            one->paid_on <= wf_policy_grace_end(standing_edition(work->association, due), due))
+            one->after_due = one->counts_on = 0;
+    }
+}
+
+void standing_ask_again(struct standing_work *work, bool is_late)
+{
+    if (is_late)
+        standing_give_late_time(work, work->today);
+    else
+        standing_give_time(work, work->today);
+    call_money_back(work);
+    if (!is_late)
+        standing_cycle_open(work);
+}
+
 void standing_step_back(const struct standing_work *work, struct standing_designation *one,
                         enum standing_loss lost)
 {
@@ -102,12 +132,7 @@ static void reopen(struct standing_work *work, unsigned designations, enum stand
     if (after->audit == STANDING_AUDIT_ASKED &&
         (lost != STANDING_LOST_DATE || work->event->is_undone))
         standing_audit_put_off(after);
-    if (was_late(work, designations, after->cycle.due)) {
-        standing_give_late_time(work, work->today);
-    } else {
-        standing_give_time(work, work->today);
-        standing_cycle_open(work);
-    }
+    standing_ask_again(work, was_late(work, designations, after->cycle.due));
     if (lost == STANDING_LOST_FORM)
         (void)standing_tell_reopened(work,
                                      after->designations[__builtin_ctz(designations)].term.due);

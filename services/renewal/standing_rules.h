@@ -300,6 +300,8 @@ bool standing_was_spared(const struct standing_work *work, const struct standing
 /* Whether the last renewal would be complete if it were judged today. */
 bool standing_last_is_complete(const struct standing_work *work,
                                const struct standing_designation *one);
+/* Gives a renewal that has just reopened its time and, if it lacks its fee, the payments dated by its last day. */
+void standing_ask_again(struct standing_work *work, bool is_late);
 /* Puts a designation back into its last term, and notes why. */
 void standing_step_back(const struct standing_work *work, struct standing_designation *one,
                         enum standing_loss lost);

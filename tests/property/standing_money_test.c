@@ -217,6 +217,23 @@ static void let_time_pass(void)
         closed_due = state.designations[0].last.due;
 }
 
+/* Money that is dated in time for a renewal that reopens may go to it, and is never left idle while its fee is owed. */
+static void money_in_time_is_used(void)
+{
+    wf_date due = state.cycle.due;
+    for (int32_t i = 0; i < state.payment_count; i++) {
+        const struct standing_payment *payment = &state.payments[i];
+        if (entered_for[entry_of(payment->id)] <= due ||
+            payment->paid_on > wf_policy_grace_end(standing_edition(association, due), due))
+            continue;
+        if (counts_for(&state, payment) == due)
+            entered_for[entry_of(payment->id)] = due;
+        else if (payment->paid_on >=
+                 state.cycle.paid_from) /* else an earlier renewal has used it */
+            HOLDS(owed_by(&state) == 0, "a fee is asked for that is on record");
+    }
+}
+
 static void act(const struct standing_event *event)
 {
     static struct standing before;
@@ -231,6 +248,8 @@ static void act(const struct standing_event *event)
                              &(struct standing_work){.association = association, .after = &before})
                 ? before.designations[0].term.due
                 : before.last.due;
+    if (state.designations[0].term.due < before.designations[0].term.due)
+        money_in_time_is_used();
     if (event->kind == STANDING_ON_FEE_WITHDRAWN)
         others_stay(&before);
 }
