@@ -624,7 +624,10 @@ def nobody_is_taken_for_someone_like_them(office):
             (["ID", "Name", "Kind", "Hours", "Date"], ["g118", "Joann Leeds", "Training", "2", f"{office.year}-06-01"], "hours", "This ID is on")):
         sees(office.trial(headings, row, kind=kind), "0 ready", said, "Gus Betterpay")
     sees(office.trial(["ID", *HEADINGS], ["g118", *office.row("Gus Thirdname", "IFS", "gus@new.example")]), "name on record stays Gus Betterpay")
-    for supervisor, said in ("Ann Lee", "If you mean Joann Leeds"), ("Leeds, Joann", "1 ready"), ("Joann Leeds, LCSW", "1 ready"):
+    arizona = office.workspace.add("coordinator", "AzAIMH").get("/staff/AzAIMH/import")
+    sees(arizona.submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, office.row("Dana Dovetail", "ECFA")))),
+         "0 ready", "does not offer")
+    for supervisor, said in ("", "names no supervisor"), ("Ann Lee", "If you mean Joann Leeds"), ("Leeds, Joann", "1 ready"), ("Joann Leeds, LCSW", "1 ready"):
         sees(office.trial(["Name", "Kind", "Hours", "Date", "Supervisor"],
                           ["Gus Betterpay", "Reflective supervision", "2", f"{office.year}-06-01", supervisor], kind="hours"), said)
     sees(office.get("/people/g119").follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY))

@@ -228,6 +228,9 @@ static const struct {
           ",IFS" DAYS "\nBen Mock*,IFS" DAYS "\nCy Mock,IFS" DAYS " (lapsed)",
      NULL, "2 - *(deceased)*; 3 ? Name: *; 4 ? no-such-day"},
     /* Names and IDs */
+    {0,
+     HEAD "\nThe late Rue Mock,IFS" DAYS "\nEstate of Xan Mock,IFS" DAYS "\nLateefa Mock,IFS" DAYS,
+     NULL, "2 ? The late Rue Mock; 3 ? Estate of Xan Mock; 4 Lateefa Mock*"},
     {0, HEAD "\nNed & Olga Mock,IFS" DAYS "\nAda and Ben Mock,IFS" DAYS "\nCy Anders,IFS" DAYS,
      NULL, "2 ? Ned & Olga Mock; 3 ? Ada and Ben Mock; 4 Cy Anders*"},
     {0, HEAD "\n\"Van Mock, Ada\",IFS" DAYS "\n\"Ben Mock, LCSW\",IFS" DAYS, NULL,

@@ -233,6 +233,20 @@ static void judge_days(const struct import_reading *reading, struct import_row *
                         import_say(reading->list, TEXT_PASSED, {"date", until}));
 }
 
+/* It can be held and renewed here, but nobody can apply for it, which a reinstatement may take. */
+static void judge_offered(const struct import_reading *reading, struct import_row *row)
+{
+    const struct import_answers *answers = reading->answers;
+    const struct wf_edition *edition =
+        answers->policy ? wf_policy_edition(answers->policy, answers->today) : NULL;
+    if (!edition || row->questions || row->standing == IMPORT_EMERITUS ||
+        (edition->categories[row->category].offered && (edition->age_lines >> row->age_line & 1)))
+        return;
+    const char *title = wf_category_title(edition, row->category, row->age_line);
+    (void)import_confirm(reading, row, "category-not-offered", title,
+                         import_say(reading->list, TEXT_NOT_OFFERED, {"endorsement", title}));
+}
+
 /* Adds a row for each endorsement in the cell, all with the same number. */
 static void add_endorsements(struct import_reading *reading, struct import_row row,
                              struct source source)
@@ -253,6 +267,8 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
         }
         if (one.category < 0)
             ask_mentor(reading, &one, source.category, named.count == 1 && !*named.rest);
+        if (!one.is_left_out && one.category > 0)
+            judge_offered(reading, &one);
         if (!one.is_left_out && one.category > 0)
             judge_twice(reading, &one);
         const GArray *rows = reading->list->rows;

@@ -1,4 +1,5 @@
 /* A row of a list of memberships, payments, or hours. */
+#include "import_acts.h"
 #include "import_reading.h"
 
 #include <string.h>
@@ -48,6 +49,8 @@ static void read_topic(const struct import_reading *reading, struct import_row *
         row->provider = import_cell(reading, row->place, IMPORT_PROVIDER);
     else if (row->topic && *import_cell(reading, row->place, IMPORT_PROVIDER))
         import_remark(reading->list, row->number, TEXT_UNUSED_PROVIDER);
+    if (row->topic == IMPORT_SUPERVISION && !*row->provider)
+        import_add_note(reading->list, row, TEXT_NO_PROVIDER);
 }
 
 /* "1.30" may be an hour and a half, while "1.25" and "1.50" raise no doubt.  The answer is for all of them. */

@@ -249,6 +249,17 @@ static bool names_two(const char *name)
     return strstr(bare, " & ") || strstr(bare, " and ") || strstr(bare, " / ");
 }
 
+static bool names_the_dead(const char *name)
+{
+    static const char *const starts[] = {" the late ",      " late ",         " estate of ",
+                                         " the estate of ", " in memory of ", " in memoriam "};
+    g_autofree char *words = import_words(name);
+    bool does = g_str_has_suffix(words, " estate ");
+    for (size_t i = 0; i < G_N_ELEMENTS(starts); i++)
+        does |= g_str_has_prefix(words, starts[i]);
+    return does;
+}
+
 void import_name_judge(const struct import_reading *reading, struct import_row *row)
 {
     const char *comma = find_comma(row->name);
@@ -258,6 +269,9 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
     if (reading->answers->kind == IMPORT_ENDORSEMENTS && names_two(row->name))
         (void)import_confirm(reading, row, "name-invalid", row->name,
                              import_say(reading->list, TEXT_TWO_NAMES, {"name", row->name}));
+    if (reading->answers->kind == IMPORT_ENDORSEMENTS && names_the_dead(row->name))
+        (void)import_confirm(reading, row, "name-invalid", row->name,
+                             import_say(reading->list, TEXT_NAME_OF_DEAD, {"name", row->name}));
     if (!comma || strchr(row->name, '\n'))
         return;
     g_autofree char *turned = turn(row->name, comma);
