@@ -106,18 +106,18 @@ def a_join_moves_no_sign_in(office):
 
 
 def an_import_moves_no_sign_in(office):
-    def bring(address):
+    def bring(address, *answers):
         path = f"{office.exams.state}/list.csv"
         with open(path, "wb") as file:
             file.write(as_csv(["ID", "Name", "Email", "Endorsement", "Endorsed on", "Renewed through"],
                               [one.key, one.name, address, "IFA", "2020-06-15", day(-400)]))
-        office.exams.doors.ctl("import", "endorsed", path, "--association", ASSOCIATION)
+        office.exams.doors.ctl("import", "endorsed", path, "--association", ASSOCIATION, *answers)
 
     one = Examiner(50)
     one.name = "Ida Imported"
     bring(one.address)
     assert office.tell(one.key, "exam.reader.enrolled", "other", windowDays=30, active=True) == "applied"
-    bring(PRIVATE)
+    bring(PRIVATE, "--person", f"2={one.key}+address")  # another record has that address
     assert not office.link_for(PRIVATE) and opens(office.link_for(one.address))
     assert office.exams.addresses() == {one.key: PRIVATE}
     assert office.amend(one, "--confirm-address") == 0
