@@ -290,7 +290,12 @@ static void fill_redated(struct letter *letter)
 
 static void fill_active(struct letter *letter)
 {
+    const struct standing_case *at = letter->at;
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date owed = standing_owed_due(&view);
     put_date(letter, "next_due_on", letter->mail->due);
+    if (owed != 0 && owed == letter->first->term.due)
+        put_date(letter, "opened-on", standing_opens(&view, owed));
     for (int32_t i = 0; i < letter->at->standing->designation_count; i++) {
         if ((letter->mail->designations >> i & 1) != 0 &&
             letter->at->standing->designations[i].since != letter->first->since)
