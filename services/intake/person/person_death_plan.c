@@ -72,6 +72,11 @@ void person_death_plan(const struct person_state *after, const struct person_eve
     fact.type = (char *)wf_message_row(WF_MESSAGE_DEATH_RECORDED)->type;
     fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
     fact.gives_back = true;
+    if (event->kind ==
+        PERSON_EVENT_DEATH) { /* so that the person's history names who recorded it */
+        fact.portal = (char *)event->meta.actor;
+        fact.event_id = (char *)event->meta.message_id;
+    }
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT, standing, &fact.base);
     wf_buffer_fini(&packed);
 }

@@ -51,6 +51,12 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
                      const struct person_state *before, const struct person_state *after,
                      const struct person_effects *effects)
 {
+    /* Only the record that ends hears who joined the two. */
+    if (event->kind == PERSON_EVENT_JOINING && after->state == PERSON_JOINED &&
+        before->state != PERSON_JOINED) {
+        json_auto_t *joiner = json_pack("{s:s}", "joinedBy", event->is.join.portal);
+        wf_steps_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, joiner);
+    }
     const char *did = after->state == PERSON_KNOWN ? step_of(event, before, after) : NULL;
     if (!did)
         return;
@@ -166,15 +172,27 @@ json_t *person_log_answer(const struct intake *intake, const char *association, 
     g_autoptr(GPtrArray) records = person_directory_joined(intake, id, association);
     json_auto_t *seen = json_object();
     json_auto_t *rows = json_array();
+    json_auto_t *joiners = json_object();
     struct reading reading = {person_directory_get(intake, id), association, records, seen, rows};
     g_ptr_array_insert(records, 0, (void *)reading.entry);
     for (guint i = 0; i < records->len; i++) {
         json_auto_t *steps = json_array();
-        if (wf_steps_read(wf_worker_store(intake->worker), LOG,
-                          ((const struct person_entry *)records->pdata[i])->id, steps, error))
+        const char *record = ((const struct person_entry *)records->pdata[i])->id;
+        if (wf_steps_read(wf_worker_store(intake->worker), LOG, record, steps, error))
             return NULL;
-        for (size_t k = 0; k < json_array_size(steps); k++)
-            add_row(&reading, json_array_get(steps, k));
+        for (size_t k = 0; k < json_array_size(steps); k++) {
+            json_t *step = json_array_get(steps, k);
+            if (json_object_get(step, "joinedBy"))
+                wf_put_text(joiners, record, wf_text_in(step, "joinedBy"));
+            else
+                add_row(&reading, step);
+        }
+    }
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        const char *actor = wf_text_in(joiners, wf_text_in(row, "record"));
+        if (wf_is_staff_of(actor, association))
+            wf_put_text(row, "actor", actor);
     }
     json_auto_t *answer = wf_steps_slice(asked, rows, SLICE_ROWS);
     return open_notes(intake, json_object_get(answer, "rows"), error) ? NULL : json_incref(answer);
