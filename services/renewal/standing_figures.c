@@ -25,6 +25,8 @@ static int32_t year_of(wf_date date)
 enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
 /* In "history:<association>". */
 enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN };
+/* The ORDER of a record's last point before another record's took its place. */
+enum { BEFORE_JOIN = 3 };
 /* In "paid:<association>:<year>". */
 enum { PAID_ON, AMOUNT, MARK, IS_FOR_RETURN };
 
@@ -100,9 +102,14 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
         wf_date due = standing_renewal_passed(before, after, i);
         g_autofree char *index = yearly_index("year", after->association, year_of(due));
         for (size_t n = 0; n < count; n++)
-            KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), (int64_t)n, i,
-                 passed[n].status, passed[n].since, passed[n].figure, passed[n].on,
-                 passed[n].began);
+            KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan),
+                 event->kind == STANDING_ON_JOINED ? BEFORE_JOIN : (int64_t)n, i, passed[n].status,
+                 passed[n].since, passed[n].figure, passed[n].on, passed[n].began);
+        /* A join leaves its places empty too, so one that was a mistake must say so now. */
+        if (event->kind == STANDING_ON_JOINED && !before->joined_to[0] &&
+            i < before->designation_count && before->designations[i].status == STANDING_IS_NOTHING)
+            KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), 0, i,
+                 STANDING_IS_NOTHING, 0, STANDING_FIGURE_LEFT, 0, 0);
         if (due != 0)
             KEEP(plan, index, after->person, 0, one->category, one->age_line, due);
     }
@@ -159,8 +166,9 @@ struct walk {
     int32_t first, last; /* years */
     void (*each)(struct walk *walk, const struct row *row);
     void *context;
-    GHashTable *kept; /* person -> struct kept, in the order of their steps */
-    GHashTable *seen; /* a fact can be in an index and in the state, or in two joined records */
+    GHashTable *kept;  /* person -> struct kept, in the order of their steps */
+    GHashTable *ended; /* the entry that goes on -> the entries that were joined into it */
+    GHashTable *seen;  /* a fact can be in an index and in the state, or in two joined records */
     struct kept reading;
     struct row row;                 /* the one being made */
     const struct roster_held *held; /* whose history is being counted */
@@ -273,27 +281,109 @@ static bool is_point_of(const struct kept *point, const struct kept *end, int64_
            point->numbers[PLACE] == place;
 }
 
-static void walk_history(struct walk *walk, const struct roster_held *held, guint place,
-                         const struct kept *kept, guint kept_count)
+static const struct kept *kept_of(const struct walk *walk, const struct roster_entry *entry,
+                                  guint *count)
 {
-    g_autofree struct standing_point *history = g_new(struct standing_point, 2 * kept_count + 2);
-    size_t count = 0;
-    for (const struct kept *one = kept; one != kept + kept_count; one++) {
+    static const struct kept none;
+    GArray *all = g_hash_table_lookup(walk->kept, entry->person);
+    *count = all ? all->len : 0;
+    return all ? &g_array_index(all, struct kept, 0) : &none;
+}
+
+static GArray *new_history(void)
+{
+    return g_array_new(FALSE, FALSE, sizeof(struct standing_point));
+}
+
+static struct standing_point *points_of(const GArray *history)
+{
+    return (struct standing_point *)(void *)history->data;
+}
+
+static void add_point(GArray *history, struct standing_point point)
+{
+    guint count = history->len;
+    (void)g_array_set_size(history, count + 2);
+    (void)g_array_set_size(history, (guint)standing_history_add(points_of(history), count, point));
+}
+
+/* Returns the history that the entry kept at a place.  What a join ended goes to `joined`. */
+static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint place,
+                            GPtrArray *joined)
+{
+    const struct roster_held *held = &g_array_index(entry->held, struct roster_held, place);
+    GArray *history = new_history();
+    guint count = 0;
+    const struct kept *kept = kept_of(walk, entry, &count);
+    for (const struct kept *one = kept; one != kept + count; one++) {
         const int64_t *is = one->numbers;
         if (one->kind == KEPT_YEAR && is[IS_LAPSE] && is[CATEGORY] == held->category &&
             is[AGE_LINE] == held->age_line)
-            count = standing_history_add(history, count, old_lapse(walk, held, (wf_date)is[DATE]));
-        if (is_point_of(one, kept + kept_count, place))
-            count = standing_history_add(
-                history, count,
-                (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
-                                        (int32_t)is[FIGURE], (wf_date)is[ON], (wf_date)is[BEGAN]});
+            add_point(history, old_lapse(walk, held, (wf_date)is[DATE]));
+        if (!is_point_of(one, kept + count, place))
+            continue;
+        add_point(history, (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
+                                                   (int32_t)is[FIGURE], (wf_date)is[ON],
+                                                   (wf_date)is[BEGAN]});
+        /* An active one goes on, and only its dates may change. */
+        if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
+            g_ptr_array_add(joined, history);
+            history = new_history();
+        }
     }
-    count = standing_history_add(history, count, held->point);
+    return history;
+}
+
+static void free_array(void *array)
+{
+    g_array_unref(array);
+}
+
+/* The place at which the entry has had the same endorsement, or -1. */
+static int place_at(const struct roster_entry *entry, const struct roster_held *held)
+{
+    for (guint i = 0; i < entry->held->len; i++) {
+        const struct roster_held *own = &g_array_index(entry->held, struct roster_held, i);
+        if (own->category == held->category && own->age_line == held->age_line)
+            return (int)i;
+    }
+    return -1;
+}
+
+/* One history for the person, whichever of their records went on. */
+static GArray *whole_history(const struct walk *walk, const struct roster_entry *entry, guint place)
+{
+    const struct roster_held *held = &g_array_index(entry->held, struct roster_held, place);
+    const GPtrArray *ended = g_hash_table_lookup(walk->ended, entry);
+    g_autoptr(GPtrArray) joined = g_ptr_array_new_with_free_func(free_array);
+    GArray *history = kept_history(walk, entry, place, joined);
+    add_point(history, held->point);
+    for (guint i = 0; ended && i < ended->len; i++) {
+        int theirs = place_at(ended->pdata[i], held);
+        if (theirs >= 0)
+            g_ptr_array_add(joined, kept_history(walk, ended->pdata[i], (guint)theirs, joined));
+    }
+    for (guint i = 0; history->len > 0 && i < joined->len; i++) {
+        const GArray *other = joined->pdata[i];
+        GArray *both = g_array_set_size(new_history(), history->len + other->len);
+        (void)g_array_set_size(both, (guint)standing_history_join(points_of(history), history->len,
+                                                                  points_of(other), other->len,
+                                                                  points_of(both)));
+        g_array_unref(history);
+        history = both;
+    }
+    return history;
+}
+
+static void walk_history(struct walk *walk, const struct roster_entry *entry, guint place)
+{
+    const struct roster_held *held = &g_array_index(entry->held, struct roster_held, place);
+    g_autoptr(GArray) all = whole_history(walk, entry, place);
+    const struct standing_point *history = points_of(all);
     walk->held = held;
     for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++)
-        standing_history_count(history, count, walk->row.year, report_point, walk);
-    if (count > 0 && (held->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))
+        standing_history_count(history, all->len, walk->row.year, report_point, walk);
+    if (all->len > 0 && (held->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))
         walk->known_since = MIN(walk->known_since, MAX(held->known_on, history[0].on));
 }
 
@@ -313,13 +403,23 @@ static const struct roster_entry *continued(const struct walk *walk,
 
 static bool holds_too(const struct roster_entry *entry, const struct roster_held *held)
 {
-    for (guint i = 0; i < entry->held->len; i++) {
-        const struct roster_held *own = &g_array_index(entry->held, struct roster_held, i);
-        if (own->category == held->category && own->age_line == held->age_line &&
-            own->point.status != STANDING_IS_NOTHING)
-            return true;
-    }
-    return false;
+    int place = place_at(entry, held);
+    return place >= 0 && g_array_index(entry->held, struct roster_held, place).point.status !=
+                             STANDING_IS_NOTHING;
+}
+
+static void prepare_entry(void *person, void *item, void *context)
+{
+    struct walk *walk = context;
+    const struct roster_entry *owner = continued(walk, item);
+    GArray *all = g_hash_table_lookup(walk->kept, person);
+    if (all)
+        g_array_sort(all, by_step);
+    if (owner == item)
+        return;
+    if (!g_hash_table_contains(walk->ended, owner))
+        (void)g_hash_table_insert(walk->ended, (void *)owner, g_ptr_array_new());
+    g_ptr_array_add(g_hash_table_lookup(walk->ended, owner), item);
 }
 
 static void report_payment(struct walk *walk, struct roster_payment payment)
@@ -335,19 +435,16 @@ static void walk_entry(void *person, void *item, void *context)
 {
     struct walk *walk = context;
     const struct roster_entry *entry = item, *owner = continued(walk, entry);
-    GArray *all = g_hash_table_lookup(walk->kept, person);
-    static const struct kept none;
-    if (all)
-        g_array_sort(all, by_step);
-    const struct kept *kept = all ? &g_array_index(all, struct kept, 0) : &none;
-    guint kept_count = all ? all->len : 0;
+    guint kept_count = 0;
+    const struct kept *kept = kept_of(walk, entry, &kept_count);
+    (void)person;
     walk->row.person = owner->joined_to ? owner->joined_to : owner->person;
     for (guint i = 0; i < entry->held->len; i++) {
         const struct roster_held *held = &g_array_index(entry->held, struct roster_held, i);
         walk->row.category = held->category;
         walk->row.age_line = held->age_line;
         if (owner == entry || !holds_too(owner, held))
-            walk_history(walk, held, i, kept, kept_count);
+            walk_history(walk, entry, i);
         report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_for, 0, 0);
         if (held->due != 0 && held->due == entry->summary.due && entry->summary.is_owing &&
             !needs_no_form(walk, held, held->endorsed_on, held->due))
@@ -368,24 +465,28 @@ static void walk_entry(void *person, void *item, void *context)
         report_payment(walk, g_array_index(entry->payments, struct roster_payment, i));
 }
 
-static void free_kept(void *kept)
+static void free_list(void *list)
 {
-    g_array_unref(kept);
+    g_ptr_array_unref(list);
 }
 
 static int walk_years(struct walk *walk, const json_t *asked, int32_t years, struct wf_error *error)
 {
-    g_autoptr(GHashTable) kept = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_kept);
+    g_autoptr(GHashTable) kept = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_array);
+    g_autoptr(GHashTable) ended = g_hash_table_new_full(NULL, NULL, NULL, free_list);
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     walk->last = (int32_t)CLAMP(wf_number_in(asked, "year"), FIRST_YEAR + YEARS_SHOWN, 2199);
     walk->first = walk->last - years + 1;
     walk->known_since = walk->roster->at.today;
     walk->kept = kept;
     walk->seen = seen;
+    walk->ended = ended;
     int result = read_kept(walk, error);
-    if (result == 0)
+    if (result == 0) {
+        g_hash_table_foreach(walk->roster->entries, prepare_entry, walk);
         g_hash_table_foreach(walk->roster->entries, walk_entry, walk);
-    walk->kept = walk->seen = NULL;
+    }
+    walk->kept = walk->seen = walk->ended = NULL;
     return result;
 }
 

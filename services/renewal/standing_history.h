@@ -42,6 +42,12 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
 size_t standing_history_add(struct standing_point *history, size_t count,
                             struct standing_point point);
 
+/* The history of a person who had two records: they were on the registry whenever either was.  `joined` ends with the
+ * join, so what it still held then is left to `own`.  `both` needs room for all points.  Returns their count. */
+size_t standing_history_join(const struct standing_point *own, size_t own_count,
+                             const struct standing_point *joined, size_t joined_count,
+                             struct standing_point *both);
+
 /* Reports each figure from START to END in which the history counts in a year. */
 typedef void standing_counted_f(void *context, enum standing_figure figure,
                                 const struct standing_point *point);

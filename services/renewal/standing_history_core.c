@@ -90,6 +90,29 @@ size_t standing_history_add(struct standing_point *history, size_t count,
     return push(history, count, point);
 }
 
+size_t standing_history_join(const struct standing_point *own, size_t own_count,
+                             const struct standing_point *joined, size_t joined_count,
+                             struct standing_point *both)
+{
+    const struct standing_point *const next[] = {own, joined};
+    size_t count = 0, at[] = {0, 0};
+    bool holds[] = {false, false};
+    while (joined_count > 0 && is_active(&joined[joined_count - 1]))
+        joined_count--;
+    while (at[0] < own_count || at[1] < joined_count) {
+        /* On one day, an arrival comes first, so that it makes no break. */
+        bool side = at[0] == own_count ||
+                    (at[1] < joined_count &&
+                     (joined[at[1]].on != own[at[0]].on ? joined[at[1]].on < own[at[0]].on
+                                                        : !is_active(&own[at[0]])));
+        const struct standing_point *point = &next[side][at[side]++];
+        holds[side] = is_active(point);
+        if (!holds[!side])
+            both[count++] = *point;
+    }
+    return count;
+}
+
 /* A leave that lapses within its year counts as that lapse.  A later lapse leaves the year as it was reported. */
 static enum standing_figure figure_of(const struct standing_point *history, size_t count,
                                       size_t place, wf_date next_year)

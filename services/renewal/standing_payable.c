@@ -22,6 +22,13 @@ static bool is_missed(const struct standing_work *view)
            view->today <= standing_next_due(view, standing->last.due);
 }
 
+wf_date standing_missed_until(const struct standing_case *at)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date until = is_missed(&view) ? standing_last_day(&view, at->standing->last.due) : 0;
+    return until < at->today ? until : 0;
+}
+
 wf_date standing_payment_due(const struct standing_case *at, const struct standing_payment *payment)
 {
     const struct standing *standing = at->standing;
@@ -60,6 +67,7 @@ struct standing_spent standing_payment_spent(const struct standing_case *at,
             on <= standing_last_day(&view, renewed))
             spent.due = renewed;
     }
+    spent.is_carried = payment->kind == STANDING_FEE_LATE && on <= spent.due;
     return spent;
 }
 

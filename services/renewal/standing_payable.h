@@ -26,10 +26,14 @@ wf_date standing_payment_due(const struct standing_case *at,
 /* What became of a payment on record.  `due` also names the last renewal after its cycle is no longer kept. */
 struct standing_spent {
     wf_date due;
-    bool is_unused; /* that renewal was left undone, so the money carries over */
+    bool is_unused;  /* that renewal was left undone, so the money carries over */
+    bool is_carried; /* it was paid as a late fee before that renewal could be late */
 };
 struct standing_spent standing_payment_spent(const struct standing_case *at,
                                              const struct standing_payment *payment);
+
+/* The last day of a missed renewal, once it has passed, while facts dated by then can still complete it; or 0. */
+wf_date standing_missed_until(const struct standing_case *at);
 
 /* What is still owed for the renewal that is due on a day, with any late fee. */
 int64_t standing_owed_for(const struct standing_case *at, wf_date due);

@@ -173,7 +173,7 @@ def check_a_lapse_leads_to_an_application(office):
     letter = words_of(office, FRANKIE, "has lapsed")
     assert "/renew/" not in letter and "start here" not in letter and "To apply, please contact" in letter, letter
     visitor, link = Member(types.SimpleNamespace(port=office.system.port)), office.link(FRANKIE, "link")
-    page = sees(visitor.get(link), "can be reinstated", "To apply, please contact us")
+    page = sees(visitor.get(link), "can be reinstated", "To apply, please contact us", f"dated by January 31, {office.year + 1} still counts")
     steps = [step for step in re.findall("<li>([^<]+)</li>", page.html) if f"- {step} " in letter]
     assert len(steps) == letter.count(" - ") and "a signature on the Endorsement Agreement" in steps, (steps, letter)
     sees(visitor.get(link + "?lang=es"), "3 evaluaciones de referencia nuevas")

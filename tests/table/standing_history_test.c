@@ -123,6 +123,34 @@ START_TEST(a_life_counts_in_its_years)
 }
 END_TEST
 
+/* One record missed the renewal due at the end of 2026.  The other is active. */
+static const struct {
+    const char *other, *figures;
+} joins[] = {
+    {"2027-03-01 grant FA", "2026: start lapsed 2027: endorsed end"},
+    {"2027-01-15 grant FA", "2026: start lapsed 2027: endorsed end"},
+    {"2026-12-31 grant FA", "2026: start end 2027: start end"},
+    {"2026-03-01 grant FA endorsed 2024-06-01" RENEWS, "2026: start end 2027: start end"},
+};
+
+START_TEST(a_joined_lapse_counts_unless_the_other_record_held_on)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    struct standing_point both[POINTS];
+    script_play(joins[_i].other);
+    struct standing_point own = standing_point_of(&state.designations[0]);
+    state = (struct standing){0};
+    live(OLD, "2027-03-01");
+    count = standing_history_add(history, count, standing_point_of(&state.designations[0]));
+    count = standing_history_join(&own, 1, history, count, both);
+    for (int32_t year = 2026; year <= 2027; year++) {
+        g_string_append_printf(text, " %d:", (int)year);
+        standing_history_count(both, count, year, say_figure, text);
+    }
+    ck_assert_str_eq(text->str + 1, joins[_i].figures);
+}
+END_TEST
+
 START_TEST(a_lapse_by_an_audit_is_a_lapse)
 {
     g_autoptr(GString) text = g_string_new(NULL);
@@ -217,6 +245,39 @@ START_TEST(a_payment_is_shown_with_what_became_of_it)
 }
 END_TEST
 
+START_TEST(a_late_fee_is_carried_over_once_they_are_back)
+{
+    const char *today = _i ? "2027-03-02" : "2027-01-11";
+    live(_i ? OLD "; 2027-01-10 fee late 25; 2027-03-01 grant FA app again back asked"
+            : OLD "; 2027-01-10 fee late 25",
+         today);
+    struct standing_case at = standing_case_at(&policy, &state, noon(today));
+    json_auto_t *shown = standing_shown(&at, TO_COORDINATOR, noon(today));
+    const json_t *fee = json_array_get(json_object_get(shown, "payments"), 0);
+    ck_assert_int_eq(wf_number_in(fee, "due"), day(_i ? "2027-12-31" : "2026-12-31"));
+    ck_assert_int_eq(wf_flag_in(fee, "isCarried"), _i);
+}
+END_TEST
+
+static const struct {
+    const char *life, *today, *until;
+} misses[] = {{OLD, "2027-01-20", NULL},
+              {OLD, "2027-02-01", "2027-01-31"},
+              {OLD, "2028-01-01", NULL},
+              {OLD RENEWS, "2027-02-01", NULL},
+              {OLD "; 2027-03-01 grant FA app again back asked", "2027-03-02", NULL},
+              {OLD "; 2027-03-01 sanction", "2027-03-02", NULL}};
+
+START_TEST(the_renewal_page_hears_until_when_facts_count)
+{
+    live(misses[_i].life, misses[_i].today);
+    struct standing_case at = standing_case_at(&policy, &state, noon(misses[_i].today));
+    json_auto_t *shown = standing_shown(&at, TO_RENEWING, noon(misses[_i].today));
+    ck_assert_int_eq(wf_number_in(shown, "missedUntil"),
+                     misses[_i].until ? day(misses[_i].until) : 0);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing history");
@@ -228,6 +289,11 @@ int main(void)
     tcase_add_loop_test(cases, each_deadline_is_told_before_and_after, 0, G_N_ELEMENTS(days));
     tcase_add_loop_test(cases, a_payment_is_shown_with_what_became_of_it, 0,
                         G_N_ELEMENTS(payments));
+    tcase_add_loop_test(cases, a_joined_lapse_counts_unless_the_other_record_held_on, 0,
+                        G_N_ELEMENTS(joins));
+    tcase_add_loop_test(cases, a_late_fee_is_carried_over_once_they_are_back, 0, 2);
+    tcase_add_loop_test(cases, the_renewal_page_hears_until_when_facts_count, 0,
+                        G_N_ELEMENTS(misses));
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -191,6 +191,7 @@ static void put_dates(const struct renewal *renewal, json_t *model)
     put_day(renewal, model, "due", due);
     put_day(renewal, model, "late_until",
             due < renewal->today ? wf_number_in(renewal->standing, "lastDay") : 0);
+    put_day(renewal, model, "missed_until", wf_number_in(renewal->standing, "missedUntil"));
     put_day(renewal, model, "opens", opens > renewal->today ? opens : 0);
     put_day(renewal, model, "hours_from", wf_number_in(renewal->standing, "hoursFrom"));
     put_day(renewal, model, "member_through", wf_number_in(renewal->standing, "memberThrough"));

@@ -14,6 +14,8 @@ static const char *purpose(struct page *page, const json_t *row)
     const char *due = people_day(page, row, "due");
     if (people_int(row, "kind") == FEE(REINSTATEMENT))
         return TEXT_FOR_RETURN;
+    if (wf_flag_in(row, "isCarried"))
+        return page_say(page, TEXT_FOR_CARRIED, {"due", due});
     if (people_int(row, "kind") == FEE(LATE))
         return due[0] ? page_say(page, TEXT_FOR_LATE, {"due", due}) : TEXT_FOR_EARLIER_LATE;
     return due[0] ? page_say(page, TEXT_FOR_RENEWAL, {"due", due}) : TEXT_FOR_EARLIER_RENEWAL;
