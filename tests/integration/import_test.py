@@ -197,7 +197,7 @@ def check_whose_rows(system):
          f"counts for the renewal due {due:%B} {due.day}, {due.year}: Infant Family Associate")
     told = terminal("payments", paid, "--without-unclear")
     assert [row["row"] for row in told["questions"]] == [2, 3, 4] and told["imported"], dump(told)
-    sees(trial("payments", paid), "Row 5, Dana Beth Whose: already on record")
+    sees(trial("payments", paid), "Row 5, Dana Beth Whose: This is already on record")
     refund = f"Name,Amount,Date\nDana Beth Whose,-25,{day}\n"
     sees(trial("payments", refund), "That payment still counts").follow("Take the payment back").submit("Remove", reason="It was refunded by check.")
     sees(trial("payments", refund), "We found no such payment")

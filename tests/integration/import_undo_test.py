@@ -215,7 +215,7 @@ def check_overlapping_files(office):
         marked = re.findall(rf"Undone .*? ({ASSOCIATION}-\w+)", office.get("/record").text)
         assert (in_terminal or first in marked) and second not in marked, marked
         office.system.wait_quiet()
-        sees(office.trial(head, *rows, kind=kind), "1 ready", f"{rows[1][0]}: already on record")
+        sees(office.trial(head, *rows, kind=kind), "1 ready", f"{rows[1][0]}: This is already on record")
         office.system.doors.ctl("import", "undo", second, "--reason", "The wrong file.")
         assert snapshot(office) == before, kind
 
@@ -301,7 +301,7 @@ def check_repeated_undo(office):
     assert f"{number}/undo" in sees(office.get("/import"), "undone only in part").html
     sees(undo(office, number), f"undone for {NAMES[0]}.")
     office.system.wait_quiet()
-    sees(office.trial(head, *rows, kind="payments"), "1 ready", f"{NAMES[1]}: already on record")
+    sees(office.trial(head, *rows, kind="payments"), "1 ready", f"{NAMES[1]}: This is already on record")
     assert f"{number}/undo" not in office.get("/import").html
     sees(office.get("/import/MassAIMH-0123abcd/undo"), status=404)
 

@@ -42,7 +42,7 @@ def check_import(office):
     rows = [HEADINGS, office.row(MENTOR, "IMHM"), [CASEY, email_of(CASEY), "IFA", "2/30/2019", office.due],
             office.row(AVERY), office.row(BLAKE, "IFS"), office.row(JOSE), office.row(NO_EMAIL, email=""),
             office.row(BOUNCES), office.row(FORMULA), office.row("", email="lost@home.example"), office.row("x" * 200, email="")]
-    trial = sees(office.trial(*rows), "6 ready", "2 with a question", "2 left out", "Clinical, Policy, or")
+    trial = sees(office.trial(*rows), "6 ready", "2 with a question", "2 left out", "Clinical, Policy, or", "This row has no name. Add one.")
     sees(office.get("/people"), "No one is on record")
     assert trial.submit("Download the leftovers", format="csv").body.count(b"\r\n") == 5
     trial = sees(answer(trial, "Try again", {3: "2/28/2019"}), "7 ready")
@@ -64,7 +64,7 @@ def check_bad_files(office):
     columns = sees(office.trial(["Who", "What", "When"], ["Kai Sample", "IFA", "2019-05-20"]), "Choose the column", status=422)
     trial = columns.submit("Try it", **{"column-name": 0, "column-endorsement": 1, "column-endorsed-on": 2})
     sees(answer(trial, "Try again", {2: office.due}), "1 ready")
-    for kind, expected in ("endorsed", "1 ready"), ("memberships", "no such"), ("payments", "no such"), ("hours", "no such"):
+    for kind, expected in ("endorsed", "1 ready"), ("memberships", "No such"), ("payments", "No such"), ("hours", "No such"):
         sample = office.get(f"/import/sample?kind={kind}").body
         sees(start.submit("Start the trial run", kind=kind, file=("sample.xlsx", sample)), expected)
 
@@ -317,7 +317,7 @@ def endings_and_corrections(office):
     page = office.person(ben).follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY)
     page = sees(page.follow("Correct the date").submit("Save", on="2018-03-04", reason=WHY), "Active since March 4, 2018")
     shows("Infant Family Specialist", "March 4, 2018")
-    sees(office.trial(HEADINGS, office.row(ben)), "this endorsement was corrected here")
+    sees(office.trial(HEADINGS, office.row(ben)), "This endorsement was corrected here")
     page = sees(page.follow("Correct the due date").submit("Save", on=f"{office.year + 1}-12-31", reason=WHY), f"December 31, {office.year + 1}")
     undo = sees(page.follow("Undo the correction"), "After the Undo: Infant Family Associate", "endorsed on May 20, 2019, renewed through")
     page = undo.submit("Undo", reason=WHY)
@@ -355,6 +355,7 @@ def endings_and_corrections(office):
     sees(form.submit("Record", on=f"{office.year + 1}-06-01", reason=WHY), "cannot be in the future", status=422)
     died = sees(form.submit("Record", on=f"{office.year}-10-01", reason=WHY), "Deceased since October 1", "no emails")
     wait_until("the name to go", lambda: ada not in registry().text)
+    assert office.robin.name in office.person(ada).html.partition("Death")[2].partition("</li>")[0], "the history names who recorded it"
     sees(office.get(f"/paper?person={ada_id}").submit("Open the file", category="FA-IMH"), "A death is recorded for", status=422)
     wait_until("the application's end", lambda: "Withdrawn" in office.person(ada).text)
     wait_until("Ben's letter", lambda: any("can no longer be asked" in letter.text for letter in office.letters(ben, "")))
@@ -642,6 +643,21 @@ def nobody_is_taken_for_someone_like_them(office):
     sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")
 
 
+def a_join_keeps_a_lapse_whichever_record_stays(office):
+    def counted():
+        return figures_of(office.robin, f"{BASE}/figures?year={office.year - 1}")
+
+    before = counted()
+    for place, old in enumerate((BOUNCES, FORMULA)):
+        new = ("Rita Returning", "Tom Comeback")[place]
+        office.endorse([*office.row(new)[:3], f"{office.year}-03-02", office.due])
+        both = id_of(office, old), id_of(office, new)
+        office.get(f"/people/{both[0]}/join?other={both[1]}").submit("Join", stays=both[place], reason=WHY)
+        office.system.wait_quiet()
+        assert counted() == before, (place, before, counted())
+        sees(office.get(f"/people/{both[place]}"), f"Joined with another record of the same person. {office.robin.name}")
+
+
 def a_first_due_date_without_a_form_does_not_lower_the_rate(office):
     sam, base = office.workspace.add("coordinator", "VAIMH"), "/staff/VAIMH"
     rows = office.row("Lorna Longheld"), [*office.row("Nell Newcomer")[:3], f"{office.year}-02-05", office.due]
@@ -671,4 +687,5 @@ if __name__ == "__main__":
         a_join_shows_who_rated(opened)
         a_join_asks_before_it_overrides_an_ending(opened)
         nobody_is_taken_for_someone_like_them(opened)
+        a_join_keeps_a_lapse_whichever_record_stays(opened)
         a_first_due_date_without_a_form_does_not_lower_the_rate(opened)

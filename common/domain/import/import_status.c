@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "import_reading_texts.def"
+#include "import_row_texts.def"
 
 enum verdict { FINE = IMPORT_ACTIVE, LAPSED, INACTIVE, EMERITUS, OUT, UNSURE };
 

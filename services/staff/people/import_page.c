@@ -173,8 +173,8 @@ static json_t *row_model(struct trial *trial, const struct import_row *row)
                      row->whose.way_back, "name", row->name[0] ? row->name : row->email, "record",
                      row->is_left_out ? "" : import_row_record(&trial->list, row), "note",
                      note && note[0] ? note : NULL, "text",
-                     row->is_left_out ? row->why : trial_reading(trial, row), "is_leftover",
-                     strcmp(row->why, TEXT_OUT_HERE) != 0);
+                     row->is_left_out ? trial_why(trial, row) : trial_reading(trial, row),
+                     "is_leftover", strcmp(row->why, TEXT_OUT_HERE) != 0);
 }
 
 static void show_trial(struct page *page, struct trial *trial, json_t *model)

@@ -51,7 +51,7 @@ static const char *why_not(const struct trial *trial, const struct import_row *r
     g_autofree char *number = g_strdup_printf(" %u ", row->number);
     g_autofree char *refused = g_strdup_printf(" %s ", trial->refused);
     if (row->is_left_out)
-        return row->why;
+        return trial_why(trial, row);
     if (row->questions)
         return g_hash_table_lookup(questions, GUINT_TO_POINTER(row->number));
     return strstr(refused, number) ? TEXT_OUT_REFUSED : NULL;
@@ -78,7 +78,7 @@ void trial_write_sheet(struct trial *trial)
     for (size_t i = 0, copied = 0; i < trial->list.rows->len; i++) {
         const struct import_row *row = trial_row(trial, i);
         const char *why = why_not(trial, row, questions);
-        if (!is_report && (!why || strcmp(why, TEXT_OUT_HERE) == 0 || row->number == copied))
+        if (!is_report && (!why || strcmp(row->why, TEXT_OUT_HERE) == 0 || row->number == copied))
             continue;
         copy_cells(sheet, trial, row->place);
         if (is_report)
