@@ -96,6 +96,17 @@ static GString *read_list(enum import_kind kind, const char *csv, const char *re
 #define CEUS "Name,Kind,Date,CEUs\nB,Training,2026-12-01,0.3\nC,Training,2026-12-01,2 hours"
 #define POINTS                                                                                     \
     "Name,Kind,Date,Hours\nB,RSC,2026-12-01,1.30\nC,RSC,2026-12-01,1.50\nD,RSC,2026-12-01,1.3"
+#define MISC                                                                                       \
+    HEAD ",Misc\nB,IFS" DAYS ",likes tea\nC,IFS" DAYS ",left the field\nD,IFS" DAYS                \
+         ",n/a\nE,IFS" DAYS ",17\nF,IFS" DAYS ",RIP"
+#define APRICOT                                                                                    \
+    ",Group participation,Subscription source,Administration access,Updated by,Membership "        \
+    "level,Details to show,Member role,Member renewal type"
+#define APRICOT_ROW ",Board,Website form,Full,Ada Mock,Student,Email&&Anybody,Individual,Manual"
+#define TITLES                                                                                     \
+    "Name,Type,Title,Date,Hours\nB,Training,DEI workshop,2026-12-01,1\n"                           \
+    "C,Training,Giving reflective supervision,2026-12-01,1\nD,RSC,Peer group,2026-12-01,1\n"       \
+    "E,Training,Play,2026-12-01,1\nF,DEI,DEI workshop,2026-12-01,1\nG,RSC,RSC in May,2026-12-01,1"
 #define PAID ",2026-12-01,25"
 #define TAKEN " 2026-12-01 2500"
 
@@ -324,13 +335,62 @@ static const struct {
      "Attended",
      NULL, "2 ? Came: Registered; 3 ? Came: No; 4 ? Came: 0; 5 E Training 2026-12-01 100 # *"},
     {IMPORT_MEMBERSHIPS,
-     "Name,Until,Group,Balance\nB,2027-08-01,Prospect,0\nC,2027-08-01,Student,60\nD,2027-08-01,"
+     "Name,Until,Member "
+     "type,Balance\nB,2027-08-01,Prospect,0\nC,2027-08-01,Student,60\nD,2027-08-01,"
      "Student,0",
-     NULL, "2 ? Group: Prospect; 3 ? Balance: 60; 4 D 2027-08-01 # *"},
+     NULL, "2 ? Member type: Prospect; 3 ? Balance: 60; 4 D 2027-08-01 # *"},
     {IMPORT_PAYMENTS,
      PAYMENTS ",Saldo,Balance due\nB" PAID ",15,0\nC" PAID ",0,15\nD" PAID ",\"15,50\",\nE" PAID
               ",0,$0.00",
      NULL, "2 ? Saldo: 15; 3 ? Balance due: 15; 4 ? Saldo: #,#; 5 E" TAKEN " # *"},
+    /* Words beside people and memberships */
+    {0, MISC, NULL, "2 ? Misc: words; 3 ? Misc: words; 4 D *; 5 E *; 6 ? Misc: RIP # *"},
+    {0, MISC, "Misc: words=import", "2 B IFS" READ "; 3 C IFS" READ "; *; 6 ? Misc: RIP # *"},
+    {0, MISC, "Misc=import-all", "2 B IFS" READ "; 3 C IFS" READ "; *; 6 ? Misc: RIP # *"},
+    {0, MISC, "Misc: words=each|Misc: left the field=lapsed",
+     "2 ? Misc: likes tea; 3 C IFS lapsed" READ "; 4 D *"},
+    {IMPORT_MEMBERSHIPS,
+     "Name,Until,Payment,Kind\nB,2027-08-01,to follow,\nC,2027-08-01,Check 104,\n"
+     "D,2027-08-01,,Trial\nE,2027-08-01,,Prospect",
+     "Kind: words=import",
+     "2 ? Payment: words; 3 C 2027-08-01; 4 D 2027-08-01; 5 ? Kind: Prospect # *"},
+    {0,
+     HEAD ",Employer,Job title,Degree,Preferred language,Race/Ethnicity,Certificate number,Balance"
+          "\nB,IFS" DAYS ",Clinic,Nurse,MSW,Spanish,Asian,MASS-1204,60",
+     NULL, "2 B IFS" READ " # *"},
+    {0, HEAD APRICOT "\nB,IFS" DAYS APRICOT_ROW, NULL, "2 B IFS" READ " # *"},
+    {IMPORT_MEMBERSHIPS, "Name,Renewal due" APRICOT "\nB,2027-08-01" APRICOT_ROW, NULL,
+     "2 B 2027-08-01 # *"},
+    {IMPORT_MEMBERSHIPS,
+     "[Contact Name],[Expiration Date],[Username],[Member Type],[Group],[Name | Prefix],"
+     "[Organization],[Key Contact],[Auto Renew]\nB,2027-08-01,bmock,Individual,Board,Dr.,Clinic,"
+     "false,true",
+     NULL, "2 B 2027-08-01 # *"},
+    /* A title that names a kind of hours */
+    {IMPORT_HOURS, TITLES, NULL,
+     "2 ? Training titled DEI workshop; 3 ? Training titled Giving reflective supervision; 4 ? "
+     "Reflective supervision titled Peer group; 5 E Training Play *; 6 F Training on diversity*; "
+     "7 G Reflective supervision RSC in May *"},
+    {IMPORT_HOURS, TITLES,
+     "Training titled DEI workshop=DEI|Training titled Giving reflective supervision=Training|"
+     "Reflective supervision titled Peer group=leave-out",
+     "2 B Training on diversity*; 3 C Training Giving *; 4 - left out, as you said; 5 E *"},
+    {IMPORT_HOURS, "Name,Title,Date,Hours\nB,Racial equity,2026-12-01,1\nC,DEI,2026-12-01,1",
+     "kind of hours=Training|DEI=Training",
+     "2 ? Training titled Racial equity; 3 C Training DEI *"},
+    /* Quantities, and the headings of other programs */
+    {IMPORT_PAYMENTS, PAYMENTS ",Quantity\nB" PAID ",2\nC" PAID ",1\nD" PAID ",0\nE" PAID ",3",
+     "Quantity: 3=import", "2 ? Quantity: 2; 3 C" TAKEN "; 4 D" TAKEN "; 5 E" TAKEN " # *"},
+    {IMPORT_PAYMENTS, "Received From,Date,Amount,Num\nB" PAID ",1204", NULL, "2 B 1204" TAKEN},
+    {IMPORT_PAYMENTS,
+     "Customer Name,Date,Total Collected,Gross Sales,Fees,Net Total\nB" PAID
+     ",$25.00,-$1.03,$23.97",
+     NULL, "2 B" TAKEN " # *"},
+    {IMPORT_HOURS, "Name,Kind,Date,Hours,Facilitator\nB,Training,2026-12-01,1,Ada Mock", NULL,
+     "2 B Training 2026-12-01 100 # Row 2: The supervisor is used only*"},
+    {IMPORT_HOURS,
+     "Name,Kind,Date,Hours,Facilitator,Supervisor\nB,RSC,2026-12-01,1,Ada Mock,Cy Mock", NULL,
+     "2 B Reflective supervision 2026-12-01 100 # *: \"Facilitator\". *"},
     /* A second date or address */
     {IMPORT_PAYMENTS,
      "Name,Check date,Amount,Deposit date,Date received\nB" PAID ",2026-12-08,2026-12-04", NULL,

@@ -23,6 +23,49 @@ static void read_period(const struct import_reading *reading, struct import_row 
                         "day-implausible", TEXT_CORRECT_CELL, TEXT_FACT_IN_FUTURE);
 }
 
+/* Rules count some training and some supervision apart from the rest. */
+static bool names_other_topic(const char *title, enum import_topic topic)
+{
+    g_autofree char *words = import_words(title);
+    if (topic == IMPORT_SUPERVISION)
+        return import_has_any(words, "peer|peers");
+    return topic == IMPORT_TRAINING &&
+           import_has_any(words, "dei|deib|deia|edi|jedi|diversity|equity|inclusion|racism|"
+                                 "antiracism|racist|antiracist|racial|bias|cultural|culturally|"
+                                 "reflective|rsc|rs c|reviewing|reviewer|advising|advisor");
+}
+
+static void ask_topic(const struct import_reading *reading, struct import_row *row,
+                      const char *code, const char *about, const char *text)
+{
+    import_ask_cell(reading, row, IMPORT_TOPIC, code,
+                    import_say(reading->list,
+                               "--read \"{{about}}=Training\" (or RSC, DEI, leave-out, ...)",
+                               {"about", about}),
+                    text);
+    import_last_question(reading->list)->about = about;
+}
+
+/* A title is no proof of the kind, so it is one question for all rows of that kind and title. */
+static void judge_title(const struct import_reading *reading, struct import_row *row)
+{
+    if (!names_other_topic(row->title, row->topic))
+        return;
+    const char *kind = import_topic_name(row->topic),
+               *title = import_short(reading->list, row->title, 200),
+               *about = import_say(reading->list, "{{kind}} titled {{title}}", {"kind", kind},
+                                   {"title", title}),
+               *meant = import_meant(reading, about);
+    if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
+        import_leave_out(row, TEXT_OUT_ASKED);
+    else if (meant && import_topic_read(meant))
+        row->topic = import_topic_read(meant);
+    else
+        ask_topic(
+            reading, row, "topic-unclear", about,
+            import_say(reading->list, TEXT_TITLE_NAMES_KIND, {"kind", kind}, {"title", title}));
+}
+
 /* An attendance list has no column for the kind, so one answer is for all rows with the same title.  An answer for
  * the whole list never makes supervision of a row with a title. */
 static void read_topic(const struct import_reading *reading, struct import_row *row)
@@ -37,14 +80,11 @@ static void read_topic(const struct import_reading *reading, struct import_row *
     row->topic = import_topic_read(meant ? meant : text);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
-    if (!row->topic) {
-        import_ask_cell(reading, row, IMPORT_TOPIC, "topic-unknown",
-                        import_say(reading->list,
-                                   "--read \"{{about}}=Training\" (or RSC, DEI, leave-out, ...)",
-                                   {"about", about}),
-                        import_say(reading->list, TEXT_BAD_TOPIC, {"text", shown}));
-        import_last_question(reading->list)->about = about;
-    }
+    if (!row->topic)
+        ask_topic(reading, row, "topic-unknown", about,
+                  import_say(reading->list, TEXT_BAD_TOPIC, {"text", shown}));
+    else if (*text || !import_meant(reading, about))
+        judge_title(reading, row);
     if (row->topic >= IMPORT_SUPERVISION)
         row->provider = import_cell(reading, row->place, IMPORT_PROVIDER);
     else if (row->topic && *import_cell(reading, row->place, IMPORT_PROVIDER))

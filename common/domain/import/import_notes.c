@@ -1,8 +1,8 @@
 /* No list of words catches all that a note can mean, so a note is a question.  One answer can settle the notes of a
  * whole column.  It does not reach those with a word such as "deceased", which import_status.c asks about.
  *
- * No list of headings is complete either.  So in payments and hours, a cell of any unused column is a note, unless
- * its heading or its form shows that it cannot say what the row is for or whether it counts. */
+ * No list of headings is complete either.  So a cell of any unused column is a note, unless its heading or its form
+ * shows that it cannot say what the row is for or whether it counts. */
 #include "import_reading.h"
 
 #include "import_acts.h"
@@ -36,6 +36,7 @@ enum content {
     FIGURES, /* amounts that are no debt */
     BILLED,  /* what was asked for, in a list that has the amount paid too */
     BALANCE,
+    QUANTITY,
     SECOND,   /* another fee of ours, or more hours */
     OWED,     /* or paid for something else */
     RECEIVED, /* where zero is the bad news */
@@ -62,7 +63,7 @@ static bool is_about_person(const struct import_reading *reading, const char *wo
                "zip|"
                "postal|postcode|phone|telephone|mobile|employer|agency|organization|company|job|"
                "license|credentials|pronouns|birth|card|cvc|avs|currency|supervisor|trainer|"
-               "presenter|instructor|location",
+               "presenter|instructor|facilitator|location",
                "first|middle|last|full|given|display|member|contact|customer|payer|business|s|of|"
                "to|"
                "from|e|do|not|home|work|primary|billing|shipping|mailing|line|1|2|line1|line2|"
@@ -76,7 +77,8 @@ static bool is_figure(const char *words)
 {
     return import_has_only(words, "fee|fees|net|gross|tax|taxes|converted|shipping|insurance",
                            "amount|on|sales|and|handling|paypal|stripe|square|processor|card|bank|"
-                           "merchant|transaction");
+                           "merchant|transaction") ||
+           import_rank(words, "nettotal");
 }
 
 /* "Late fee" and "RSC hours", but not "Renewal year" or a processor's "Transaction fee". */
@@ -102,15 +104,17 @@ static enum content content_of(const struct import_reading *reading, const char 
     if (!words[1] || import_has_any(words, "note|notes|comment|comments|remark|remarks|"
                                            "description|memo|subject|notas|comentarios"))
         return NOTES;
-    if (reading->answers->kind == IMPORT_ENDORSEMENTS || is_about_person(reading, words) ||
+    if (is_about_person(reading, words) ||
         (reading->list->is_of_meeting && import_has_any(words, "guest|recording")) ||
         (import_rank(words, "balance") && has_heading(reading, "gross") &&
          has_heading(reading, "net")))
         return IGNORED;
     g_autofree char *amount = import_words(import_heading(reading, IMPORT_AMOUNT));
     if (import_rank(words, "amountdue|totaldue|amount|total|invoiceamount|invoicetotal") &&
-        import_has_any(amount, "paid|received"))
+        import_has_any(amount, "paid|received|collected"))
         return BILLED;
+    if (reading->answers->kind == IMPORT_PAYMENTS && import_has_any(words, "quantity|qty"))
+        return QUANTITY;
     if (import_has_any(words, "balance|outstanding|owed|owing|owes|remaining|unpaid|bal|saldo|"
                               "adeudo|pendiente|debe") ||
         import_rank(words, "amountdue|openamount"))
@@ -182,13 +186,18 @@ static bool is_purpose(const struct import_reading *reading, struct import_row *
            (is_note || repeats || row->meant_for != meant_for);
 }
 
+static bool says_nothing(const char *text)
+{
+    g_autofree char *words = import_words(text);
+    return strcmp(text, "-") == 0 || import_rank(words, "na|none|nonotes");
+}
+
 static void judge(const struct import_reading *reading, struct import_row *row, const char *heading,
                   const char *text, bool is_note)
 {
     enum import_kind kind = reading->answers->kind;
-    g_autofree char *words = import_words(text);
     const char *seen = import_column_says(reading, heading, text);
-    if (strcmp(text, "-") == 0 || import_rank(words, "na|none|nonotes"))
+    if (says_nothing(text))
         return;
     import_add_note(reading->list, row, seen);
     if (import_has_alarm(text, kind) || (is_note && import_status_agrees(text, row, kind)) ||
@@ -258,7 +267,6 @@ static bool is_method(const char *words)
                "transfer|american|checkout|mobile|general|by|no|ending|in");
 }
 
-/* A membership program's export has many columns of words, so there only a status matters. */
 static bool cell_matters(const struct import_reading *reading, const struct import_row *row,
                          size_t place, const char *text)
 {
@@ -271,16 +279,55 @@ static bool cell_matters(const struct import_reading *reading, const struct impo
     if (strpbrk(text + 1, "-/ ") && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
         return false;
     if (is_number(text))
-        return number_matters(row, kind, content, text);
+        return kind != IMPORT_ENDORSEMENTS && number_matters(row, kind, content, text);
     g_autofree char *words = import_words(text);
     bool is_mark = import_rank(words, "true|false"),
          agrees = !is_mark && import_status_agrees(text, row, kind);
-    if (kind == IMPORT_MEMBERSHIPS)
-        return !is_mark && !agrees && import_is_status(text, kind);
+    if (kind < IMPORT_PAYMENTS && (is_mark || import_rank(words, "yes|y|x|no|n") || !words[1]))
+        return false; /* import_unused.c has judged it */
+    if (kind < IMPORT_PAYMENTS && !reading->unused[place].may_have_news)
+        return !agrees && import_is_status(text, kind);
     if (content == STOCK ||
         (content == CODES && !strchr(text, ' ') && strpbrk(text, "0123456789_")))
         return import_names_other(words);
     return !agrees && !is_method(words) && (content == BALANCE || !is_code(text, words));
+}
+
+/* Lists of people have many columns of words, which often differ in every row.  So the column is asked about first,
+ * and its cells only if someone wants that.  A status is always a question of its own. */
+static bool is_asked_singly(const struct import_reading *reading, struct import_row *row,
+                            size_t place, const char *text)
+{
+    const char *heading = import_column_title(reading->table, reading->list, place);
+    g_autofree char *column = g_ascii_strdown(heading, -1);
+    if (reading->answers->kind >= IMPORT_PAYMENTS || row->is_left_out || is_number(text) ||
+        says_nothing(text) || import_is_status(text, reading->answers->kind) ||
+        g_hash_table_contains(reading->harmless, column) ||
+        import_meant(reading, import_form(reading, heading, text)))
+        return true;
+    const struct import_question question = {
+        .code = "column-unclear",
+        .about = import_form(reading, heading, "words"),
+        .text = import_say(reading->list, TEXT_UNKNOWN_COLUMN,
+                           {"seen", import_column_says(reading, heading, text)}),
+        .choices = {
+            {"import", import_say(reading->list, TEXT_COLUMN_HARMLESS, {"column", heading})},
+            {"each", TEXT_ASK_EACH}}};
+    return g_strcmp0(import_choose(reading, row, &question), "each") == 0;
+}
+
+/* True if the cell is a number.  PayPal gives a payment without an item the quantity 0. */
+static bool judge_quantity(const struct import_reading *reading, struct import_row *row,
+                           size_t place, const char *text)
+{
+    const char *heading = import_column_title(reading->table, reading->list, place);
+    if (!is_number(text))
+        return false;
+    if (!row->is_left_out && strpbrk(text, "123456789") && import_hundredths(text) != 100)
+        (void)import_confirm(reading, row, "quantity-unclear", import_form(reading, heading, text),
+                             import_say(reading->list, TEXT_SEVERAL_ITEMS,
+                                        {"seen", import_column_says(reading, heading, text)}));
+    return true;
 }
 
 /* A row brings one payment or one entry of hours, so an amount for another is a question.  True if it is one. */
@@ -372,8 +419,11 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
             continue;
         if (reading->contents[place] == SECOND && judge_second(reading, row, place, text))
             continue;
+        if (reading->contents[place] == QUANTITY && judge_quantity(reading, row, place, text))
+            continue;
         if (*text && reading->contents[place] != IGNORED &&
-            (is_note || cell_matters(reading, row, place, text)))
+            (is_note || (cell_matters(reading, row, place, text) &&
+                         is_asked_singly(reading, row, place, text))))
             judge(reading, row, import_column_title(reading->table, reading->list, place), text,
                   is_note);
     }

@@ -10,6 +10,7 @@ enum { IMPORT_YEARS_AHEAD = 10 }; /* few people pay for longer */
 struct import_unused {
     enum import_column rival; /* whose dates it may replace, or IMPORT_COLUMN_COUNT */
     bool is_watched;          /* it is not used, and not known to be harmless */
+    bool may_have_news;       /* its words may say whether a person or a membership counts */
     bool may_have_email, is_start, is_percent, has_year;
     bool is_yes_good, is_no_good;
     bool has_yes;     /* a good one, so any other cell may mean no */

@@ -18,20 +18,42 @@ static const char exported[] =
     "emaildeliverydisabled|emaildeliverydisabledautomatically|receivingemailsdisabled|"
     "administrationaccess|administratorrole|accesstoprofilebyothers|photoalbumsenabled|"
     "termsofuseaccepted|donor|eventregistrant|renewaldatelastchanged|levellastchanged|"
-    "membersince|membershipenabled|balance|totaldonated";
+    "membersince|membershipenabled|balance|totaldonated|creationdate|keycontact|autorenew";
 
 /* Every word has to be known, since "Removed from newsletter and registry" is about more than a newsletter. */
+static bool is_of_profile(const char *words)
+{
+    return import_rank(words, exported) ||
+           import_has_only(words,
+                           "birth|birthday|birthdate|dob|born|gender|sex|initial|mi|suffix|region|"
+                           "newsletter|newsletters|join|joined|hire|hired|updated|modified|created|"
+                           "login|student|bilingual|volunteer",
+                           WHEN "|middle|last|profile|record|member|subscribed|to") ||
+           import_has_only(words, "license|licensed|licensure",
+                           WHEN "|" EXPIRY "|issued|type|number|no");
+}
+
+/* MemberClicks puts its own headings in brackets. */
+static bool has_harmless_words(const char *heading, const char *words)
+{
+    return is_of_profile(words) || (*heading == '[' && g_str_has_suffix(heading, "]")) ||
+           import_rank(words,
+                       "groupparticipation|subscriptionsource|updatedby|profilelastupdatedby|"
+                       "membershiplevel|membertype|membershiptype|memberrole|"
+                       "memberrenewaltype|detailstoshow|memberbundleidoremail|"
+                       "directorylistingtext|username|password") ||
+           import_has_only(words,
+                           "title|prefix|salutation|nickname|name|degree|degrees|education|"
+                           "discipline|profession|occupation|position|department|workplace|"
+                           "language|languages|race|ethnicity|website|fax|cell|shirt",
+                           "preferred|maiden|highest|level|of|job|work|professional|primary|spoken|"
+                           "phone|number|s|t|size");
+}
+
 static bool is_harmless(const struct import_reading *reading, const char *words)
 {
     enum import_kind kind = reading->answers->kind;
-    if (import_rank(words, exported) ||
-        import_has_only(words,
-                        "birth|birthday|birthdate|dob|born|gender|sex|initial|mi|suffix|region|"
-                        "newsletter|newsletters|join|joined|hire|hired|updated|modified|created|"
-                        "login|student|bilingual|volunteer",
-                        WHEN "|middle|last|profile|record|member|subscribed|to") ||
-        import_has_only(words, "license|licensed|licensure",
-                        WHEN "|" EXPIRY "|issued|type|number|no"))
+    if (is_of_profile(words))
         return true;
     if (kind < IMPORT_PAYMENTS)
         return import_has_only(words, "paid|payment|renewed", WHEN "|last|dues") ||
@@ -161,6 +183,7 @@ void import_unused_survey(struct import_reading *reading)
         if (is_used(reading, place) || import_answer(reading->answers->columns, heading))
             continue;
         column->is_watched = !is_harmless(reading, words);
+        column->may_have_news = !has_harmless_words(heading, words);
         column->may_have_email = !is_other_address(words);
         column->is_start = kind == IMPORT_MEMBERSHIPS &&
                            import_has_only(words, "start|started|since", WHEN "|member|membership");
