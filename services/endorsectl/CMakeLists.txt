@@ -10,5 +10,7 @@ target_include_directories(endorsectl_commands PUBLIC exam import people policy 
 # For the tables that say why an entry does not count; no code of these programs is linked.
 set_source_files_properties(ctl_judged.c PROPERTIES INCLUDE_DIRECTORIES
                             "${CMAKE_SOURCE_DIR}/services/intake/application/requirements;${CMAKE_SOURCE_DIR}/services/renewal")
+# Likewise for the titles of letters.
+set_source_files_properties(import/command_import_list.c PROPERTIES INCLUDE_DIRECTORIES ${CMAKE_SOURCE_DIR}/services/courier)
 wf_embed(endorsectl_commands ctl_assets ${templates})
 wf_program(endorsectl LINKS endorsectl_commands)

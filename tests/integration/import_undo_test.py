@@ -303,7 +303,7 @@ def check_repeated_undo(office):
     office.system.wait_quiet()
     sees(office.trial(head, *rows, kind="payments"), "1 ready", f"{NAMES[1]}: This is already on record")
     assert f"{number}/undo" not in office.get("/import").html
-    sees(office.get("/import/MassAIMH-0123abcd/undo"), status=404)
+    sees(office.get("/import/MassAIMH-0123abcd/undo"), "undone for 30 days", "on their page", status=404)
 
 
 def check_list_behind_the_record(office):

@@ -6,6 +6,7 @@
 #include "ctl_locale.h"
 #include "ctl_record.h"
 #include "ctl_rows.h"
+#include "mail_titles.h"
 
 #include <string.h>
 
@@ -212,10 +213,12 @@ static int check_import(struct import_run *run, const json_t *history, bool is_u
         return wf_fail(&run->error, WF_AGAIN, "%s", ctl_fill(TEXT_GOES_ON, {"id", run->id}));
     if (is_undo ? import_can_undo(history) : import_waiting(import, history) > 0)
         return 0;
-    if (!wf_number_in(import, "endorsements"))
+    bool is_gone = is_undone(import) || wf_flag_in(history, "isUndone");
+    if (!wf_number_in(import, "endorsements") &&
+        (is_gone || wf_number_in(import, "at") || !is_undo))
         return wf_fail(&run->error, WF_INVALID, "%s",
-                       is_undone(import) || wf_flag_in(history, "isUndone") ? TEXT_ALREADY_UNDONE
-                       : wf_number_in(import, "at")                         ? TEXT_NOTHING_LEFT
+                       is_gone                      ? TEXT_ALREADY_UNDONE
+                       : wf_number_in(import, "at") ? TEXT_NOTHING_LEFT
                                                     : TEXT_NEEDS_NO_RELEASE);
     if (is_undo && !wf_number_in(import, "undoable"))
         return wf_fail(
@@ -234,21 +237,6 @@ static void record_undo(const struct import_run *run, const struct import_undo *
     ctl_record_group(run->ctl, run->association, TEXT_UNDID_IMPORT, NULL, ids, reason);
 }
 
-static const char *letter_title(const char *template)
-{
-#define MAIL_TITLE(name, group, title) {name, title},
-    static const struct wf_value titles[] = {
-        {"records-joined", TEXT_LETTER_JOINED},
-        {"address-changed", TEXT_LETTER_FORMER},
-#include "../../courier/mail_titles.def"
-    };
-#undef MAIL_TITLE
-    size_t i = 0;
-    while (i < G_N_ELEMENTS(titles) && strcmp(titles[i].name, template) != 0)
-        i++;
-    return i < G_N_ELEMENTS(titles) ? titles[i].value : template;
-}
-
 static void say_letters(const struct import_run *run, json_t *letters)
 {
     const char *letter = NULL;
@@ -256,7 +244,7 @@ static void say_letters(const struct import_run *run, json_t *letters)
     json_object_foreach(letters, letter, people)
     {
         ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(TEXT_LETTER_LEFT, {"letter", letter_title(letter)},
+                  ctl_fill(TEXT_LETTER_LEFT, {"letter", mail_letter_title(letter)},
                            {"people", wf_counted(json_object_size(people), "person", "people")}));
     }
 }

@@ -1,5 +1,6 @@
 /* After an import: the list of imports, and the pages that release or undo one. */
 #include "import_bulk.h"
+#include "mail_titles.h"
 #include "people.h"
 #include "staff_work.h"
 
@@ -275,7 +276,7 @@ static json_t *letters_of(struct page *page, const struct taking *taking)
     json_object_foreach(taking->plan.letters, letter, got)
     {
         json_t *row = named_in(page, taking, got);
-        wf_put_text(row, "letter", people_letter_title(letter));
+        wf_put_text(row, "letter", mail_letter_title(letter));
         (void)json_array_append_new(all, row);
     }
     return all;
@@ -365,7 +366,8 @@ void import_act_page(struct page *page)
     if (!histories || !barred || !known)
         return;
     if (!history && !wf_number_in(known, "at")) {
-        page_not_found(page);
+        page_show_status(page, 404, "people_import_gone.html", TEXT_GONE_TITLE,
+                         json_pack("{s:b}", "narrow", true));
         return;
     }
     if (wf_flag_in(history, "isRunning")) {

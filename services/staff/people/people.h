@@ -91,9 +91,6 @@ void people_deadline_ask(struct page *page, const char *list, json_t *asked);
 /* person_story.c: adds "notes", "emails", and "story". */
 void person_add_story(struct page *page, json_t *model, const json_t *person);
 
-/* What people call a letter's template. */
-const char *people_letter_title(const char *template);
-
 /* ---- imports ---- */
 /* import_page.c: the kind of list with this name, or else that of endorsed people. */
 enum import_kind people_list_kind(const char *name);

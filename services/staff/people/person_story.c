@@ -2,6 +2,7 @@
 #include "people.h"
 
 #include "files/files.h"
+#include "mail_titles.h"
 #include "people_form.h"
 
 #include "person_story_texts.def"
@@ -39,20 +40,6 @@ struct story {
     struct page *page;
     json_t *lines, *emails, *notes;
 };
-
-const char *people_letter_title(const char *template)
-{
-    static const struct wf_value titles[] = {
-#define MAIL_TITLE(name, group, title) {name, title},
-#include "../../courier/mail_titles.def"
-#undef MAIL_TITLE
-        {"address-changed", TEXT_LETTER_FORMER}, {"records-joined", TEXT_LETTER_JOINED}};
-    for (size_t i = 0; i < G_N_ELEMENTS(titles); i++) {
-        if (strcmp(titles[i].name, template) == 0)
-            return titles[i].value;
-    }
-    return template;
-}
 
 static const char *doer_of(struct page *page, const json_t *step)
 {
@@ -97,11 +84,11 @@ static void add_step(const struct story *story, const json_t *step)
     }
     for (size_t i = 0; i < json_array_size(letters); i++)
         (void)files_add_line(page, story->emails, at,
-                             people_letter_title(json_string_value(json_array_get(letters, i))));
+                             mail_letter_title(json_string_value(json_array_get(letters, i))));
     if (json_object_get(step, "failed"))
-        wf_put_flag(files_add_line(page, story->emails, at,
-                                   people_letter_title(wf_text_in(step, "failed"))),
-                    "failed", true);
+        wf_put_flag(
+            files_add_line(page, story->emails, at, mail_letter_title(wf_text_in(step, "failed"))),
+            "failed", true);
 }
 
 static void add_log(const struct story *story, enum wf_message message, const char *to,
