@@ -265,7 +265,7 @@ def the_trial_says_what_the_import_does(system, mass, cora):
         sees(trial_of(cora, as_csv(*rows), kind), "nothing to import", "your own application")
     sees(trial_of(cora, list_of(("ma-cora", "Her Own")).replace(b"IFA", b"IFS")), "nothing to import", "your own application")
     rows = [["Max Milo Moss", "Reflective supervision", count, day(2), "Meg Marsh"] for count in ("1", "2", "30")]
-    trial = sees(trial_of(cora, as_csv(hours, *rows), "hours"), "1 row ready", "row 2 has hours with this supervisor", "2 rows left out")
+    trial = sees(trial_of(cora, as_csv(hours, *rows), "hours"), "1 row ready", "Row 2 has hours with this supervisor", "2 rows left out")
     sees(trial.submit("Import"), "1 row imported")
     listed = list_of(("ma-gone", "Gus Gone"))
     system.doors.ctl("import", "release", in_terminal(system, MASS, listed)["import"])
