@@ -423,6 +423,8 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
     event->kind = fact->kind;
     event->gives_back = from->gives_back;
     event->hands_all = from->hands_all;
+    event->corrects_date = from->corrects_date;
+    event->undoes_import = from->undoes_import;
     if (from->awaits_renewal)
         PAYLOAD_TEXT(reader, event->mover, from, portal);
     event->activity.provider_categories = from->provider_categories;

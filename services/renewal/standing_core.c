@@ -60,7 +60,8 @@ static void application_note(struct standing_designation *designation,
 static void come_back(struct standing_work *work, struct standing_designation *one,
                       const struct standing_designation *was)
 {
-    wf_date due = standing_return_due(work);
+    bool is_dated = work->event->minds_held && work->event->on < work->today;
+    wf_date due = standing_return_due(work, is_dated ? work->event->on : work->today);
     one->applied_on = was->applied_on;
     one->endorsed_on = was->endorsed_on;
     one->term = (struct standing_term){.due = due, .hours_from = standing_hours_begin(work, due)};
@@ -379,6 +380,8 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (verdict.step != WF_APPLIED)
         return verdict;
     standing_mind_death(&work);
+    if (work.association != NULL)
+        standing_judge_absence(&work);
     standing_mind_payments(&next);
     standing_end_pause(&work);
     standing_set_aside(&work);

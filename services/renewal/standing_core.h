@@ -102,7 +102,8 @@ enum standing_loss {
     STANDING_LOST_FORM,
     STANDING_LOST_EXCEPTION,
     STANDING_LOST_SIGNATURE,
-    STANDING_LOST_DATE
+    STANDING_LOST_DATE,
+    STANDING_LOST_MEMBERSHIP
 };
 
 /* Of an activity; the numbers of the protocol's TrainingTopic. */
@@ -162,7 +163,10 @@ struct standing_designation {
     wf_date
         last_hours_until; /* its last renewal took hours through this day of extra time; 0: none */
     bool is_last_redated; /* its last renewal was judged by a corrected date */
-    struct {              /* its last transfer, unless that undid another.  SPEC 2.14 */
+    wf_date
+        last_lapsed_on; /* that renewal ended this lapse, when no late day was left; 0: it did not */
+    int32_t lost_while_out; /* bits by enum standing_loss: withdrawn while it was inactive */
+    struct {                /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
     } moved;
@@ -260,6 +264,7 @@ struct standing_cycle {
     wf_date on_time_until;  /* extended_late: an earlier extension was on time through this day */
     wf_date paid_from;      /* payments count for it from this day on */
     wf_date paid_until;     /* its renewal used the payments through this day; 0: none yet */
+    wf_date member_from;    /* a membership that it lacked began only on this day; 0: not known */
     int32_t reminders;      /* sent or skipped */
     int32_t given;          /* days added to its deadlines for delayed letters; SPEC 3.1 */
     struct {                /* what the last extension replaced */
@@ -398,6 +403,8 @@ struct standing_event {
     bool is_bounced;        /* MAIL */
     bool spares_changed;    /* IMPORT_WITHDRAWN, and an IMPORTED that allows for it */
     bool gives_back;        /* false in facts of earlier releases, whose undo gave less back */
+    bool corrects_date;     /* MEMBER_ENDED: the date on record was wrong */
+    bool undoes_import;     /* what is withdrawn came with an import that is undone */
     bool is_audited;        /* GRANTED: the transfer left an open or failed audit behind */
     char mover[WF_ID_MAX +
                1]; /* TRANSFERRED, GRANTED: who asked for the transfer; "" in earlier releases */

@@ -135,6 +135,8 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     /* In earlier releases, hours of the extra time counted for both renewals. */
     one->last_hours_until = work->event->gives_back && hours_until > due ? hours_until : 0;
     one->last = one->term;
+    one->last_lapsed_on =
+        one->overdue && work->today > standing_last_day(work, due) ? one->since : 0;
     one->is_last_redated =
         one->granted.category != 0 && one->granted.endorsed_on != one->endorsed_on;
     standing_settle_due(one);
@@ -246,6 +248,16 @@ static bool renews_now(struct standing_work *work)
 
 /* ---- time ---- */
 
+void standing_miss(struct standing_work *work, struct standing_designation *one, wf_date since)
+{
+    one->active_since = one->since;
+    one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = 0;
+    one->status = STANDING_IS_LAPSED;
+    one->since = since;
+    one->overdue = true;
+    standing_report(work, one);
+}
+
 static void lapse(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -260,12 +272,7 @@ static void lapse(struct standing_work *work)
         if (one->status != STANDING_IS_ACTIVE || one->term.due != due ||
             standing_lacks_only_decision(work, one))
             continue;
-        one->active_since = one->since;
-        one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = 0;
-        one->status = STANDING_IS_LAPSED;
-        one->since = since;
-        one->overdue = true;
-        standing_report(work, one);
+        standing_miss(work, one, since);
         fallen |= 1u << i;
     }
     struct standing_mail *mail =

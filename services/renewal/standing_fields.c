@@ -114,6 +114,9 @@ static const struct record_member head[] = {
     RECORD(138, INT, standing, cycle.on_time_until),
     RECORD(139, INT, standing, last.on_time_until),
     RECORD(140, INT, standing, aside.last.on_time_until),
+    RECORD(150, INT, standing, cycle.member_from),
+    RECORD(151, INT, standing, last.member_from),
+    RECORD(152, INT, standing, aside.last.member_from),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -196,6 +199,8 @@ static const struct record_member designation[] = {
     RECORD(85, INT, standing_designation, also.on),
     RECORD(86, INT, standing_designation, also.applied_on),
     RECORD(87, TEXT, standing_designation, also.application),
+    RECORD(88, INT, standing_designation, last_lapsed_on),
+    RECORD(89, INT, standing_designation, lost_while_out),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -109,7 +109,8 @@ static void fill_reopened(struct letter *letter)
                                          [STANDING_LOST_FORM] = TEXT_CAUSE_NO_FORM,
                                          [STANDING_LOST_EXCEPTION] = TEXT_CAUSE_NO_EXCEPTION,
                                          [STANDING_LOST_SIGNATURE] = TEXT_CAUSE_NO_SIGNATURE,
-                                         [STANDING_LOST_DATE] = TEXT_CAUSE_WRONG_DATE};
+                                         [STANDING_LOST_DATE] = TEXT_CAUSE_WRONG_DATE,
+                                         [STANDING_LOST_MEMBERSHIP] = TEXT_CAUSE_NO_MEMBERSHIP};
     fill_open(letter);
     put_spanish_items(letter, standing_renewal_items(letter->at, letter->mail, "es"));
     put_text(letter, "cause", causes[letter->first->reopened.lost]);
@@ -254,7 +255,11 @@ static void fill_lapsed(struct letter *letter)
 {
     const char *cause = letter->effects->audit_changed ? TEXT_CAUSE_AUDIT : TEXT_CAUSE_LEAVE;
     put_date(letter, "lapsed_on", letter->mail->due);
-    put_text(letter, "cause", letter->first->overdue ? TEXT_CAUSE_RENEWAL : cause);
+    bool is_again = letter->first->last_lapsed_on == letter->mail->due;
+    put_text(letter, "cause",
+             !letter->first->overdue ? cause
+             : is_again              ? TEXT_CAUSE_NOT_RENEWED
+                                     : TEXT_CAUSE_RENEWAL);
     put_way_back(letter);
 }
 

@@ -89,7 +89,8 @@ void standing_say_reopened(const struct standing_case *at, const struct standing
                                          [STANDING_LOST_FORM] = TEXT_LOST_FORM,
                                          [STANDING_LOST_EXCEPTION] = TEXT_LOST_EXCEPTION,
                                          [STANDING_LOST_SIGNATURE] = TEXT_LOST_SIGNATURE,
-                                         [STANDING_LOST_DATE] = TEXT_LOST_DATE};
+                                         [STANDING_LOST_DATE] = TEXT_LOST_DATE,
+                                         [STANDING_LOST_MEMBERSHIP] = TEXT_LOST_MEMBERSHIP};
     wf_say(out, TEXT_REOPENED, {"category", wf_category_name(one->category, one->age_line)},
            {"date", wf_day(at->association->locale, one->reopened.on)},
            {"loss", losses[one->reopened.lost]});

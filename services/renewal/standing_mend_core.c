@@ -185,25 +185,109 @@ static void use_money_again(struct standing_work *work, const struct standing_de
         after->cycle.paid_from = until + 1;
 }
 
+/* The renewal had ended a lapse when no day for it was left, so the mistake cost the person none. */
+static void lapse_again(struct standing_work *work, unsigned designations, enum standing_loss lost)
+{
+    struct standing *after = work->after;
+    wf_date since = 0;
+    set_money_apart(work);
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if ((designations >> i & 1) != 0)
+            standing_step_back(work, &after->designations[i], lost);
+    }
+    standing_cycle_settle(work);
+    after->cycle.paid_until = 0;
+    if (after->audit == STANDING_AUDIT_ASKED)
+        standing_audit_put_off(after);
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if ((designations >> i & 1) == 0)
+            continue;
+        one->reopened.is_told = true;
+        since = one->last_lapsed_on;
+        standing_miss(work, one, since);
+    }
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_LAPSED);
+    mail->designations = (uint16_t)designations;
+    mail->due = since;
+    standing_cycle_settle(work);
+}
+
+/* Whether the event takes back what was entered after the lapse. */
+static bool undoes_late_entry(const struct standing_work *work,
+                              const struct standing_designation *one, enum standing_loss lost)
+{
+    bool does = work->event->undoes_import || lost == STANDING_LOST_MEMBERSHIP;
+    for (int32_t i = 0; lost == STANDING_LOST_PAYMENT && i < work->before->payment_count; i++) {
+        const struct standing_payment *payment = &work->before->payments[i];
+        if (strcmp(payment->id, work->event->reference) == 0)
+            does = payment->heard_on > standing_last_day(work, one->last.due);
+    }
+    return does && one->last_lapsed_on != 0;
+}
+
 /* A renewal reopens only if this event removed something it needed, never because a rule
  * changed. */
 void standing_judge_last(struct standing_work *work, enum standing_loss lost)
 {
     unsigned lacking = 0;
+    bool was_lapsed = true;
     set_money_apart(work);
     for (int32_t i = 0; i < work->after->designation_count; i++) {
-        const struct standing_designation *one = &work->after->designations[i];
+        struct standing_designation *one = &work->after->designations[i];
         /* Earlier releases reopened no renewal that had needed no form. */
         bool is_renewed = work->event->gives_back ? one->last.due != 0 : one->last.renewal_on != 0;
+        if (one->status != STANDING_IS_ACTIVE && is_renewed && work->event->gives_back &&
+            !one->overdue)
+            one->lost_while_out |= 1 << lost;
         if (one->status != STANDING_IS_ACTIVE || !is_renewed)
             continue;
-        if (has_lost(work, i))
+        if (has_lost(work, i)) {
             lacking |= 1u << i;
-        else if (lost == STANDING_LOST_PAYMENT || lost == STANDING_LOST_EXCEPTION)
+            was_lapsed &= undoes_late_entry(work, one, lost);
+        } else if (lost == STANDING_LOST_PAYMENT || lost == STANDING_LOST_EXCEPTION) {
             use_money_again(work, one);
+        }
     }
-    if (lacking != 0)
+    if (lacking != 0 && was_lapsed)
+        lapse_again(work, lacking, lost);
+    else if (lacking != 0)
         reopen(work, lacking, lost);
+}
+
+/* The letter that says "active again" must name the renewal that is open, not the one after it. */
+void standing_judge_absence(struct standing_work *work)
+{
+    static const unsigned needs[] = {[STANDING_LOST_HOURS] = WF_NEED_TRAINING | WF_NEED_RSC,
+                                     [STANDING_LOST_PAYMENT] = WF_NEED_FEE,
+                                     [STANDING_LOST_EXCEPTION] = ~STANDING_NEEDS_OF_THE_DAY,
+                                     [STANDING_LOST_SIGNATURE] = WF_NEED_ETHICS,
+                                     [STANDING_LOST_MEMBERSHIP] = WF_NEED_MEMBERSHIP};
+    struct standing *after = work->after;
+    unsigned lacking = 0;
+    enum standing_loss lost = STANDING_LOST_HOURS;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (one->lost_while_out == 0 || one->status != STANDING_IS_ACTIVE)
+            continue;
+        bool is_kept = one->last.due != 0 && standing_cycle_of(after, one->last.due)->due != 0;
+        unsigned lacks = is_kept ? lacks_for_last(work, after, one) : 0;
+        for (unsigned loss = 0; loss < sizeof needs / sizeof needs[0]; loss++) {
+            if ((one->lost_while_out >> loss & 1) == 0 || (lacks & needs[loss]) == 0)
+                continue;
+            lacking |= 1u << i;
+            lost = (enum standing_loss)loss;
+        }
+        one->lost_while_out = 0;
+    }
+    if (lacking == 0)
+        return;
+    reopen(work, lacking, lost);
+    for (int32_t i = 0; i < work->effects->mail_count; i++) {
+        struct standing_mail *mail = &work->effects->mails[i];
+        if (mail->template == STANDING_MAIL_REINSTATED || mail->template == STANDING_MAIL_RESTORED)
+            mail->due = standing_renew_by(work);
+    }
 }
 
 bool standing_last_is_complete(const struct standing_work *work,

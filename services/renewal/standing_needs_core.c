@@ -241,7 +241,9 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
         needs |= WF_NEED_NO_SANCTION;
     if (standing_audit_blocks(work->after, one))
         needs |= WF_NEED_AUDIT;
-    if (edition->membership_required && work->after->member_until < member_through(work, one))
+    if (edition->membership_required &&
+        (work->after->member_until < member_through(work, one) ||
+         standing_cycle_of(work->after, due)->member_from > standing_last_day(work, due)))
         needs |= WF_NEED_MEMBERSHIP;
     return (uint16_t)(needs & ~not_needed);
 }

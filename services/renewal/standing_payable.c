@@ -157,9 +157,13 @@ struct standing_removal standing_removal(const struct standing_case *at, enum st
     struct standing_work view = standing_view(at->policy, &after, at->today);
     for (int32_t i = 0; i < after.designation_count; i++) {
         wf_date due = after.designations[i].term.due;
-        if (due < at->standing->designations[i].term.due)
-            removal = (struct standing_removal){due, standing_owed_for(&then, due),
-                                                at->today > standing_in_time_until(&view, due)};
+        removal.is_put_off |= after.designations[i].lost_while_out != 0 && after.cycle.due == 0;
+        if (due >= at->standing->designations[i].term.due)
+            continue;
+        removal.due = due;
+        removal.owed = standing_owed_for(&then, due);
+        removal.is_late = at->today > standing_in_time_until(&view, due);
+        removal.lapses = after.designations[i].overdue;
     }
     return removal;
 }

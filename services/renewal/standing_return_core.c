@@ -166,14 +166,16 @@ bool standing_owes_statement(const struct standing_policy *policy, const struct 
 
 /* A return during an open renewal counts as that renewal, unless `keeps_term` says otherwise.  This is our
  * choice; no source covers it. */
-wf_date standing_return_due(const struct standing_work *work)
+wf_date standing_return_due(const struct standing_work *work, wf_date on)
 {
-    const struct wf_edition *edition = wf_policy_edition(work->association, work->today);
-    wf_date due = wf_policy_next_due(edition, work->today - 1);
+    const struct wf_edition *edition = wf_policy_edition(work->association, on);
+    wf_date due = wf_policy_next_due(edition, on - 1);
     wf_date opens = wf_policy_window_opens(edition, due);
-    if (opens == WF_NO_DATE || work->today < opens)
-        return due;
-    return standing_due_after(work->association, due);
+    if (opens != WF_NO_DATE && on >= opens)
+        due = standing_due_after(work->association, due);
+    while (due < work->today)
+        due = standing_due_after(work->association, due);
+    return due;
 }
 
 static struct standing_mail *tell(struct standing_work *work, enum standing_template template,
@@ -310,7 +312,8 @@ void standing_return_try(struct standing_work *work)
     if (after->phase != STANDING_RETURNING ||
         standing_return_needs(work->policy, after, work->today).missing != 0)
         return;
-    wf_date due = standing_return_due(work), left_on = 0, signed_on = after->cycle.ethics_on;
+    wf_date due = standing_return_due(work, work->today), left_on = 0,
+            signed_on = after->cycle.ethics_on;
     keep_for_undo(work, due);
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];

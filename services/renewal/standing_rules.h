@@ -111,6 +111,8 @@ void standing_cycle_try(struct standing_work *work);
 /* Completes a renewal that only a wrong date of endorsement had opened again; `was` has that date. */
 void standing_renew_again(struct standing_work *work, struct standing_designation *one,
                           const struct standing_designation *was);
+/* Makes a designation lapsed by its missed renewal, which facts dated in time can still complete. */
+void standing_miss(struct standing_work *work, struct standing_designation *one, wf_date since);
 struct wf_verdict standing_cycle_time(struct standing_work *work);
 
 /* ---- standing_facts_core.c: SPEC 2.4 to 2.6 ---- */
@@ -271,8 +273,8 @@ bool standing_is_returned_with(const struct standing *standing,
                                const struct standing_payment *payment);
 /* A payment that was removed from such a return, and that no later one replaces; or NULL. */
 const struct wf_removed_entry *standing_return_fee_removed(const struct standing *standing);
-/* The due date for someone who returns today. */
-wf_date standing_return_due(const struct standing_work *work);
+/* The due date for someone who returns on a day.  Skips any before today. */
+wf_date standing_return_due(const struct standing_work *work, wf_date on);
 
 /* ---- standing_mend_core.c: corrections and judgement.  SPEC 2.15, 2.16 ---- */
 struct wf_verdict standing_withdraw_fee(struct standing_work *work);
@@ -293,6 +295,8 @@ struct wf_verdict standing_except(struct standing_work *work);
 struct wf_verdict standing_withdraw_exception(struct standing_work *work);
 /* Reopens a renewal that depended on something just withdrawn. */
 void standing_judge_last(struct standing_work *work, enum standing_loss lost);
+/* Called after each step: does the same for what was withdrawn while a designation was inactive, once it is back. */
+void standing_judge_absence(struct standing_work *work);
 /* Whether the last renewal lacks something by the dates of `one` that the dates of `was` spared it. */
 bool standing_was_spared(const struct standing_work *work, const struct standing *standing,
                          const struct standing_designation *one,

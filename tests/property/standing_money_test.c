@@ -173,7 +173,8 @@ static void others_stay(const struct standing *before)
         wf_date due = counts_for(before, &before->payments[was]);
         /* Money that a waived or free renewal passed on may go back to what it was entered for. */
         wf_date is = counts_for(&state, &state.payments[i]);
-        HOLDS(is == due || is == entered_for[entry_of(state.payments[i].id)],
+        bool waits = is == 0 && state.phase == STANDING_LAPSED; /* for the renewal after a return */
+        HOLDS(is == due || waits || is == entered_for[entry_of(state.payments[i].id)],
               "a payment counts for another renewal");
     }
 }

@@ -14,6 +14,7 @@
 #include "person_staff_core.h"
 #include "read.h"
 #include "wf_arena.h"
+#include "wf_bulk_key.h"
 #include "wf_messages.h"
 #include "wf_say.h"
 
@@ -338,6 +339,7 @@ static bool is_first_there(const struct person_state *state, int32_t place)
 static void send(struct person_planning *person, const char *association, enum wf_message as,
                  struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
 {
+    const struct wf_event_meta *meta = &person->event->meta;
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     char standing[WF_ID_MAX + 1];
     if (person_is_erased_at(person->after, association))
@@ -346,10 +348,13 @@ static void send(struct person_planning *person, const char *association, enum w
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     message.provider_categories = provider_categories;
     message.gives_back = true;
+    message.corrects_date = as == WF_MESSAGE_MEMBERSHIP_EXPIRED && !person_is_portal(meta->actor);
+    message.undoes_import = wf_is_bulk_step(meta->actor, meta->message_id) &&
+                            !wf_bulk_import(meta->actor, meta->message_id)[0];
     message.hands_all = as == WF_MESSAGE_PERSON_JOINED;
     message.awaits_renewal = as == WF_MESSAGE_TRANSFERRED && person->event->sender.awaits_renewal;
-    message.event_id = (char *)(is_its_event ? person->event->meta.message_id : "");
-    message.portal = (char *)(is_its_event ? person->event->meta.actor : "");
+    message.event_id = (char *)(is_its_event ? meta->message_id : "");
+    message.portal = (char *)(is_its_event ? meta->actor : "");
     standing_id(person, association, standing);
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
@@ -387,7 +392,11 @@ static void person_pass_member(struct person_planning *person, const struct pers
                          event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED) &&
                         strcmp(event->is.fact.association, effect->association) == 0;
     struct wf_buffer packed = {0};
-    char day[WF_DATE_TEXT];
+    char day[WF_DATE_TEXT], bought[WF_DATE_TEXT] = "";
+    if (is_its_event && !ended && event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED &&
+        event->is.fact.bought != WF_NO_DATE)
+        wf_date_format(event->is.fact.bought, bought);
+    verified.bought_on = bought;
     wf_date first_without = effect->until == WF_NO_DATE ? event->is.fact.until : effect->until + 1;
     wf_date_format(ended ? first_without : effect->until, day);
     verified.association = expired.association = (char *)effect->association;

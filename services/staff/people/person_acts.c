@@ -262,8 +262,12 @@ static void add_removed(struct page *page, json_t *facts, const json_t *person)
         wf_put(facts, "removed_hours", hours ? people_hours_model(page, person, hours) : NULL);
     }
     int64_t owed = wf_number_in(entry, "reopensOwed");
+    bool lapses = wf_flag_in(entry, "reopensLapsed"), waits = wf_flag_in(entry, "reopensOnReturn");
     wf_put_flag(facts, "is_foreseen", entry != NULL);
-    if (people_int(entry, "reopensDue") != 0)
+    wf_put_flag(facts, "lapses_again", lapses);
+    wf_put_flag(facts, "reopens_on_return", waits);
+    wf_put_flag(facts, "reopens_nothing", entry && !waits && people_int(entry, "reopensDue") == 0);
+    if (people_int(entry, "reopensDue") != 0 && !lapses)
         wf_put(facts, "reopens",
                json_pack("{s:s s:s s:b}", "due", people_day(page, entry, "reopensDue"), "debt",
                          owed > 0 ? people_money(page, owed) : "", "is_late",

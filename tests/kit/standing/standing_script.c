@@ -18,6 +18,7 @@
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
  *   import CAT LINE ID endorsed DATE until DATE [lapsed|emeritus]      release ID      no-import ID [spare]
  *   remind      no-remind      no-extend      link
+ * "wrong" makes member-ended a correction, and "undone-import" makes a withdrawal the Undo of an import.
  * "earlier" makes any of them a fact as an earlier release sent it.
  * A step "fees FROM SET_ON WITHDRAWN_ON|- KIND/CATEGORY=MINOR ..." is a change of fees from the workspace. */
 #include "standing_script.h"
@@ -382,6 +383,8 @@ static struct standing_event read_event(const char *text, const char *today)
     split(text, &words);
     struct standing_event event = event_of(kind_of(words.at[0]), today);
     struct reading reading = {.words = &words, .next = 1, .event = &event};
+    if (event.kind == STANDING_ON_MEMBER)
+        strcpy(event.fact_portal, "portal/p");
     if (event.kind == STANDING_ON_ADDRESS_REPLACED)
         strcpy(event.former, "5ea1ed");
     while (reading.next < words.count) {
@@ -394,6 +397,10 @@ static struct standing_event read_event(const char *text, const char *today)
             event.age_line = line;
         else if (strcmp(word, "earlier") == 0)
             event.gives_back = false;
+        else if (strcmp(word, "wrong") == 0)
+            event.corrects_date = true;
+        else if (strcmp(word, "undone-import") == 0)
+            event.undoes_import = true;
         else if (event.kind == STANDING_ON_TRANSFERRED && strcmp(word, "by") == 0)
             strcpy(event.mover, follow(&reading));
         else if (event.kind == STANDING_ON_GRANTED && strcmp(word, "audited") == 0)
