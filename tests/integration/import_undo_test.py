@@ -382,6 +382,21 @@ def check_what_a_reinstatement_rests_on(office):
     sees(office.robin.get(f"{file}/exceptions"), "$66")
 
 
+def check_renewal_on_a_wrong_membership(office):
+    name, day = "Quillon Dues", f"{office.year}-10-01"
+    office.endorse(office.row(name))
+    bring(office, False, "hours", [["Name", "Kind", "Hours", "Date"], [name, "Diversity training", "15", day]])
+    bring(office, False, "payments", [["Name", "Amount", "Paid on", "Purpose"], [name, "25", day, "Renewal"]])
+    page = office.person(name)
+    office.robin.get(page.path + "/renewal").submit("Save", ethics="yes", statement="yes")
+    number = bring(office, False, "memberships", [["Name", "Member through"], [name, f"{office.year + 2}-06-30"]])
+    office.system.wait_quiet()
+    sees(office.robin.get(page.path), f"through December 31, {office.year + 1}")
+    undo(office, number)
+    office.system.wait_quiet()
+    sees(office.robin.get(page.path), "the date of the membership was corrected")
+
+
 def check_crashes(office):
     """With renewal down, the import cannot finish before its other programs are killed."""
     system, count = office.system, 501
@@ -422,6 +437,7 @@ def main():
         check_list_behind_the_record(office)
         check_letters(office)
         check_what_a_reinstatement_rests_on(office)
+        check_renewal_on_a_wrong_membership(office)
         check_crashes(office)
 
 
