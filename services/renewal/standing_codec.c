@@ -455,6 +455,7 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->mover, from, transferred_by);
     event->is_audited = from->is_audited;
     event->is_return = from->is_return;
+    event->is_sure_return = from->is_sure_return;
     event->is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&
         strncmp(event->meta.from.id, event->meta.self.id, strlen(event->association) + 1) != 0;

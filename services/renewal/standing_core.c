@@ -64,6 +64,7 @@ static void come_back(struct standing_work *work, struct standing_designation *o
     wf_date due = standing_return_due(work, is_dated ? work->event->on : work->today);
     one->applied_on = was->applied_on;
     one->endorsed_on = was->endorsed_on;
+    one->began_earlier = was->began_earlier;
     one->term = (struct standing_term){.due = due, .hours_from = standing_hours_begin(work, due)};
     if (wf_policy_edition(work->association, work->today)->reinstate_audit &&
         work->after->audit == STANDING_AUDIT_NONE)
@@ -110,7 +111,11 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->status_over = was.status_over;
         one->since_over = was.since_over;
     }
-    if (event->is_return && was.endorsed_on != 0)
+    one->began_earlier = event->is_sure_return && was.status == STANDING_IS_NOTHING &&
+                         work->after->joined_to[0] == '\0';
+    if (one->began_earlier)
+        come_back(work, one, one);
+    else if (event->is_return && was.endorsed_on != 0)
         come_back(work, one, &was);
     if (is_sanctioned) {
         one->sanctioned_on = event->on;

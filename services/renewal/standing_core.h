@@ -140,6 +140,7 @@ struct standing_designation {
     wf_date since;
     wf_date applied_on;  /* the application was submitted */
     wf_date endorsed_on; /* and approved */
+    bool began_earlier;  /* those are the dates of a return, and the first ones are not on record */
     struct standing_term term;
     struct standing_term last;              /* the previous term, for corrections; due 0: none */
     char application[WF_ID_MAX + 1];        /* the application or import it came from */
@@ -392,6 +393,7 @@ struct standing_event {
     bool satisfied;         /* AUDIT, SIGNATURE_DECIDED */
     bool is_checked;        /* ETHICS: staff entered it, so its version needs no decision */
     bool is_return;         /* GRANTED: a reinstatement */
+    bool is_sure_return;    /* GRANTED: even if no earlier endorsement is on record */
     bool needs_statement;   /* GRANTED: if one is owed, it stops an asked grant */
     bool minds_held;        /* GRANTED: false in facts of earlier releases, and in a transfer */
     wf_date extended_until; /* GRANTED: the time that a joined record had been given */
@@ -613,5 +615,8 @@ bool standing_undoes_move(const struct standing_event *event,
 bool standing_audit_blocks(const struct standing *standing, const struct standing_designation *one);
 /* Whether an earlier release left it inactive, and the registry does not know that yet. */
 bool standing_is_unindexed(const struct standing *standing);
+/* What the renewal that is due next is exempt from as a first one (WF_NEED_...). */
+unsigned standing_first_free(const struct standing_designation *one,
+                             const struct wf_edition *edition);
 
 #endif

@@ -201,6 +201,7 @@ static const struct record_member designation[] = {
     RECORD(87, TEXT, standing_designation, also.application),
     RECORD(88, INT, standing_designation, last_lapsed_on),
     RECORD(89, INT, standing_designation, lost_while_out),
+    RECORD(90, BOOL, standing_designation, began_earlier),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

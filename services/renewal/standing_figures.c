@@ -133,6 +133,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
                                    .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
                                    .applied_on = one->applied_on,
                                    .endorsed_on = one->endorsed_on,
+                                   .began_earlier = one->began_earlier,
                                    .known_on = one->imported_on != 0 ? one->imported_on
                                                : one->edition[0]     ? one->active_since
                                                                      : 0};
@@ -244,7 +245,8 @@ static bool needs_no_form(const struct walk *walk, const struct roster_held *hel
 {
     const struct wf_edition *edition = standing_edition(walk->roster->at.association, due);
     wf_date applied_on = began == held->endorsed_on ? held->applied_on : began;
-    return (wf_policy_first_free(edition, applied_on, began, due) & WF_NEED_SUBMISSION) != 0;
+    return !held->began_earlier &&
+           (wf_policy_first_free(edition, applied_on, began, due) & WF_NEED_SUBMISSION) != 0;
 }
 
 static void report_point(void *context, enum standing_figure figure,

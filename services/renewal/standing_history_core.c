@@ -14,8 +14,9 @@ struct standing_point standing_point_of(const struct standing_designation *one)
                                    .on = one->since,
                                    .began = one->endorsed_on};
     if (is_active(&point)) {
-        point.figure =
-            one->since > one->endorsed_on ? STANDING_FIGURE_REINSTATED : STANDING_FIGURE_ENDORSED;
+        point.figure = one->since > one->endorsed_on || one->began_earlier
+                           ? STANDING_FIGURE_REINSTATED
+                           : STANDING_FIGURE_ENDORSED;
         return point;
     }
     if (standing_was_sent_back(one)) {

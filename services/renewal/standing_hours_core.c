@@ -264,8 +264,7 @@ static void owe(struct counting *counting, bool gives_rsc)
 {
     const struct standing_designation *one = counting->designation;
     struct standing_hours *hours = counting->hours;
-    unsigned free =
-        wf_policy_first_free(counting->edition, one->applied_on, one->endorsed_on, one->term.due);
+    unsigned free = standing_first_free(one, counting->edition);
     hours->needed = wf_policy_renewal_hours(counting->edition, one->category, gives_rsc,
                                             one->endorsed_on, one->term.due);
     if ((free & (WF_NEED_TRAINING | WF_NEED_SUBMISSION)) != 0)

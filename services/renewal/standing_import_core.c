@@ -211,6 +211,7 @@ struct wf_verdict standing_keep_older(struct standing_work *work, struct standin
     if (is_older) {
         one->since = one->active_since = one->endorsed_on = event->on;
         one->applied_on = event->applied_on;
+        one->began_earlier = false;
         memcpy(one->application, event->reference, sizeof one->application);
         memcpy(one->edition, event->edition, sizeof one->edition);
     }

@@ -79,6 +79,7 @@ static void unite(struct standing_designation *own, const struct standing_design
     if (theirs->endorsed_on < own->endorsed_on) {
         own->endorsed_on = theirs->endorsed_on;
         own->applied_on = theirs->applied_on;
+        own->began_earlier = theirs->began_earlier;
         own->since = own->active_since = theirs->since;
     }
     if (theirs->term.due > own->term.due) {

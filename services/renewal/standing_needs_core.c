@@ -142,9 +142,12 @@ static int64_t fee_missing(const struct standing_work *work, const struct standi
     return missing > 0 ? missing : 0;
 }
 
-static unsigned free_of(const struct standing_designation *one, const struct wf_edition *edition)
+unsigned standing_first_free(const struct standing_designation *one,
+                             const struct wf_edition *edition)
 {
-    return wf_policy_first_free(edition, one->applied_on, one->endorsed_on, one->term.due);
+    return one->began_earlier
+               ? 0
+               : wf_policy_first_free(edition, one->applied_on, one->endorsed_on, one->term.due);
 }
 
 wf_date standing_paid_until(const struct standing_work *work,
@@ -152,7 +155,7 @@ wf_date standing_paid_until(const struct standing_work *work,
 {
     const struct wf_edition *edition = standing_edition(work->association, one->term.due);
     struct fee fee = fee_of(work, one);
-    if (fee.owed == 0 || (free_of(one, edition) & WF_NEED_FEE) != 0)
+    if (fee.owed == 0 || (standing_first_free(one, edition) & WF_NEED_FEE) != 0)
         return 0;
     wf_date due = one->term.due;
     wf_date until = is_paid_in_time(one, &fee) ? fee.in_time_until : standing_last_day(work, due);
@@ -193,7 +196,7 @@ static wf_date member_through(const struct standing_work *work,
 {
     const struct wf_edition *edition = standing_edition(work->association, one->term.due);
     wf_date form_on = standing_form_day(&one->term);
-    if (form_on == 0 && (free_of(one, edition) & WF_NEED_SUBMISSION) == 0)
+    if (form_on == 0 && (standing_first_free(one, edition) & WF_NEED_SUBMISSION) == 0)
         form_on = work->today;
     return form_on > one->term.due ? form_on : one->term.due;
 }
@@ -229,7 +232,7 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
 {
     wf_date due = one->term.due;
     const struct wf_edition *edition = standing_edition(work->association, due);
-    unsigned free = free_of(one, edition);
+    unsigned free = standing_first_free(one, edition);
     unsigned not_needed = free | waived(work->after, due);
     unsigned needs = form_lacks(work, one);
     *fee_owed_minor = (not_needed & WF_NEED_FEE) != 0 ? 0 : fee_missing(work, one);

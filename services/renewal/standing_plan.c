@@ -218,6 +218,7 @@ static void move_away(const struct standing_case *at, const struct standing *bef
             message.needs_statement = event->needs_statement;
             message.minds_held = event->minds_held;
             message.is_return = event->minds_held && event->is_return;
+            message.is_sure_return = event->is_sure_return;
         }
         wf_plan_send(plan, WF_MESSAGE_ENDORSEMENT_GRANTED, target, &message.base);
     }

@@ -218,9 +218,7 @@ wf_date standing_due_taken_along(const struct wf_association *association,
     const struct wf_edition *edition = standing_edition(association, one->term.due);
     if (one->term.brought != 0)
         return one->term.brought;
-    return wf_policy_first_free(edition, one->applied_on, one->endorsed_on, one->term.due) != 0
-               ? 0
-               : one->term.due;
+    return standing_first_free(one, edition) != 0 ? 0 : one->term.due;
 }
 
 bool standing_has_just_moved(const struct standing_designation *one, wf_date today)

@@ -357,8 +357,10 @@ static wf_date first_full_due(const struct standing_case *at)
     for (int32_t i = 0; free != 0 && i < at->standing->designation_count; i++) {
         const struct standing_designation *one = &at->standing->designations[i];
         if (standing_is_open(one, due))
-            free &= wf_policy_first_free(standing_edition(at->association, due), one->applied_on,
-                                         one->endorsed_on, due);
+            free &= one->began_earlier
+                        ? 0
+                        : wf_policy_first_free(standing_edition(at->association, due),
+                                               one->applied_on, one->endorsed_on, due);
     }
     return free != 0 ? standing_due_after(at->association, due) : 0;
 }

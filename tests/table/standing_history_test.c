@@ -60,6 +60,7 @@ static const struct {
     const char *life, *until, *figures;
 } lives[] = {
     {"2026-03-01 grant FA", "2026-04-01", "2026: endorsed end 2027: start end"},
+    {"2026-03-01 grant FA back asked", "2026-04-01", "2026: reinstated end 2027: start end"},
     /* Its first due date asks for no form. */
     {"at VAIMH; 2026-12-18 grant FA; 2026-12-18 member 2027-06-30", "2027-03-01",
      "2026: endorsed end 2027: start end"},

@@ -167,7 +167,7 @@ static void grant(struct planning *planning, const struct application_effect *ef
     message.submitted_on = submitted;
     message.endorsed_on = endorsed;
     message.edition = (char *)planning->after->edition;
-    message.is_return = registration->returning;
+    message.is_return = message.is_sure_return = registration->returning;
     message.minds_held = true;
     if (effect->outcome != INTAKE_OUTCOME_NONE) {
         message.asked = planning->after->grant.asked;

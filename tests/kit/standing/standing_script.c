@@ -227,7 +227,7 @@ static void read_own(struct reading *reading, char *word)
         if (strcmp(word, "asked") == 0) {
             event->asked = 1;
             event->minds_held = true;
-            event->needs_statement = event->is_return;
+            event->needs_statement = event->is_sure_return = event->is_return;
             break;
         }
         if (strcmp(word, "transferred") == 0) {
