@@ -77,6 +77,7 @@ Applications:
     rater-unknown: *read
     raters-full: *limit
     refund-exceeds: Correct the amount.
+    refund-unclear: Correct the amount or the date.
     replaced: *nothing
     reviewer-twice: *nothing
     reviewers-full: Have one of them decide.

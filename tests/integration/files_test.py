@@ -262,6 +262,11 @@ def raters_and_exceptions(house, robin, draft, submitted):
     assert house.read(draft)["waiting"]["until"] == until
     page = sees(page.follow("Correct: Training").submit("Take it out", reason=REASON), "Taken out", REASON)
     page = sees(page.follow("Correct an entry").submit("Put it back"), "Put an entry back.")
+    form = page.follow("Record a refund")
+    sees(form.submit("Save", amountMinor="5", untilOn=house.office.day(9), reason=REASON), "latest date for “Day of the refund”", status=422)
+    page = sees(page.follow("Record a refund").submit("Save", amountMinor="5", reason=REASON), "Refunded: $5, as of")
+    page = sees(page.follow("Undo the refund").submit("Undo", reason=REASON), "Took back a refund.")
+    assert "Refunded:" not in page.html
     sees(page.follow("Correct: Payment").submit("Take it out", reason=REASON), "Took out a payment.")
     page = sees(robin.get(draft.url + "/do/withdraw").submit("Withdraw it", reason=REASON), "was withdrawn")
     page = sees(page.follow("Reopen").submit("Reopen it", reason=REASON), "Reopened")
@@ -288,7 +293,7 @@ def an_application_on_paper(house, robin):
     page = sees(form.submit("Open the file", **fields), "Enter what arrived", "Nothing yet")
     assert form.submit("Open the file", **fields).path == page.path
     sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo is not submitted yet", "we do not remind the applicant")
-    sees(page.follow("Submit").submit("Submit it"), "not met", status=422)
+    sees(page.follow("Submit").submit("Submit it"), "not met on that day: ", "Reference ratings", status=422)
     sees(page.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="1e3"), "enter a number", status=422)
     rating = {"recommended": "yes", "endorsedCategory": "MHS-IMH"}
     for what, entered in [

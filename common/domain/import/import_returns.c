@@ -240,9 +240,9 @@ static void tell(const struct import_source *source, struct import_list *list,
         g_string_append_printf(
             text, " %s",
             import_say(list,
-                       parts     ? TEXT_RETURN_WAY_PARTS
-                       : is_part ? TEXT_RETURN_ONLY_PART
-                                 : way,
+                       parts                        ? TEXT_RETURN_WAY_PARTS
+                       : is_part && !application[0] ? TEXT_RETURN_ONLY_PART
+                                                    : way,
                        {"application", application},
                        {"back", wf_money(locale, source->currency, row->hundredths)},
                        {"rest", wf_money(locale, source->currency, amount - row->hundredths)}));
@@ -252,7 +252,7 @@ static void tell(const struct import_source *source, struct import_list *list,
                            : "/people/{{at}}/undo-payment?entry={{id}}",
             {"at", application[0] ? application : wf_text_in(best->person, "id")}, {"id", id});
     }
-    if (counts && !is_part && (!row->is_left_out || amount > row->hundredths))
+    if (counts && !is_part && !application[0] && (!row->is_left_out || amount > row->hundredths))
         g_string_append_printf(text, " %s", TEXT_RETURN_PART);
     if (counts)
         import_remark(list, row->number, row->is_left_out ? TEXT_RETURNS_COUNT : text->str);

@@ -64,6 +64,17 @@ struct wf_verdict application_rule_fee_replaced(struct application_work *work)
                                                            : application_rule_refuse_ended(work);
 }
 
+/* A payment keeps only the sum of its refunds, so they go together. */
+static struct wf_verdict undo_refunds(struct application_work *work, struct application_fee *fee)
+{
+    if (fee->refunded_minor == 0)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    fee->refunded_minor = 0;
+    fee->refunded_on = WF_NO_DATE;
+    application_corrected(work);
+    return wf_applied();
+}
+
 /* A refund is a new fact, not a mistake, so the payment still counts. */
 struct wf_verdict application_rule_fee_refunded(struct application_work *work)
 {
@@ -72,6 +83,12 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
     if (place < 0)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
     struct application_fee *fee = &work->after->fees[place];
+    if (refund->is_undone)
+        return undo_refunds(work, fee);
+    bool is_file_act = refund->by[0]; /* A portal's refund may have any earlier date. */
+    if (is_file_act && (refund->amount_minor == 0 || refund->on == WF_NO_DATE ||
+                        (fee->paid_on != WF_NO_DATE && refund->on < fee->paid_on)))
+        return application_refuse(APPLICATION_REASON_REFUND_UNCLEAR);
     if (application_is_ahead(work, refund->on))
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
     if (fee->refunded_on == refund->on && fee->refunded_minor == refund->amount_minor)

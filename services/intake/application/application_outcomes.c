@@ -7,6 +7,7 @@
 #include "requirements_words.h"
 #include "wf_category_names.h"
 #include "wf_ethics.h"
+#include "wf_labels.h"
 #include "wf_messages.h"
 #include "wf_say.h"
 
@@ -128,6 +129,27 @@ static void blame_field(const struct asking *asking, const struct application_ef
     }
 }
 
+/* The file's page judges today, so it cannot show what an earlier day lacked. */
+static void name_missing(const struct asking *asking, wf_date day, json_t *data)
+{
+    struct requirement_list list;
+    struct wf_buffer missing = {0}, text = {0};
+    if (day == WF_NO_DATE ||
+        !application_judge_on(asking->policy, asking->state, day, asking->now, &list))
+        return;
+    for (int32_t i = 0; i < list.count; i++) {
+        const char *code = requirement_row(list.results[i].id)->code;
+        if (!list.results[i].met)
+            wf_buffer_format(&missing, "%s%s", missing.length ? "; " : "",
+                             wf_label("requirement", code, code));
+    }
+    wf_say(&text, TEXT_MISSING_THAT_DAY, {"missing", wf_buffer_string(&missing)});
+    if (missing.length)
+        wf_put(data, "text", json_string(wf_buffer_string(&text)));
+    wf_buffer_fini(&missing);
+    wf_buffer_fini(&text);
+}
+
 json_t *application_answer(const struct intake_policy *policy,
                            const struct application_state *state,
                            const struct application_effect *effect, const char *type, wf_time now)
@@ -138,6 +160,9 @@ json_t *application_answer(const struct intake_policy *policy,
         outcome_plan_refusal(effect->event, type, application_reasons[effect->reason].code,
                              application_reasons[effect->reason].text);
     blame_field(&asking, effect, data);
+    if (effect->reason == APPLICATION_REASON_STILL_MISSING &&
+        effect->about == APPLICATION_EVENT_SUBMITTED)
+        name_missing(&asking, effect->day, data);
     if (effect->reason != APPLICATION_REASON_INCOMPLETE ||
         !application_judge_on(policy, state, effect->day, now, &list))
         return data;

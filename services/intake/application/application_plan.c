@@ -337,6 +337,8 @@ static void refuse(struct planning *planning, const struct application_state *be
     struct application_effect refusal = {.reason = reason, .about = event->kind};
     if (event->kind == APPLICATION_EVENT_ENTRY)
         refusal.entry = event->is.entry.kind;
+    if (event->kind == APPLICATION_EVENT_SUBMITTED)
+        refusal.day = event->is.submission.on;
     memcpy(refusal.event, event->meta.message_id, sizeof refusal.event);
     outcome_plan_add(
         &planning->outcomes,

@@ -104,6 +104,14 @@ static void fill_correction(struct wf_payload_reader *reader, const Endorse__V1_
     (void)g_strlcpy(correction->by, wf_staff_account(event->meta.actor), sizeof correction->by);
 }
 
+static void fill_refund(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                        struct application_event *event)
+{
+    fill_correction(reader, from, event);
+    event->is.correction.amount_minor = from->amount_minor;
+    event->is.correction.is_undone = from->undone;
+}
+
 static void fill_entry(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
                        struct application_event *event)
 {
@@ -135,6 +143,8 @@ static const struct act_row {
     {KIND(DROP_ENTRY), false, APPLICATION_EVENT_ENTRY_WITHDRAWN, fill_entry},
     {KIND(DROP_ENTRY), true, APPLICATION_EVENT_ENTRY_RESTORED, fill_entry},
     {KIND(DROP_FEE), false, APPLICATION_EVENT_FEE_WITHDRAWN, fill_correction},
+    {KIND(REFUND), false, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
+    {KIND(REFUND), true, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(REOPEN), false, APPLICATION_EVENT_REOPENED, fill_correction},
 };
 

@@ -163,6 +163,7 @@ static void say_fee(const char *text, const struct application_fee *fee, const c
     wf_say(
         out, text, {"date", wf_day(locale, fee->paid_on)},
         {"refund", fee->refunded_minor ? wf_money(locale, fee->currency, fee->refunded_minor) : ""},
+        {"refunded-on", fee->refunded_minor ? wf_day(locale, fee->refunded_on) : ""},
         {"fee", NTH(fees, fee->kind)}, {"payment", fee->payment},
         {"amount", wf_money(locale, fee->currency, fee->amount_minor)});
 }
@@ -369,7 +370,8 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         say_correction(TEXT_FEE_WITHDRAWN, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_FEE_REFUNDED:
-        say_correction(TEXT_FEE_REFUNDED, &is->correction, locale, out);
+        say_correction(is->correction.is_undone ? TEXT_REFUND_UNDONE : TEXT_FEE_REFUNDED,
+                       &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_DECISION_WITHDRAWN:
         say_correction(is->correction.id[0] ? TEXT_DECISION_WITHDRAWN : TEXT_GRANT_WITHDRAWN,

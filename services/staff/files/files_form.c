@@ -315,6 +315,21 @@ static bool add_person(struct page *page, const json_t *person, bool *is_begun)
         ->is_ok;
 }
 
+/* Intake writes for portals: it names a field as `paidOn`, and today as 2026-03-01. */
+static const char *in_page_words(const struct staff_form *form, const char *text)
+{
+    g_autoptr(GString) said = g_string_new(text);
+    for (const struct staff_row *field = form->act + 1; field->kind == STAFF_FIELD; field++) {
+        const char *label = page_format(form->page, "“%s”", field->label);
+        (void)g_string_replace(said, page_format(form->page, "`%s`", field->name), label, 0);
+        if (field->type == &date_field) /* A FileAct has one member for any day. */
+            (void)g_string_replace(said, "`refundedOn`", label, 0);
+    }
+    (void)g_string_replace(said, files_iso(form->page, form->page->today),
+                           staff_day(form->page, form->page->today), 0);
+    return page_format(form->page, "%s", said->str);
+}
+
 static const struct page_answer *send_act(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;
@@ -334,7 +349,8 @@ static const struct page_answer *send_act(struct staff_form *form, struct page_c
     if (answer->reply == WF_REPLY_INVALID && field->kind == STAFF_FIELD)
         page_problem(page, field->name, page_say(page, TEXT_CHECK_FIELD, {"field", field->label}));
     else
-        page_problem(page, NULL, answer->text[0] ? answer->text : TEXT_NO_ANSWER);
+        page_problem(page, NULL,
+                     answer->text[0] ? in_page_words(form, answer->text) : TEXT_NO_ANSWER);
     return answer;
 }
 
@@ -521,7 +537,7 @@ static void add_item(struct page *page, json_t *file)
     wf_put(file, "item", item);
     (void)json_object_update_missing(
         file, files_find(json_object_get(file, "raters"), "request", request));
-    if (strcmp(page->second_id, "drop-fee") == 0)
+    if (strcmp(page->second_id, "drop-fee") == 0 || g_str_has_suffix(page->second_id, "refund"))
         (void)json_object_update_missing(
             file, files_find(json_object_get(file, "fees"), "payment", item));
     else
@@ -537,6 +553,8 @@ void files_form(struct page *page)
     if (!file || !files_add_evidence(page, file))
         return;
     add_item(page, file);
+    wf_put_flag(file, "offers_refund",
+                strcmp(page->second_id, "drop-fee") == 0 && wf_flag_in(file, "can_refund"));
     if (strcmp(page->second_id, "category") == 0 && !page->web.is_post)
         wf_put_optional(file, "refusal", wf_text_in(file, "why_category_stays"));
     wf_put_text(file, "judged", files_iso(page, (wf_date)wf_number_in(file, "judged_on")));

@@ -592,6 +592,13 @@ static void verb_refund(const struct words *words, struct application_event *eve
     event->is.correction.amount_minor = atoi(word_or(words, 2, "1500"));
     event->is.correction.on = date_or_none(word_or(words, 3, "2026-03-02"));
 }
+/* repay <payment> <minor> <day> undone: a refund as the workspace sends it */
+static void verb_repay(const struct words *words, struct application_event *event)
+{
+    verb_refund(words, event);
+    (void)snprintf(event->is.correction.by, sizeof event->is.correction.by, "coordinator");
+    event->is.correction.is_undone = words->count > 4;
+}
 static void verb_unpart(const struct words *words, struct application_event *event)
 {
     correct(words, event, APPLICATION_EVENT_PART_WITHDRAWN, "ex1");
@@ -684,6 +691,7 @@ static const struct {
     {"received", verb_received, false},
     {"unpay", verb_unpay, false},
     {"refund", verb_refund, false},
+    {"repay", verb_repay, false},
     {"undecide", verb_undecide, false},
     {"reopen", verb_reopen, false},
     {"unpart", verb_unpart, false},
