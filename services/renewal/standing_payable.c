@@ -29,6 +29,29 @@ wf_date standing_missed_until(const struct standing_case *at)
     return until < at->today ? until : 0;
 }
 
+struct standing_unjoined standing_unjoined(const struct standing_case *at)
+{
+    const struct standing *standing = at->standing;
+    struct standing_work view = standing_view(at->policy, standing, at->today);
+    struct standing_unjoined found = {0};
+    wf_date last_day = at->association ? standing_missed_until(at) : 0, due = standing->last.due;
+    for (int32_t i = 0; last_day != 0 && i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        int64_t owed = 0;
+        unsigned lacks =
+            one->overdue && one->term.due == due ? standing_lacks(&view, one, &owed) : 0;
+        if ((lacks & WF_NEED_MEMBERSHIP) == 0)
+            continue;
+        wf_date form_on = standing_form_day(&one->term), through = form_on > due ? form_on : due;
+        if (found.through == 0 || through < found.through)
+            found.through = through;
+        if (standing->member_until < due || standing->last.member_from > last_day)
+            found.member_by = last_day;
+        found.lacks_no_more |= lacks == WF_NEED_MEMBERSHIP;
+    }
+    return found;
+}
+
 wf_date standing_payment_due(const struct standing_case *at, const struct standing_payment *payment)
 {
     const struct standing *standing = at->standing;

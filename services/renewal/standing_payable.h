@@ -34,6 +34,13 @@ struct standing_spent standing_payment_spent(const struct standing_case *at,
 
 /* The last day of a missed renewal, once it has passed, while facts dated by then can still complete it; or 0. */
 wf_date standing_missed_until(const struct standing_case *at);
+/* What a new membership would do for that renewal.  All is 0 if it lacks none. */
+struct standing_unjoined {
+    wf_date through;    /* the day that the membership must reach */
+    wf_date member_by;  /* it must have begun by this day; 0: an earlier one shows that it had */
+    bool lacks_no_more; /* so the membership ends a lapse */
+};
+struct standing_unjoined standing_unjoined(const struct standing_case *at);
 
 /* What is still owed for the renewal that is due on a day, with any late fee. */
 int64_t standing_owed_for(const struct standing_case *at, wf_date due);

@@ -427,9 +427,25 @@ def lapses_are_told_and_counted(office):
     sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY)
     sees(office.get("/figures/applied"), status=404)
     form = sees(office.person(CASEY).follow("Enter an application"), "a reinstatement may ask less")
-    sees(form.submit("Open the file", category="FA-IMH"), "Enter what arrived", "a reinstatement may ask less")
+    file = sees(form.submit("Open the file", category="FA-IMH"), "Enter what arrived", "a reinstatement may ask less")
+    file = "/applications/" + file.path.split("/applications/")[1].split("/")[0]
+    early = office.get(file + "/do/payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="7", paidOn=f"{office.year}-02-03")
+    sees(sees(early, "long before the application", status=422).submit("Save", early=f"{office.year}-02-03"))
+    sees(office.get(file + "/do/membership").submit("Save", untilOn=office.due))
     office.advance("35d")
     sees(office.workspace.add("coordinator", ASSOCIATION).get(BASE + "/today"), "7 people have lapsed")
+
+
+def a_late_membership_is_asked_about(office):
+    office.robin.sign_in()
+    until = f"{office.year + 2}-02-28"
+    sees(office.trial(["Name", "Member through"], [NO_EMAIL, until], kind="memberships"), "Were they a member by January 3")
+    asked = sees(office.person(NO_EMAIL).follow("Enter a membership").submit("Save", until=until), "Were they a member by January 3", status=422)
+    sees(asked.submit("Save", in_time="no"), "Lapsed since", "Through February 28")
+    sees(office.person(NO_EMAIL).follow("Enter a membership").submit("Save", until=until), "Were they a member", status=422)
+    sees(office.trial(["Name", "Title", "Kind", "Hours", "Date"], [AVERY, "Sleep", "Training", "2", f"{office.year}-03-04"], kind="hours"),
+         '"Sleep"', "count for no open renewal")
+    sees(office.trial(HEADINGS, office.row(BLAKE + "-Wedded")), "Is it one of these people?")
 
 
 def an_ended_record_leads_to_the_one_that_goes_on(office):
@@ -680,6 +696,7 @@ if __name__ == "__main__":
         endings_and_corrections(opened)  # it moves the clock too
         today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks
         lapses_are_told_and_counted(opened)
+        a_late_membership_is_asked_about(opened)
         an_ended_record_leads_to_the_one_that_goes_on(opened)
         applications_follow_a_join(opened)
         typed_people_are_recognized(opened)

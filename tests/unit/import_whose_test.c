@@ -34,6 +34,12 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define AFTER_COMPLETE(due)                                                                        \
     "{'payable':[{'kind':3,'due':21152,'until':21183},{'kind':3,'due':" #due ",'until':" #due      \
     ",'isComplete':true}]}"
+/* The last late day was January 16, 2026. */
+#define MISSED(more) "{'missed':{'through':20453" more "}}"
+#define LAPSED MISSED(",'memberBy':20469,'lacksNoMore':true")
+#define MEMBER(headings, cells)                                                                    \
+    IMPORT_MEMBERSHIPS, "Name,Member through," headings "\nAna Sample,2027-05-19," cells
+#define APPLIED(on) "{'fees':[{'application':'A1','kind':2,'owed':2500,'registeredOn':" #on "}]}"
 #define ASKED "? on-record skip take skip-rest"
 
 static const struct test {
@@ -112,6 +118,50 @@ static const struct test {
      .entries = "{'memberUntil':21183}"},
     {"that corrects it", MEMBERSHIPS("Ana Sample,2027-06-30"), "p1 membership.expired",
      .entries = "{'memberUntil':21183}", .on_record = "2=take"},
+
+    {"a membership after a lapse", MEMBERSHIPS("Ana Sample,2027-05-19"), "? member-in-time",
+     .standing = LAPSED},
+    {"that ran in time", MEMBERSHIPS("Ana Sample,2027-05-19"),
+     "p1 membership.verified (ends lapse)", .standing = LAPSED,
+     .reading = "row 2 member by 2026-01-16=yes"},
+    {"or did not", MEMBERSHIPS("Ana Sample,2027-05-19"), "p1 membership.verified 2026-12-18",
+     .standing = LAPSED, .reading = "row 2 member by 2026-01-16=no"},
+    {"one that was bought late", MEMBER("Member since,Paid on", "5/20/2026,5/20/2026"),
+     "p1 membership.verified 2026-05-20", .standing = LAPSED},
+    {"on the last day", MEMBER("Paid on", "1/16/2026"), "p1 membership.verified (ends lapse)",
+     .standing = LAPSED},
+    {"dates that disagree", MEMBER("Start date,Paid on", "2026-01-01,2026-05-20"),
+     "? member-in-time", .standing = LAPSED},
+    {"a first day long ago allows a gap", MEMBER("Member since", "2015-05-20"), "? member-in-time",
+     .standing = LAPSED},
+    {"a renewal that lacks more", MEMBER("Paid on", "2026-01-16"), "p1 membership.verified",
+     .standing = MISSED(",'memberBy':20469")},
+    {"is asked about too", MEMBERSHIPS("Ana Sample,2027-05-19"), "? member-in-time",
+     .standing = MISSED(",'memberBy':20469")},
+    {"a membership too short for it", MEMBERSHIPS("Ana Sample,2025-12-30"),
+     "p1 membership.verified", .standing = LAPSED},
+    {"in a list of people, a payment may be for anything", IMPORT_ENDORSEMENTS,
+     "Name,Email,Endorsement,Since,Until,Paid on\n"
+     "Ana Sample,ana@home.example,IFA,2019-05-20,2026-12-31,2026-01-02",
+     "? member-in-time", .matches = ANA_AT, .standing = LAPSED, .row.member_until = 21183},
+
+    {"a total with a name and a date", IMPORT_HOURS,
+     "Name,Kind,Title,Hours,Date\nAna Sample,Training,Total,8,2026-12-10", "? total-unclear",
+     .matches = ANA},
+    {"and its answer", IMPORT_HOURS,
+     "Name,Kind,Title,Hours,Date\nAna Sample,Training,Total care,8,2026-12-10",
+     "p1 renewal.activity.added", .reading = "Title: Total care=import"},
+    {"a total of payments", IMPORT_PAYMENTS,
+     "Name,Amount,Date,Reference\nAna Sample,25,2026-12-10,Sub-total", "? total-unclear",
+     .matches = ANA},
+    {"paid long before the application", PAYMENT, "? paid-early", .standing = "{}",
+     .entries = APPLIED(20888)},
+    {"90 days before it", PAYMENT, "A1 application.fee.paid 2", .standing = "{}",
+     .entries = APPLIED(20887)},
+    {"hours of a cycle that is over", HOURS("Ana Sample,Training,8,2026-12-10"),
+     "p1 renewal.activity.added (too old)", .standing = HOLDS("'status':1,'hoursFrom':20798")},
+    {"of its first day", HOURS("Ana Sample,Training,8,2026-12-10"), "p1 renewal.activity.added",
+     .standing = HOLDS("'status':1,'hoursFrom':20797")},
 
     {"a check that was typed in", PAYMENT, "? on-record skip take skip-rest",
      .payments = "{'alike':[{'id':'x','on':20790,'amount':2500}]}"},
@@ -277,6 +327,8 @@ static void say_row(GString *said, const struct import_list *list, const struct 
         g_string_append_printf(said, " %.*s", (int)(strlen(type) - strlen(".v1")), type);
         if (kind == IMPORT_PAYMENTS && part == IMPORT_PART_FACT)
             g_string_append_printf(said, " %d", act.payload.fee.kind);
+        if (act.message == WF_MESSAGE_MEMBERSHIP_VERIFIED && act.payload.membership.bought_on[0])
+            g_string_append_printf(said, " %s", act.payload.membership.bought_on);
         if (act.message == WF_MESSAGE_STANDING_IMPORTED && act.payload.standing.status)
             g_string_append_printf(said, " %d", act.payload.standing.status);
     }
@@ -328,6 +380,10 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
     }
     if (first->note && strstr(first->note, "death is on record"))
         g_string_append(said, " (died)");
+    if (first->note && strstr(first->note, "This ends their lapse"))
+        g_string_append(said, " (ends lapse)");
+    if (first->note && strstr(first->note, "count for no open renewal"))
+        g_string_append(said, " (too old)");
     if (first->note && strstr(first->note, "not a second payment"))
         g_string_append(said, " (second)");
     for (guint i = 0; i < list.remarks->len; i++) {

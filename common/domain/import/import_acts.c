@@ -380,6 +380,10 @@ static void fill_membership(struct import_act *act, const struct import_row *row
     act->message = WF_MESSAGE_MEMBERSHIP_VERIFIED;
     act->payload.membership.association = (char *)terms->association;
     act->payload.membership.until_on = act->until;
+    if (row->whose.bought) {
+        wf_date_format(row->whose.bought, act->on);
+        act->payload.membership.bought_on = act->on;
+    }
 }
 
 static void fill_fee(struct import_act *act, const struct import_row *row,

@@ -345,9 +345,12 @@ static void note_standing(const struct import_source *source, const struct impor
 {
     const json_t *held = json_object_get(standing, "endorsements");
     g_autoptr(GString) titles = g_string_new(NULL);
+    row->whose.missed = import_missed_of(standing);
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
         const char *title = import_title(source, answers, one);
+        wf_date from = (wf_date)wf_number_in(one, "hoursFrom");
+        row->whose.hours_from = i ? MIN(row->whose.hours_from, from) : from;
         bool is_active = wf_number_in(one, "status") == STATUS(ACTIVE);
         g_string_append_printf(
             titles, "%s%s", i ? ", " : "",

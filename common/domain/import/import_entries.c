@@ -15,7 +15,7 @@
 
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
-enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200, LATE_CHECK_DAYS = 60 };
+enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200, LATE_CHECK_DAYS = 60, EARLY_DAYS = 90 };
 enum { PARTS_MAX = 8 }; /* of one day's payments, since every choice of them is added up */
 
 struct comparing {
@@ -110,6 +110,54 @@ static wf_date membership_of(const struct comparing *at, const struct import_row
     return at->answers->kind == IMPORT_MEMBERSHIPS ? row->until : row->member_until;
 }
 
+struct import_missed import_missed_of(const json_t *standing)
+{
+    const json_t *missed = json_object_get(standing, "missed");
+    return (struct import_missed){(wf_date)wf_number_in(missed, "through"),
+                                  (wf_date)wf_number_in(missed, "memberBy"),
+                                  wf_flag_in(missed, "lacksNoMore")};
+}
+
+/* "yes" or "no", from the row's own dates or an answer.  NULL: it is asked about or left out. */
+static const char *was_member(const struct comparing *at, struct import_row *row, wf_date by)
+{
+    if (row->joined.first > by)
+        return "no";
+    if (row->joined.is_of_term && row->joined.last <= by)
+        return "yes";
+    char iso[WF_DATE_TEXT];
+    wf_date_format(by, iso);
+    return import_choose(
+        &(struct import_reading){.list = at->list, .meanings = at->meanings}, row,
+        &(struct import_question){
+            .code = "member-in-time",
+            .about = import_say(at->list, "row {{row}} member by {{date}}",
+                                {"row", wf_number(row->number)}, {"date", iso}),
+            .text = import_say(at->list, TEXT_WAS_MEMBER,
+                               {"person", import_row_person(at->list, row)}, {"date", day(at, by)}),
+            .choices = {{"no", TEXT_MEMBER_LATER},
+                        {"yes", row->whose.missed.lacks_no_more ? TEXT_MEMBER_ENDS_LAPSE
+                                                                : TEXT_MEMBER_IN_TIME}}});
+}
+
+/* Renewal takes a membership without a day of purchase to have begun in time for a missed renewal. */
+static void judge_missed(const struct comparing *at, struct import_row *row)
+{
+    const struct import_missed *missed = &row->whose.missed;
+    if (!missed->through || membership_of(at, row) < missed->through)
+        return;
+    wf_date by = missed->member_by, today = at->answers->today;
+    const char *answer = by ? was_member(at, row, by) : "yes";
+    if (g_strcmp0(answer, "no") == 0) {
+        row->whose.bought = row->joined.first > by ? MIN(row->joined.first, today) : today;
+        import_add_note(at->list, row,
+                        import_say(at->list, TEXT_LAPSE_STAYS, {"date", day(at, by)}));
+    } else if (answer) {
+        import_add_note(at->list, row,
+                        missed->lacks_no_more ? TEXT_LAPSE_ENDS : TEXT_COUNTS_FOR_MISSED);
+    }
+}
+
 /* Only a list of memberships can shorten one, since in any other the date is a side matter. */
 static void compare_membership(const struct comparing *at, struct import_row *row, wf_date kept)
 {
@@ -150,7 +198,9 @@ static void compare_memberships(const struct comparing *at)
         wf_date kept = (wf_date)wf_number_in(json_array_get(at->people, i), "memberUntil");
         if (row == best && membership_of(at, row)) {
             compare_membership(at, row, kept);
-            if (membership_of(at, row) <= kept && !row->whose.shortens_membership)
+            if (membership_of(at, row) > kept)
+                judge_missed(at, row);
+            else if (!row->whose.shortens_membership)
                 import_share(at->list, row, IMPORT_SHARES_MEMBERSHIP);
         } else if (at->answers->kind == IMPORT_MEMBERSHIPS) {
             import_leave_out(
@@ -538,6 +588,8 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
                                     {"date", day(at, wf_number_in(found, "last"))});
     if (!compare_entry(at, row, found, NULL))
         return;
+    if (row->until < row->whose.hours_from)
+        import_add_note(at->list, row, TEXT_HOURS_TOO_OLD);
     if (json_object_get(found, "refusal"))
         import_leave_out(
             row, g_string_chunk_insert_const(at->list->texts, wf_text_in(found, "refusal")));
@@ -758,6 +810,22 @@ static const json_t *debt_of(const struct import_row *row, const json_t *fee,
     return renewal ? renewal : payable(row, standing, is_return);
 }
 
+bool import_is_long_before(wf_date paid, wf_date registered)
+{
+    return paid + EARLY_DAYS < registered;
+}
+
+static void judge_day(const struct comparing *at, struct import_row *row, const json_t *fee)
+{
+    wf_date registered = (wf_date)wf_number_in(fee, "registeredOn");
+    if (import_is_long_before(row->on, registered))
+        (void)is_confirmed(
+            at, row, "paid-early",
+            import_say(at->list, "row {{row}} paid early", {"row", wf_number(row->number)}),
+            import_say(at->list, TEXT_PAID_EARLY, {"date", day(at, row->on)},
+                       {"registered", day(at, registered)}));
+}
+
 /* The answer stands for one amount against one debt. */
 static void judge_amount(const struct comparing *at, struct import_row *row, const json_t *debt,
                          const json_t *last)
@@ -851,6 +919,7 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
                             import_say(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
         else
             judge_renewal(at, row, standing);
+        judge_day(at, row, fee);
         judge_amount(at, row, debt_of(row, fee, standing), json_object_get(standing, "last"));
     }
 }

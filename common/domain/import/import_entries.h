@@ -24,6 +24,10 @@ static inline bool import_is_another(const json_t *found, const char *field)
 /* A slip of the decimal point is worth a question; a check that also covers the late fee or a membership is not.  In
  * minor units. */
 bool import_is_far_above(int64_t amount, int64_t owed);
+/* The same for the year of a payment to an application. */
+bool import_is_long_before(wf_date paid, wf_date registered);
+/* Reads a standing as renewal shows it. */
+struct import_missed import_missed_of(const json_t *standing);
 /* The name of a FeeKind. */
 const char *import_fee_name(int64_t kind);
 

@@ -170,6 +170,22 @@ static void judge_repeat(struct import_reading *reading, struct import_row *row)
         import_leave_out(row, TEXT_OUT_REPEATED);
 }
 
+/* A total may carry the name and date of the row above it.  A row with another question gets this one afterward. */
+static void judge_total(const struct import_reading *reading, struct import_row *row)
+{
+    for (size_t i = 0; i < wf_table_cells(reading->table, row->place); i++) {
+        const char *text = wf_table_cell(reading->table, row->place, i);
+        g_autofree char *words = import_words(text);
+        if (row->is_left_out || row->questions || strchr(text, '@') ||
+            !import_has_any(words, "total|totals|subtotal|subtotals|sum"))
+            continue;
+        const char *heading = import_column_title(reading->table, reading->list, i);
+        (void)import_confirm(reading, row, "total-unclear", import_form(reading, heading, text),
+                             import_say(reading->list, TEXT_MAY_BE_TOTAL,
+                                        {"seen", import_column_says(reading, heading, text)}));
+    }
+}
+
 void import_fact_read(struct import_reading *reading, struct import_row *row)
 {
     enum import_kind kind = reading->answers->kind;
@@ -184,6 +200,8 @@ void import_fact_read(struct import_reading *reading, struct import_row *row)
         import_payment_read(reading, row);
     else
         import_status_read(reading, row);
+    if (kind != IMPORT_MEMBERSHIPS)
+        judge_total(reading, row);
     if (!row->is_left_out)
         judge_repeat(reading, row);
     g_array_append_val(reading->list->rows, *row);

@@ -109,6 +109,12 @@ struct import_answers {
     enum { IMPORT_SHARED_ASK = 0, IMPORT_SHARED_ONE, IMPORT_SHARED_TWO } shared;
 };
 
+/* A missed renewal that lacks a membership, as renewal's "missed" has it. */
+struct import_missed {
+    wf_date through, member_by;
+    bool lacks_no_more;
+};
+
 /* What the owners' answers make of a row: whose record it goes to, and what it brings there. */
 struct import_whose {         /* texts live as long as the list, and are NULL where there is none */
     const char *name, *email; /* as on record */
@@ -131,6 +137,9 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     bool takes_membership;     /* of a row in a list of endorsed people */
     bool takes_contact;        /* its phone number and mailing address */
     bool shortens_membership;
+    wf_date bought;     /* of a membership that began too late for a missed renewal; otherwise 0 */
+    wf_date hours_from; /* earlier hours count for no open renewal; 0: not known */
+    struct import_missed missed;
     struct { /* the endorsement of an earlier list that is not released yet */
         const char *import;
         wf_date endorsed, until;
@@ -149,7 +158,11 @@ struct import_row { /* texts live as long as the list and its table */
     int32_t category, age_line;
     wf_date endorsed, until;
     enum import_standing standing;
-    wf_date member_until;       /* 0: none */
+    wf_date member_until; /* 0: none */
+    struct { /* The days that other columns give for the membership's beginning, or 0. */
+        wf_date first, last;
+        bool is_of_term; /* one is this term's, whereas "Member since" allows a gap */
+    } joined;
     const char *phone, *postal; /* "" where there is none */
     const char *title; /* of a training, or a payment's reference; "" where there is none */
     enum import_purpose purpose;

@@ -12,6 +12,7 @@ struct import_unused {
     bool is_watched;          /* it is not used, and not known to be harmless */
     bool may_have_news;       /* its words may say whether a person or a membership counts */
     bool may_have_email, is_start, is_percent, has_year;
+    bool is_joining, is_of_term; /* it says when a membership began, or when this term of it did */
     bool is_yes_good, is_no_good;
     bool has_yes;     /* a good one, so any other cell may mean no */
     bool is_counting; /* its 1 and 0 are numbers, and not marks */

@@ -164,6 +164,19 @@ static void survey_marks(const struct import_reading *reading, size_t place, con
     }
 }
 
+/* In a list of endorsed people, a plain "Paid on" may be about anything. */
+static void survey_joining(enum import_kind kind, const char *words, struct import_unused *column)
+{
+    if (kind != IMPORT_MEMBERSHIPS &&
+        (kind != IMPORT_ENDORSEMENTS || !import_has_any(words, "member|membership|dues")))
+        return;
+    column->is_of_term =
+        import_has_only(words, "paid|payment|renewed|bought|purchase|purchased|start|started",
+                        WHEN "|member|membership|dues|last");
+    column->is_joining = column->is_of_term ||
+                         import_has_only(words, "since|join|joined", WHEN "|member|membership");
+}
+
 static void take_answer(struct import_reading *reading, size_t place, const char *heading,
                         enum form form, enum import_column rival)
 {
@@ -187,6 +200,7 @@ void import_unused_survey(struct import_reading *reading)
         column->may_have_email = !is_other_address(words);
         column->is_start = kind == IMPORT_MEMBERSHIPS &&
                            import_has_only(words, "start|started|since", WHEN "|member|membership");
+        survey_joining(kind, words, column);
         column->is_percent =
             strchr(heading, '%') || import_has_any(words, "percent|percentage|pct");
         column->has_year = kind == IMPORT_PAYMENTS &&
@@ -239,10 +253,27 @@ static bool stands_out(const struct import_unused *column, enum import_kind kind
                         : form == MARK || column->has_yes;
 }
 
+/* Both readings of an ambiguous date count, so it settles only what they agree on. */
+static void read_joining(const struct import_reading *reading, struct import_row *row,
+                         const struct import_unused *column, const char *text)
+{
+    wf_date day = 0, other = 0;
+    enum import_day read = import_day_read(text, reading->dates, &day, &other);
+    if (form_of(text) != DAY || (read != IMPORT_DAY_GOOD && read != IMPORT_DAY_EITHER))
+        return;
+    other = read == IMPORT_DAY_EITHER ? other : day;
+    wf_date first = MIN(day, other), last = MAX(day, other);
+    row->joined.first = row->joined.first ? MIN(row->joined.first, first) : first;
+    row->joined.last = MAX(row->joined.last, last);
+    row->joined.is_of_term |= column->is_of_term;
+}
+
 bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t place)
 {
     const struct import_unused *column = &reading->unused[place];
     const char *text = wf_table_cell(reading->table, row->place, place);
+    if (column->is_joining)
+        read_joining(reading, row, column, text);
     if (!column->is_watched || row->is_left_out || import_status_covers(reading, row, place))
         return false;
     const char *heading = import_column_title(reading->table, reading->list, place);

@@ -121,6 +121,7 @@ static void put_facts(json_t *object, const struct import_row *row, enum import_
     wf_put_text(object, "amount",
                 ctl_format("%d.%02d", row->hundredths / 100, row->hundredths % 100));
     wf_put_optional(object, "kind", kind == IMPORT_HOURS ? import_topic_name(row->topic) : "");
+    wf_put_optional(object, "title", kind == IMPORT_HOURS ? row->title : "");
     wf_put_optional(object, "application", row->whose.application ? row->whose.application : "");
 }
 

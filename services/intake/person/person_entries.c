@@ -104,11 +104,12 @@ static void add_fees(struct looking *at, const char *id, json_t *fees)
         if (kinds[result->id])
             (void)json_array_append_new(
                 fees,
-                json_pack("{s:s s:i s:I s:b s:i s:i}", "application", id, "kind", kinds[result->id],
-                          "owed", (json_int_t)(result->met ? 0 : result->needed - result->have),
-                          "isReturn", at->file.registration.returning, "category",
-                          at->file.registration.category, "ageLine",
-                          at->file.registration.age_line));
+                json_pack("{s:s s:i s:I s:b s:i s:i s:i}", "application", id, "kind",
+                          kinds[result->id], "owed",
+                          (json_int_t)(result->met ? 0 : result->needed - result->have), "isReturn",
+                          at->file.registration.returning, "category",
+                          at->file.registration.category, "ageLine", at->file.registration.age_line,
+                          "registeredOn", at->file.registration.on));
     }
 }
 

@@ -11,7 +11,7 @@
  *   "memberships": {memberUntil, phone, postal}
  *   "hours": {count, last, alike: [{id, on, until, amount, isSameProvider}]}, those that share a day with the row.
  *            They are the application's if the row names one.  Otherwise it may have {refusal, isApplying} too.
- *   "payments": {alike: [{id, on, amount, refunded, application, kind}], fees: [{application, kind, owed, isReturn}]},
+ *   "payments": {alike: [{id, on, amount, refunded, application, kind}], fees: [{application, kind, owed, isReturn, registeredOn}]},
  *            of applications, also of ended ones.  They are those of the row's days, or any if it has no amount.
  *   "payers", for rows of {id, on, amount, people}: {payers: [{person, name, application, id, on, amount}]}, those who have
  *            a payment of that ID on an application, and the `people` whom renewal named.

@@ -514,6 +514,20 @@ static void add_without_middle(struct matching *matching)
     add_matches(matching, ends);
 }
 
+/* So would a last name that was joined to theirs with a hyphen. */
+static void add_without_hyphen(struct matching *matching)
+{
+    const char *name = matching->name, *last = strrchr(name, ' '),
+               *hyphen = last ? strchr(last, '-') : NULL;
+    if (!hyphen || hyphen == last + 1 || !hyphen[1] || matching->count > 0 ||
+        strpbrk(name, "0123456789"))
+        return;
+    g_autofree char *before = g_strndup(name, (size_t)(hyphen - name)),
+                    *after = g_strdup_printf("%.*s %s", (int)(last - name), name, hyphen + 1);
+    add_matches(matching, before);
+    add_matches(matching, after);
+}
+
 /* A death that another association recorded ends nothing here. */
 static bool has_died_here(const struct viewing *viewing, const struct person_entry *entry)
 {
@@ -543,6 +557,7 @@ static json_t *matches_json(const struct viewing *viewing, const json_t *row,
     if (matching.best[0].fit != FITS_ALL)
         add_matches(&matching, matching.name);
     add_without_middle(&matching);
+    add_without_hyphen(&matching);
     add_earlier_addresses(&matching);
     if (holder) {
         matching.count = MIN(matching.count, (size_t)MATCHES_MAX - 1);

@@ -15,7 +15,7 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
         wf_policy_edition(trial->answers.policy, trial->answers.today);
     const char *locale = trial->answers.policy->locale;
     bool is_range = trial->answers.kind == IMPORT_HOURS && row->until != row->on;
-    return import_say(
+    const char *reading = import_say(
         &trial->list, is_range ? TEXT_READ_HOURS_RANGE : readings[trial->answers.kind],
         {"endorsement",
          row->category > 0 ? wf_category_title(edition, row->category, row->age_line) : ""},
@@ -24,6 +24,9 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
         {"amount", wf_money(locale, edition->currency, row->hundredths)},
         {"kind", import_topic_name(row->topic)},
         {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
+    if (trial->answers.kind != IMPORT_HOURS || !row->title[0])
+        return reading;
+    return import_say(&trial->list, TEXT_READ_TITLED, {"reading", reading}, {"title", row->title});
 }
 
 static void copy_cells(struct wf_sheet *sheet, const struct trial *trial, size_t place)

@@ -18,8 +18,10 @@ const struct page_answer *people_send(struct staff_form *form, struct page_call 
 /* person_again.c: the last row of an act that enters a payment or hours.  Its member is the entry's ID, and its source
  * is the fact that names the person. */
 extern const struct staff_field again_field;
+/* The last row of an act that enters a membership.  Its member is the day of purchase, and its source is the same. */
+extern const struct staff_field in_time_field;
 struct import_row;
-/* The same for an act that reads its own fields. */
+/* What again_field does, for an act that reads its own fields. */
 void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row);
 
 extern const struct staff_field phone_field, postal_field, note_field; /* person_story.c */

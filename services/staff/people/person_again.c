@@ -1,4 +1,5 @@
-/* A payment or hours that are typed may be on record already.  The form then shows those and asks, as an import does. */
+/* A form asks what an import would: whether a payment or hours are on record already, whether a payment's year is right,
+ * and whether a membership began in time. */
 #include "people.h"
 
 #include "import_entries.h"
@@ -56,6 +57,22 @@ static wf_date day_in(const json_t *data, const char *name, wf_date otherwise)
     return wf_date_parse(wf_text_in(data, name), &day) ? day : otherwise;
 }
 
+/* The answer stands for one date. */
+static void ask_early(struct staff_form *form, wf_date on)
+{
+    struct page *page = form->page;
+    if (!import_is_long_before(on, people_int(form->facts, "registered_on")))
+        return;
+    const char *answer = people_iso(page, on);
+    bool is_answered = strcmp(page_field(page, "early"), answer) == 0;
+    wf_put(form->facts, "paid_early",
+           json_pack("{s:s s:b}", "answer", answer, "is_answered", is_answered));
+    if (!is_answered)
+        page_problem(page, "early",
+                     page_say(page, TEXT_PAID_EARLY,
+                              {"date", people_day(page, form->facts, "registered_on")}));
+}
+
 static void read_again(struct staff_form *form, const struct staff_row *field)
 {
     const json_t *data = form->data;
@@ -72,8 +89,31 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
     row.until = day_in(data, "untilOn", row.on);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, field->source), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
+    if (is_payment && row.on && row.whose.application)
+        ask_early(form, row.on);
     if (!page_has_problems(form->page) && row.hundredths > 0)
         people_ask_again(form, is_payment, &row);
 }
 
 const struct staff_field again_field = {.read = read_again};
+
+static void read_in_time(struct staff_form *form, const struct staff_row *field)
+{
+    struct page *page = form->page;
+    const json_t *person = json_object_get(form->facts, "record");
+    if (!person)
+        person = people_one(page, wf_text_in(form->facts, field->source));
+    struct import_missed missed = import_missed_of(person);
+    if (!missed.member_by || day_in(form->data, "untilOn", 0) < missed.through)
+        return;
+    const char *answer = page_field(page, "in_time"),
+               *by = people_day(page, json_object_get(person, "missed"), "memberBy");
+    wf_put(form->facts, "in_time",
+           json_pack("{s:s s:b}", "by", by, "ends_lapse", missed.lacks_no_more));
+    if (strcmp(answer, "no") == 0)
+        wf_put_text(form->data, field->name, people_iso(page, page->today));
+    else if (strcmp(answer, "yes") != 0)
+        page_problem(page, "in_time", TEXT_WAS_MEMBER);
+}
+
+const struct staff_field in_time_field = {.read = read_in_time};
