@@ -166,6 +166,22 @@ static void fail(struct standing_work *work)
         tell(work, STANDING_MAIL_AUDIT_FAILED);
 }
 
+static void keep_for_undo(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    after->result.on = work->today;
+    after->result.is_satisfied = work->event->satisfied;
+    after->result.was_short = after->is_audit_short;
+    after->result.audit = after->audit;
+    after->result.until = after->audit_until;
+    after->result.audited_due = after->audited_due;
+    after->result.ordered = after->ordered;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        one->due_at_result = one->status == STANDING_IS_ACTIVE || one->overdue ? one->term.due : 0;
+    }
+}
+
 struct wf_verdict standing_audit_answer(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -177,6 +193,8 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     if (!work->event->satisfied && after->audit == STANDING_AUDIT_FAILED)
         return wf_ignored();
+    if (work->event->gives_back)
+        keep_for_undo(work);
     work->effects->audit_changed = true;
     after->audit_until = 0;
     if (!work->event->satisfied) {
@@ -187,6 +205,84 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
     after->audit = STANDING_AUDIT_NONE;
     memset(&after->ordered, 0, sizeof after->ordered);
     standing_cycle_try(work);
+    return wf_applied();
+}
+
+static bool has_lapsed_by_result(const struct standing *standing,
+                                 const struct standing_designation *one)
+{
+    return standing->phase == STANDING_LAPSED && !standing->result.is_satisfied &&
+           one->status == STANDING_IS_LAPSED && !one->overdue &&
+           one->since == standing->result.on && one->due_at_result != 0;
+}
+
+bool standing_audit_can_undo_result(const struct standing *standing)
+{
+    bool is_held = false, has_renewed = false;
+    if (standing->result.on == 0)
+        return false;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (has_lapsed_by_result(standing, one))
+            return true;
+        if (one->status != STANDING_IS_ACTIVE || one->due_at_result == 0)
+            continue;
+        if (one->last.due > one->due_at_result)
+            return false; /* only the last renewal can reopen */
+        is_held = true;
+        has_renewed |= one->last.due == one->due_at_result;
+    }
+    if (!is_held || !standing->result.is_satisfied)
+        return is_held && standing->audit == STANDING_AUDIT_FAILED;
+    /* An audit of the renewal that reopens goes with that renewal.  Any other is in the way. */
+    return standing->audit < STANDING_AUDIT_ASKED ||
+           (standing->audit == STANDING_AUDIT_ASKED && !standing->ordered.is_so && has_renewed &&
+            standing->result.audit == STANDING_AUDIT_FAILED);
+}
+
+static void take_back_lapse(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (!has_lapsed_by_result(after, one))
+            continue;
+        one->status = STANDING_IS_ACTIVE;
+        one->since = one->active_since;
+        standing_report(work, one);
+    }
+    standing_cycle_settle(work);
+    standing_give_time_back(work, after->result.on);
+    if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
+        standing_cycle_open(work);
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_RESTORED);
+    mail->designations = (uint16_t)active_designations(after);
+    mail->due = standing_renew_by(work);
+}
+
+struct wf_verdict standing_audit_undo_result(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    int32_t days = after->result.until - after->result.on;
+    if (!standing_audit_can_undo_result(after))
+        return standing_refuse(STANDING_BECAUSE_RESULT_STAYS);
+    if (after->cycle.due == 0)
+        take_back_lapse(work);
+    after->audit = after->result.audit;
+    after->audit_until = 0;
+    after->audited_due = after->result.audited_due;
+    after->is_audit_short = after->result.was_short;
+    after->ordered = after->result.ordered;
+    memset(&after->result, 0, sizeof after->result);
+    work->effects->audit_changed = true;
+    if (after->audit == STANDING_AUDIT_FAILED) {
+        tell(work, STANDING_MAIL_AUDIT_FAILED);
+        standing_judge_last(work, STANDING_LOST_AUDIT);
+    } else {
+        ask_for_records(work, active_designations(after),
+                        days > STANDING_FAIR_DAYS ? days : STANDING_FAIR_DAYS);
+        standing_cycle_try(work);
+    }
     return wf_applied();
 }
 
@@ -220,6 +316,8 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
     after->is_audit_short = after->ordered.was_short;
     after->audit_until = 0;
     memset(&after->ordered, 0, sizeof after->ordered);
+    if (!after->result.is_satisfied)
+        memset(&after->result, 0, sizeof after->result);
     work->effects->audit_changed = true;
     tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
     standing_cycle_try(work);
@@ -241,6 +339,7 @@ bool standing_audit_is_over(const struct standing_work *work)
 
 struct wf_verdict standing_audit_overdue(struct standing_work *work)
 {
+    memset(&work->after->result, 0, sizeof work->after->result); /* it was of an earlier audit */
     work->effects->audit_changed = true;
     fail(work);
     return wf_applied();

@@ -32,14 +32,14 @@ _Static_assert((int)STANDING_FEE_RENEWAL == (int)ENDORSE__V1__FEE_KIND__FEE_RENE
                        (int)ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT &&
                    (int)STANDING_FEE_LATE == (int)ENDORSE__V1__FEE_KIND__FEE_LATE,
                "the kinds of fees are the wire's");
-_Static_assert((int)STANDING_CHANGE_SANCTION ==
-                       (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_SANCTION &&
-                   (int)STANDING_CHANGE_LEAVE == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_LEAVE &&
-                   (int)STANDING_CHANGE_RETIREMENT ==
-                       (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_RETIREMENT &&
-                   (int)STANDING_CHANGE_LIFT == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_LIFT &&
-                   (int)STANDING_CHANGE_RETURN == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_RETURN,
-               "what can be taken back is the wire's");
+_Static_assert(
+    (int)STANDING_CHANGE_SANCTION == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_SANCTION &&
+        (int)STANDING_CHANGE_LEAVE == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_LEAVE &&
+        (int)STANDING_CHANGE_RETIREMENT == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_RETIREMENT &&
+        (int)STANDING_CHANGE_LIFT == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_LIFT &&
+        (int)STANDING_CHANGE_RETURN == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_RETURN &&
+        (int)STANDING_CHANGE_AUDIT_RESULT == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_AUDIT_RESULT,
+    "what can be taken back is the wire's");
 _Static_assert((int)STANDING_ENDED_BY_DEATH == (int)ENDORSE__V1__ENDING_CAUSE__ENDING_DEATH &&
                    (int)STANDING_ENDED_BY_MOVE == (int)ENDORSE__V1__ENDING_CAUSE__ENDING_MOVE,
                "the causes of an ending are the wire's");

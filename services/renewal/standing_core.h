@@ -83,7 +83,8 @@ enum standing_change {
     STANDING_CHANGE_LEAVE,
     STANDING_CHANGE_RETIREMENT,
     STANDING_CHANGE_LIFT,
-    STANDING_CHANGE_RETURN
+    STANDING_CHANGE_RETURN,
+    STANDING_CHANGE_AUDIT_RESULT
 };
 
 /* Why staff ended a designation; the numbers of the protocol's EndingCause.  SPEC 2.21. */
@@ -103,7 +104,8 @@ enum standing_loss {
     STANDING_LOST_EXCEPTION,
     STANDING_LOST_SIGNATURE,
     STANDING_LOST_DATE,
-    STANDING_LOST_MEMBERSHIP
+    STANDING_LOST_MEMBERSHIP,
+    STANDING_LOST_AUDIT
 };
 
 /* Of an activity; the numbers of the protocol's TrainingTopic. */
@@ -166,6 +168,8 @@ struct standing_designation {
     bool is_last_redated; /* its last renewal was judged by a corrected date */
     wf_date
         last_lapsed_on; /* that renewal ended this lapse, when no late day was left; 0: it did not */
+    wf_date last_done_on;   /* that renewal became complete; 0: not known */
+    wf_date due_at_result;  /* its due date when an audit last got a result; 0: it was not held */
     int32_t lost_while_out; /* bits by enum standing_loss: withdrawn while it was inactive */
     struct {                /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
@@ -345,10 +349,17 @@ struct standing {
     wf_date
         asked_on; /* the last letter that asked for the renewal, other than a scheduled reminder */
     wf_date died_on;
-    struct { /* of an audit that staff started, until it is over */
+    struct standing_ordered { /* of an audit that staff started, until it is over */
         bool is_so;
         bool was_owed, was_short; /* the next renewal was to be audited anyway, and why */
     } ordered;
+    struct {        /* the last result of an audit, with what it found.  SPEC 2.12 */
+        wf_date on; /* it was entered; 0: there is none to undo */
+        bool is_satisfied, was_short;
+        enum standing_audit audit;
+        wf_date until, audited_due;
+        struct standing_ordered ordered;
+    } result;
     struct standing_late late[STANDING_END_COUNT];
     struct standing_aside aside;
     struct standing_before_grant before_grant;

@@ -37,7 +37,8 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
             continue; /* it ended before it came here */
         if (one->status == STANDING_IS_LAPSED)
             note(summary, at->today, cause_of_lapse(one), one->since - 1);
-        if (one->overdue && standing_last_day(&view, one->term.due) >= one->since)
+        if (one->overdue && standing->phase != STANDING_SANCTIONED &&
+            standing_last_day(&view, one->term.due) >= one->since)
             note(summary, at->today, STANDING_DEADLINE_LATE,
                  standing_last_day(&view, one->term.due));
         if (one->status == STANDING_IS_ARCHIVED && one->term.due >= one->since &&
@@ -50,7 +51,8 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
     if (!runs || summary->listed_until < at->today || summary->due != standing->cycle.due)
         return;
     note(summary, at->today, STANDING_DEADLINE_LISTING, summary->listed_until);
-    if (summary->in_time_until < summary->listed_until)
+    /* Whoever was given time for a late renewal has a new deadline, and the old one is no news. */
+    if (summary->in_time_until < summary->listed_until && !standing->cycle.extended_late)
         note(summary, at->today,
              summary->in_time_until > summary->due ? STANDING_DEADLINE_MORE_TIME
                                                    : STANDING_DEADLINE_DUE,

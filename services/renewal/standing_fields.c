@@ -117,6 +117,15 @@ static const struct record_member head[] = {
     RECORD(150, INT, standing, cycle.member_from),
     RECORD(151, INT, standing, last.member_from),
     RECORD(152, INT, standing, aside.last.member_from),
+    RECORD(160, INT, standing, result.on),
+    RECORD(161, BOOL, standing, result.is_satisfied),
+    RECORD(162, BOOL, standing, result.was_short),
+    RECORD(163, INT, standing, result.audit),
+    RECORD(164, INT, standing, result.until),
+    RECORD(165, INT, standing, result.audited_due),
+    RECORD(166, BOOL, standing, result.ordered.is_so),
+    RECORD(167, BOOL, standing, result.ordered.was_owed),
+    RECORD(168, BOOL, standing, result.ordered.was_short),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -202,6 +211,8 @@ static const struct record_member designation[] = {
     RECORD(88, INT, standing_designation, last_lapsed_on),
     RECORD(89, INT, standing_designation, lost_while_out),
     RECORD(90, BOOL, standing_designation, began_earlier),
+    RECORD(95, INT, standing_designation, last_done_on),
+    RECORD(96, INT, standing_designation, due_at_result),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

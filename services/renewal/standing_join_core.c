@@ -85,9 +85,11 @@ static void unite(struct standing_designation *own, const struct standing_design
     if (theirs->term.due > own->term.due) {
         own->term = theirs->term;
         own->last = theirs->last;
+        own->last_done_on = theirs->last_done_on;
         own->is_due_given = theirs->is_due_given;
     } else if (theirs->term.due == own->term.due && own->last.due == 0) {
         own->last = theirs->last;
+        own->last_done_on = theirs->last_done_on;
     }
     take_form(&own->term, &theirs->term);
 }
@@ -117,6 +119,14 @@ static bool unite_earned(struct standing_work *work, struct standing_designation
         theirs.term.due >= own->term.due) {
         own->reopened = theirs.reopened;
         is_back = true;
+    }
+    /* The released one goes on, so that the other's import does not hold it up. */
+    if (own->unreleased && !theirs.unreleased) {
+        const struct standing_designation waiting = *own;
+        *own = theirs;
+        theirs = waiting;
+        if (standing_is_reopened(&waiting))
+            own->reopened = waiting.reopened;
     }
     unite(own, &theirs);
     if (is_back && !standing_is_reopened(own)) { /* the other record has renewed */
@@ -148,6 +158,22 @@ static void arrive(struct standing_work *work, struct standing_designation *own,
         standing_tell_sanctioned(work, own);
 }
 
+/* An active one keeps the first endorsement of one that is not, but its own start, since there may have been a break.
+ * True: a renewal is open again. */
+static bool take_first_date(const struct standing_work *work, const struct standing *record,
+                            struct standing_designation *active,
+                            const struct standing_designation *other)
+{
+    if (other->status == STANDING_IS_NOTHING || other->endorsed_on == 0 ||
+        other->endorsed_on >= active->endorsed_on)
+        return false;
+    bool reopens = take_back_unearned(work, record, active, other);
+    active->endorsed_on = other->endorsed_on;
+    active->applied_on = other->applied_on;
+    active->began_earlier = other->began_earlier;
+    return reopens;
+}
+
 /* True: a renewal is open again. */
 static bool take_designation(struct standing_work *work, const struct standing_designation *theirs)
 {
@@ -156,13 +182,20 @@ static bool take_designation(struct standing_work *work, const struct standing_d
     bool is_active = theirs->status == STANDING_IS_ACTIVE, reopens = false;
     if (own == NULL)
         own = &after->designations[after->designation_count++];
-    if (is_active && own->status == STANDING_IS_ACTIVE)
+    if (is_active && own->status == STANDING_IS_ACTIVE) {
         reopens = unite_earned(work, own, theirs);
-    else if (is_active || own->status == STANDING_IS_NOTHING ||
-             (own->status != STANDING_IS_ACTIVE && moves(own) && theirs->since > own->since))
+    } else if (is_active) {
+        struct standing_designation arriving = *theirs;
+        reopens = take_first_date(work, work->event->handed.all, &arriving, own) &&
+                  after->phase != STANDING_SANCTIONED;
+        arrive(work, own, &arriving);
+    } else if (own->status == STANDING_IS_ACTIVE) {
+        reopens = take_first_date(work, work->before, own, theirs);
+    } else if (own->status == STANDING_IS_NOTHING || (moves(own) && theirs->since > own->since)) {
         arrive(work, own, theirs);
-    else
+    } else {
         return false;
+    }
     standing_report(work, own);
     return reopens;
 }
@@ -306,6 +339,7 @@ static void take_exceptions(struct standing *after, const struct standing *their
 
 static void take_audit(struct standing *after, const struct standing *theirs)
 {
+    memset(&after->result, 0, sizeof after->result); /* it knew only one of the records */
     after->audited_due = later(after->audited_due, theirs->audited_due);
     /* An audit that waits for the person's return goes on waiting here. */
     if (theirs->aside.audit > after->aside.audit) {
@@ -368,7 +402,8 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     after->reminded_on = later(after->reminded_on, theirs->reminded_on);
     after->asked_on = later(after->asked_on, theirs->asked_on);
     after->reminded_by_hand_on = later(after->reminded_by_hand_on, theirs->reminded_by_hand_on);
-    if (standing_is_unreleased(theirs) && !standing_is_unreleased(after))
+    if ((standing_is_unreleased(theirs) || standing_is_unreleased(work->before)) &&
+        !standing_is_unreleased(after))
         standing_give_time(work, work->today);
     /* The person may have relied on the record that said "renewed".  If the other one was late, that stays so. */
     if (reopens) {

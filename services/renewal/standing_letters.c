@@ -109,6 +109,7 @@ static void fill_reopened(struct letter *letter)
                                          [STANDING_LOST_FORM] = TEXT_CAUSE_NO_FORM,
                                          [STANDING_LOST_EXCEPTION] = TEXT_CAUSE_NO_EXCEPTION,
                                          [STANDING_LOST_SIGNATURE] = TEXT_CAUSE_NO_SIGNATURE,
+                                         [STANDING_LOST_AUDIT] = TEXT_CAUSE_NO_RESULT,
                                          [STANDING_LOST_DATE] = TEXT_CAUSE_WRONG_DATE,
                                          [STANDING_LOST_MEMBERSHIP] = TEXT_CAUSE_NO_MEMBERSHIP};
     fill_open(letter);
@@ -193,6 +194,12 @@ static void put_audited_from(struct letter *letter)
     put_date(letter, "hours-from", audited_from(one, letter->at->today));
 }
 
+static bool corrects_result(const struct letter *letter)
+{
+    return letter->event->kind == STANDING_ON_CHANGE_WITHDRAWN &&
+           letter->event->change == STANDING_CHANGE_AUDIT_RESULT;
+}
+
 /* The audit's deadline is the association's.  The last third of the time is left for it to read the records. */
 static void fill_audit(struct letter *letter)
 {
@@ -200,7 +207,9 @@ static void fill_audit(struct letter *letter)
     wf_date until = letter->mail->until;
     put_date(letter, "until_on", until);
     put_date(letter, "records-by", until - (until - at->today) / 3);
-    if (at->standing->is_audit_short)
+    if (corrects_result(letter))
+        put_text(letter, "cause", TEXT_AUDIT_WRONG_RESULT);
+    else if (at->standing->is_audit_short && letter->mail->template == STANDING_MAIL_AUDIT)
         put_text(letter, "cause", TEXT_CAUSE_SHORT);
     put_audited_from(letter);
     put_text(letter, "consequence",
@@ -216,6 +225,7 @@ static void fill_audit_failed(struct letter *letter)
         kind == STANDING_ON_TICK && letter->at->standing->phase_since != letter->at->today;
     put_text(letter, "cause",
              kind == STANDING_ON_AUDIT ? TEXT_AUDIT_NOT_MET
+             : corrects_result(letter) ? TEXT_AUDIT_WRONG_RESULT
              : has_run_out             ? TEXT_AUDIT_TIME_OVER
                                        : TEXT_AUDIT_STILL_OPEN);
     put_audited_from(letter);

@@ -130,8 +130,7 @@ static void tally_entry(void *person, void *item, void *context)
         tally->counts[list] += is_on(summary, list);
     for (guint i = 0; i < entry->imports->len; i++)
         tally_import(tally, &g_array_index(entry->imports, struct roster_import, i));
-    tally->completed +=
-        summary->stage == STANDING_STAGE_COMPLETE && summary->form_on >= tally->since;
+    tally->completed += summary->completed_on >= tally->since;
     tally->held_until = earliest(tally->held_until, summary->reminds_at);
     tally->due = (wf_date)earliest(tally->due, summary->due);
     tally->in_time_until = (wf_date)earliest(tally->in_time_until, summary->in_time_until);
@@ -259,7 +258,7 @@ static json_t *view_deadlines(void *roster, const json_t *asked, struct wf_error
                      deadlines_json(roster, asked, false));
 }
 
-/* ---- "ids" {list}, {import, onlyUnreleased}, {deadline, isPast, firstDay, lastDay}, or {figure, ...} ---- */
+/* ---- "ids" {list}, {completedSince}, {import, onlyUnreleased}, {deadline, isPast, firstDay, lastDay}, or {figure, ...} ---- */
 
 struct choice {
     const json_t *asked;
@@ -283,6 +282,9 @@ static void choose_entry(void *person, void *item, void *context)
         is_chosen = deadline_within(wf_flag_in(choice->asked, "isPast") ? entry->summary.ended
                                                                         : entry->summary.ends,
                                     choice->deadline, choice->asked) != 0;
+    if (json_object_get(choice->asked, "completedSince"))
+        is_chosen =
+            entry->summary.completed_on >= MAX(wf_number_in(choice->asked, "completedSince"), 1);
     if (is_chosen)
         g_ptr_array_add(choice->people, g_strdup(person));
 }

@@ -89,6 +89,7 @@ void standing_say_reopened(const struct standing_case *at, const struct standing
                                          [STANDING_LOST_FORM] = TEXT_LOST_FORM,
                                          [STANDING_LOST_EXCEPTION] = TEXT_LOST_EXCEPTION,
                                          [STANDING_LOST_SIGNATURE] = TEXT_LOST_SIGNATURE,
+                                         [STANDING_LOST_AUDIT] = TEXT_LOST_AUDIT,
                                          [STANDING_LOST_DATE] = TEXT_LOST_DATE,
                                          [STANDING_LOST_MEMBERSHIP] = TEXT_LOST_MEMBERSHIP};
     wf_say(out, TEXT_REOPENED, {"category", wf_category_name(one->category, one->age_line)},

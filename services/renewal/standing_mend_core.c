@@ -237,6 +237,8 @@ void standing_judge_last(struct standing_work *work, enum standing_loss lost)
         struct standing_designation *one = &work->after->designations[i];
         /* Earlier releases reopened no renewal that had needed no form. */
         bool is_renewed = work->event->gives_back ? one->last.due != 0 : one->last.renewal_on != 0;
+        if (lost == STANDING_LOST_AUDIT && one->last.due != one->due_at_result)
+            continue; /* it was renewed before the audit could hold it up */
         if (one->status != STANDING_IS_ACTIVE && is_renewed && work->event->gives_back &&
             !one->overdue)
             one->lost_while_out |= 1 << lost;

@@ -169,6 +169,8 @@ void standing_audit_recount(struct standing_work *work);
 /* Whether an audit opened for short hours, and they still fall short. */
 bool standing_audit_is_short(const struct standing_work *work);
 struct wf_verdict standing_audit_answer(struct standing_work *work);
+bool standing_audit_can_undo_result(const struct standing *standing);
+struct wf_verdict standing_audit_undo_result(struct standing_work *work);
 struct wf_verdict standing_audit_order(struct standing_work *work);
 struct wf_verdict standing_audit_withdraw(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);

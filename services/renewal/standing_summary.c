@@ -1,5 +1,6 @@
 #include "standing_summary.h"
 
+#include "standing_history.h"
 #include "standing_rules.h"
 
 const char *const standing_stage_names[STANDING_STAGE_COUNT] = {
@@ -58,6 +59,19 @@ static wf_date latest_form(const struct standing *standing)
     return latest;
 }
 
+/* Where the day was not kept, that of the form stands for it. */
+static wf_date completed_on(const struct standing *standing)
+{
+    wf_date latest = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        wf_date on = one->last_done_on != 0 ? one->last_done_on : one->last.renewal_on;
+        if (standing_renewed_for(standing, i) != 0 && on > latest)
+            latest = on;
+    }
+    return latest;
+}
+
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -105,6 +119,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .reminded_on = standing->reminded_on,
         .audit_until = standing->audit_until,
         .form_on = form_on,
+        .completed_on = completed_on(standing),
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
     standing_note_deadlines(at, &summary);

@@ -989,6 +989,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         return undo_lift(work);
     if (work->event->change == STANDING_CHANGE_RETURN)
         return undo_return(work);
+    if (work->event->change == STANDING_CHANGE_AUDIT_RESULT)
+        return standing_audit_undo_result(work);
     if (is_sanction)
         last = take_last_sanction(after);
     if (last.spared == UINT16_MAX) {

@@ -326,6 +326,10 @@ def endings_and_corrections(office):
     page = sees(page.follow("Start an audit").submit("Start", reason=WHY), "An audit is open")
     page = page.follow("Undo the audit").submit("Undo", reason=WHY)
     wait_until("the audit's letters", lambda: len(office.letters(ben, "send records")) == 2)
+    page = page.follow("Start an audit").submit("Start", reason=WHY).follow("Enter the result").submit("Save", result="satisfied")
+    page = sees(page.follow("Undo the result").submit("Undo", reason=WHY), "An audit is open")
+    wait_until("the correction", lambda: any("by mistake" in letter.text for letter in office.letters(ben, "send records")))
+    page = page.follow("Undo the audit").submit("Undo", reason=WHY)
 
     form = office.get("/people").follow("Add a supervisor")
     supervisor = sees(form.submit("Add", name="Sol Faraway", category="MHS-IMH", fromOn="2015-01-02"), "Endorsed elsewhere")

@@ -188,6 +188,9 @@ static const struct {
      " more-time ends 2027-01-10 listing ends 2027-01-31"},
     {OLD "; 2026-12-01 extend 2027-01-10", "2027-01-15",
      " more-time ended 2027-01-10 listing ends 2027-01-31"},
+    {OLD "; 2026-12-01 extend 2027-01-10; 2027-02-10 extend 2027-04-01", "2027-02-11",
+     " listing ends 2027-04-01"},
+    {"at MI-AIMH; " OLD "; 2027-01-05 sanction", "2027-01-25", " listing ended 2026-12-31"},
     {OLD "; 2027-02-10 extend 2027-04-01", "2027-04-05", " listing ended 2027-04-01"},
     {IN_VIRGINIA "; 2026-05-01 leave 2027-02-01", "2027-01-25", " leave ends 2027-02-01"},
     {IN_VIRGINIA "; 2026-05-01 leave 2027-02-01", "2027-02-05", " leave ended 2027-02-01"},
@@ -210,6 +213,15 @@ START_TEST(each_deadline_is_told_before_and_after)
                                    summary.ends[kind] != 0 ? "ends" : "ended", last);
     }
     ck_assert_str_eq(text->str, days[_i].deadlines);
+}
+END_TEST
+
+START_TEST(a_renewal_is_completed_on_the_day_that_its_last_need_is_entered)
+{
+    live(OLD "; 2026-11-01 order; 2026-11-01 audit no" RENEWS "; 2026-12-10 audit yes",
+         "2026-12-20");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2026-12-20"));
+    ck_assert_int_eq(standing_summarize(&at).completed_on, day("2026-12-10"));
 }
 END_TEST
 
@@ -287,6 +299,7 @@ int main(void)
     tcase_add_loop_test(cases, a_life_counts_in_its_years, 0, G_N_ELEMENTS(lives));
     tcase_add_test(cases, a_lapse_by_an_audit_is_a_lapse);
     tcase_add_test(cases, a_status_that_is_new_counts_as_leaving);
+    tcase_add_test(cases, a_renewal_is_completed_on_the_day_that_its_last_need_is_entered);
     tcase_add_loop_test(cases, each_deadline_is_told_before_and_after, 0, G_N_ELEMENTS(days));
     tcase_add_loop_test(cases, a_payment_is_shown_with_what_became_of_it, 0,
                         G_N_ELEMENTS(payments));

@@ -173,6 +173,26 @@ START_TEST(an_import_that_is_not_released_stays_so)
 }
 END_TEST
 
+START_TEST(a_lapsed_record_gives_its_first_date_but_no_unbroken_time)
+{
+    struct standing both[] = {live(LAPSED, "2026-11-02"),
+                              live("2026-03-01 grant FS endorsed 2022-06-01", "2026-11-02")};
+    (void)join(&both[_i], &both[1 - _i], "2026-11-02", false);
+    ck_assert_int_eq(state.designations[0].endorsed_on, day("2020-06-01"));
+    ck_assert_int_eq(state.designations[0].since, day("2022-06-01"));
+}
+END_TEST
+
+START_TEST(an_import_does_not_hold_up_what_the_other_record_holds_too)
+{
+    struct standing both[] = {
+        live(FA, "2026-11-02"),
+        live("2026-11-01 import FA i1 endorsed 2020-06-01 until 2026-12-31", "2026-11-02")};
+    (void)join(&both[_i], &both[1 - _i], "2026-11-02", false);
+    ck_assert(!state.designations[0].unreleased && state.phase == STANDING_OPEN);
+}
+END_TEST
+
 /* Each step checks the invariants. */
 START_TEST(any_two_states_can_be_joined)
 {
@@ -202,6 +222,8 @@ int main(void)
                         2 * sizeof cases / sizeof cases[0]);
     tcase_add_test(tests, the_earlier_start_stays_and_both_categories_renew_with_one_fee);
     tcase_add_loop_test(tests, a_renewal_that_a_join_opens_has_its_letter_and_its_time, 0, 2);
+    tcase_add_loop_test(tests, a_lapsed_record_gives_its_first_date_but_no_unbroken_time, 0, 2);
+    tcase_add_loop_test(tests, an_import_does_not_hold_up_what_the_other_record_holds_too, 0, 2);
     tcase_add_loop_test(tests, an_import_that_is_not_released_stays_so, 0, 2);
     tcase_add_loop_test(tests, an_approval_from_before_the_join_can_be_taken_back, 0, 3);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,

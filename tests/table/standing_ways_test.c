@@ -208,6 +208,9 @@ START_TEST(spec_2_12_an_audit_may_end_the_endorsement)
     script_play("2024-11-01 audit no");
     ck_assert_int_eq(state.phase, STANDING_LAPSED);
     ck_assert_int_eq(state.audit, STANDING_AUDIT_NEXT);
+    script_play("2024-11-05 no-change result");
+    ck_assert(state.audit == STANDING_AUDIT_ASKED && state.cycle.due == asked.cycle.due);
+    ck_assert_int_eq(state.designations[0].since, asked.designations[0].since);
     state = asked;
     script_play("2024-12-10 comes"); /* no answer */
     ck_assert_int_eq(state.phase, STANDING_LAPSED);

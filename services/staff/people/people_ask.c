@@ -194,6 +194,8 @@ static GPtrArray *renewal_ids(struct page *page, const char *list)
         wf_put_flag(asked, "onlyPeople", true);
         (void)json_object_update(asked, people_kind_read(page, page_field(page, "endorsement")));
     }
+    if (strcmp(list, "completed") == 0)
+        wf_put_number(asked, "completedSince", g_ascii_strtoll(page_field(page, "from"), NULL, 10));
     people_deadline_ask(page, list, asked);
     if (strcmp(list, "imported") == 0 && wf_id_is_valid(page_field(page, "import")))
         wf_put_text(asked, "import", page_field(page, "import"));

@@ -119,17 +119,27 @@ const char *people_need(const char *code)
 
 const char *people_list_title(struct page *page, const char *list)
 {
-    static const struct wf_value lists[] = {
-        {"endorsed", TEXT_EVERYONE},     {"owing", TEXT_NOT_RENEWED},
-        {"not-begun", TEXT_NOT_BEGUN},   {"missing", TEXT_SOMETHING_MISSING},
-        {"more-time", TEXT_MORE_TIME},   {"late", TEXT_LATE},
-        {"lapsed", TEXT_LAPSED},         {"complete", TEXT_COMPLETE},
-        {"inactive", TEXT_INACTIVE},     {"held", TEXT_HELD},
-        {"to-confirm", TEXT_TO_CONFIRM}, {"audited", TEXT_AUDITED},
-        {"to-decide", TEXT_TO_DECIDE},   {"unreachable", TEXT_UNREACHABLE},
-        {"imported", TEXT_IMPORTED},     {"renewed", TEXT_RENEWED_FOR},
-        {"lapsed-in", TEXT_LAPSED_IN},   {"reopened", TEXT_REOPENED},
-        {"died", TEXT_DIED_ELSEWHERE},   {NULL, NULL}};
+    static const struct wf_value lists[] = {{"endorsed", TEXT_EVERYONE},
+                                            {"owing", TEXT_NOT_RENEWED},
+                                            {"not-begun", TEXT_NOT_BEGUN},
+                                            {"missing", TEXT_SOMETHING_MISSING},
+                                            {"more-time", TEXT_MORE_TIME},
+                                            {"late", TEXT_LATE},
+                                            {"lapsed", TEXT_LAPSED},
+                                            {"complete", TEXT_COMPLETE},
+                                            {"inactive", TEXT_INACTIVE},
+                                            {"held", TEXT_HELD},
+                                            {"to-confirm", TEXT_TO_CONFIRM},
+                                            {"audited", TEXT_AUDITED},
+                                            {"to-decide", TEXT_TO_DECIDE},
+                                            {"unreachable", TEXT_UNREACHABLE},
+                                            {"imported", TEXT_IMPORTED},
+                                            {"renewed", TEXT_RENEWED_FOR},
+                                            {"lapsed-in", TEXT_LAPSED_IN},
+                                            {"reopened", TEXT_REOPENED},
+                                            {"died", TEXT_DIED_ELSEWHERE},
+                                            {"completed", TEXT_JUST_RENEWED},
+                                            {NULL, NULL}};
     const char *title = look_up(lists, list);
     return title ? page_say(page, title, {"year", page_format(page, "%d", (int)people_year(page))})
                  : people_deadline_title(list);
@@ -148,8 +158,12 @@ const char *people_unreachable(const json_t *person)
 static json_t *endorsement_model(struct page *page, const json_t *endorsement)
 {
     return json_pack(
-        "{s:s s:s s:s s:s s:b s:s s:s s:s}", "reopened", wf_text_in(endorsement, "reopened"),
-        "endorsement", people_title(page, endorsement), "kind",
+        "{s:s s:s s:s s:s s:s s:b s:s s:s s:s}", "first_on",
+        people_int(endorsement, "endorsedOn") < people_int(endorsement, "since")
+            ? people_day(page, endorsement, "endorsedOn")
+            : "",
+        "reopened", wf_text_in(endorsement, "reopened"), "endorsement",
+        people_title(page, endorsement), "kind",
         people_kind(page, people_int(endorsement, "category"), people_int(endorsement, "ageLine")),
         "status", people_status(endorsement), "is_active",
         people_int(endorsement, "status") == PEOPLE_STATUS(ACTIVE), "since",

@@ -210,6 +210,7 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "can_undo_end", has_ending && !has_died);
     wf_put_flag(model, "can_audit", json_array_size(active) && !wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "can_undo_audit", wf_flag_in(person, "isAuditOrdered"));
+    wf_put_flag(model, "can_undo_result", wf_flag_in(person, "canUndoResult"));
     wf_put_flag(model, "has_several", json_array_size(active) + json_array_size(overdue) > 1);
     wf_put_text(model, "moved_from", association_name(page, moved_from(held)));
     wf_put(model, "lapsed_by_date", overdue);

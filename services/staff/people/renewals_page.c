@@ -292,11 +292,12 @@ static void add_beside(struct page *page, const json_t *summary)
     const json_t *dates = next_dates(page, summary, false);
     int64_t completed = wf_number_in(summary, "completed"), owing = people_count(summary, "owing");
     if (completed > 0)
-        staff_beside(page,
-                     &(struct staff_beside){.side = STAFF_CHANGED,
-                                            .url = list_url(page, "complete"),
-                                            .label = wf_counted(completed, TEXT_RENEWAL_COMPLETED,
-                                                                TEXT_RENEWALS_COMPLETED)});
+        staff_beside(
+            page, &(struct staff_beside){.side = STAFF_CHANGED,
+                                         .url = staff_url(page, "/renewals?list=completed&from=%d",
+                                                          (int)staff_deadline_span(page).visit),
+                                         .label = wf_counted(completed, TEXT_RENEWAL_COMPLETED,
+                                                             TEXT_RENEWALS_COMPLETED)});
     if (owing > 0)
         staff_beside(page, &(struct staff_beside){.side = STAFF_OTHERS,
                                                   .url = list_url(page, "owing"),

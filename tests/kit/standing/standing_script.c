@@ -43,7 +43,8 @@ static const char *const statuses[] = {"none",       "active",   "lapsed",   "le
                                        "sanctioned", "archived", "emeritus", "erased"};
 
 static const char *const endings[] = {"", "death", "resignation", "retirement", "move"};
-static const char *const changes[] = {"", "sanction", "leave", "retirement", "lift", "return"};
+static const char *const changes[] = {"",     "sanction", "leave", "retirement",
+                                      "lift", "return",   "result"};
 
 /* ---- words ---- */
 
@@ -246,7 +247,7 @@ static void read_own(struct reading *reading, char *word)
         event->until = day(word);
         break;
     case STANDING_ON_CHANGE_WITHDRAWN:
-        event->change = (enum standing_change)find(changes, 6, word);
+        event->change = (enum standing_change)find(changes, 7, word);
         break;
     case STANDING_ON_EXCEPTION:
         read_exception(reading, word);
