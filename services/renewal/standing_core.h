@@ -152,7 +152,8 @@ struct standing_designation {
     /* The dates of a leave, retirement, or sanction, or 0.  They stay until the next one, so that a
  * mistake can be undone. */
     wf_date leave_on, leave_until, retired_on, sanctioned_on;
-    wf_date imported_on;              /* 0: it was earned here */
+    wf_date renewed_before; /* the due date of that season that its import showed as met; 0: none */
+    wf_date imported_on;    /* 0: it was earned here */
     enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
     enum standing_status
         imported_into;        /* what a sanction or a death on record made of it at once */

@@ -213,6 +213,7 @@ static const struct record_member designation[] = {
     RECORD(90, BOOL, standing_designation, began_earlier),
     RECORD(95, INT, standing_designation, last_done_on),
     RECORD(96, INT, standing_designation, due_at_result),
+    RECORD(97, INT, standing_designation, renewed_before),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -90,6 +90,12 @@ static void plan_renaming(struct wf_plan *plan, const char *history, const struc
              STANDING_FIGURE_START, from, 0);
 }
 
+/* A corrected due date may show that the list was wrong. */
+static wf_date renewed_before(const struct standing_designation *one)
+{
+    return one->term.due == 0 || one->term.due > one->renewed_before ? one->renewed_before : 0;
+}
+
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,
                   const struct standing *before, const struct standing_case *at)
 {
@@ -99,8 +105,10 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
         const struct standing_designation *one = &after->designations[i];
         struct standing_point passed[2];
         size_t count = standing_points_passed(event, before, after, i, at->today, passed);
-        wf_date due = standing_renewal_passed(before, after, i);
-        g_autofree char *index = yearly_index("year", after->association, year_of(due));
+        bool forgets_import = one->renewed_before == 0 && (event->kind == STANDING_ON_GRANTED ||
+                                                           event->kind == STANDING_ON_ERASED);
+        wf_date dues[] = {standing_renewal_passed(before, after, i),
+                          forgets_import ? renewed_before(&before->designations[i]) : 0};
         for (size_t n = 0; n < count; n++)
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan),
                  event->kind == STANDING_ON_JOINED ? BEFORE_JOIN : (int64_t)n, i, passed[n].status,
@@ -110,8 +118,11 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
             i < before->designation_count && before->designations[i].status == STANDING_IS_NOTHING)
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), 0, i,
                  STANDING_IS_NOTHING, 0, STANDING_FIGURE_LEFT, 0, 0);
-        if (due != 0)
-            KEEP(plan, index, after->person, 0, one->category, one->age_line, due);
+        for (size_t n = 0; n < G_N_ELEMENTS(dues); n++) {
+            g_autofree char *index = yearly_index("year", after->association, year_of(dues[n]));
+            if (dues[n] != 0)
+                KEEP(plan, index, after->person, 0, one->category, one->age_line, dues[n]);
+        }
     }
     if (event->kind == STANDING_ON_CORRECTED)
         plan_renaming(plan, history, before, after);
@@ -130,6 +141,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
                                    .age_line = one->age_line,
                                    .point = standing_point_of(one),
                                    .renewed_for = is_void ? 0 : standing_renewed_for(standing, i),
+                                   .renewed_before = is_void ? 0 : renewed_before(one),
                                    .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
                                    .applied_on = one->applied_on,
                                    .endorsed_on = one->endorsed_on,
@@ -448,6 +460,7 @@ static void walk_entry(void *person, void *item, void *context)
         if (owner == entry || !holds_too(owner, held))
             walk_history(walk, entry, i);
         report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_for, 0, 0);
+        report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_before, 0, 0);
         if (held->due != 0 && held->due == entry->summary.due && entry->summary.is_owing &&
             !needs_no_form(walk, held, held->endorsed_on, held->due))
             report_once(walk, STANDING_FIGURE_OPEN, held->due, 0, 0);

@@ -62,6 +62,20 @@ static uint32_t mark_of_facts(const struct standing *standing)
     return standing->ordered.is_so ? ~mark : mark;
 }
 
+/* A list that comes in mid-season has those who have renewed already.  Without them, the rate would be too low. */
+static wf_date renewed_before(const struct standing_work *work,
+                              const struct standing_designation *one)
+{
+    wf_date due = one->term.hours_from - 1;
+    const struct wf_edition *edition = standing_edition(work->association, due);
+    bool is_of_season = wf_date_to_civil(due).year >= wf_date_to_civil(work->today).year ||
+                        wf_policy_grace_end(edition, due) >= work->today;
+    unsigned free = wf_policy_first_free(edition, one->applied_on, one->endorsed_on, due);
+    bool was_owed = wf_policy_first_due(edition, one->applied_on, one->endorsed_on) <= due &&
+                    (free & WF_NEED_SUBMISSION) == 0;
+    return work->event->gives_back && is_of_season && was_owed ? due : 0;
+}
+
 /* The imported "renewed until" date overrides the rules. */
 struct wf_verdict standing_import(struct standing_work *work)
 {
@@ -92,6 +106,8 @@ struct wf_verdict standing_import(struct standing_work *work)
     one->also = also;
     if (event->imported_as)
         arrive_ended(work, one);
+    else
+        one->renewed_before = renewed_before(work, one);
     if (after->phase == STANDING_SANCTIONED && one->status != STANDING_IS_LAPSED) {
         one->sanctioned_on = work->today;
         standing_arrive_sanctioned(work, one);

@@ -266,9 +266,12 @@ static void fill_lapsed(struct letter *letter)
     const char *cause = letter->effects->audit_changed ? TEXT_CAUSE_AUDIT : TEXT_CAUSE_LEAVE;
     put_date(letter, "lapsed_on", letter->mail->due);
     bool is_again = letter->first->last_lapsed_on == letter->mail->due;
+    const char *again = letter->first->reopened.lost == STANDING_LOST_PAYMENT
+                            ? TEXT_CAUSE_NOT_PAID
+                            : TEXT_CAUSE_NOT_RENEWED;
     put_text(letter, "cause",
              !letter->first->overdue ? cause
-             : is_again              ? TEXT_CAUSE_NOT_RENEWED
+             : is_again              ? again
                                      : TEXT_CAUSE_RENEWAL);
     put_way_back(letter);
 }

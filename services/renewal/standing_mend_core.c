@@ -426,6 +426,7 @@ void standing_supersede_grant(struct standing_work *work, struct standing_design
     one->imported_on = was.imported_on;
     one->status_over = was.status_over;
     one->since_over = was.since_over;
+    standing_take_term_back(work, one, &was);
     memcpy(one->application, was.application, sizeof one->application);
     memcpy(one->edition, was.edition, sizeof one->edition);
     standing_report(work, one);

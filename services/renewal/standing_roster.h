@@ -17,7 +17,7 @@ struct roster_import {
 struct roster_held {
     int32_t category, age_line;
     struct standing_point point;
-    wf_date renewed_for, due;
+    wf_date renewed_for, renewed_before, due;
     wf_date known_on;                /* it was imported or granted; 0: not known */
     wf_date applied_on, endorsed_on; /* they say which due date is the first */
     bool began_earlier;

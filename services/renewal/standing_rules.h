@@ -288,7 +288,10 @@ void standing_keep_replaced(struct standing *standing, const struct standing_des
 /* Whether the grant is a transfer that brings back what this standing sent away. */
 bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one);
-/* The grant was never needed, so the designation has its earlier start and origin again.  It keeps its due date. */
+/* A return that was never needed stands for no renewal, so the term of `was` goes on, unless one has followed. */
+void standing_take_term_back(struct standing_work *work, struct standing_designation *one,
+                             const struct standing_designation *was);
+/* The grant was never needed, so the designation has its earlier start and origin again. */
 void standing_supersede_grant(struct standing_work *work, struct standing_designation *one);
 struct wf_verdict standing_withdraw_grant(struct standing_work *work);
 struct wf_verdict standing_extend(struct standing_work *work);

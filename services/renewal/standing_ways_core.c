@@ -740,13 +740,28 @@ static wf_date forget(struct standing_designation *one, enum standing_change cha
     return since;
 }
 
-/* A designation that is already active again keeps its due date and regains its original start.
+void standing_take_term_back(struct standing_work *work, struct standing_designation *one,
+                             const struct standing_designation *was)
+{
+    if (!work->event->gives_back || one->status != STANDING_IS_ACTIVE || one->last.due != 0 ||
+        one->term.renewal_on != 0 || was->term.due == 0 || was->term.due >= one->term.due)
+        return;
+    one->term = was->term;
+    one->last = was->last;
+}
+
+/* A designation that is already active again regains its original start.
  * A sanction still in force applies to whatever is restored. */
 static void restore(struct standing_work *work, struct standing_designation *one)
 {
     wf_date since = 0;
     enum standing_status status = status_by_ways(one, work->today, &since);
     if (one->status == STANDING_IS_ACTIVE) {
+        for (int32_t i = 0; status == STANDING_IS_ACTIVE && i < work->before->returned_count; i++) {
+            const struct standing_designation *was = &work->before->returned[i];
+            if (was->category == one->category && was->age_line == one->age_line)
+                standing_take_term_back(work, one, was);
+        }
         status = STANDING_IS_ACTIVE, since = one->active_since;
         standing_settle_return(work->after); /* there was nothing to return from */
     }
@@ -783,7 +798,8 @@ static void tell_restored(struct standing_work *work)
         for (int32_t i = 0; i < work->after->designation_count; i++) {
             const struct standing_designation *one = &work->after->designations[i];
             if ((work->effects->reports >> i & 1) == 0 || one->status != letters[n].status ||
-                work->before->designations[i].status == one->status)
+                (work->before->designations[i].status == one->status &&
+                 work->before->designations[i].term.due == one->term.due))
                 continue;
             designations |= 1u << i;
             since = one->since;
@@ -1009,7 +1025,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         resume_return(work, &last);
     if (after->cycle.due != work->before->cycle.due && after->cycle.due != 0 &&
         (work->before->cycle.due == 0 || work->event->gives_back)) {
-        standing_give_time_back(work, from);
+        standing_give_time_back(work, from != WF_NO_DATE ? from : last.on);
         if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }

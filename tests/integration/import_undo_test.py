@@ -10,7 +10,7 @@ import signal
 import subprocess
 import urllib.parse
 
-from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, open_office, sees
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, figures_of, open_office, sees
 from system import wait_until
 
 FIRST = "Ada Bertram Cleo Dmitri Esperanza Fumiko Gustav Hyacinth".split()
@@ -397,6 +397,19 @@ def check_renewal_on_a_wrong_membership(office):
     sees(office.robin.get(page.path), "the date of the membership was corrected")
 
 
+def check_those_who_had_renewed(office):
+    """They count for the season of their import, and no longer after its Undo."""
+    def renewed():
+        office.system.wait_quiet()
+        return figures_of(office.robin, f"{BASE}/figures")["Renewed"]
+
+    before = renewed()
+    number = bring(office, False, "endorsed", [HEADINGS, [*office.row("Rosalind Early")[:4], f"{office.year + 1}-12-31"], office.row("Sorrel Owing")])
+    assert renewed() == before + 1
+    undo(office, number)
+    assert renewed() == before
+
+
 def check_crashes(office):
     """With renewal down, the import cannot finish before its other programs are killed."""
     system, count = office.system, 501
@@ -438,6 +451,7 @@ def main():
         check_letters(office)
         check_what_a_reinstatement_rests_on(office)
         check_renewal_on_a_wrong_membership(office)
+        check_those_who_had_renewed(office)
         check_crashes(office)
 
 
