@@ -102,6 +102,9 @@ def no_one_settles_it_alone(house, cora, val, ola):
     sees(cora.get(file.url), "Jo Elsewise")
     sees(val.get(file.url), status=404)
     wait_until("the end of the condition", lambda: not waits())
+    sees(cora.post(f"{BASE}/staff/invite", name="Dale Sample", email="dale@home.example", role="coordinator", reason="For my raters"),
+         "We are emailing")
+    ctl("staff", "end", "dale@home.example", "--reason", "Done")
 
 
 def her_reasons_stay_hidden(house, cora, robin, case, others):
@@ -121,7 +124,7 @@ def her_raters_are_not_hers_to_change(house, cora, robin, case, others):
         return cora.post(f"{BASE}/people/{rater.id}/contact", name=rater.name, email=f"{rater.id}@cora.example", reason="Moved")
 
     assert "@cora.example" not in cora.get(f"{BASE}/people/{case.raters[0].id}").text
-    sees(readdress_rater(case), "named on your own application", status=422)
+    sees(readdress_rater(case), "named on your own application", "invite a second coordinator", status=422)
     assert "@cora.example" not in cora.get(f"{BASE}/people/{case.raters[0].id}").text
     sees(readdress_rater(others), "@cora.example")
     friend = case.raters[1]
