@@ -285,6 +285,23 @@ def what_is_short_reads_as_short(house, draft):
         assert requirement["text"].startswith("Still missing") != requirement["met"], requirement
 
 
+def a_paper_file_is_corrected_and_reopened(robin, page, day):
+    def correct(**fields):
+        return robin.get(page.path).follow("Correct the category").submit("Save", reason=REASON, **fields)
+
+    sees(correct(untilOn=day(9)), "latest date for “Day the application arrived”", status=422)
+    sees(correct(untilOn=day(-100), returning="yes"), "Before, it was an application as Infant Family Associate")
+    form = robin.get(page.path).follow("Correct the category")
+    assert f'value="{day(-100)}"' in form.html and 'value="yes" checked' in form.html, form.html
+    file = page.path.removesuffix("/enter")
+    sees(robin.post(file + "/do/category", category="FA-IMH", untilOn=day(-120), reason=REASON), "Before, it was a reinstatement")
+    closed = robin.get(file + "/do/withdraw").submit("Withdraw it", reason=REASON)
+    other = robin.get(LIST).follow("Enter an application").submit("Open the file", name="José Ejemplo", email="jose@home.example", category="FA-IMH")
+    asked = sees(closed.follow("Reopen").submit("Reopen it", reason=REASON), "already have an open application", status=422)
+    sees(asked.submit("Reopen it", second="yes"), "Reopened")
+    sees(robin.get(other.path.removesuffix("/enter") + "/do/withdraw").submit("Withdraw it", reason=REASON), "was withdrawn")
+
+
 def an_application_on_paper(house, robin):
     day = house.office.day
     form = robin.get(LIST).follow("Enter an application")
@@ -292,6 +309,7 @@ def an_application_on_paper(house, robin):
     assert "José Ejemplo" in sees(form.submit("Open the file", **fields | {"category": ""}), "Endorsement", status=422).html
     page = sees(form.submit("Open the file", **fields), "Enter what arrived", "Nothing yet")
     assert form.submit("Open the file", **fields).path == page.path
+    a_paper_file_is_corrected_and_reopened(robin, page, day)
     sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo is not submitted yet", "we do not remind the applicant")
     sees(page.follow("Submit").submit("Submit it"), "not met on that day: ", "Reference ratings", status=422)
     sees(page.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="1e3"), "enter a number", status=422)

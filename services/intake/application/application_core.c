@@ -1,6 +1,7 @@
 /* The application: the grid of states and events, registration, held events and ends.  SPEC 2. */
 #include "application_rules.h"
 
+#include "application_judge.h"
 #include "wf_grid.h"
 
 #include <string.h>
@@ -429,32 +430,96 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     return wf_applied();
 }
 
-/* ---- another category for a draft, SPEC 2.2 ---- */
+/* ---- correcting the registration of a draft, SPEC 2.2 ---- */
 
-struct wf_verdict application_rule_category(struct application_work *work)
+static enum application_reason_id change_category(struct application_work *work, wf_date on)
 {
     struct application_state *after = work->after;
     const struct application_category_change *wish = &work->event->is.category;
-    wf_date today = application_today(work);
-    wf_date on = wish->on == WF_NO_DATE ? today : wish->on;
     const struct wf_edition *edition = application_edition(work, on);
+    if (application_is_ahead(work, on))
+        return APPLICATION_REASON_DATE_AHEAD;
+    if (!edition || !is_offered(edition, wish->category, wish->age_line))
+        return APPLICATION_REASON_CATEGORY_NOT_OFFERED;
+    memcpy(after->edition, edition->name, sizeof after->edition);
     if (wish->category == after->registration.category &&
         wish->age_line == after->registration.age_line)
-        return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (application_is_ahead(work, on))
-        return application_refuse(APPLICATION_REASON_DATE_AHEAD);
-    if (!edition || !is_offered(edition, wish->category, wish->age_line))
-        return application_refuse(APPLICATION_REASON_CATEGORY_NOT_OFFERED);
+        return APPLICATION_REASON_NONE;
     enum application_reason_id reason = APPLICATION_REASON_NONE;
     if (after->rater_count > 0)
         reason = application_by_staff(work) ? application_ask_anew(work)
                                             : APPLICATION_REASON_RATERS_ASKED;
     if (reason != APPLICATION_REASON_NONE)
-        return application_refuse(reason);
+        return reason;
     after->registration.category = wish->category;
     after->registration.age_line = wish->age_line;
-    memcpy(after->edition, edition->name, sizeof after->edition);
     application_tell(work, INTAKE_OUTCOME_CATEGORY_RECORDED, 0);
+    return APPLICATION_REASON_NONE;
+}
+
+/* The draft's last day goes with the day of arrival, keeping the days that it has gained, unless staff have set it.
+ * WF_NO_DATE: it has none. */
+static wf_date last_day_from(const struct application_work *work, wf_date arrived)
+{
+    const struct application_state *state = work->after;
+    wf_date last = application_last_day(work->policy, state), was = state->registration.on;
+    int32_t days = application_edition(work, arrived)->draft_expiry_days;
+    int32_t had = application_edition(work, was)->draft_expiry_days;
+    if (state->extension.until > 0)
+        return last;
+    if (days == 0)
+        return WF_NO_DATE;
+    return arrived + days + (last != WF_NO_DATE && had > 0 ? last - was - had : 0);
+}
+
+/* A mistyped year must not end the application, since only a draft can be corrected. */
+static enum application_reason_id may_arrive(const struct application_work *work, wf_date arrived)
+{
+    const struct wf_edition *edition = application_edition(work, arrived);
+    if (!edition)
+        return APPLICATION_REASON_ASSOCIATION_UNKNOWN;
+    if (work->after->registration.transfer_from[0] && !edition->transfers_honoured)
+        return APPLICATION_REASON_NOT_HONOURED;
+    wf_date last = last_day_from(work, arrived);
+    return last != WF_NO_DATE && last < application_today(work) ? APPLICATION_REASON_ARRIVAL_OLD
+                                                                : APPLICATION_REASON_NONE;
+}
+
+static void move_arrival(struct application_work *work, wf_date arrived)
+{
+    wf_date last = last_day_from(work, arrived);
+    work->after->due = last == WF_NO_DATE ? 0 : application_end_of(work, last);
+    work->after->registration.on = arrived;
+    work->after->registered_under = application_edition(work, arrived)->from;
+}
+
+struct wf_verdict application_rule_category(struct application_work *work)
+{
+    struct application_registration *known = &work->after->registration;
+    const struct application_category_change *wish = &work->event->is.category;
+    bool is_other = wish->category != known->category || wish->age_line != known->age_line;
+    bool moves = wish->arrived_on != 0 && wish->arrived_on != known->on;
+    bool turns = wish->is_whole && wish->returning != known->returning;
+    wf_date on = wish->on == WF_NO_DATE ? application_today(work) : wish->on;
+    enum application_reason_id reason = APPLICATION_REASON_NONE;
+    if (!is_other && !moves && !turns)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (wish->is_whole && application_is_rated(work->after))
+        return application_refuse(APPLICATION_REASON_RATED_ALREADY);
+    if (moves)
+        reason = may_arrive(work, wish->arrived_on);
+    if (reason == APPLICATION_REASON_NONE && (is_other || moves))
+        reason = change_category(work, moves ? wish->arrived_on : on);
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
+    if (moves)
+        move_arrival(work, wish->arrived_on);
+    if (turns) {
+        known->returning = wish->returning;
+        application_link(work, ROLE_APPLICANT, 0, false); /* a return goes by fresh facts */
+    }
+    if (moves || turns)
+        application_corrected_as(work, APPLICATION_EVENT_REGISTERED);
     return wf_applied();
 }
 

@@ -172,6 +172,8 @@ static void reopen(struct application_work *work)
     memset(&after->left, 0, sizeof after->left);
     restore(work, left, days);
     forget_paper(work);
+    /* It is now the later of the two, and its submission was judged before that. */
+    after->recheck |= work->event->is_second && application_is_with_reviewers(after->state);
     application_come_back(work);
 }
 

@@ -112,6 +112,19 @@ static void fill_refund(struct wf_payload_reader *reader, const Endorse__V1__Fil
     event->is.correction.is_undone = from->undone;
 }
 
+static void fill_registration(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                              struct application_event *event)
+{
+    struct application_category_change *change = &event->is.category;
+    change->category = (int32_t)from->category;
+    change->age_line = (int32_t)from->age_line;
+    change->on = WF_NO_DATE;
+    change->is_whole = true;
+    change->returning = from->returning;
+    if (from->until_on[0])
+        PAYLOAD_DATE(reader, change->arrived_on, from, until_on);
+}
+
 static void fill_entry(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
                        struct application_event *event)
 {
@@ -146,6 +159,7 @@ static const struct act_row {
     {KIND(REFUND), false, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(REFUND), true, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(REOPEN), false, APPLICATION_EVENT_REOPENED, fill_correction},
+    {KIND(CORRECT), false, APPLICATION_EVENT_CATEGORY, fill_registration},
 };
 
 int application_decode_act(void *service, const ProtobufCMessage *payload, void *event,
@@ -160,6 +174,7 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
     if (!from->kept || strlen(from->kept->words) > APPLICATION_WORDS)
         return wf_fail(error, WF_INVALID, "words is unsealed or too long");
     application_decode_check(payload, decoded);
+    decoded->is_second = from->is_second;
     decoded->why = from->kept->why[0] ? from->kept->why : NULL;
     decoded->words = from->kept->words[0] ? from->kept->words : NULL;
     for (size_t i = 0; i < G_N_ELEMENTS(acts); i++) {

@@ -108,11 +108,19 @@ static void say_registration(const struct application_registration *registration
 }
 
 static void say_category_change(const struct application_category_change *change,
-                                struct wf_buffer *out)
+                                const char *locale, struct wf_buffer *out)
 {
     struct wf_buffer category = {0};
     application_say_category(NULL, change->category, change->age_line, &category);
     wf_say(out, TEXT_CATEGORY_CHANGED, {"category", wf_buffer_string(&category)});
+    if (change->arrived_on != 0) {
+        wf_buffer_text(out, " ");
+        wf_say(out, TEXT_ARRIVED, {"date", wf_day(locale, change->arrived_on)});
+    }
+    if (change->is_whole) {
+        wf_buffer_text(out, " ");
+        wf_buffer_text(out, change->returning ? TEXT_IS_RETURN : TEXT_IS_NO_RETURN);
+    }
     wf_buffer_fini(&category);
 }
 
@@ -309,7 +317,7 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         say_registration(&is->registration, out);
         break;
     case APPLICATION_EVENT_CATEGORY:
-        say_category_change(&is->category, out);
+        say_category_change(&is->category, locale, out);
         break;
     case APPLICATION_EVENT_ENTRY:
         say_entry(&is->entry, true, locale, out);

@@ -270,11 +270,32 @@ static bool send_rating(struct staff_form *form, struct page_call call)
     return staff_form_act(form, call)->is_ok;
 }
 
+/* "FS-IMH" */
+static const char *entered_code(const struct staff_form *form)
+{
+    return page_format(form->page, "%s-%s", wf_text_in(form->facts, "entered_category"),
+                       wf_text_in(form->facts, "entered_age_line"));
+}
+
+/* A correction starts with the file's own endorsement, also if that is no longer offered. */
+static json_t *endorsements_of(const struct staff_form *form)
+{
+    json_t *all = files_endorsements(form->page, "");
+    if (!wf_flag_in(form->facts, "is_category"))
+        return all;
+    json_t *code = page_keep(form->page, json_string(entered_code(form)));
+    if (!files_find(all, "value", code))
+        files_append(all, json_pack("{s:O s:s}", "value", code, "label",
+                                    wf_text_in(form->facts, "endorsement")));
+    wf_put_flag(files_find(all, "value", code), "is_as_entered", true);
+    return all;
+}
+
 static json_t *choices_of(const struct staff_form *form, const struct staff_row *row)
 {
     json_t *own = json_object_get(form->facts, row->source);
     if (row->type->read == read_endorsement)
-        return files_endorsements(form->page, "");
+        return endorsements_of(form);
     return json_is_array(own) ? json_incref(own) : files_choices(row->source, "");
 }
 
@@ -322,8 +343,10 @@ static const char *in_page_words(const struct staff_form *form, const char *text
     for (const struct staff_row *field = form->act + 1; field->kind == STAFF_FIELD; field++) {
         const char *label = page_format(form->page, "“%s”", field->label);
         (void)g_string_replace(said, page_format(form->page, "`%s`", field->name), label, 0);
-        if (field->type == &date_field) /* A FileAct has one member for any day. */
+        if (field->type == &date_field) { /* A FileAct has one member for any day. */
             (void)g_string_replace(said, "`refundedOn`", label, 0);
+            (void)g_string_replace(said, "`changedOn`", label, 0);
+        }
     }
     (void)g_string_replace(said, files_iso(form->page, form->page->today),
                            staff_day(form->page, form->page->today), 0);
@@ -412,6 +435,41 @@ static bool is_not_held(struct staff_form *form, const char *applicant)
     return false;
 }
 
+/* The ID of another open file of the applicant, for that endorsement or with "" for any; "" if they have none. */
+static const char *other_open(const struct staff_form *form, const char *applicant,
+                              const char *code)
+{
+    const json_t *open = json_object_get(
+        files_ask_list(form->page, json_pack("{s:s s:s s:s}", "view", "list", "person", applicant,
+                                             "endorsement", code)),
+        "rows");
+    for (size_t i = 0; i < json_array_size(open); i++) {
+        if (!files_is(json_array_get(open, i), "id", form->id))
+            return wf_text_in(json_array_get(open, i), "id");
+    }
+    return "";
+}
+
+/* Reopening or correcting a file can give someone two for one endorsement. */
+static bool is_only_one(struct staff_form *form, json_t *data)
+{
+    struct page *page = form->page;
+    const json_t *facts = form->facts;
+    const char *applicant = wf_text_in(facts, "applicant_id"), *code = page_field(page, "category");
+    if (wf_flag_in(facts, "is_reopen") ||
+        (wf_flag_in(facts, "is_extend") && wf_flag_in(facts, "is_expired"))) {
+        code = entered_code(form);
+        wf_put_flag(data, "isSecond", other_open(form, applicant, "")[0]);
+    } else if (!wf_flag_in(facts, "is_category") || strcmp(code, entered_code(form)) == 0) {
+        return true;
+    }
+    const char *other = other_open(form, applicant, code);
+    wf_put_optional(form->facts, "asks_second", other);
+    if (other[0] && !page_field(page, "second")[0])
+        page_problem(page, "second", page_say(page, TEXT_OPEN_ALREADY, {"file", other}));
+    return !page_has_problems(page) && !page_is_waiting(page);
+}
+
 /* No one is added for an act that would be refused. */
 static bool may_begin(struct staff_form *form, const json_t *newcomer)
 {
@@ -426,6 +484,8 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
     if (newcomer && !is_new(form, newcomer, applicant[0]))
         return false;
     if (applicant[0] && !page_field(form->page, "person")[0] && !is_not_held(form, applicant))
+        return false;
+    if (!is_only_one(form, data))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
     return !newcomer || form->send(form, trial)->is_ok;
@@ -477,8 +537,20 @@ static bool carry_out(struct staff_form *form)
 /* An act that changed nothing is not reported as done. */
 static const char *result_of(const struct staff_form *form)
 {
+    const json_t *facts = form->facts;
+    const char *done = page_say(form->page, TEXT_DONE, {"what", form->row->did});
+    wf_date arrived = WF_NO_DATE;
+    /* Whoever wants to change a correction back needs what it replaced. */
+    if (form->has_changed && wf_flag_in(facts, "is_category")) {
+        (void)wf_date_parse(wf_text_in(facts, "entered_arrival"), &arrived);
+        return page_say(form->page,
+                        wf_text_in(facts, "entered_return")[0] ? TEXT_WAS_ENTERED_RETURN
+                                                               : TEXT_WAS_ENTERED,
+                        {"done", done}, {"endorsement", wf_text_in(facts, "endorsement")},
+                        {"date", staff_day(form->page, arrived)});
+    }
     if (form->has_changed)
-        return page_say(form->page, TEXT_DONE, {"what", form->row->did});
+        return done;
     const char *said = form->done ? form->done : TEXT_NOTHING_CHANGED;
     staff_record_result(form->page, said);
     return said;

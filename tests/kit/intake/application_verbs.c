@@ -110,6 +110,19 @@ static void verb_category(const struct words *words, struct application_event *e
     event->is.category.age_line = atoi(word_or(words, 2, "1"));
     event->is.category.on = date_or_none(word_or(words, 3, ""));
 }
+/* correct <category> new|return <day of arrival> */
+static void verb_correct(const struct words *words, struct application_event *event)
+{
+    wf_date arrived = date_or_none(word_or(words, 3, ""));
+    event->kind = APPLICATION_EVENT_CATEGORY;
+    event->is.category = (struct application_category_change){
+        .category = NUMBER_OF(word_or(words, 1, "FS"), categories),
+        .age_line = 1,
+        .on = WF_NO_DATE,
+        .is_whole = true,
+        .arrived_on = arrived == WF_NO_DATE ? 0 : arrived,
+        .returning = strcmp(word_or(words, 2, ""), "return") == 0};
+}
 static void person_event(const struct words *words, struct application_event *event,
                          enum application_event_id kind, const char *fallback)
 {
@@ -571,6 +584,12 @@ static void correct(const struct words *words, struct application_event *event,
     }
 TAKING_BACK(unpay, FEE_WITHDRAWN, "pay1")
 TAKING_BACK(reopen, REOPENED, "")
+/* Reopens it while another application of the person is open. */
+static void verb_reopen_second(const struct words *words, struct application_event *event)
+{
+    verb_reopen(words, event);
+    event->is_second = true;
+}
 TAKING_BACK(unexcept, EXCEPTION_WITHDRAWN, "x1")
 /* undecide <reviewer>: "-" names none */
 static void verb_undecide(const struct words *words, struct application_event *event)
@@ -686,6 +705,7 @@ static const struct {
     {"register", verb_register, false},
     {"transfer", verb_transfer, false},
     {"category", verb_category, false},
+    {"correct", verb_correct, false},
     {"return", verb_return, false},
     {"import", verb_import, false},
     {"received", verb_received, false},
@@ -694,6 +714,7 @@ static const struct {
     {"repay", verb_repay, false},
     {"undecide", verb_undecide, false},
     {"reopen", verb_reopen, false},
+    {"reopen-second", verb_reopen_second, false},
     {"unpart", verb_unpart, false},
     {"extend", verb_extend, false},
     {"except", verb_except, false},
