@@ -67,10 +67,10 @@ def check_sheets(system):
     path = os.path.join(system.state, "sheets.xlsx")
     rows = [HEADINGS + ["Notes"], *([f"{first} Sheet", "", "IFA", "2015-02-03", "2027-12-31", "moved"] for first in ("Ada", "Ben"))]
     with open(path, "wb") as file:
-        file.write(as_workbook(First=rows[:2], Second=rows))
-    words = ("endorsed", path, "--association", ASSOCIATION, "--dry-run", "--sheet", "second")
+        file.write(as_workbook(First=rows[:2], Roster=rows))
+    words = ("endorsed", path, "--association", ASSOCIATION, "--dry-run", "--sheet", "roster")
     told = run(system, *words)[1]
-    assert told["sheet"] == "Second" and '"First"' in told["unused"][0] and '"Notes"' in told["unused"][1], dump(told)
+    assert told["sheet"] == "Roster" and '"First"' in told["unused"][0] and '"Notes"' in told["unused"][1], dump(told)
     (option,) = {question["answer"] for question in told["questions"]}
     assert len(run(system, *words, *shlex.split(option)[:2])[1]["people"]) == 2, option
     assert "no sheet of that name" in str(run(system, *words[:-1], "third")[1])

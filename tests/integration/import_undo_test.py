@@ -191,11 +191,11 @@ def check_corrected_category(office):
 
 
 def check_sheets(office):
-    book = as_workbook(First=[HEADINGS, office.row("Jasper Kestrel")], Second=[HEADINGS, office.row("Lumi Marigold")])
+    book = as_workbook(Sheet1=[HEADINGS, office.row("Jasper Kestrel")], Sheet2=[HEADINGS, office.row("Lumi Marigold")])
     trial = office.get("/import").submit("Start the trial run", file=("list.xlsx", book))
-    pages = trial.submit('Try "Second"').submit("Import"), trial.submit("Import")
+    pages = trial.submit('Try "Sheet2"').submit("Import"), trial.submit("Import")
     assert len({re.search(r"import/([^/]+)/undo", page.html)[1] for page in pages}) == 2, "each sheet has its own Undo"
-    book = as_workbook('<workbookPr date1904="1"/>', Mac=[HEADINGS, [*office.row("Milo Nettle")[:3], 42143, office.due]])
+    book = as_workbook('<workbookPr date1904="1"/>', Sheet1=[HEADINGS, [*office.row("Milo Nettle")[:3], 42143, office.due]])
     sees(office.get("/import").submit("Start the trial run", file=("list.xlsx", book)), "0 ready", "May 19, 2015 or May 20, 2019?")
 
 

@@ -71,13 +71,15 @@ def check_bad_files(office):
 
 def check_sheets_and_shared_questions(office):
     people = [office.row(f"{first} Sheet") + ["On hold", "M"] for first in ("Ada", "Ben")]
-    book = as_workbook(Note=[["Updated", "December"], ["By", "Robin"]], Babies=[HEADINGS + ["Status", "Shirt"], *people],
+    book = as_workbook(Note=[["Updated", "December"], ["By", "Robin"]], Infant=[HEADINGS + ["Status", "Shirt"], *people],
                        Preschool=[HEADINGS[::-1], office.row("Cy Sheet", "ECFA, ECFS")[::-1]])
     trial = office.get("/import").submit("Start the trial run", file=("list.xlsx", book))
-    sees(trial, 'We read the sheet "Babies"', '"Preschool" has 2 rows', 'these columns: "Shirt"', "2 with a question")
+    sees(trial, 'We read the sheet "Infant"', '"Preschool" has 2 rows', 'these columns: "Shirt"', "2 with a question")
     assert len(trial.all("select")) == 1
-    other = sees(sees(answer(trial, "Try again", {2: "active"}), "2 ready").submit('Try "Preschool"'), "2 ready", "Cy Sheet")
-    sees(other.submit("Change the columns").submit("Try it"), "2 ready", "Early Childhood Family Specialist")
+    other = sees(answer(trial, "Try again", {2: "active"}), "2 ready").submit('Try "Preschool"')
+    sees(other, "0 ready", 'This row is on the sheet "Preschool"', 'We read only "Preschool"')
+    other = other.submit("Change the columns").submit("Try it")
+    sees(answer(other, "Try again", {2: "active"}), "2 ready", "Cy Sheet", "Early Childhood Family Specialist")
 
 
 def check_search_and_text(office):

@@ -164,6 +164,55 @@ static const struct {
      "\n",
      NULL,
      "2 Ada Mock a@x.example IFS 555-0100 1 Elm St, Salem, MA 01970" READ " member 2027-06-30 # *"},
+    /* A title is a question unless all of its words are harmless for that kind of list */
+    {IMPORT_PAYMENTS, "Membership dues\n" PAYMENTS "\nB" PAID, NULL,
+     "3 ? under Membership dues #*"},
+    {IMPORT_PAYMENTS, "Gala,Table 4\nDoor\n" PAYMENTS "\nPaid\nB" PAID, NULL,
+     "5 ? under Gala / Door #*"},
+    {IMPORT_PAYMENTS, "Gala\n" PAYMENTS "\nB" PAID, "under Gala=import", "3 B" TAKEN " #*"},
+    {IMPORT_PAYMENTS, "MassAIMH renewal fees,FY27 Q1\n" PAYMENTS "\nB" PAID, NULL,
+     "3 B" TAKEN " #*"},
+    {IMPORT_MEMBERSHIPS, "Membership dues\nName,Until\nB,2027-06-30", NULL, "3 B 2027-06-30 #*"},
+    {IMPORT_PAYMENTS, PAYMENTS "\nB" PAID "\n*** GALA ***\nC" PAID, NULL,
+     "2 B" TAKEN "; 4 ? under *** GALA *** #*"},
+    /* Notes in cells that are stored */
+    {0,
+     HEAD "\nFay Mock - DO NOT CALL,IFS" DAYS "\nGia Mock/No Mail,IFS" DAYS
+          "\nHal Mock; MSW — Private,IFS" DAYS "\nIvy Mock *Private,IFS" DAYS
+          "\nJo (DNC) Mock,IFS" DAYS "\nKim Mock (Private) MSW,IFS" DAYS,
+     NULL,
+     "2 ? Name: DO NOT CALL; 3 ? Name: No Mail; 4 ? Name: Private; 5 ? Name: *Private; 6 ? Name: "
+     "(DNC); 7 ? Name: (Private)"},
+    {0,
+     HEAD "\nFay Mock PRIVATE,IFS" DAYS "\nGia Mock ask first,IFS" DAYS
+          "\n\"Hal Mock, DNC\",IFS" DAYS "\n\"Mock - Private, Ivy\",IFS" DAYS
+          "\nJo Mock No Mail,IFS" DAYS,
+     NULL,
+     "2 ? Fay Mock PRIVATE; 3 ? Gia Mock ask first; 4 ? letters DNC; 5 ? Mock - Private, Ivy*; 6 ? "
+     "Jo "
+     "Mock No Mail"},
+    {0,
+     HEAD "\nFay Mock - NO MAIL,IFS" DAYS "\nGia Mock-Sample - MSW/MPH,IFS" DAYS
+          "\nAna Luz de la Mock Sample III,IFS" DAYS,
+     "Name: NO MAIL=import",
+     "2 Fay Mock IFS" READ "; 3 Gia Mock-Sample - MSW/MPH IFS" READ
+     "; 4 Ana Luz de la Mock Sample III IFS" READ},
+    {0,
+     HEAD ",Phone,Address\nB,IFS" DAYS ",555-0100 never call,\nC,IFS" DAYS
+          ",,1 Elm St (old)\nD,IFS" DAYS ",(555) 555-0100 ext. 2,1 Elm St",
+     NULL, "2 ? Phone: #-# never call; 3 ? Address: # Elm St (old); 4 D IFS*"},
+    {IMPORT_HOURS,
+     "Name,Kind,Date,Hours,Sessions,Supervisor\nB,Training,2026-12-01,1.5,6,\n"
+     "C,Training - signed up,2026-12-01,1,1,\nD,RSC,2026-12-01,1,,Ada Mock - Unconfirmed",
+     NULL,
+     "2 ? Sessions: 6; 3 ? Kind: Training - signed up; 4 ? Supervisor: Ada Mock - Unconfirmed #*"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",For\nB" PAID ",Renewal x2\nC" PAID ",2 renewals\nD" PAID ",Renewal gala2026\nE" PAID
+              ",Renewal 12/1/2026",
+     NULL, "2 ? For: Renewal x#; 3 ? For: # renewals; 4 ? For: Renewal gala#; 5 E renewal" TAKEN},
+    /* Too late to renew */
+    {0, HEAD "\nB,IFS,2019-05-20,2024-12-31", NULL, "2 ? too late to renew"},
+    {0, HEAD "\nB,IFS,2019-05-20,2024-12-31", "too late to renew=lapsed", "2 B IFS lapsed *"},
     /* Columns */
     {0, "Name,Supervisor Email,Endorsement,Since,License expires\nB,s@x.example,IFS" DAYS, NULL,
      "2 ? day-missing # We store nothing from these columns: "

@@ -298,6 +298,10 @@ START_TEST(every_way_of_saving_gives_the_same_people)
     g_autoptr(GPtrArray) readings = g_ptr_array_new_with_free_func(g_free);
     int read = 0;
     g_ptr_array_add(readings, g_strdup("Remarks=import-all")); /* extra-column has notes */
+    for (const char *const *title = (const char *const[]){"# Source: Labeno", "# Source: Lumise",
+                                                          "Labeno report", "Lumise report", NULL};
+         *title; title++)
+        g_ptr_array_add(readings, g_strdup_printf("under %s=active", *title));
     ck_assert_ptr_nonnull(folder);
     for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
         struct import_answers answers = {.today = TODAY, .readings = readings};

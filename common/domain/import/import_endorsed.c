@@ -207,6 +207,26 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
     row->category = answer ? wf_category_find(answer) : row->category;
 }
 
+/* An active row is refused once no late renewal is possible, so only "lapsed" can bring it in. */
+static bool ask_if_over(const struct import_reading *reading, struct import_row *row,
+                        const char *until)
+{
+    const struct import_answers *answers = reading->answers;
+    const char *about = "too late to renew";
+    if (!answers->policy || (answers->passed && !import_meant(reading, about)) ||
+        wf_policy_grace_end(wf_policy_edition(answers->policy, row->until), row->until) >=
+            answers->today)
+        return false;
+    if (import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "day-passed",
+                          .about = about,
+                          .text = import_say(reading->list, TEXT_TOO_LATE, {"date", until}),
+                          .choices = {{"lapsed", TEXT_AS_LAPSED}}}))
+        row->standing = IMPORT_LAPSED;
+    return true;
+}
+
 static void judge_days(const struct import_reading *reading, struct import_row *row,
                        const struct source *source)
 {
@@ -226,6 +246,8 @@ static void judge_days(const struct import_reading *reading, struct import_row *
              *import_cell(reading, row->place, source->until))
         (void)import_confirm(reading, row, "status-unclear", "lapsed before its date",
                              import_say(reading->list, TEXT_LAPSED_EARLY, {"date", until}));
+    else if (has_passed && ask_if_over(reading, row, until))
+        return;
     else if (has_passed && reading->answers->passed == IMPORT_PASSED_LEAVE)
         import_leave_out(row, TEXT_OUT_PASSED);
     else if (has_passed && !reading->answers->passed)

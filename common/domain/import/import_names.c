@@ -128,14 +128,64 @@ static bool is_no_last_name(const char *name, const char *word)
             !(g_ascii_isupper(word[0]) && g_ascii_islower(word[1])));
 }
 
-/* Where "Jane Dorrow, deceased", "Jane Dorrow - ask Robin", or "Jane Dorrow*" stops being a name, or NULL. */
+/* The length of a sign that sets a text apart, or 0.  A hyphen joins, and so does the slash of "MSW/MPH" or "1/2". */
+static size_t break_at(const char *name, const char *at)
+{
+    static const char *const signs[] = {" -", "- ", "--", " –", "– ", "—",
+                                        ";",  "*",  "|",  ": ", "†"};
+    for (size_t i = 0; i < G_N_ELEMENTS(signs); i++) {
+        if (g_str_has_prefix(at, signs[i]))
+            return strlen(signs[i]);
+    }
+    if (*at != '/' || (at > name && (at[-1] == '<' || g_ascii_isdigit(at[-1]))))
+        return 0;
+    struct word word = last_word(name, (size_t)(at - name) + strcspn(at, " ,;"));
+    return !is_known(&word);
+}
+
+static bool has_only_letters(const char *text, size_t length)
+{
+    g_autofree char *part = g_strndup(text, length);
+    struct word word = last_word(part, length);
+    bool has_any = word.length > 0;
+    while (word.length && (is_generation(&word) || (is_known(&word) && word.capitals > 1)))
+        word = last_word(part, (size_t)(word.start - part));
+    return has_any && !word.length;
+}
+
+/* The first such sign that is followed by anything but known letters, or NULL. */
+static const char *find_break(const char *name)
+{
+    for (const char *at = name; *at && at < name + NAME_MAX_READ; at++) {
+        const char *start = at + break_at(name, at), *end = start;
+        if (start == at)
+            continue;
+        while (*end && (end == start || !break_at(name, end)))
+            end++;
+        if (*at == '*' || g_str_has_prefix(at, "†") ||
+            !has_only_letters(start, (size_t)(end - start)))
+            return at;
+        at = end - 1;
+    }
+    return NULL;
+}
+
+bool import_has_aside(const char *text)
+{
+    return find_break(text) || strpbrk(text, "([{");
+}
+
+/* Where "Jane Dorrow, deceased", "Jane Dorrow - ask Robin", or "Jane Dorrow*" stops being a name, or NULL.  After one
+ * word, as in "Ada / Ben Sample", the rest may have the other half of the name. */
 static const char *find_addition(const char *name, enum import_kind kind)
 {
-    const char *found = NULL, *dash = strstr(name, " - ");
-    if (dash && dash > name && g_ascii_islower(dash[3]) && !import_has_alarm(name, kind))
-        return dash;
+    const char *found = NULL, *sign = find_break(name), *space = strchr(name, ' ');
+    if (sign && sign > name &&
+        ((space && space + 1 < sign) || !sign[strspn(sign, "*")] ||
+         (g_str_has_prefix(sign, " - ") && g_ascii_islower(sign[3]))))
+        return sign;
     if (strlen(name) > NAME_MAX_READ || !import_has_alarm(name, kind))
-        return *name && g_str_has_suffix(name + 1, "*") ? name + 1 + strcspn(name + 1, "*") : NULL;
+        return NULL;
     for (const char *at = name + 1; *at; at++) {
         bool is_break =
             strchr("([,", *at) || g_str_has_prefix(at, " - ") || g_str_has_prefix(at, " – ");
@@ -148,15 +198,23 @@ static const char *find_addition(const char *name, enum import_kind kind)
     return found;
 }
 
+/* "(Annie)" or "(AJ)", but not "(DNC)". */
+static bool is_nickname(const char *note)
+{
+    struct word word = last_word(note, strlen(note));
+    return *note == '(' && g_unichar_isupper(g_utf8_get_char(note + 1)) &&
+           !strpbrk(note, " 0123456789/*!?:;") && word.capitals <= 2;
+}
+
 /* Cuts "(on sabbatical)" out of a name, and returns it as a new text, or NULL.  "Ana (Annie) Sample" keeps hers. */
 static char *cut_note(char *name, enum import_kind kind)
 {
-    char *start = *name && strlen(name) <= NAME_MAX_READ ? strpbrk(name + 1, "([") : NULL;
-    for (; start; start = strpbrk(start + 1, "([")) {
-        char *end = start + strcspn(start, ")]");
+    char *start = *name && strlen(name) <= NAME_MAX_READ ? strpbrk(name + 1, "([{") : NULL;
+    for (; start; start = strpbrk(start + 1, "([{")) {
+        char *end = start + strcspn(start, ")]}");
         end += *end != '\0';
         g_autofree char *note = g_strndup(start, (size_t)(end - start));
-        if (*end == ' ' && g_unichar_isupper(g_utf8_get_char(note + 1)) && !strchr(note, ' ') &&
+        if (*end == ' ' && is_nickname(note) && name + bare_length(name) > end &&
             !import_has_alarm(note, kind))
             continue;
         memmove(start - (start[-1] == ' '), end, strlen(end) + 1);
@@ -230,7 +288,11 @@ const char *import_name_read(const struct import_reading *reading, struct import
         g_string_append_printf(addition, " %s", note);
     const char *found = find_addition(name, reading->answers->kind);
     if (found) {
-        g_string_append_printf(addition, " %s", found + strspn(found, " ,-"));
+        const char *rest = found + strspn(found, " ,-;/|:");
+        if (g_str_has_prefix(rest, "–") || g_str_has_prefix(rest, "—"))
+            rest = g_utf8_next_char(rest);
+        if (rest[strspn(rest, " ")])
+            g_string_append_printf(addition, " %s", rest + strspn(rest, " "));
         name[found - name] = '\0';
         (void)g_strchomp(name);
     }
@@ -260,18 +322,61 @@ static bool names_the_dead(const char *name)
     return does;
 }
 
+/* No sign sets off the note in "Fay Mock PRIVATE" or "Fay Mock ask first", but it is not written as a name is. */
+static bool may_have_note(const char *name)
+{
+    g_autofree char *bare = g_strndup(name, bare_length(name)), *words = import_words(bare);
+    g_auto(GStrv) each = g_strsplit(bare, " ", 0);
+    bool is_capitalized = g_ascii_isupper(bare[0]) && g_ascii_islower(bare[1]), is_odd = false;
+    unsigned count = 0, long_ones = 0;
+    for (char **one = each; *one; one++) {
+        struct word word = last_word(*one, strlen(*one));
+        if (is_generation(&word) || word.capitals + word.smalls < 2)
+            continue;
+        count++;
+        long_ones += !import_rank(word.key, "de|del|la|las|los|da|dos|van|von|der|den|al|el|bin");
+        bool stands_out = word.capitals
+                              ? !word.smalls && !strchr(*one, '.')
+                              : !one[1] && g_ascii_islower(word.start[strspn(word.start, "\"'")]);
+        is_odd |= is_capitalized && count > 2 && stands_out;
+    }
+    return is_odd || long_ones > 4 || (count > 2 && import_has_any(words, "no|not")) ||
+           find_break(name);
+}
+
+/* Only a list of endorsed people brings a name to the registry. */
+static void judge_published(const struct import_reading *reading, struct import_row *row)
+{
+    const char *name = row->name;
+    size_t bare = bare_length(name);
+    const char *doubt = names_two(name)                                        ? TEXT_TWO_NAMES
+                        : names_the_dead(name)                                 ? TEXT_NAME_OF_DEAD
+                        : strlen(name) <= NAME_MAX_READ && may_have_note(name) ? TEXT_MORE_THAN_NAME
+                                                                               : NULL;
+    if (doubt)
+        (void)import_confirm(reading, row, "name-invalid", name,
+                             import_say(reading->list, doubt, {"name", name}));
+    for (struct word word = last_word(name, strlen(name)); word.start > name + bare;
+         word = last_word(name, (size_t)(word.start - name))) {
+        if (is_known(&word))
+            continue;
+        const char *text = import_short(
+            reading->list,
+            g_string_chunk_insert_len(reading->list->texts, word.start, (gssize)word.length), 80);
+        (void)import_confirm(reading, row, "name-invalid",
+                             import_say(reading->list, "letters {{text}}", {"text", text}),
+                             import_say(reading->list, TEXT_UNKNOWN_LETTERS, {"text", text}));
+    }
+}
+
 void import_name_judge(const struct import_reading *reading, struct import_row *row)
 {
     const char *comma = find_comma(row->name);
     if (*row->name == '#') /* a formula's error */
         import_ask_cell(reading, row, IMPORT_NAME, "name-invalid", TEXT_CORRECT_CELL,
                         TEXT_BAD_NAME);
-    if (reading->answers->kind == IMPORT_ENDORSEMENTS && names_two(row->name))
-        (void)import_confirm(reading, row, "name-invalid", row->name,
-                             import_say(reading->list, TEXT_TWO_NAMES, {"name", row->name}));
-    if (reading->answers->kind == IMPORT_ENDORSEMENTS && names_the_dead(row->name))
-        (void)import_confirm(reading, row, "name-invalid", row->name,
-                             import_say(reading->list, TEXT_NAME_OF_DEAD, {"name", row->name}));
+    if (reading->answers->kind == IMPORT_ENDORSEMENTS)
+        judge_published(reading, row);
     if (!comma || strchr(row->name, '\n'))
         return;
     g_autofree char *turned = turn(row->name, comma);

@@ -113,7 +113,9 @@ static enum content content_of(const struct import_reading *reading, const char 
     if (import_rank(words, "amountdue|totaldue|amount|total|invoiceamount|invoicetotal") &&
         import_has_any(amount, "paid|received|collected"))
         return BILLED;
-    if (reading->answers->kind == IMPORT_PAYMENTS && import_has_any(words, "quantity|qty"))
+    if ((reading->answers->kind >= IMPORT_PAYMENTS && import_has_any(words, "quantity|qty")) ||
+        (reading->answers->kind == IMPORT_HOURS &&
+         import_has_any(words, "sessions|meetings|times|days|weeks|months|count")))
         return QUANTITY;
     if (import_has_any(words, "balance|outstanding|owed|owing|owes|remaining|unpaid|bal|saldo|"
                               "adeudo|pendiente|debe") ||
@@ -323,9 +325,15 @@ static bool judge_quantity(const struct import_reading *reading, struct import_r
     const char *heading = import_column_title(reading->table, reading->list, place);
     if (!is_number(text))
         return false;
-    if (!row->is_left_out && strpbrk(text, "123456789") && import_hundredths(text) != 100)
+    bool is_plain = strpbrk(text, "123456789") ? import_hundredths(text) == 100
+                                               : reading->answers->kind == IMPORT_PAYMENTS;
+    if (!row->is_left_out && !is_plain)
         (void)import_confirm(reading, row, "quantity-unclear", import_form(reading, heading, text),
-                             import_say(reading->list, TEXT_SEVERAL_ITEMS,
+                             import_say(reading->list,
+                                        reading->answers->kind == IMPORT_HOURS
+                                            ? TEXT_SEVERAL_SESSIONS
+                                            : TEXT_SEVERAL_ITEMS,
+                                        {"column", import_heading(reading, IMPORT_AMOUNT)},
                                         {"seen", import_column_says(reading, heading, text)}));
     return true;
 }
@@ -402,6 +410,42 @@ static bool names_topic(const char *note)
     return import_rank(words, "dei|diversity|rsc|peer|peers|group|individual") != 0;
 }
 
+/* One known word is enough to read the kind, so "Training - signed up" needs a look at the others. */
+static bool says_more_than_kind(const struct import_reading *reading, const char *text)
+{
+    g_autofree char *words = import_words(text);
+    return *text && !import_meant(reading, import_short(reading->list, text, 200)) &&
+           !import_has_only(
+               words,
+               "training|trainings|workshop|webinar|conference|course|diversity|dei|"
+               "reviewing|advising|peer|peers|reflective|rsc|rs",
+               "supervision|consultation|c|equity|inclusion|providing|group|individual|"
+               "hours|received|attended|online|virtual|live|person|service|imh|ecmh|"
+               "iecmh|infant|early|childhood|mental|health|specialized|applications|"
+               "in|with|and|or|on|of");
+}
+
+static bool says_more_than_number(const char *phone)
+{
+    g_autofree char *words = import_words(phone);
+    g_autofree char *rest = g_strconcat(" x", g_strdelimit(words, "0123456789", ' '), NULL);
+    return !import_has_only(rest, "x", "ext|extension|cell|mobile|home|work|office|c|m|h|w|or");
+}
+
+/* These cells are stored as they are, and reach labels and letters. */
+static void read_stored(const struct import_reading *reading, struct import_row *row)
+{
+    for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
+        const char *text = import_cell(reading, row->place, column);
+        bool is_address = column >= IMPORT_STREET && column <= IMPORT_ZIP && *row->postal;
+        if (column == IMPORT_PHONE
+                ? says_more_than_number(row->phone)
+                : (is_address || (column == IMPORT_PROVIDER && *row->provider)) &&
+                      import_has_aside(text))
+            import_note_judge(reading, row, import_heading(reading, column), text);
+    }
+}
+
 void import_notes_read(const struct import_reading *reading, struct import_row *row)
 {
     const char *amount = find_note(import_cell(reading, row->place, IMPORT_AMOUNT)),
@@ -410,6 +454,10 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
         import_note_judge(reading, row, import_heading(reading, IMPORT_AMOUNT), amount);
     if (topic && row->topic && !names_topic(topic))
         import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), topic);
+    const char *kind = import_cell(reading, row->place, IMPORT_TOPIC);
+    if (!topic && row->topic && says_more_than_kind(reading, kind))
+        import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), kind);
+    read_stored(reading, row);
     size_t width = MAX(wf_table_cells(reading->table, row->place),
                        wf_table_cells(reading->table, reading->list->header));
     for (size_t place = 0; place < width; place++) {

@@ -48,7 +48,7 @@ static bool is_strange(const char *status)
 
 bool import_says_back(const struct import_reading *reading, const struct import_row *row)
 {
-    return (reading->section && !reading->is_title && names_return(reading->section)) ||
+    return (reading->section && names_return(reading->section)) ||
            cells_that_say_back(reading, row->place) > 0 ||
            is_strange(import_cell(reading, row->place, IMPORT_STATUS));
 }

@@ -81,8 +81,10 @@ static bool is_known(const char *word, const char *own)
     enum import_purpose purpose = IMPORT_FOR_UNSAID;
     for (char *at = words, *end; (end = strchr(at + 1, ' ')); at = end) {
         g_autofree char *one = g_strndup(at, (size_t)(end + 1 - at));
-        if (!strpbrk(one, "0123456789") && !import_rank(one, fillers) && !strstr(own, one) &&
-            !fees_in(one, &purpose))
+        bool is_code =
+            strpbrk(one, "0123456789") && !g_regex_match_simple("^ [a-z]{4,}[0-9]+ $", one, 0, 0);
+        (void)g_strdelimit(one, "0123456789", ' ');
+        if (!is_code && !import_rank(one, fillers) && !strstr(own, one) && !fees_in(one, &purpose))
             return false;
     }
     return true;
@@ -137,6 +139,10 @@ static struct rest rest_of(const struct import_reading *reading, const struct im
         is_strange = false;
         (void)g_string_truncate(run, 0);
     }
+    /* "Renewal x2" and "2 renewals" pay for more than one. */
+    rest.has_any |=
+        names_fee && g_regex_match_simple("(^|[ (]|[a-z]x)(x|×|\\*)?[2-9](x|×)?([ ),;]|\\.?$)",
+                                          text, G_REGEX_CASELESS, 0);
     return rest;
 }
 

@@ -42,7 +42,8 @@ struct import_reading {
         *harmless; /* the headings, in lower case, of which someone said that no note matters */
     bool needs_mark[2];  /* by status and paid: an empty cell there is not good enough */
     const char *section; /* the heading that the row stands under, or NULL */
-    bool is_title;       /* the section is the whole list's title, which may mean anything */
+    /* The sheet's name, what is above the headings, and the last footnote, or NULL where harmless. */
+    const char *sheet, *title, *footnote;
     int32_t section_ages;
     const char *meeting_day, *meeting_title; /* from above the headings of Zoom's report, or NULL */
     bool is_said_active;                     /* the row's own status column says so */
@@ -101,6 +102,8 @@ int import_columns_find(struct wf_table *table, const struct import_answers *ans
 void import_names_survey(struct import_reading *reading);
 /* Sets the row's name, and returns what the cell adds to it, such as "(deceased)", or NULL. */
 const char *import_name_read(const struct import_reading *reading, struct import_row *row);
+/* Whether a sign such as a dash or a bracket sets part of the text apart. */
+bool import_has_aside(const char *text);
 void import_name_judge(const struct import_reading *reading, struct import_row *row);
 /* The email address, the ID, and where the list has them, the phone number and mailing address. */
 void import_contact_read(const struct import_reading *reading, struct import_row *row);
@@ -111,6 +114,11 @@ void import_ids_survey(struct import_reading *reading);
 void import_id_judge(const struct import_reading *reading, struct import_row *row);
 /* A new text that is the same however a list spells the name. */
 char *import_name_key(const char *name);
+
+/* ---- import_titles.c ---- */
+bool import_title_is_harmless(const struct import_reading *reading, const char *text);
+/* The cells above the headings that are not harmless, as one text, or NULL. */
+const char *import_title_read(const struct import_reading *reading);
 
 /* ---- import_status.c ---- */
 void import_status_survey(struct import_reading *reading);

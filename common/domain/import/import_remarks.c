@@ -75,6 +75,7 @@ static void remark_sheets(const struct wf_table *table, struct import_list *list
                 list, 0,
                 import_say(list, sheet->is_hidden ? TEXT_UNUSED_HIDDEN_SHEET : TEXT_UNUSED_SHEET,
                            {"sheet", sheet->name},
+                           {"read", wf_table_sheet(table, wf_table_chosen(table))->name},
                            {"rows", wf_counted(sheet->rows, "row", "rows")}));
     }
 }

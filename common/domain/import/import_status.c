@@ -163,23 +163,20 @@ void import_status_survey(struct import_reading *reading)
          row < wf_table_rows(table) && !reading->needs_mark[0]; row++)
         reading->needs_mark[0] = verdict_of(import_cell(reading, row, IMPORT_STATUS), kind) == FINE;
     reading->section_ages = wf_table_sheets(table) > 1 ? import_ages_read(sheet) : 0;
-    reading->section = import_has_alarm(sheet, kind) || import_is_outdated(sheet) ? sheet : NULL;
-    for (size_t row = 0; row < reading->list->header; row++) {
-        for (size_t place = 0; place < wf_table_cells(table, row); place++) {
-            if (!import_has_alarm(wf_table_cell(table, row, place), kind))
-                continue;
-            reading->section = wf_table_cell(table, row, place);
-            reading->is_title = true;
-        }
-    }
+    reading->section = import_has_alarm(sheet, kind) ? sheet : NULL;
+    reading->sheet = import_title_is_harmless(reading, sheet) ? NULL : sheet;
+    reading->title = import_title_read(reading);
 }
 
-/* A footnote or a line of dashes begins nothing.  "Early Childhood" gives the ages, and leaves the status as it is. */
+/* A line of dashes begins nothing, and a footnote may be a heading.  "Early Childhood" gives the ages, and leaves the status as it is. */
 void import_section_begin(struct import_reading *reading, const char *text)
 {
     struct import_named named;
     g_autofree char *words = import_words(text);
-    if (strchr("*#`", *text) || !words[1])
+    bool is_footnote = strchr("*#`", *text) != NULL;
+    if (is_footnote && *text != '`' && !import_title_is_harmless(reading, text))
+        reading->footnote = text;
+    if (is_footnote || !words[1])
         return;
     import_endorsements_read(text, &named);
     if (named.ages)
@@ -188,7 +185,6 @@ void import_section_begin(struct import_reading *reading, const char *text)
         !named.conflicts)
         return;
     reading->section = text;
-    reading->is_title = false;
 }
 
 /* ---- one row ---- */
@@ -223,13 +219,14 @@ static void offer_truth(const struct import_reading *reading, const struct impor
     }
 }
 
-static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
-                const char *text)
+/* `unchanged` is the label of the answer that leaves the row's standing as it is. */
+static void ask_with(const struct import_reading *reading, struct import_row *row,
+                     const char *about, const char *text, const char *unchanged)
 {
     struct import_question question = {.code = "status-unclear",
                                        .about = about,
                                        .text = text,
-                                       .choices = {{"active", TEXT_AS_ACTIVE},
+                                       .choices = {{"active", unchanged},
                                                    {"lapsed", TEXT_AS_LAPSED},
                                                    {"inactive", TEXT_AS_INACTIVE},
                                                    {"emeritus", TEXT_AS_EMERITUS}}};
@@ -245,6 +242,23 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
         import_add_note(reading->list, row, TEXT_RECORD_SANCTION);
     else if (answer && strcmp(answer, "active") != 0)
         row->standing = (enum import_standing)verdict_of(answer, IMPORT_ENDORSEMENTS);
+}
+
+static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
+                const char *text)
+{
+    ask_with(reading, row, about, text, TEXT_AS_ACTIVE);
+}
+
+/* Even a title such as "Lapsed, 2025" is only a question, since it may be about some rows only. */
+static void ask_title(const struct import_reading *reading, struct import_row *row,
+                      const char *title, const char *text)
+{
+    if (!title)
+        return;
+    title = import_short(reading->list, title, 200);
+    ask_with(reading, row, import_say(reading->list, "under {{heading}}", {"heading", title}),
+             import_say(reading->list, text, {"text", title}), TEXT_AS_LISTED);
 }
 
 /* A membership that is called lapsed is right as it is, if its last day has passed. */
@@ -402,8 +416,7 @@ static bool names_death(const char *text)
 static bool says_died(const struct import_reading *reading, const struct import_row *row)
 {
     const int32_t *at = reading->list->columns;
-    bool does =
-        names_death(reading->addition) || (!reading->is_title && names_death(reading->section));
+    bool does = names_death(reading->addition) || names_death(reading->section);
     for (int32_t place = 0; !does && (size_t)place < wf_table_cells(reading->table, row->place);
          place++) {
         const char *text = wf_table_cell(reading->table, row->place, (size_t)place);
@@ -430,11 +443,14 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
         import_status_judge(reading, row, TEXT_AFTER_NAME, reading->addition);
     if (reading->section) {
         const char *heading = import_short(reading->list, reading->section, 200);
-        /* A title such as "Lapsed, 2025" may be about some rows only. */
-        judge(reading, row, reading->is_title ? "" : heading,
+        judge(reading, row, heading,
               import_say(reading->list, "under {{heading}}", {"heading", heading}),
               import_say(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
     }
+    if (reading->sheet != reading->section)
+        ask_title(reading, row, reading->sheet, TEXT_ON_SHEET);
+    ask_title(reading, row, reading->title, TEXT_UNDER_TITLE);
+    ask_title(reading, row, reading->footnote, TEXT_UNDER_TITLE);
     watch_cells(reading, row);
     import_notes_read(reading, row);
 }
