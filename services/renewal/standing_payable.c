@@ -22,6 +22,12 @@ static bool is_missed(const struct standing_work *view)
            view->today <= standing_next_due(view, standing->last.due);
 }
 
+wf_date standing_missed_due(const struct standing_case *at)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    return is_missed(&view) ? at->standing->last.due : 0;
+}
+
 wf_date standing_missed_until(const struct standing_case *at)
 {
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
@@ -199,7 +205,8 @@ struct standing_payables standing_payables(const struct standing_case *at)
     struct standing_payables rows = {0};
     wf_date from = standing_payable_from(&view);
     bool is_offered = is_missed(&view);
-    bool is_likeliest = is_offered && standing_owed_for(at, last->due) > 0 &&
+    bool is_next_far = cycle->due != 0 && at->today < standing_opens(&view, cycle->due);
+    bool is_likeliest = is_offered && (standing_owed_for(at, last->due) > 0 || is_next_far) &&
                         at->today <= standing_last_day(&view, last->due) + LATE_CHECK_DAYS;
     if (is_likeliest)
         add_renewal(&rows, at, last);

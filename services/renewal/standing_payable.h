@@ -32,6 +32,8 @@ struct standing_spent {
 struct standing_spent standing_payment_spent(const struct standing_case *at,
                                              const struct standing_payment *payment);
 
+/* The due date of a missed renewal that facts dated in time can still complete; or 0. */
+wf_date standing_missed_due(const struct standing_case *at);
 /* The last day of a missed renewal, once it has passed, while facts dated by then can still complete it; or 0. */
 wf_date standing_missed_until(const struct standing_case *at);
 /* What a new membership would do for that renewal.  All is 0 if it lacks none. */

@@ -25,6 +25,7 @@ struct showing {
     struct standing_summary summary;
     struct standing_work work;
     struct standing_mail needs; /* of the renewal at summary.due */
+    wf_date missed_due;
     /* Not in lists: that renewal and its first designation, or else the way back. */
     Endorse__V1__Judgement *judgement;
     int32_t first;
@@ -98,6 +99,16 @@ static json_t *missing_words(const SHOWING *at)
         items = standing_renewal_items(at->of, &at->needs, NULL);
     else if (at->standing->phase == STANDING_RETURNING)
         items = standing_return_items(at->of, NULL);
+    standing_items_say(&items, &words, NULL);
+    return said(&words);
+}
+
+static json_t *missed_words(const SHOWING *at)
+{
+    struct standing_mail needs =
+        standing_needs_by(at->of->policy, at->standing, at->missed_due, at->of->today);
+    struct standing_items items = standing_renewal_items(at->of, &needs, NULL);
+    struct wf_buffer words = {0};
     standing_items_say(&items, &words, NULL);
     return said(&words);
 }
@@ -227,6 +238,7 @@ json_t *standing_shown(const struct standing_case *of, enum wf_audience audience
     SHOWING at = {.audience = audience, .of = of, .standing = of->standing, .now = now};
     if (audience & (TO_COORDINATORS | TO_RENEWING)) {
         at.summary = standing_summarize(of);
+        at.missed_due = standing_missed_due(of);
         at.work = standing_view(of->policy, of->standing, of->today);
     }
     if (at.summary.due != 0)

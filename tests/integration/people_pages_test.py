@@ -142,6 +142,14 @@ def check_renewal_by_hand(office):
     page.follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{office.year}-03-02")
     office.system.wait_quiet()
     renewed = sees(office.person(AVERY), "Up to date", f"through December 31, {office.year + 1}")
+    refund = renewed.follow("Record a refund")
+    sees(refund.submit("Save", amount="5", on="2001-01-01", reason=WHY), "between the day of the payment and today", status=422)
+    refunded = sees(renewed.follow("Record a refund").submit("Save", amount="5", reason=WHY), "$5 refunded", "Up to date")
+    asked = sees(refunded.follow("Enter a payment").submit("Save", amount="25", fee=f"renewal-{office.due}"), status=422)
+    sees(asked.submit("Save", **{box.attributes["name"]: box.attributes["value"] for box in asked.all("input")
+                                 if box.attributes.get("type") == "checkbox"}), "The payment is saved")
+    renewed = sees(refunded.follow("Remove the payment").submit("Remove", reason=WHY), "Up to date")
+    assert "$5 refunded" not in renewed.text
     removing = sees(renewed.follow("Remove the payment"), "$25, paid on", f"The renewal due December 31, {office.year} depends on this", "They will owe $25")
     reopened = sees(removing.submit("Remove", reason=WHY), "$25 to pay", "We removed the payment of $25 on")
     assert reopened.text.count("because a payment that it needed was removed") == 2, "in a note, and in the history"
@@ -150,6 +158,8 @@ def check_renewal_by_hand(office):
     assert "open again" not in office.get("/today").text
     undone = sees(sees(waived.follow("Undo the waiver"), "They will owe $25").submit("Undo", reason=WHY), "$25 to pay")
     sees(undone.follow("Enter a payment").submit("Save", amount="2500"), "$2500 is far more than the $25 that they owe", "Yes, they paid", status=422)
+    over = sees(undone.follow("Enter a payment").submit("Save", amount="30"), "It is $5 more than they owed")
+    sees(over.follow("Remove the payment").submit("Remove", reason=WHY), "$25 to pay")
 
 
 def check_own_renewal(office):
@@ -285,7 +295,7 @@ def check_leave_and_return(office):
     back = sees(sam.get(page.path), "Active since")
     back = sees(back.follow("Remove the hours").submit("Remove", reason=WHY), "They stay reinstated as of October", "Active since")
     form = sees(back.follow("Undo the reinstatement"), "they need a new request")
-    undone = sees(form.submit("Undo", reason=WHY), "On leave since", "March 31", "Reinstatement withdrawn.")
+    undone = sees(form.submit("Undo", reason=WHY), "On leave since", "March 31", "Reinstatement withdrawn.", "Request for reinstatement Missing")
     assert "Undo the reinstatement" not in undone.text
     sees(stranger(office).get(office.link(name, "is not active")), "Make your endorsement active again")
     page = page.follow("Record a sanction").submit("Record", reason=WHY)
@@ -440,6 +450,27 @@ def lapses_are_told_and_counted(office):
     sees(office.get(file + "/do/membership").submit("Save", untilOn=office.due))
     office.advance("35d")
     sees(office.workspace.add("coordinator", ASSOCIATION).get(BASE + "/today"), "7 people have lapsed")
+
+
+def hold_two_endorsements(office):
+    sam = office.workspace.add("coordinator", "NAIMH")
+    file = as_csv(HEADINGS, office.row("Abe Twofold"), [*office.row("Abe Twofold", "ECFA")[:4], f"{office.year + 3}-12-31"])
+    sam.get("/staff/NAIMH/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
+    page = sam.get("/staff/NAIMH/people").follow("Abe Twofold")
+    sees(page.follow("Enter a membership").submit("Save", until=f"{office.year + 1}-12-31"))
+    return page.path
+
+
+def acts_are_about_the_endorsement_that_lapsed(office, path):
+    sam, on = office.workspace.add("coordinator", "NAIMH"), f"{office.year}-12-22"
+    page = sees(sam.get(path), "Partly lapsed", "lapsed because its renewal was not complete. Still missing:")
+    sees(stranger(office).get(office.link("Abe Twofold")), "Not all of your endorsements", "on this page: Infant Family Associate")
+    back = sees(sees(page.follow("Bring back"), "The new last day can be").submit("Bring back", reason=WHY), "You brought")
+    sees(back.follow("Undo the extra time").submit("Undo", reason=WHY))
+    office.advance("1d")
+    page = sees(sam.get(path), "Partly lapsed")
+    renewed = sees(page.follow("Enter a renewal").submit("Save", on=on, ethics="yes", statement="yes"), "The renewal is saved")
+    assert "Lapsed since" not in renewed.text, renewed
 
 
 def a_late_membership_is_asked_about(office):
@@ -701,7 +732,9 @@ if __name__ == "__main__":
         run_checks(opened)
         endings_and_corrections(opened)  # it moves the clock too
         today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks
+        twofold = hold_two_endorsements(opened)
         lapses_are_told_and_counted(opened)
+        acts_are_about_the_endorsement_that_lapsed(opened, twofold)
         a_late_membership_is_asked_about(opened)
         an_ended_record_leads_to_the_one_that_goes_on(opened)
         applications_follow_a_join(opened)

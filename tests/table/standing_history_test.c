@@ -291,6 +291,21 @@ START_TEST(the_renewal_page_hears_until_when_facts_count)
 }
 END_TEST
 
+START_TEST(a_missed_renewal_is_shown_beside_a_complete_one)
+{
+    live(OLD "; 2026-03-01 grant FA ECMH endorsed 2022-06-01 app other" RENEWS, "2027-02-05");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2027-02-05"));
+    json_auto_t *shown = standing_shown(&at, TO_COORDINATOR, noon("2027-02-05"));
+    const json_t *held = json_object_get(shown, "endorsements");
+    ck_assert(!wf_flag_in(json_array_get(held, 0), "isMissed"));
+    ck_assert(wf_flag_in(json_array_get(held, 1), "isMissed"));
+    ck_assert_ptr_nonnull(strstr(wf_text_in(shown, "missedLacks"), "form"));
+    ck_assert_int_eq(wf_number_in(shown, "missedUntil"), day("2027-01-31"));
+    ck_assert_int_eq(wf_number_in(json_array_get(json_object_get(shown, "payable"), 0), "due"),
+                     day("2026-12-31"));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing history");
@@ -308,6 +323,7 @@ int main(void)
     tcase_add_loop_test(cases, a_late_fee_is_carried_over_once_they_are_back, 0, 2);
     tcase_add_loop_test(cases, the_renewal_page_hears_until_when_facts_count, 0,
                         G_N_ELEMENTS(misses));
+    tcase_add_test(cases, a_missed_renewal_is_shown_beside_a_complete_one);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -481,7 +481,7 @@ START_TEST(a_refund_names_the_payment_that_still_counts)
     static const struct {
         const char *row, *more, *outcome;
     } later[] = {{"Ana Sample,-25,2026-12-15,T2,Completed,T1", "",
-                  SURE "their page. /people/p1/undo-payment?entry=list-*"},
+                  SURE "Record a refund on their page*/people/p1/undo-payment?entry=list-*"},
                  {"Ana Sample,25,2026-12-10,T1,Refunded,", "", SURE},
                  {"Ana Sample,25,2026-12-10,T1,Failed,", "", SURE},
                  {"Ana Sample,25,2026-12-10,T2,Failed,", "", "*\"Failed\"."},
@@ -524,7 +524,7 @@ START_TEST(a_refund_finds_parts_and_does_not_miss_what_its_own_file_has)
          IMPORT_PAYMENTS, PART_BACK("-15"), .payments = "{'alike':[" PAID(x, 20500, 2500) "]}"},
         {"*$40 in row 2*yourself.", IMPORT_PAYMENTS, PART_BACK("-25"),
          .payments = "{'alike':[" PAID(x, 20790, 2500) "]}"},
-        {"*$40 from December 10, 2026*only a part of it, $25*enter the $15*entry=y",
+        {"*$40 from December 10, 2026*only a part of it, $25*leaves the $15*refund?entry=y",
          IMPORT_PAYMENTS, PART_BACK("-25"),
          .payments = "{'alike':[" PAID(x, 20500, 2500) "," PAID(y, 20797, 4000) "]}"},
         {"- Row 3 pays this payment back.; - money that went out, such as a refund",

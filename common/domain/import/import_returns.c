@@ -248,8 +248,9 @@ static void tell(const struct import_source *source, struct import_list *list,
                        {"rest", wf_money(locale, source->currency, amount - row->hundredths)}));
         row->whose.way_back = import_say(
             list,
-            application[0] ? "/applications/{{at}}/do/drop-fee?item={{id}}"
-                           : "/people/{{at}}/undo-payment?entry={{id}}",
+            application[0]      ? "/applications/{{at}}/do/drop-fee?item={{id}}"
+            : is_part && !parts ? "/people/{{at}}/refund?entry={{id}}"
+                                : "/people/{{at}}/undo-payment?entry={{id}}",
             {"at", application[0] ? application : wf_text_in(best->person, "id")}, {"id", id});
     }
     if (counts && !is_part && !application[0] && (!row->is_left_out || amount > row->hundredths))

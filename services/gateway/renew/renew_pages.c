@@ -154,15 +154,19 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
     const json_t *held = json_object_get(renewal->standing, "endorsements");
     const struct wf_edition *edition =
         gateway_edition(renewal->page->gateway, renewal->association);
-    json_t *titles = json_array();
+    json_t *titles = json_array(), *lapsed = json_array();
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
-        if (wf_flag_in(one, "isDue") || wf_flag_in(renewal->standing, "isReturn"))
+        bool is_meant = wf_flag_in(one, "isDue") || wf_flag_in(renewal->standing, "isReturn");
+        if (is_meant || wf_flag_in(one, "isMissed"))
             (void)json_array_append_new(
-                titles, json_string(wf_category_title(edition, (int)wf_number_in(one, "category"),
-                                                      (int)wf_number_in(one, "ageLine"))));
+                is_meant ? titles : lapsed,
+                json_string(wf_category_title(edition, (int)wf_number_in(one, "category"),
+                                              (int)wf_number_in(one, "ageLine"))));
     }
     wf_put(model, "endorsements", titles);
+    wf_put_flag(model, "has_lapsed", json_array_size(lapsed) > 0);
+    wf_put(model, "lapsed", lapsed);
 }
 
 static void put_signing(const struct renewal *renewal, json_t *model)

@@ -151,12 +151,16 @@ static void add_reminders(struct page *page, json_t *facts, const json_t *in)
 static void add_check(struct page *page, const struct staff_bulk *bulk)
 {
     json_t *facts = bulk->form.facts;
-    wf_date ends = page->today;
+    bool is_back = strcmp(bulk->form.row->name, "bring-back") == 0;
+    wf_date ends = page->today, earliest = page->today;
     int64_t owed = 0;
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
         const json_t *person = json_array_get(bulk->in, i);
         wf_date own =
             people_int(person, people_int(person, "due") < page->today ? "lastDay" : "due");
+        if (is_back && people_int(person, "missedUntil") != 0)
+            continue; /* its last day has passed, and "due" is that of another endorsement */
+        earliest = MAX(earliest, own + 1);
         ends = MAX(ends, people_int(person, "due") != 0 ? own : MAX(own, leave_end(person)));
         owed += wf_number_in(person, "feeOwed");
     }
@@ -164,6 +168,7 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
         strcmp(wf_text_in(facts, "requirement"), "renewal-fee") == 0)
         wf_put_text(facts, "forgiven", people_money(page, owed));
     wf_put_text(facts, "usual_end", people_iso(page, ends + USUAL_EXTENSION_DAYS));
+    wf_put_text(facts, "earliest", is_back ? staff_day(page, earliest) : "");
     wf_put_text(facts, "lead", bulk->form.row->hint);
     wf_put_flag(facts, "is_undone_singly", bulk->form.row->button[0]);
     if (wf_flag_in(facts, "is_waive"))

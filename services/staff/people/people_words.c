@@ -1,6 +1,7 @@
 /* The owners' numbers and codes, in words. */
 #include "people.h"
 
+#include "files/files.h"
 #include "wf_category_names.h"
 
 #include "people_texts.def"
@@ -171,6 +172,16 @@ static json_t *endorsement_model(struct page *page, const json_t *endorsement)
         "form_on", people_day(page, endorsement, "formOn"));
 }
 
+/* What to say where the name of the stage would mislead; or NULL. */
+static const char *stage_caveat(const json_t *person, const char *stage)
+{
+    if (strcmp(stage, "complete") == 0 &&
+        files_find(json_object_get(person, "endorsements"), "isMissed", json_true()))
+        return TEXT_PARTLY_LAPSED;
+    return strcmp(stage, "late") == 0 && wf_flag_in(person, "isUnreleased") ? TEXT_NOT_RELEASED
+                                                                            : NULL;
+}
+
 json_t *people_row_model(struct page *page, const json_t *person)
 {
     static const struct wf_value tones[] = {
@@ -189,8 +200,9 @@ json_t *people_row_model(struct page *page, const json_t *person)
     wf_put_text(row, "town", wf_text_in(person, "place"));
     wf_put_flag(row, "has_namesake", wf_flag_in(person, "hasNamesake"));
     wf_put_text(row, "unreachable", people_unreachable(person));
-    wf_put_text(row, "stage", people_list_title(page, stage));
-    wf_put_text(row, "tone", look_up(tones, stage));
+    const char *caveat = stage_caveat(person, stage);
+    wf_put_text(row, "stage", caveat ? caveat : people_list_title(page, stage));
+    wf_put_text(row, "tone", caveat ? "watch" : look_up(tones, stage));
     wf_put_text(row, "missing",
                 strcmp(stage, "not-begun") == 0 ? "" : wf_text_in(person, "missing"));
     wf_put_text(

@@ -43,6 +43,22 @@ static void read_amount(struct staff_form *form, const struct staff_row *row)
     wf_put_number(form->data, row->name, hundredths);
 }
 
+static const json_t *chosen_payment(struct page *page, const json_t *person)
+{
+    return files_find(json_object_get(person, "payments"), "id",
+                      page_keep(page, json_string(page_field(page, "entry"))));
+}
+
+static void read_refund_day(struct staff_form *form, const struct staff_row *row)
+{
+    struct page *page = form->page;
+    wf_date on = WF_NO_DATE;
+    date_field.read(form, row);
+    if (wf_date_parse(wf_text_in(form->data, row->name), &on) &&
+        (on > page->today || on < people_int(chosen_payment(page, person_of(form)), "on")))
+        page_problem(page, row->field, TEXT_REFUND_DAY);
+}
+
 static void read_parts(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -76,6 +92,7 @@ static void read_kind(struct staff_form *form, const struct staff_row *row)
 static const struct staff_field name_field = {read_name, .input = "text"};
 static const struct staff_field email_field = {read_email, .input = "email"};
 static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
+static const struct staff_field refund_day_field = {read_refund_day, "date", .is_short = true};
 static const struct staff_field parts_field = {.read = read_parts};
 static const struct staff_field result_field = {.read = read_result};
 static const struct staff_field kind_field = {.read = read_kind};
@@ -88,6 +105,10 @@ static bool send_payment(struct staff_form *form, struct page_call call)
     if (strcmp(answer->reason, "paid-already") == 0) {
         form->has_changed = true;
         form->done = TEXT_PAID_TWICE;
+    } else if (wf_number_in(form->facts, "excess") > 0) {
+        form->done =
+            page_say(form->page, TEXT_PAID_OVER,
+                     {"amount", people_money(form->page, wf_number_in(form->facts, "excess"))});
     }
     return answer->is_ok;
 }
@@ -209,20 +230,29 @@ static const struct staff_row rows[] = {
 
 /* ---- the page ---- */
 
-/* Where one form covers all endorsements, only the first is offered. */
+/* Offers the forms of the renewal that is owed and of one that was missed, or else those of the next.  Where one form
+ * covers all endorsements, only the first of each renewal is offered. */
 static json_t *forms_model(struct page *page, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     json_t *forms = json_array();
-    bool is_each = wf_flag_in(person, "hasFormEach");
-    for (size_t i = 0; i < json_array_size(held) && (is_each || json_array_size(forms) == 0); i++) {
+    bool is_each = wf_flag_in(person, "hasFormEach"), is_owing = wf_flag_in(person, "isOwing");
+    bool has_missed = files_find(held, "isMissed", json_true()) != NULL;
+    for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
-        if (wf_flag_in(one, "isDue"))
+        json_t *due = page_keep(page, json_integer(people_int(one, "dueOn")));
+        bool is_missed = wf_flag_in(one, "isMissed");
+        bool is_likely = has_missed && !is_owing ? is_missed : wf_flag_in(one, "isDue");
+        if ((is_likely || is_missed) && (is_each || !files_find(forms, "due", due)))
             (void)json_array_append_new(
-                forms, json_pack("{s:s s:s}", "kind",
-                                 people_kind(page, people_int(one, "category"),
-                                             people_int(one, "ageLine")),
-                                 "endorsement", is_each ? people_title(page, one) : ""));
+                forms,
+                json_pack(
+                    "{s:s s:s s:O s:b}", "kind",
+                    people_kind(page, people_int(one, "category"), people_int(one, "ageLine")),
+                    "endorsement",
+                    is_each || (is_missed && !wf_flag_in(one, "isDue")) ? people_title(page, one)
+                                                                        : "",
+                    "due", due, "is_likely", is_likely));
     }
     return forms;
 }
@@ -251,8 +281,8 @@ static const char *entry_words(struct page *page, const json_t *person)
 static void add_removed(struct page *page, json_t *facts, const json_t *person)
 {
     const json_t *id = page_keep(page, json_string(page_field(page, "entry"))), *entry = NULL;
-    if (strcmp(page->second_id, "undo-payment") == 0) {
-        entry = files_find(json_object_get(person, "payments"), "id", id);
+    if (strcmp(page->second_id, "undo-payment") == 0 || strcmp(page->second_id, "refund") == 0) {
+        entry = chosen_payment(page, person);
         wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
     } else if (strcmp(page->second_id, "undo-waiver") == 0) {
         entry = files_find(json_object_get(person, "exceptions"), "id", id);

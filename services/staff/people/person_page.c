@@ -182,8 +182,11 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "is_audited", wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "is_overdue", is_overdue);
     wf_put_flag(model, "has_due", is_overdue || people_int(person, "due") != 0);
+    bool lacks_request = wf_flag_in(person, "isReturn") && wf_flag_in(person, "lacksForm");
+    wf_put_flag(model, "lacks_request", lacks_request);
     wf_put_flag(model, "has_needs",
-                json_object_size(json_object_get(person, "needs")) > 0 && (is_open || !is_active));
+                lacks_request || (json_object_size(json_object_get(person, "needs")) > 0 &&
+                                  (is_open || !is_active)));
     wf_put_flag(model, "can_waive",
                 people_int(person, "due") != 0 || wf_text_in(person, "missing")[0]);
     wf_put_flag(model, "can_renew", is_open || is_overdue);
@@ -253,6 +256,13 @@ void person_page(struct page *page)
     wf_put_text(model, "postal", wf_text_in(person, "postal"));
     wf_put_flag(model, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(model, "extended", people_day(page, person, "extendedUntil"));
+    if (people_int(person, "due") != 0 && json_object_get(person, "missedLacks"))
+        wf_put(model, "missed",
+               json_pack("{s:s s:s}", "lacks", wf_text_in(person, "missedLacks"), "last_day",
+                         people_day(page, person, "missedUntil")));
+    if (wf_number_in(person, "returnFeeRemoved") > 0)
+        wf_put_text(model, "return_fee",
+                    people_money(page, wf_number_in(person, "returnFeeRemoved")));
     add_items(page, model, person, "exceptions", people_waiver_model);
     add_items(page, model, person, "sanctions", sanction_model);
     add_signature(page, model, json_object_get(person, "signature"));

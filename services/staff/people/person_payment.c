@@ -54,7 +54,8 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
     bool is_misplaced = people_int(payment, "kind") == FEE(REINSTATEMENT) &&
                         wf_flag_in(way_back, "isByApplication") &&
                         people_int(payment, "on") >= people_int(way_back, "from");
-    return json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b}", "place",
+    return json_pack("{s:b s:s s:s s:s s:s s:s s:s s:b s:b}", "can_refund",
+                     refunded < wf_number_in(payment, "amount"), "place",
                      place_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"),
                      "amount", people_money(page, wf_number_in(payment, "amount")), "refunded",
                      refunded ? people_money(page, refunded) : "", "day",
@@ -200,6 +201,18 @@ static void ask_amount(struct staff_form *form, const json_t *row)
                               {"owed", people_money(page, owed)}));
 }
 
+/* A late fee has a row of its own, so the largest debt among the rows of one renewal is the whole. */
+static int64_t excess(const struct staff_form *form, const json_t *person, const json_t *row)
+{
+    const json_t *rows = json_object_get(person, "payable");
+    int64_t owed = 0;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (people_int(json_array_get(rows, i), "due") == people_int(row, "due"))
+            owed = MAX(owed, wf_number_in(json_array_get(rows, i), "owed"));
+    }
+    return owed > 0 ? wf_number_in(form->data, "amountMinor") - owed : 0;
+}
+
 /* A payment counts by its date, so one that would count for something else than was chosen is not sent.  Where
  * nothing can be paid, the owner says why. */
 static void read_purpose(struct staff_form *form, const struct staff_row *field)
@@ -216,6 +229,7 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
     if (!row || !wf_date_parse(wf_text_in(form->data, "paidOn"), &on))
         return;
     ask_amount(form, row);
+    wf_put_number(form->facts, "excess", excess(form, person, row));
     if (on < people_int(row, "from"))
         page_problem(page, "on",
                      page_say(page, TEXT_TOO_EARLY, {"from", people_day(page, row, "from")}));
