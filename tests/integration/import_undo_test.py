@@ -190,6 +190,13 @@ def check_corrected_category(office):
     sees(office.trial(HEADINGS, [*office.row(NAMES[0], "IMHS")[:3], "2001-02-13", office.due]), "with other days. On record: endorsed on")
 
 
+def check_file_names(office):
+    rows = as_csv(["Name", "Amount", "Paid on"], [NAMES[0], "25", f"{office.year}-10-02"])
+    for name, is_asked in ("Refunds_Oct.csv", True), ("conference 2.csv", True), ("Download (3).CSV", False):
+        page = office.get("/import").submit("Start the trial run", kind="payments", file=(name, rows))
+        assert ("The file is named" in page.text) == is_asked, page
+
+
 def check_sheets(office):
     book = as_workbook(Sheet1=[HEADINGS, office.row("Jasper Kestrel")], Sheet2=[HEADINGS, office.row("Lumi Marigold")])
     trial = office.get("/import").submit("Start the trial run", file=("list.xlsx", book))
@@ -441,6 +448,7 @@ def main():
         check_removed_entries(office)
         check_corrected_category(office)
         check_sheets(office)
+        check_file_names(office)
         check_overlapping_files(office)
         check_corrections_undone_in_order(office)
         check_release_of_overlapping_files(office)

@@ -92,6 +92,7 @@ struct import_answers {
     const struct wf_policy_book *book;
     const struct wf_association *policy;
     const char *sheet;          /* by name */
+    const char *file_name;      /* NULL: it says nothing, as for scripts */
     const int32_t *places;      /* of each column, or -1: replaces what the headings say */
     const GPtrArray *cells;     /* "57 endorsed-on=2/28/2019": corrections */
     const GPtrArray *sharings;  /* "34=one" or "34=two": `shared`, for one row */

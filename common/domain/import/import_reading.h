@@ -44,6 +44,7 @@ struct import_reading {
     const char *section; /* the heading that the row stands under, or NULL */
     /* The sheet's name, what is above the headings, and the last footnote, or NULL where harmless. */
     const char *sheet, *title, *footnote;
+    const char *file_name; /* likewise */
     int32_t section_ages;
     const char *meeting_day, *meeting_title; /* from above the headings of Zoom's report, or NULL */
     bool is_said_active;                     /* the row's own status column says so */
@@ -117,6 +118,7 @@ char *import_name_key(const char *name);
 
 /* ---- import_titles.c ---- */
 bool import_title_is_harmless(const struct import_reading *reading, const char *text);
+bool import_file_name_warns(const struct import_answers *answers);
 /* The cells above the headings that are not harmless, as one text, or NULL. */
 const char *import_title_read(const struct import_reading *reading);
 

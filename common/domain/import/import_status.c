@@ -166,6 +166,8 @@ void import_status_survey(struct import_reading *reading)
     reading->section = import_has_alarm(sheet, kind) ? sheet : NULL;
     reading->sheet = import_title_is_harmless(reading, sheet) ? NULL : sheet;
     reading->title = import_title_read(reading);
+    reading->file_name =
+        import_file_name_warns(reading->answers) ? reading->answers->file_name : NULL;
 }
 
 /* A line of dashes begins nothing, and a footnote may be a heading.  "Early Childhood" gives the ages, and leaves the status as it is. */
@@ -450,6 +452,7 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
     if (reading->sheet != reading->section)
         ask_title(reading, row, reading->sheet, TEXT_ON_SHEET);
     ask_title(reading, row, reading->title, TEXT_UNDER_TITLE);
+    ask_title(reading, row, reading->file_name, TEXT_IN_FILE);
     ask_title(reading, row, reading->footnote, TEXT_UNDER_TITLE);
     watch_cells(reading, row);
     import_notes_read(reading, row);

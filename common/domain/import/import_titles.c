@@ -43,6 +43,18 @@ bool import_title_is_harmless(const struct import_reading *reading, const char *
     return !strchr(text, '?');
 }
 
+/* Programs and people name files as they like, so here only known words are a warning. */
+bool import_file_name_warns(const struct import_answers *answers)
+{
+    const char *name = answers->file_name ? answers->file_name : "";
+    g_autofree char *words = import_words(name);
+    return import_has_alarm(name, answers->kind) ||
+           (answers->kind == IMPORT_PAYMENTS && import_names_other(words)) ||
+           (answers->kind >= IMPORT_PAYMENTS &&
+            import_has_any(words, "refunds|returns|chargebacks|shows|noshows|absentees|"
+                                  "registrants|signups|invoices"));
+}
+
 /* What stands above the people in Zoom's report is the meeting, whose topic is read as each row's title. */
 const char *import_title_read(const struct import_reading *reading)
 {

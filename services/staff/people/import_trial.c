@@ -317,6 +317,7 @@ static struct trial *open_trial(struct page *page, enum import_kind kind, bool i
                               .currency = wf_policy_edition(policy, page->today)->currency};
     trial->answers = (struct import_answers){.kind = kind,
                                              .today = page->today,
+                                             .file_name = page_upload(page, "file").name,
                                              .book = trial->book,
                                              .policy = policy,
                                              .sheet = page_field(page, "other-sheet")};
