@@ -85,7 +85,8 @@ struct wf_verdict standing_submit(struct standing_work *work)
     if (standing_form_of(work->policy, after, place) == STANDING_FORM_SHORT)
         work->effects->told =
             (uint16_t)standing_hours_for(work->policy, after, one, one->term.gives_rsc).lacks;
-    if (after->phase == STANDING_CURRENT)
+    /* The form of a missed renewal says nothing about the running one. */
+    if (after->phase == STANDING_CURRENT && !(one->overdue && work->event->gives_back))
         standing_cycle_open(work);
     standing_try(work);
     if (one->term.due == due)

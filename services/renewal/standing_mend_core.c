@@ -593,6 +593,9 @@ struct wf_verdict standing_extend(struct standing_work *work)
     if (extend_other(work, &verdict))
         return verdict;
     wf_date due = overdue_since(after);
+    /* A day beyond the next due date cannot be meant for the renewal that another designation missed. */
+    if (work->event->gives_back && after->cycle.due != 0 && until > after->cycle.due)
+        due = after->cycle.due;
     if (due == 0 || after->phase == STANDING_SANCTIONED || after->phase == STANDING_ERASED)
         return standing_refuse(STANDING_BECAUSE_NOTHING_ENDS);
     if (until <= (work->today > standing_in_time_until(work, due)
