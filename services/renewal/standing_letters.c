@@ -141,8 +141,7 @@ static bool was_confirmed(const struct letter *letter)
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         bool is_other = (letter->mail->designations >> i & 1) == 0;
-        if ((is_other && one->last.due == due) ||
-            (one->reopened.due == due && one->reopened.lost != STANDING_LOST_PAYMENT))
+        if ((is_other && one->last.due == due) || one->reopened.due == due)
             return true;
     }
     return false;
@@ -154,6 +153,8 @@ static void fill_accepted(struct letter *letter)
     int32_t place = (int32_t)(letter->first - at->standing->designations);
     struct standing renewed = *at->standing;
     renewed.designations[place].term = letter->first->last;
+    for (int32_t i = 0; i < renewed.payment_count; i++) /* a receipt is for what we kept */
+        renewed.payments[i].lost_minor = renewed.payments[i].refunded_minor;
     put_date(letter, "next_due_on", letter->mail->due);
     if (letter->mail->until != 0)
         put_date(letter, "lapsed_on", letter->mail->until);

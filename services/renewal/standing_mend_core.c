@@ -91,8 +91,19 @@ static void call_money_back(struct standing_work *work)
     }
 }
 
+/* A refund did not undo the renewal while it was complete.  Now that it is open, that money pays for nothing. */
+static void mind_refunds(struct standing_work *work)
+{
+    for (int32_t i = 0; work->event->gives_back && i < work->after->payment_count; i++) {
+        struct standing_payment *one = &work->after->payments[i];
+        if (standing_pays_for(work, one, work->after->cycle.due))
+            one->lost_minor = one->refunded_minor;
+    }
+}
+
 void standing_ask_again(struct standing_work *work, bool is_late)
 {
+    mind_refunds(work);
     if (is_late)
         standing_give_late_time(work, work->today);
     else
