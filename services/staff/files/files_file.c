@@ -91,6 +91,8 @@ static json_t *points_of(struct page *page, const json_t *file)
     json_t *points = json_array();
     for (size_t i = 0; i < json_array_size(raters); i++) {
         const json_t *rater = json_array_get(raters, i);
+        if (wf_flag_in(rater, "gave_way") && wf_flag_in(rater, "discounted"))
+            continue; /* it was entered by mistake */
         if (wf_flag_in(rater, "is_against") || wf_flag_in(rater, "is_low"))
             add_point(
                 points, "ratings",
