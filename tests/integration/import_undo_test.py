@@ -385,8 +385,9 @@ def check_what_a_reinstatement_rests_on(office):
     sees(office.robin.get(fee), f"For {name} (application)", f"went to {name}")
     sees(undone(office.robin, fee), f"{name} (application): The application is approved or closed")
     page = sees(office.robin.get(f"{file}/exceptions"), "$65").follow("Correct").submit("Take it out", reason="It bounced.")
-    page.follow("Enter the replacement payment").submit("Save", kind="FEE_PROCESSING", amountMinor="66")
+    page.follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="66")
     sees(office.robin.get(f"{file}/exceptions"), "$66")
+    sees(office.robin.get(file).follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="7"), "$7")
 
 
 def check_renewal_on_a_wrong_membership(office):

@@ -25,6 +25,9 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define OWES                                                                                       \
     "{'fees':[{'application':'A1','kind':1,'owed':1500},{'application':'A1','kind':2,'owed':2500}" \
     "]}"
+#define CLOSED(owed, is_given_up)                                                                  \
+    "{'fees':[{'application':'A1','kind':2,'isClosed':true,'owed':" owed                           \
+    ",'isGivenUp':" is_given_up "}]}"
 #define OTHER_FEE                                                                                  \
     "{'alike':[{'id':'x','on':20797,'amount':2500,'application':'A1','kind':1}],"                  \
     "'fees':[{'application':'A1','kind':2,'owed':2500,'isReturn':true}]}"
@@ -213,8 +216,14 @@ static const struct test {
      .fee = "2=A1:registration"},
     {"or the list says it", PAYMENT, "p1 renewal.fee.paid 3", .entries = OWES,
      .row.purpose = IMPORT_FOR_RENEWAL},
+    {"a waived fee comes after the approval", PAYMENT, "A1 application.fee.paid 2",
+     .entries = CLOSED("9900", "false"), .row.purpose = IMPORT_FOR_PROCESSING},
+    {"it does not take a renewal fee", PAYMENT, "p1 renewal.fee.paid 3",
+     .entries = CLOSED("9900", "false")},
+    {"a fee comes after a withdrawal", PAYMENT, "? which-fee A1:processing skip",
+     .entries = CLOSED("9900", "true"), .row.purpose = IMPORT_FOR_PROCESSING},
     {"for an application that is not there", PAYMENT,
-     "- has no open application here that asks for a fee", .row.purpose = IMPORT_FOR_APPLICATION},
+     "- has no application here that asks for a fee", .row.purpose = IMPORT_FOR_APPLICATION},
     {"a fee of an application by its name, whatever the amount", PAYMENT,
      "A1 application.fee.paid 1", .entries = OWES, .row.purpose = IMPORT_FOR_REGISTRATION},
     {"someone lapsed pays", PAYMENT, "? which-fee reinstatement skip", .payments = RETURNS("")},

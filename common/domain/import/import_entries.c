@@ -657,6 +657,10 @@ static json_t *fees_of(const struct import_row *row, const json_t *open, const j
     bool is_unsaid = row->purpose == IMPORT_FOR_UNSAID, can_renew = payable(row, standing, false);
     for (size_t i = 0; i < json_array_size(open); i++) {
         json_t *fee = json_array_get(open, i);
+        bool is_for_another = is_unsaid ? wf_number_in(fee, "owed") != row->hundredths
+                                        : row->purpose == IMPORT_FOR_REINSTATEMENT && way_back;
+        if (wf_flag_in(fee, "isClosed") && is_for_another)
+            continue;
         if (row->purpose == IMPORT_FOR_APPLICATION || wf_number_in(fee, "kind") == named_fee(row) ||
             (row->purpose == IMPORT_FOR_REINSTATEMENT && wf_flag_in(fee, "isReturn")) ||
             (is_unsaid && (wf_number_in(fee, "owed") > 0 || !can_renew)))
@@ -694,7 +698,8 @@ static const json_t *fee_meant(const struct comparing *at, const struct import_r
             count++;
         }
     }
-    return count == 1 && !answer ? meant : NULL;
+    /* Money for a withdrawn or expired application may be meant for a new one. */
+    return count == 1 && !answer && !wf_flag_in(meant, "isGivenUp") ? meant : NULL;
 }
 
 /* A payment counts for the one fee that it names, and only a reinstatement fee also pays for processing. */

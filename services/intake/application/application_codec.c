@@ -101,6 +101,9 @@ static const struct record_member head[] = {
     RECORD(115, TEXT, application_state, continues_as),
     RECORD(116, INT, application_state, grant.held_since),
     RECORD(117, INT, application_state, grant.held_until),
+    RECORD(118, BOOL, application_state, is_checked),
+    RECORD(119, LONG, application_state, registered_at),
+    RECORD(120, LONG, application_state, submitted_at),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),

@@ -624,6 +624,10 @@ struct wf_verdict application_apply(struct application_work *work)
     enum application_reason_id reason = application_admit(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
+    work->after->is_checked |= work->event->is_checked;
+    if (work->event->is_checked && work->event->kind == APPLICATION_EVENT_REGISTERED &&
+        !work->after->registration.association[0])
+        work->after->registered_at = work->now;
     struct wf_verdict verdict = cells[work->event->kind][work->after->state](work);
     reason =
         verdict.step == WF_APPLIED ? application_why_grant_stays(work) : APPLICATION_REASON_NONE;

@@ -475,7 +475,9 @@ struct application_state {
     char continues_as[WF_ID_MAX + 1]; /* the record that the applicant's has ended in; or empty */
     int32_t amendments;
     struct application_form form;
-    bool recheck; /* evidence was taken back after the submission: judge again at approval */
+    bool recheck;    /* evidence was taken back after the submission: judge again at approval */
+    bool is_checked; /* it has taken a checked event, which no journal of an earlier release has */
+    wf_time registered_at, submitted_at; /* when they were entered; 0: not known */
     struct application_left left;
     struct application_extension extension;
     char late_letter[WF_ID_MAX + 1];    /* it announces a deadline and has not left; "": none */

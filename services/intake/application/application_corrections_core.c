@@ -50,15 +50,15 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     memmove(&after->fees[place], &after->fees[place + 1],
             (size_t)(after->fee_count - place) * sizeof after->fees[0]);
     memset(&after->fees[after->fee_count], 0, sizeof after->fees[0]);
-    after->recheck |= application_is_with_reviewers(after->state);
+    application_doubt_submission(after);
     application_corrected(work);
     return wf_applied();
 }
 
-/* A check can bounce after the decision, and staff then have to record the one that replaces it. */
-struct wf_verdict application_rule_fee_replaced(struct application_work *work)
+/* Money can arrive after the decision, as when an employer pays late or a check is replaced. */
+struct wf_verdict application_rule_fee_late(struct application_work *work)
 {
-    if (application_by_staff(work) && work->after->removed_fees.count > 0)
+    if (application_by_staff(work) && work->event->is_checked)
         return application_rule_fee(work);
     return work->after->state == APPLICATION_EXAM_ELIGIBLE ? application_rule_refuse_decided(work)
                                                            : application_rule_refuse_ended(work);
@@ -285,7 +285,7 @@ struct wf_verdict application_rule_exception_withdrawn(struct application_work *
     if (place < 0)
         return application_refuse(APPLICATION_REASON_EXCEPTION_UNKNOWN);
     cut_exception(after, place);
-    after->recheck |= application_is_with_reviewers(after->state);
+    application_doubt_submission(after);
     application_corrected(work);
     return wf_applied();
 }
@@ -410,6 +410,8 @@ void application_undecide(struct application_work *work)
         after->trust = SPANS_OWN_GRANT;
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;
+    if (after->removed_fees.count > 0) /* perhaps before the application was checked */
+        after->recheck |= after->is_checked;
     after->emerging = false;
     after->emerging_ends = 0;
     after->emerging_until = after->decided_on = after->eligible_until = WF_NO_DATE;

@@ -99,6 +99,7 @@ struct wf_verdict application_rule_entry_withdrawn(struct application_work *work
     if (work->after->entries[place].withdrawn)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     work->after->entries[place].withdrawn = true;
+    application_doubt_submission(work->after);
     return wf_applied();
 }
 

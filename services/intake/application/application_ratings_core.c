@@ -96,7 +96,7 @@ void application_mind_joins(struct application_work *work)
         rater->repeats = repeats;
         if (rater->state != RATING_IS_COMPLETED)
             continue;
-        after->recheck |= application_is_with_reviewers(after->state);
+        application_doubt_submission(after);
         application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, i);
     }
 }
@@ -243,7 +243,7 @@ bool application_drop_rater(struct application_work *work, const char *person)
         application_link(work, ROLE_RATER, place, true);
         application_mail_about_rater(work, place);
     } else {
-        work->after->recheck |= application_is_with_reviewers(work->after->state);
+        application_doubt_submission(work->after);
     }
     application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
     return true;

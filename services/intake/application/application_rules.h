@@ -35,7 +35,7 @@ application_rule_f application_rule_ruling, application_rule_recall, application
 application_rule_f application_rule_note, application_rule_discount, application_rule_resend,
     application_rule_nudge;
 /* application_corrections_core.c */
-application_rule_f application_rule_fee_withdrawn, application_rule_fee_replaced,
+application_rule_f application_rule_fee_withdrawn, application_rule_fee_late,
     application_rule_fee_refunded, application_rule_reopening, application_rule_exception,
     application_rule_exception_withdrawn, application_rule_extension,
     application_rule_extension_late, application_rule_extension_undone,
@@ -94,6 +94,8 @@ struct wf_verdict application_unchanged(struct application_work *work,
 struct wf_verdict application_judge_form(struct application_work *work, struct wf_verdict verdict);
 wf_date application_day_that_judges(const struct application_state *state, enum wf_judged_by by,
                                     wf_date submitted, wf_date decided);
+/* Something that the submission may rest on was taken back, so the next approval judges it again. */
+void application_doubt_submission(struct application_state *state);
 /* False if the submission must be judged again at its approval and now falls short. */
 bool application_is_still_enough(struct application_work *work, wf_date on);
 

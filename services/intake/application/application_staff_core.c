@@ -47,7 +47,7 @@ struct wf_verdict application_rule_discount(struct application_work *work)
     }
     rater->replaced = makes_way;
     rater->discounted = discounted;
-    work->after->recheck |= application_is_with_reviewers(work->after->state);
+    application_doubt_submission(work->after);
     application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, (int32_t)rater->request - 1);
     return wf_applied();
 }

@@ -24,11 +24,12 @@ wf_date application_day_that_judges(const struct application_state *state, enum 
 
 /* Judges the facts as of `on`, under the rules for a submission dated `submitted`. */
 static bool judge_by(const struct application_work *work, wf_date submitted, wf_date on,
-                     struct requirement_list *list)
+                     bool looks_back, struct requirement_list *list)
 {
     struct requirement_case rules = {.book = work->policy->book,
                                      .ethics = work->policy->ethics,
                                      .on = on,
+                                     .looks_back = looks_back,
                                      .today = application_today(work),
                                      .category = work->after->registration.category};
     memset(list, 0, sizeof *list);
@@ -46,7 +47,7 @@ static bool judge_by(const struct application_work *work, wf_date submitted, wf_
 
 static bool judge(const struct application_work *work, wf_date on, struct requirement_list *list)
 {
-    return judge_by(work, on, on, list);
+    return judge_by(work, on, on, false, list);
 }
 
 /* Today, unless a fact has tomorrow's date (application_is_ahead): it was accepted, so it must show. */
@@ -98,31 +99,107 @@ static bool is_enough(struct application_work *work, const struct requirement_li
     return met || work->after->partial;
 }
 
+void application_doubt_submission(struct application_state *state)
+{
+    state->recheck |=
+        application_is_with_reviewers(state->state) || (state->is_checked && state->round > 0);
+}
+
+/* A transfer needs its endorsement until the approval, and a degree that came later needs its transcript. */
+static bool is_met_for_good(const struct requirement_result *result)
+{
+    return result->met && result->id != REQUIREMENT_TRANSFER &&
+           result->id != REQUIREMENT_TRANSCRIPTS;
+}
+
+static void drop_doubts(struct requirement_list *list, const struct requirement_result *result)
+{
+    int32_t kept = 0;
+    for (int32_t i = 0; i < list->doubt_count; i++) {
+        if (list->doubts[i].of != requirement_row(result->id)->of ||
+            !requirement_set_has(&result->by, list->doubts[i].place))
+            list->doubts[kept++] = list->doubts[i];
+    }
+    list->doubt_count = kept;
+}
+
+/* The result of `other` in the same place; several can have one ID. */
+static const struct requirement_result *counterpart(const struct requirement_list *list,
+                                                    int32_t place,
+                                                    const struct requirement_list *other)
+{
+    enum requirement_id id = list->results[place].id;
+    int32_t earlier = 0;
+    for (int32_t i = 0; i < place; i++)
+        earlier += list->results[i].id == id;
+    for (int32_t i = 0; i < other->count; i++) {
+        if (other->results[i].id == id && earlier-- == 0)
+            return &other->results[i];
+    }
+    return NULL;
+}
+
+/* What the list lacks is met after all if today's evidence meets it as of that day. */
+static void also_judge_on(const struct application_work *work, wf_date on,
+                          struct requirement_list *list)
+{
+    struct requirement_list other;
+    if (!judge_by(work, work->after->submitted_on, on, true, &other))
+        return;
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct requirement_result *then = counterpart(list, i, &other);
+        if (list->results[i].met || !then || !is_met_for_good(then))
+            continue;
+        list->results[i] = *then;
+        drop_doubts(list, then);
+    }
+}
+
+static bool is_judged_by_decision(const struct application_work *work)
+{
+    const struct wf_association *association = application_association(work);
+    return association && association->judged_by == WF_JUDGED_BY_DECISION;
+}
+
+/* A replacement that came later counts, and the time that the review took costs nothing. */
+static bool judge_again(const struct application_work *work, wf_date on, bool is_checked,
+                        struct requirement_list *list)
+{
+    if (!judge_by(work, work->after->submitted_on, on, false, list))
+        return false;
+    if (is_checked && !is_judged_by_decision(work))
+        also_judge_on(work, work->after->submitted_on, list);
+    return true;
+}
+
 /* An accepted submission can fall short later: if the decision date picks the edition, or if evidence was
  * taken back. */
 bool application_is_still_enough(struct application_work *work, wf_date on)
 {
     struct requirement_list list;
-    const struct wf_association *association = application_association(work);
-    bool by_decision = association->judged_by == WF_JUDGED_BY_DECISION;
-    if ((!by_decision && !work->after->recheck) ||
-        !judge_by(work, work->after->submitted_on, on, &list))
+    if ((!is_judged_by_decision(work) && !work->after->recheck) ||
+        !judge_again(work, on, work->after->is_checked, &list))
         return true;
     return is_enough(work, &list);
 }
 
+/* Any decision in the workspace is checked, whatever the application was before it. */
 bool application_judge_approval(const struct intake_policy *policy,
                                 const struct application_state *state, wf_time now,
                                 struct requirement_list *list)
 {
     struct application_work work = {
         .policy = policy, .before = state, .now = now, .after = (struct application_state *)state};
-    const struct wf_association *association = application_association(&work);
-    bool judges_again =
-        state->recheck || (association && association->judged_by == WF_JUDGED_BY_DECISION);
-    wf_date submitted = state->submitted_on;
-    return judge_by(&work, submitted,
-                    judges_again ? application_day_after(&work, submitted) : submitted, list);
+    wf_date submitted = state->submitted_on, today = application_day_after(&work, submitted);
+    bool is_open = application_is_with_reviewers(state->state);
+    if (!state->recheck && !(is_open && is_judged_by_decision(&work)))
+        return judge(&work, submitted, list);
+    if (is_open || state->decided_on == WF_NO_DATE)
+        return judge_again(&work, today, true, list);
+    if (!judge_again(&work, state->decided_on, true, list))
+        return false;
+    also_judge_on(&work, today, list); /* a payment was replaced after the approval */
+    return true;
 }
 
 /* ---- accepted ---- */
@@ -219,6 +296,7 @@ static void accept(struct application_work *work, const struct requirement_list 
     if (after->round == 1)
         after->first_submitted_on = after->submitted_on;
     after->submitted_on = form.on;
+    after->submitted_at = after->is_checked ? work->now : 0;
     after->recheck = false;
     after->amendments += form.amends;
     begin_round(work);

@@ -32,6 +32,7 @@ static const char *const naming[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_RATER_REPLACED] = "new_rater_id",
     [WF_MESSAGE_RATING_RECEIVED] = "rater_id",
     [WF_MESSAGE_REVIEWER_ASSIGNED] = "reviewer_id",
+    [WF_MESSAGE_FEE_PAID] = "",
     [WF_MESSAGE_APPLICATION_REOPENED] = "",
     [WF_MESSAGE_APPLICATION_EXTENDED] = "",
     [WF_MESSAGE_DECISION_WITHDRAWN] = "",
@@ -416,9 +417,8 @@ int person_check(struct intake *intake, const struct wf_event_meta *meta, struct
                  : is_report ? check_report(&checking, error)
                              : check_application(&checking, error);
     size_t size = protobuf_c_message_get_packed_size(&checking.found.base);
-    /* A person's event and staff's act on a file are marked even without findings: an unmarked one is of an
-     * earlier release. */
-    if (result == 0 && (is_person || meta->message == WF_MESSAGE_FILE_ACT || size > 0)) {
+    /* An event is marked even without findings: an unmarked one is of an earlier release. */
+    if (result == 0 && (!is_report || size > 0)) {
         append_varint(kept, CHECKED_FIELD << 3 | LENGTH_DELIMITED);
         append_varint(kept, size);
         wf_pack(&checking.found.base, kept);

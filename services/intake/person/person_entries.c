@@ -95,21 +95,23 @@ static void add_fees(struct looking *at, const char *id, json_t *fees)
         [REQUIREMENT_REGISTRATION_FEE] = FEE_KIND_REGISTRATION,
         [REQUIREMENT_PROCESSING_FEE] = FEE_KIND_PROCESSING,
         [REQUIREMENT_RETURN_FEE] = FEE_KIND_REINSTATEMENT};
-    if (application_state_is_final(at->file.state) ||
-        !application_judge(&at->intake->policy, &at->file, wf_worker_now(at->intake->worker),
-                           &at->judged))
+    bool is_closed = application_state_is_final(at->file.state);
+    if (at->file.removed_on || !application_judge(&at->intake->policy, &at->file,
+                                                  wf_worker_now(at->intake->worker), &at->judged))
         return;
     for (int32_t i = 0; i < at->judged.count; i++) {
         const struct requirement_result *result = &at->judged.results[i];
-        if (kinds[result->id])
+        bool is_settled = is_closed ? result->have >= result->needed : result->met;
+        if (kinds[result->id] && !(is_closed && is_settled)) /* a waived fee can still arrive */
             (void)json_array_append_new(
                 fees,
-                json_pack("{s:s s:i s:I s:b s:i s:i s:i}", "application", id, "kind",
+                json_pack("{s:s s:i s:I s:b s:i s:i s:i s:b s:b}", "application", id, "kind",
                           kinds[result->id], "owed",
-                          (json_int_t)(result->met ? 0 : result->needed - result->have), "isReturn",
+                          (json_int_t)(is_settled ? 0 : result->needed - result->have), "isReturn",
                           at->file.registration.returning, "category",
                           at->file.registration.category, "ageLine", at->file.registration.age_line,
-                          "registeredOn", at->file.registration.on));
+                          "registeredOn", at->file.registration.on, "isClosed", is_closed,
+                          "isGivenUp", is_closed && at->file.state != APPLICATION_ENDORSED));
     }
 }
 

@@ -248,13 +248,10 @@ static void judge_for_portal(SHOWING *at, struct requirement_list *list)
 static void judge_for_staff(SHOWING *at, struct requirement_list *list)
 {
     const struct application_state *state = at->state;
-    wf_date on =
-        state->recheck && state->decided_on != WF_NO_DATE ? state->decided_on : state->submitted_on;
-    if (application_is_with_reviewers(state->state))
-        (void)application_judge_approval(at->policy, state, at->now, list);
+    if (application_is_draft(state->state) || state->submitted_on == WF_NO_DATE)
+        (void)application_judge(at->policy, state, at->now, list);
     else
-        (void)application_judge_on(
-            at->policy, state, application_is_draft(state->state) ? WF_NO_DATE : on, at->now, list);
+        (void)application_judge_approval(at->policy, state, at->now, list);
     at->list = list;
 }
 

@@ -138,7 +138,9 @@ bool application_script_event(struct application_script *script, const char *tex
         portal = staff;
         text += 3;
     }
-    bool portals = application_verb(text, event);
+    bool is_checked = strncmp(text, "checked ", 8) == 0; /* as this release journals it */
+    bool portals = application_verb(text + (is_checked ? 8 : 0), event);
+    event->is_checked |= is_checked;
     if (event->kind == APPLICATION_EVENT_REMOVAL && event->is.removal.ended == 1)
         event->is.removal.ended = script->state.since;
     if (event->kind == APPLICATION_EVENT_GRANT_ANSWERED)

@@ -93,6 +93,8 @@ struct requirement_case {
     wf_date on;
     wf_time at;
     wf_date today; /* tells which changes of fees are known */
+    bool
+        looks_back; /* on an accepted submission: a rating counts even if it has expired or come in since */
 };
 
 /* Lists every requirement of the edition for the category, met or not. */

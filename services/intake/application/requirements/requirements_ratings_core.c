@@ -14,12 +14,15 @@ static enum requirement_doubt_id doubt_rating(const struct judging *judging,
                                                    : REQUIREMENT_DOUBT_RATING_SECOND;
     if (rater->state == RATING_IS_NOT_COUNTABLE)
         return REQUIREMENT_DOUBT_RATING_NOT_COUNTABLE;
+    if (rules->looks_back && rater->state == RATING_IS_EXPIRED && rater->valid_until >= rules->at)
+        return REQUIREMENT_DOUBT_NONE;
     if (rater->state == RATING_IS_EXPIRED ||
         (rater->valid_until != 0 && rater->valid_until < rules->at))
         return REQUIREMENT_DOUBT_RATING_EXPIRED;
     if (rater->state != RATING_IS_COMPLETED)
         return REQUIREMENT_DOUBT_RATING_OPEN;
-    return wf_policy_local_date(rules->book, rules->association, rater->at) > rules->on
+    return !rules->looks_back &&
+                   wf_policy_local_date(rules->book, rules->association, rater->at) > rules->on
                ? REQUIREMENT_DOUBT_AHEAD
                : REQUIREMENT_DOUBT_NONE;
 }
