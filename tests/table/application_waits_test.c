@@ -84,6 +84,26 @@ START_TEST(a_spare_rater_changes_nothing)
 }
 END_TEST
 
+START_TEST(a_reviewer_who_left_hides_no_successor)
+{
+    static struct application_script script;
+    static struct intake intake;
+    json_auto_t *arguments = json_pack("{s:{s:b}}", "reviewers", "v2", true);
+    application_script_open(&script);
+    application_script_play(&script, _i ? "in submitted; S: assign v1; S: assign v2"
+                                        : "in submitted; S: assign v1");
+    intake.policy = script.policy;
+    struct read_asked asked = {.intake = &intake,
+                               .association = &script.book->associations[0],
+                               .arguments = arguments,
+                               .now = script.now,
+                               .today = application_day(&script.policy, &script.state, script.now)};
+    g_autofree struct read_brief *brief = read_brief_new(&script.policy, &script.state, script.now);
+    ck_assert_str_eq(read_place_of(&asked, brief).wait, _i ? "reviewer" : "gone");
+    application_script_close(&script);
+}
+END_TEST
+
 START_TEST(a_needed_rater_hides_no_one)
 {
     expect(needed[_i].events, SPARE, needed[_i].wait, needed[_i].reminded);
@@ -95,6 +115,7 @@ int main(void)
     Suite *suite = suite_create("application waits");
     TCase *tests = tcase_create("waits");
     tcase_add_loop_test(tests, a_spare_rater_changes_nothing, 0, G_N_ELEMENTS(spares));
+    tcase_add_loop_test(tests, a_reviewer_who_left_hides_no_successor, 0, 2);
     tcase_add_loop_test(tests, a_needed_rater_hides_no_one, 0, G_N_ELEMENTS(needed));
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

@@ -77,6 +77,8 @@ static void add_dates(struct read_brief *brief, const struct application_state *
     brief->overtaken_at = state->overtaken_at;
     brief->registered_on = state->registration.on;
     brief->submitted_on = state->submitted_on;
+    brief->registered_at = state->registered_at;
+    brief->submitted_at = state->submitted_at;
     brief->applied_on = state->first_submitted_on ? state->first_submitted_on : state->submitted_on;
     brief->endorsed_on =
         state->state == APPLICATION_ENDORSED || state->emerging ? state->decided_on : 0;
@@ -303,7 +305,7 @@ static struct read_place place_in_review(const struct read_asked *asked,
 {
     const struct wf_edition *edition =
         application_review_edition(asked->association, &brief->tally, brief->submitted_on);
-    const struct read_reviewer *first = NULL;
+    const struct read_reviewer *first = NULL, *gone = NULL;
     int32_t coming = 0;
     if (brief->due)
         return (struct read_place){"review", "window",     "reviewer",
@@ -322,11 +324,15 @@ static struct read_place place_in_review(const struct read_asked *asked,
         if (reviewer->decision != DECIDES_NOTHING)
             continue;
         if (!can_review(asked, reviewer))
-            return (struct read_place){"review", "gone", "me", reviewer->id, brief->since, 0};
-        if (coming++ == 0)
+            gone = gone ? gone : reviewer;
+        else if (coming++ == 0)
             first = reviewer;
     }
-    if (!first || brief->tally.decided + coming < edition->reviewers)
+    bool lacks_one = !first || brief->tally.decided + coming < edition->reviewers;
+    /* Where reviewers take turns, no one after them can begin until they are unassigned. */
+    if (gone && (lacks_one || (edition->review_mode != WF_REVIEW_PARALLEL && gone < first)))
+        return (struct read_place){"review", "gone", "me", gone->id, brief->since, 0};
+    if (lacks_one)
         return (struct read_place){"review", "assignment", "me", NULL, brief->since, 0};
     bool is_late = first->due && first->due < asked->today;
     return (struct read_place){"review",

@@ -304,14 +304,20 @@ static bool view_list(struct listing *listing, const struct row *row)
     return is_picked;
 }
 
-/* A step counts even if the file has moved on.  Only its day is known. */
+/* Earlier releases kept only the day of a step, and not when it was entered. */
+static bool is_new(wf_date on, wf_time at, wf_date first, wf_time since)
+{
+    return on != WF_NO_DATE && on >= first && (at == 0 || at > since);
+}
+
+/* A step counts even if the file has moved on. */
 static void count_steps(struct listing *listing, const struct read_brief *brief, wf_time since)
 {
     const struct read_asked *asked = listing->asked;
     wf_date first = wf_policy_local_date(asked->intake->policy.book, asked->association, since);
-    if (brief->registered_on != WF_NO_DATE && brief->registered_on >= first)
+    if (is_new(brief->registered_on, brief->registered_at, first, since))
         count(listing->counts, "registered", 1);
-    if (brief->submitted_on != WF_NO_DATE && brief->submitted_on >= first)
+    if (is_new(brief->submitted_on, brief->submitted_at, first, since))
         count(listing->counts, "submitted", 1);
     if (brief->state == APPLICATION_ENDORSED)
         count(listing->counts, brief->is_return ? "reinstated" : "endorsed", 1);

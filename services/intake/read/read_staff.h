@@ -66,7 +66,8 @@ struct read_brief {
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
     /* Of a file that was sent back, unless staff have followed up since; else 0. */
     wf_time added_at, unreached_at;
-    wf_time followed_at; /* the last reminder or note */
+    wf_time registered_at, submitted_at; /* 0: not known */
+    wf_time followed_at;                 /* the last reminder or note */
     wf_time rated_at[APPLICATION_RATERS];
     uint32_t
         decliners[APPLICATION_RATERS]; /* by request: the mark of who may have declined it, or 0 */
