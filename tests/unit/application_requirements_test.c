@@ -361,6 +361,11 @@ START_TEST(reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings)
     assert_result(REQUIREMENT_RETURN_TRAINING, 1500, 1500, true);
     assert_result(REQUIREMENT_RETURN_PROVIDER, 1, 1, true);
     assert_result(REQUIREMENT_RETURN_RATINGS, 1, 1, true);
+    again("return FA One p1 2026-03-01; was applicant p1 FA 2020-01-01 2026-01-01 One; "
+          "received r1 supervisor 2026-01-01; received r2 colleague 2026-01-02");
+    assert_result(REQUIREMENT_RETURN_RATINGS, 1, 2, true); /* as an earlier release judged it */
+    script.state.is_checked = true;
+    assert_result(REQUIREMENT_RETURN_RATINGS, 1, 1, true);
 }
 END_TEST
 

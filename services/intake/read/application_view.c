@@ -167,6 +167,13 @@ static const char *doubt_of(const struct requirement_list *list, enum requiremen
     return NULL;
 }
 
+/* Of a rating's doubts, only this one shows in nothing else about the rater. */
+static const char *age_doubt_of(const struct requirement_list *list, int32_t place)
+{
+    const char *text = requirement_doubt_row(REQUIREMENT_DOUBT_RATING_NOT_NEW)->text;
+    return list && doubt_of(list, REQUIREMENT_OF_RATERS, place) == text ? text : NULL;
+}
+
 static int32_t doubts_left_out(const SHOWING *at)
 {
     size_t named = json_array_size(json_object_get(at->told, "notCounted"));

@@ -21,10 +21,11 @@ static enum requirement_doubt_id doubt_rating(const struct judging *judging,
         return REQUIREMENT_DOUBT_RATING_EXPIRED;
     if (rater->state != RATING_IS_COMPLETED)
         return REQUIREMENT_DOUBT_RATING_OPEN;
-    return !rules->looks_back &&
-                   wf_policy_local_date(rules->book, rules->association, rater->at) > rules->on
-               ? REQUIREMENT_DOUBT_AHEAD
-               : REQUIREMENT_DOUBT_NONE;
+    wf_date rated = wf_policy_local_date(rules->book, rules->association, rater->at);
+    if (judging_is_before_lapse(judging, rated))
+        return REQUIREMENT_DOUBT_RATING_NOT_NEW;
+    return !rules->looks_back && rated > rules->on ? REQUIREMENT_DOUBT_AHEAD
+                                                   : REQUIREMENT_DOUBT_NONE;
 }
 
 static bool is_countable(const struct judging *judging, const struct application_rater *rater)

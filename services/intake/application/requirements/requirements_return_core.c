@@ -53,6 +53,19 @@ static bool has_lapsed(const struct judging *judging)
     return held && !holds && !is_not_needed(state);
 }
 
+/* A period that began after the registration is the application's own grant. */
+bool judging_is_before_lapse(const struct judging *judging, wf_date day)
+{
+    const struct application_state *state = judging->state;
+    bool is = false;
+    for (int32_t i = 0; i < state->span_count; i++) {
+        const struct application_span *span = &state->spans[i];
+        is |= is_applied_for(state, span) && span->until != WF_NO_DATE && day <= span->until &&
+              span->from < state->registration.on;
+    }
+    return is && state->registration.returning && state->is_checked;
+}
+
 static bool is_of_last_year(const struct judging *judging, const struct application_entry *entry,
                             enum application_entry_kind kind)
 {

@@ -42,6 +42,8 @@ wf_date judging_degree(const struct judging *judging);
 /* Adds up the payments of one kind through the judged day.  Adds no result if there is no such fee. */
 void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind kind);
 void judge_new_ratings(struct judging *judging, int32_t needed);
+/* Whether a reinstatement's applicant had not lapsed yet on that day. */
+bool judging_is_before_lapse(const struct judging *judging, wf_date day);
 void judge_return(struct judging *judging);
 void judge_sanction(struct judging *judging);
 void judge_background(struct judging *judging);
