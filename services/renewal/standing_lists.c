@@ -322,8 +322,19 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     return rows;
 }
 
+static json_t *entries_in_full(const struct standing *standing)
+{
+    json_t *entries = json_object();
+    for (int32_t i = 0; i < standing->exception_count; i++) {
+        if (standing->exceptions[i].entry[0])
+            wf_put_flag(entries, standing->exceptions[i].entry, true);
+    }
+    return entries;
+}
+
 /* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {payable}, the {last} payment, all those
- * from these days as {alike}, and the {removed} ones of that amount. */
+ * from these days as {alike}, and the {removed} ones of that amount.  {inFull} has the IDs of the hours that an exception
+ * counts in full. */
 static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -345,9 +356,11 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         (void)json_array_append_new(answers, json_pack("{s:o s:O* s:O*}", "alike", alike, "last",
                                                        json_array_get(all, 0), "payable",
                                                        json_object_get(shown, "payable")));
-        if (shown)
-            wf_view_removed(json_array_get(answers, i), &roster->at.standing->removed_payments, row,
-                            false);
+        if (!shown)
+            continue;
+        wf_view_removed(json_array_get(answers, i), &roster->at.standing->removed_payments, row,
+                        false);
+        wf_put(json_array_get(answers, i), "inFull", entries_in_full(roster->at.standing));
     }
     return json_pack("{s:o}", "rows", answers);
 }

@@ -365,6 +365,8 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
     bool is_imports_undo = wf_is_bulk_step(work->event->fact_portal, work->event->fact_event);
     if (is_imports_undo && standing_is_returned_with(after, payment))
         return standing_refuse(STANDING_BECAUSE_FEE_SETTLED);
+    if (is_imports_undo && payment->refunded_minor > 0)
+        return standing_refuse(STANDING_BECAUSE_FEE_HAS_REFUND);
     if (!is_imports_undo)
         wf_removed_add(&after->removed_payments, payment->id,
                        (struct wf_removed_entry){.on = payment->paid_on,

@@ -113,6 +113,41 @@ def check_payment_kept_on_file(office):
     sees(undo(office, number), "undone for 1 person and 1 application.")
 
 
+def check_what_was_built_on_a_row(office):
+    """A refund or an exception keeps its entry, and the rest of the list goes."""
+    name, day = "Wilhelmina Tansy", f"{office.year}-10-02"
+    office.endorse(office.row(name, "IFS"), office.row("Joy Yarrow", "IMHS"), office.row("Nan Zinnia", "IMHS"))
+    path = office.person(name).path
+    file = office.robin.get(path).follow("Enter an application").submit("Open the file", category="MHS-IMH").path.removesuffix("/enter")
+    head = ["Name", "Amount", "Paid on", "Purpose"]
+    number = bring(office, False, "payments", [head, [name, "11", day, "Renewal"], [name, "3", day, "Processing fee"]])
+    office.robin.get(path).follow("Record a refund").submit("Save", amount="11", reason="Paid back.")
+    office.robin.get(f"{file}/exceptions").follow("Record a refund").submit("Save", amountMinor="1", reason="Paid back.")
+    office.system.wait_quiet()
+    sees(office.get(f"/import/{number}/undo"), f"{name}: The payment of $11 from October 2", f"{name} (application): The payment of $3")
+    sees(undo(office, number), f"{name}: A refund is recorded", f"{name} (application): A refund is recorded")
+    sees(office.robin.get(path), "$11")
+
+    head = ["Name", "Kind", "Title", "Hours", "Date", "Supervisor"]
+    joy, nan = ([name, "Reflective supervision", "Fall", "2", day, who] for who in ("Joy Yarrow", "Nan Zinnia"))
+    sees(office.trial(head, joy, kind="hours"), "The supervisor is Joy Yarrow.")
+    number = bring(office, False, "hours", [head, joy])
+    entry = re.search(r"entry=(list-[^\"&]+)\">Remove<span[^>]*> the hours", office.robin.get(path).html)[1]
+    trial = sees(office.trial(head, nan, kind="hours"), "the supervisor is Joy Yarrow. In this row, the supervisor is Nan Zinnia")
+    other = re.search(r"import/([^/]+)/undo", trial.submit("Import", **{trial.all("select")[0].attributes["name"]: "take"}).html)[1]
+    sees(office.trial(head, nan, kind="hours"), "already on record")
+    office.system.add_portal("waivers", ASSOCIATION)
+    office.system.doors.publish("waivers", [{
+        "specversion": "1.0", "id": "in-full", "source": "urn:portal:waivers", "subject": f"person/{path.rpartition('/')[2]}",
+        "type": "org.endorse.standing.exception.granted.v1",
+        "data": {"association": ASSOCIATION, "exceptionId": "x1", "entryId": entry, "decidedBy": "c1", "reason": "The board agreed."}}])
+    office.system.wait_quiet()
+    sees(office.get(f"/import/{number}/undo"), f"{name}: The hours from October 2")
+    sees(undo(office, number), f"{name}: An exception counts")
+    sees(undo(office, other), f"undone for {name}.")
+    assert office.robin.get(path).text.count("Remove the hours") == 1
+
+
 def check_payments_of_earlier_years(office):
     """Last year's renewal was made elsewhere, for someone who was imported as for someone who moved here."""
     name, year = "Tess Bygone", office.year
@@ -461,6 +496,7 @@ def main():
         check_what_a_reinstatement_rests_on(office)
         check_renewal_on_a_wrong_membership(office)
         check_those_who_had_renewed(office)
+        check_what_was_built_on_a_row(office)
         check_crashes(office)
 
 

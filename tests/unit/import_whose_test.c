@@ -43,6 +43,9 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define MEMBER(headings, cells)                                                                    \
     IMPORT_MEMBERSHIPS, "Name,Member through," headings "\nAna Sample,2027-05-19," cells
 #define APPLIED(on) "{'fees':[{'application':'A1','kind':2,'owed':2500,'registeredOn':" #on "}]}"
+#define PAID_BEFORE                                                                                \
+    "{'payable':[{'kind':3,'due':20818,'until':20849,'owed':0}],"                                  \
+    "'last':{'on':20700,'due':20818,'amount':2500}}"
 #define ASKED "? on-record skip take skip-rest"
 
 static const struct test {
@@ -265,9 +268,11 @@ static const struct test {
      .payments = DUE("")},
     {"a fee of 0 was not paid before", PAYMENT, "p1 renewal.fee.paid 3",
      .payments = DUE(",'owed':0")},
-    {"a fee that was paid before", PAYMENT, "p1 renewal.fee.paid 3 (second)",
-     .payments = "{'payable':[{'kind':3,'due':20818,'until':20849,'owed':0}],'last':{'on':20700,'"
-                 "due':20818}}"},
+    {"a fee that was paid before", PAYMENT, "? paid-twice", .payments = PAID_BEFORE},
+    {"and its answer", PAYMENT, "p1 renewal.fee.paid 3 (second)", .payments = PAID_BEFORE,
+     .reading = "row 2 paid twice=import"},
+    {"a little more for it", PAYMENTS("Ana Sample,,5,2026-12-10"), "p1 renewal.fee.paid 3 (second)",
+     .payments = PAID_BEFORE},
     {"a check's number is no year", FOR("Renewal check #2019"), "p1 renewal.fee.paid 3",
      .payments = DUE("")},
     {"the year of the missed renewal that it pays", FOR("Renewal 2025"), "p1 renewal.fee.paid 3",
@@ -452,6 +457,49 @@ START_TEST(corrected_hours_name_the_entry_on_record)
 }
 END_TEST
 
+/* The entry's ID says nothing of the supervisor or the fee. */
+START_TEST(an_entry_with_other_details_is_not_surely_this_row)
+{
+#define RSC HOURS("Ana Sample,Reflective supervision,6,2026-12-10")
+#define JOY ",'provider':'p9','providerName':'Joy Sample'"
+#define DIFFERS "? on-record take correct skip"
+    static const struct {
+        enum import_kind kind;
+        const char *csv, *more, *answer, *outcome, *question;
+    } lists[] = {{RSC, "", NULL, "- already on record", ""},
+                 {RSC, JOY, NULL, DIFFERS, "supervisor is Joy Sample"},
+                 {RSC, JOY, "rest=skip", DIFFERS, ""},
+                 {RSC, JOY, "2=skip", "- already on record", ""},
+                 {RSC, JOY, "2=correct", "- a correction*", ""},
+                 {RSC, JOY, "2=take", "p1 renewal.activity.added", ""},
+                 {PAYMENT, ",'kind':4", NULL, "- already on record", ""},
+                 {PAYMENT, ",'kind':3,'refunded':500", NULL, DIFFERS, "refund of $5"},
+                 {PAYMENT, ",'kind':3", "2=take", "p1 renewal.fee.paid 4", ""}};
+    char entry[WF_ID_MAX + 1], second[WF_ID_MAX + 1];
+    struct test test = {"", lists[_i].kind, lists[_i].csv,
+                        .row = {.title = "301",
+                                .purpose = lists[_i].kind == IMPORT_PAYMENTS ? IMPORT_FOR_LATE
+                                                                             : IMPORT_FOR_UNSAID}};
+    g_free(judged(&test, entry));
+    g_autofree char *entries = g_strdup_printf("{'alike':[{'id':'%s','on':20797,'amount':2500%s}]}",
+                                               entry, lists[_i].more);
+    test.entries = entries;
+    test.on_record = lists[_i].answer;
+    g_autofree char *said = judged(&test, second);
+    ck_assert_msg(g_pattern_match_simple(lists[_i].outcome, said), "%s", said);
+    ck_assert_msg(strstr(last_question, lists[_i].question), "%s", last_question);
+    if (said[0] != 'p')
+        return;
+    ck_assert_str_ne(entry, second);
+    g_autofree char *both =
+        g_strdup_printf("{'alike':[{'id':'%s','on':20797%s},{'id':'%s','on':20797}]}", entry,
+                        lists[_i].more, second);
+    test.entries = both;
+    g_autofree char *again = judged(&test, second);
+    ck_assert_str_eq(again, "- already on record");
+}
+END_TEST
+
 /* Both rows were imported, each for its own record, and a join of the two kept only the entry of the last. */
 START_TEST(a_row_that_a_join_counted_once_is_asked_about)
 {
@@ -494,6 +542,7 @@ START_TEST(a_refund_names_the_payment_that_still_counts)
                  {"Ana Sample,25,2026-12-10,T1,Refunded,", "", SURE},
                  {"Ana Sample,25,2026-12-10,T1,Failed,", "", SURE},
                  {"Ana Sample,25,2026-12-10,T2,Failed,", "", "*\"Failed\"."},
+                 {"Ana Sample,25,2026-12-02,T0,Chargeback,", "", "*We found no such payment*"},
                  {"Ana Sample,25,2026-12-11,,Bounced,", "", LIKELY},
                  {"Ana Sample,(10.00),2026-12-15,,Paid,", "", LIKELY "only a part*"},
                  {"Ana Sample,-25,2026-12-15,,Paid,", ",'application':'A1'",
@@ -643,6 +692,7 @@ int main(void)
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
     tcase_add_loop_test(tcase, a_row_that_a_join_counted_once_is_asked_about, 0, 5);
     tcase_add_loop_test(tcase, corrected_hours_name_the_entry_on_record, 0, 2);
+    tcase_add_loop_test(tcase, an_entry_with_other_details_is_not_surely_this_row, 0, 9);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 7);
     tcase_add_test(tcase, a_transaction_on_record_says_who_paid);

@@ -8,10 +8,11 @@
 enum { IMPORT_UNDO_DAYS = 30 };
 #define IMPORT_RELEASE "release"
 #define IMPORT_UNDO "undo"
-/* Words of BulkShared.  The first two are an Undo's, for its `spared` and its `returned`.  The last stands before a word of
- * import_share(), for what a row replaces. */
+/* Words of BulkShared.  The first three are an Undo's, for its `spared`, its `returned`, and hours in its `built_on`.
+ * The last stands before a word of import_share(), for what a row replaces. */
 #define IMPORT_SPARED "joined"
 #define IMPORT_RETURNED_SINCE "returned"
+#define IMPORT_EXCEPTED "excepted"
 #define IMPORT_REPLACES "replaces-"
 
 /* As in a command and in a bulk act: "endorsed". */
@@ -63,6 +64,8 @@ struct import_undo {
     json_t *applicants;   /* by application: the person's ID */
     json_t *
         returned; /* as keys, those whose hours or membership stay, because they were reinstated since */
+    /* [{id, on, amount, isHours}]: payments that stay for their refund, and hours that stay for an exception. */
+    json_t *built_on;
     bool ends_import; /* so it is to be sent even without items */
 };
 /* The ID of the record in which one has ended, or else its own.  The members above have only such IDs. */

@@ -537,6 +537,96 @@ static const char *question_about(const struct comparing *at, const struct impor
                       {"fee", import_fee_name(wf_number_in(other, "kind"))});
 }
 
+/* ---- what the ID of an entry does not say: its supervisor, or its fee ---- */
+
+/* The fee of an application that the row's purpose names, or 0. */
+static int named_fee(const struct import_row *row)
+{
+    static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
+                                [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
+                                [IMPORT_FOR_PROCESSING] = FEE(PROCESSING)};
+    return kinds[row->purpose];
+}
+
+/* The same for any fee. */
+static int purpose_fee(const struct import_row *row)
+{
+    return row->purpose == IMPORT_FOR_RENEWAL ? FEE(RENEWAL)
+           : row->purpose == IMPORT_FOR_LATE  ? FEE(LATE)
+                                              : named_fee(row);
+}
+
+static bool has_other_details(const struct import_row *row, const json_t *entry)
+{
+    int64_t kind = wf_number_in(entry, "kind");
+    if (row->topic >= IMPORT_SUPERVISION)
+        return strcmp(wf_text_in(entry, "provider"), row->provider_id) != 0;
+    if (json_object_get(entry, "application") &&
+        (row->purpose == IMPORT_FOR_APPLICATION || row->purpose == IMPORT_FOR_REINSTATEMENT))
+        return false;
+    return row->purpose && kind && kind != purpose_fee(row);
+}
+
+/* Returns the entry that has the row's ID and other details, or NULL.  The row then gets an ID that comes from its own
+ * details too, so that both can be on record and the same list finds it again. */
+static const json_t *part_from_twin(struct import_row *row, const json_t *entries)
+{
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        const json_t *one = json_array_get(entries, i);
+        if (strcmp(wf_text_in(one, "id"), row->whose.entry) != 0 || !has_other_details(row, one))
+            continue;
+        g_autofree char *details = g_strconcat(row->whose.entry, " ", row->provider_id, NULL);
+        import_name_entry(row, details, (int)row->purpose);
+        return one;
+    }
+    return NULL;
+}
+
+static const char *difference_from(const struct comparing *at, const struct import_row *row,
+                                   const json_t *entry)
+{
+    const char *name = wf_text_in(entry, "providerName");
+    if (!name[0])
+        name = wf_text_in(entry, "provider")[0] ? TEXT_SOMEONE_ELSE : TEXT_NOT_NAMED;
+    return import_say(at->list, row->topic ? TEXT_OTHER_SUPERVISOR : TEXT_OTHER_FEE,
+                      {"person", import_row_person(at->list, row)},
+                      {"amount", amount(at, wf_number_in(entry, "amount"))},
+                      {"date", day(at, wf_number_in(entry, "on"))},
+                      {"kept", row->topic ? name : import_fee_name(wf_number_in(entry, "kind"))},
+                      {"listed", row->topic ? (row->provider_id[0] ? row->provider : TEXT_NOT_NAMED)
+                                 : purpose_fee(row) ? import_fee_name(purpose_fee(row))
+                                                    : TEXT_APPLICATION_FEE});
+}
+
+/* No answer for the rest of the list settles this, since someone has to see the difference. */
+static bool is_said_to_be_another(const struct comparing *at, struct import_row *row,
+                                  const json_t *entry)
+{
+    const char *answer = import_indexed_answer(at->on_record, row->number);
+    if (g_strcmp0(answer, "take") == 0) {
+        import_share(at->list, row, row->whose.entry);
+        return true;
+    }
+    if (g_strcmp0(answer, "correct") == 0) {
+        import_leave_out(row, TEXT_OUT_CORRECTS_ENTRY);
+        return false;
+    }
+    share_entry(at, row, entry);
+    if (g_strcmp0(answer, "skip") == 0) {
+        import_leave_out(row, TEXT_OUT_HERE);
+        return false;
+    }
+    g_autofree char *option = g_strdup_printf("--on-record %u=take (or %u=correct, or %u=skip)",
+                                              row->number, row->number, row->number);
+    import_list_ask(
+        at->list, row, "on-record", option,
+        import_with_refund(at->source, at->list, difference_from(at, row, entry), entry));
+    import_offer(at->list, row, "take", TEXT_IS_ANOTHER_ENTRY);
+    import_offer(at->list, row, "correct", TEXT_CORRECTS_ENTRY);
+    import_offer(at->list, row, "skip", TEXT_IS_SAME_ENTRY);
+    return false;
+}
+
 /* `found` and `standing` are the owners' answers.  True if the row is to come in. */
 static bool compare_entry(const struct comparing *at, struct import_row *row, const json_t *found,
                           const json_t *standing)
@@ -544,6 +634,7 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
     json_auto_t *alike = import_both_alike(found, standing), *removed = json_array();
     (void)json_array_extend(removed, json_object_get(found, "removed"));
     (void)json_array_extend(removed, json_object_get(standing, "removed"));
+    const json_t *twin = part_from_twin(row, alike);
     for (size_t i = 0; i < json_array_size(alike); i++) {
         const json_t *one = json_array_get(alike, i);
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
@@ -557,6 +648,10 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
     json_auto_t *near = near_in_list(at, row, alike), *gone = near_in_list(at, row, removed);
     const json_t *kept = find_other(at, row, near),
                  *other = kept ? kept : find_other(at, row, gone);
+    if (!twin && kept && row->topic && has_other_details(row, kept))
+        twin = kept;
+    if (!row->is_left_out && twin)
+        return is_said_to_be_another(at, row, twin);
     if (!row->is_left_out && row->whose.corrects && !other)
         return is_said_to_count(at, row, row->whose.corrects, false);
     if (row->is_left_out || (!other && !row->same_as))
@@ -588,6 +683,10 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
                                     {"date", day(at, wf_number_in(found, "last"))});
     if (!compare_entry(at, row, found, NULL))
         return;
+    if (wf_text_in(found, "providerName")[0])
+        import_add_note(
+            at->list, row,
+            import_say(at->list, TEXT_SUPERVISED_BY, {"name", wf_text_in(found, "providerName")}));
     if (row->until < row->whose.hours_from)
         import_add_note(at->list, row, TEXT_HOURS_TOO_OLD);
     if (json_object_get(found, "refusal"))
@@ -600,15 +699,6 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
 }
 
 /* ---- which fee a payment is for ---- */
-
-/* The fee of an application that the row's purpose names, or 0. */
-static int named_fee(const struct import_row *row)
-{
-    static const int kinds[] = {[IMPORT_FOR_REINSTATEMENT] = FEE(REINSTATEMENT),
-                                [IMPORT_FOR_REGISTRATION] = FEE(REGISTRATION),
-                                [IMPORT_FOR_PROCESSING] = FEE(PROCESSING)};
-    return kinds[row->purpose];
-}
 
 /* "renewal", or "A-7:processing" */
 static const char *fee_value(const struct comparing *at, const json_t *fee)
@@ -852,7 +942,19 @@ static void judge_amount(const struct comparing *at, struct import_row *row, con
     bool has_paid = wf_number_in(at->paid, key) > 0 ||
                     (last && (wf_flag_in(last, "isUnused") ||
                               wf_number_in(last, "due") >= wf_number_in(debt, "due")));
-    if (has_paid && wf_number_in(at->paid, key) >= owed)
+    /* A row that may be for another renewal has its own question, and may not pay this one. */
+    g_autofree char *doubt = g_strconcat(key, " in doubt", NULL);
+    if (row->whose.renewal_doubt)
+        wf_put_flag(at->paid, doubt, true);
+    /* Whoever has called the row another payment is not asked again. */
+    bool may_repeat = !row->whose.renewal_doubt && !(owed > 0 && wf_flag_in(at->paid, doubt)) &&
+                      row->hundredths >= (owed > 0 ? owed : wf_number_in(last, "amount")) &&
+                      !row->questions && !import_indexed_answer(at->on_record, row->number);
+    if (has_paid && wf_number_in(at->paid, key) >= owed &&
+        (!may_repeat || is_confirmed(at, row, "paid-twice",
+                                     import_say(at->list, "row {{row}} paid twice",
+                                                {"row", wf_number(row->number)}),
+                                     TEXT_MAY_BE_TWICE)))
         import_add_note(at->list, row, TEXT_NOTHING_OWED);
     wf_put_number(at->paid, key, wf_number_in(at->paid, key) + row->hundredths);
 }

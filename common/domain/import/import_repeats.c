@@ -43,6 +43,16 @@ static bool is_listed(const struct searching *at, const char *person, const json
     return json_object_get(at->own, key) != NULL;
 }
 
+const char *import_with_refund(const struct import_source *source, struct import_list *list,
+                               const char *question, const json_t *entry)
+{
+    int64_t refunded = wf_number_in(entry, "refunded");
+    if (!refunded)
+        return question;
+    return import_say(list, TEXT_WITH_REFUND, {"question", question},
+                      {"amount", wf_money(import_locale(source), source->currency, refunded)});
+}
+
 static void tell(const struct searching *at, struct import_row *row, const char *person,
                  const json_t *entry)
 {
@@ -58,6 +68,7 @@ static void tell(const struct searching *at, struct import_row *row, const char 
                             : wf_money(locale, at->source->currency, amount)},
         {"date", wf_day(locale, (wf_date)wf_number_in(entry, "on"))},
         {"reference", import_short(at->list, row->title, 80)}, {"way", way});
+    row->whose.corrects = import_with_refund(at->source, at->list, row->whose.corrects, entry);
 }
 
 static bool find_theirs(const struct searching *at, const GPtrArray *rows)

@@ -77,6 +77,9 @@ static enum fit fit_of(const struct wf_table *table, const struct import_row *ro
         return SAME_REFERENCE;
     if (row->fate == IMPORT_UNPAID || !wf_flag_in(person, "isNamed"))
         return NO_FIT;
+    /* A later payment with another reference replaces the one that went back. */
+    if (age < 0 && row->title[0] && g_str_has_prefix(wf_text_in(payment, "id"), "list-"))
+        return NO_FIT;
     if (row->fate == IMPORT_RETURNED)
         return amount == row->hundredths && ABS(age) <= IMPORT_NEAR_DAYS ? SAME_AMOUNT : NO_FIT;
     if (age < 0 || age > REFUND_DAYS || amount < row->hundredths)

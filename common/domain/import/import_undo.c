@@ -2,6 +2,7 @@
  * bulk acts know the rest. */
 #include "import_bulk.h"
 
+#include "import_entries.h"
 #include "wf_arena.h"
 
 #include <string.h>
@@ -66,12 +67,13 @@ struct planning {
     const char *association, *import;
     wf_time since;
     json_t *histories;
-    json_t *records; /* this import's by ID */
-    json_t *handed;  /* those that the Undo of an earlier one has left to it */
-    json_t *shared;  /* by import, then by ID: the words of what its rows found on record */
-    json_t *named;   /* the IDs in the Undo's items */
-    json_t *heirs;   /* by ID: the import that a person's endorsements are left to */
-    json_t *joins;   /* by ID: when another record last ended in theirs */
+    json_t *records;  /* this import's by ID */
+    json_t *handed;   /* those that the Undo of an earlier one has left to it */
+    json_t *shared;   /* by import, then by ID: the words of what its rows found on record */
+    json_t *named;    /* the IDs in the Undo's items */
+    json_t *heirs;    /* by ID: the import that a person's endorsements are left to */
+    json_t *joins;    /* by ID: when another record last ended in theirs */
+    json_t *built_on; /* by "<ID> <entry>": a payment with a refund, or hours with an exception */
     json_t *withdrawal, *removal; /* its steps for an endorsement, and for someone whom it added */
     struct import_undo *undo;
 };
@@ -301,6 +303,64 @@ static bool spare_returned(const struct planning *plan, const char *kind)
         wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_RETURNED_SINCE, 0);
     }
     return all != NULL;
+}
+
+/* The row that asks the owners about the payment or the hours that a step takes back, or NULL.  An entry's ID has its day. */
+static json_t *entry_of(const struct planning *plan, const json_t *record, const json_t *step)
+{
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    bool is_hours = message_of(step) == WF_MESSAGE_ACTIVITY_WITHDRAWN,
+         is_filed = import_is_for_application(step);
+    char entry[WF_ID_MAX + 1], day[WF_DATE_TEXT];
+    wf_date on = 0;
+    name_step(step, entry);
+    if ((!is_hours && !is_filed && message_of(step) != WF_MESSAGE_STANDING_FEE_WITHDRAWN) ||
+        !g_str_has_prefix(entry, "list-"))
+        return NULL;
+    (void)g_strlcpy(day, entry + strlen("list-"), sizeof "2000-01-01");
+    if (!wf_date_parse(day, &on))
+        return NULL;
+    return json_pack("{s:s s:s s:s s:i s:i s:b}", "id", id, "entry", entry, "person",
+                     is_filed ? import_whom(plan->undo, wf_text_in(plan->undo->applicants, id))
+                              : id,
+                     "on", on, "until", on, "isHours", is_hours);
+}
+
+static void add_entries(const struct planning *plan, json_t *records, json_t *asked)
+{
+    for (void *at = json_object_iter(records); at; at = json_object_iter_next(records, at)) {
+        const json_t *record = json_object_iter_value(at),
+                     *steps = json_object_get(record, "steps");
+        for (size_t i = 0; i < json_array_size(steps); i++)
+            (void)json_array_append_new(asked, entry_of(plan, record, json_array_get(steps, i)));
+    }
+}
+
+static bool find_built_on(const struct planning *plan)
+{
+    const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
+    json_auto_t *asked = json_array(), *files = NULL, *standings = NULL;
+    add_entries(plan, plan->records, asked);
+    add_entries(plan, plan->handed, asked);
+    if (!import_ask_entries(&source, IMPORT_PAYMENTS, asked, &files, &standings))
+        return false;
+    for (size_t i = 0; i < json_array_size(asked); i++) {
+        json_t *row = json_array_get(asked, i), *standing = json_array_get(standings, i);
+        const char *entry = wf_text_in(row, "entry");
+        json_auto_t *all = import_both_alike(json_array_get(files, i), standing);
+        bool is_built_on = wf_flag_in(json_object_get(standing, "inFull"), entry);
+        for (size_t k = 0; k < json_array_size(all); k++) {
+            const json_t *one = json_array_get(all, k);
+            if (strcmp(wf_text_in(one, "id"), entry) != 0 || !wf_number_in(one, "refunded"))
+                continue;
+            is_built_on = true;
+            wf_put_number(row, "amount", wf_number_in(one, "amount"));
+        }
+        g_autofree char *key = g_strconcat(wf_text_in(row, "id"), " ", entry, NULL);
+        if (is_built_on)
+            (void)json_object_set(plan->built_on, key, row);
+    }
+    return true;
 }
 
 static bool add_joined(const struct planning *plan)
@@ -546,6 +606,22 @@ static bool spare_joined(const struct planning *plan, const json_t *record)
     return true;
 }
 
+/* True if the step is not to be sent.  The owner of a refunded payment refuses it, so that the Undo can be repeated.
+ * Hours belong to the person's record, which knows of no exception. */
+static bool spare_built_on(const struct planning *plan, const json_t *record, const json_t *step)
+{
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    char entry[WF_ID_MAX + 1];
+    name_step(step, entry);
+    g_autofree char *key = g_strconcat(id, " ", entry, NULL);
+    json_t *found = json_object_get(plan->built_on, key);
+    (void)json_array_append(plan->undo->built_on, found);
+    if (!wf_flag_in(found, "isHours"))
+        return false;
+    wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_EXCEPTED, 0);
+    return true;
+}
+
 /* `withdrawal` and `removal` may be NULL, and replace any among the record's steps. */
 static void add_undo(const struct planning *plan, const json_t *record, json_t *withdrawal,
                      json_t *removal)
@@ -581,7 +657,7 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
             continue;
         }
         note_replaced(plan, record, json_array_get(steps, i));
-        if (!withdrawal && !removal) {
+        if (!withdrawal && !removal && !spare_built_on(plan, record, json_array_get(steps, i))) {
             add_item(plan, record, json_array_get(steps, i));
             add_step(plan, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
         }
@@ -639,7 +715,8 @@ static struct import_undo new_undo(void)
                                 .joined = json_object(),
                                 .applications = json_object(),
                                 .applicants = json_object(),
-                                .returned = json_object()};
+                                .returned = json_object(),
+                                .built_on = json_array()};
 }
 
 bool import_plan_undo(const struct wf_bulk_port *port, const char *association, const char *import,
@@ -653,6 +730,7 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     added.part = ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
     json_auto_t *records = json_object(), *handed = json_object(), *shared = json_object(),
                 *named = json_object(), *heirs = json_object(), *joins = json_object(),
+                *built_on = json_object(),
                 *removal = step_of(WF_MESSAGE_IMPORT_UNDONE, &added.base),
                 *withdrawal = step_of(WF_MESSAGE_IMPORT_WITHDRAWN, &withdrawn.base);
     const json_t *history = json_object_get(histories, import),
@@ -662,20 +740,21 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     const json_t *known = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
                                     json_pack("{s:s}", "import", import));
     const struct planning plan = {
-        port,      association,
-        import,    wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
-        histories, records,
-        handed,    shared,
-        named,     heirs,
-        joins,     withdrawal,
-        removal,   undo};
+        port,       association,
+        import,     wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
+        histories,  records,
+        handed,     shared,
+        named,      heirs,
+        joins,      built_on,
+        withdrawal, removal,
+        undo};
     bool have_come =
         known && add_joined(&plan) &&
         (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
     for (size_t i = 0; have_come && i < json_array_size(runs); i++)
         have_come = add_run(&plan, json_string_value(json_array_get(runs, i)));
     if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan) ||
-        !spare_returned(&plan, wf_text_in(history, "kind")))
+        !spare_returned(&plan, wf_text_in(history, "kind")) || !find_built_on(&plan))
         return false;
     add_undos(&plan,
               strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
@@ -810,5 +889,6 @@ void import_undo_free(struct import_undo *undo)
     json_decref(undo->applications);
     json_decref(undo->applicants);
     json_decref(undo->returned);
+    json_decref(undo->built_on);
     *undo = (struct import_undo){0};
 }

@@ -42,6 +42,8 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     if (is_imports_undo &&
         (after->state == APPLICATION_EXAM_ELIGIBLE || application_state_is_final(after->state)))
         return application_refuse(APPLICATION_REASON_FEE_SETTLED);
+    if (is_imports_undo && fee->refunded_minor > 0)
+        return application_refuse(APPLICATION_REASON_FEE_HAS_REFUND);
     if (!is_imports_undo)
         wf_removed_add(&after->removed_fees, fee->payment,
                        (struct wf_removed_entry){

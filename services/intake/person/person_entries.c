@@ -53,6 +53,15 @@ static void put_refusal(const struct looking *at, json_t *answer)
         wf_put_text(answer, "refusal", person_reasons[fault].text);
 }
 
+static void put_provider(const struct looking *at, json_t *object, const char *provider)
+{
+    if (!provider[0])
+        return;
+    const char *id = own_continued(at->intake, provider);
+    wf_put_text(object, "provider", id);
+    wf_put_optional(object, "providerName", person_directory_name(at->intake, id, at->association));
+}
+
 static void put_hours(const struct looking *at, json_t *answer)
 {
     bool is_supervision = wf_flag_in(at->row, "isSupervision");
@@ -62,6 +71,8 @@ static void put_hours(const struct looking *at, json_t *answer)
         json_t *entry = add_hours(at, answer, one->id, one->from, one->until,
                                   is_supervision ? one->rsc : one->training);
         last = MAX(last, one->until);
+        if (entry)
+            put_provider(at, entry, one->provider);
         if (entry && one->provider[0] &&
             strcmp(one->provider, wf_text_in(at->row, "provider")) == 0)
             wf_put_flag(entry, "isSameProvider", true);
@@ -70,6 +81,8 @@ static void put_hours(const struct looking *at, json_t *answer)
     wf_put_number(answer, "count", at->person.activity_count);
     wf_put_number(answer, "last", last);
     put_refusal(at, answer);
+    if (is_supervision)
+        put_provider(at, answer, wf_text_in(at->row, "provider"));
     const struct person_link *open = NULL;
     for (int32_t place = 0; (open = person_next_application(&at->person, &place));) {
         if (strcmp(open->association, at->association) == 0)

@@ -252,6 +252,8 @@ static json_t *staying(struct page *page, const struct taking *taking)
 {
     json_t *all = page_keep(page, json_copy(taking->plan.spared)), *kept = taking->plan.kept;
     (void)json_object_update(all, taking->plan.returned);
+    for (size_t i = 0; i < json_array_size(taking->plan.built_on); i++)
+        wf_put_flag(all, wf_text_in(json_array_get(taking->plan.built_on, i), "id"), true);
     for (void *at = json_object_iter(kept); at; at = json_object_iter_next(kept, at))
         (void)json_object_update(all, json_object_iter_value(at));
     return all;
@@ -299,6 +301,20 @@ static json_t *kept_of(struct page *page, const struct taking *taking)
     return all;
 }
 
+static json_t *built_on_of(struct page *page, const struct taking *taking)
+{
+    json_t *all = json_array();
+    for (size_t i = 0; i < MIN(json_array_size(taking->plan.built_on), (size_t)NAMES_SHOWN); i++) {
+        const json_t *one = json_array_get(taking->plan.built_on, i);
+        bool is_hours = wf_flag_in(one, "isHours");
+        (void)json_array_append_new(
+            all, json_pack("{s:s s:s s:s}", "name", name_of(page, taking, wf_text_in(one, "id")),
+                           "day", staff_day(page, people_int(one, "on")), "paid",
+                           is_hours ? "" : people_money(page, wf_number_in(one, "amount"))));
+    }
+    return all;
+}
+
 static void show_check(struct page *page, const struct taking *taking)
 {
     enum import_kind kind = people_list_kind(wf_text_in(taking->history, "kind"));
@@ -320,6 +336,7 @@ static void show_check(struct page *page, const struct taking *taking)
     wf_put(model, "kept", kept_of(page, taking));
     wf_put(model, "spared", named_in(page, taking, taking->plan.spared));
     wf_put(model, "returned", named_in(page, taking, taking->plan.returned));
+    wf_put(model, "built_on", built_on_of(page, taking));
     wf_put_flag(model, "has_kept", json_object_size(stays) > 0);
     wf_put_flag(model, "has_items", json_array_size(taking->plan.items) > 0);
     wf_put_flag(model, "tells_letters",
