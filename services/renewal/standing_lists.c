@@ -24,6 +24,7 @@ enum list {
     LIST_INACTIVE_REGISTRY,
     LIST_UNINDEXED,
     LIST_REOPENED,
+    LIST_RETURN_FEE,
     LIST_COUNT
 };
 
@@ -36,7 +37,7 @@ static const char *list_name(int list)
         [LIST_AUDITED] = "audited",       [LIST_SHORT] = "short",
         [LIST_TO_DECIDE] = "to-decide",   [LIST_INACTIVE_REGISTRY] = "inactive-registry",
         [LIST_UNINDEXED] = "unindexed",   [LIST_FAILED] = "audit-failed",
-        [LIST_REOPENED] = "reopened"};
+        [LIST_REOPENED] = "reopened",     [LIST_RETURN_FEE] = "return-fee"};
     return list < STANDING_STAGE_COUNT ? standing_stage_names[list] : names[list];
 }
 
@@ -69,6 +70,8 @@ static bool is_on(const struct standing_summary *summary, int list)
         return summary->is_inactive;
     case LIST_REOPENED:
         return summary->reopened_on != 0;
+    case LIST_RETURN_FEE:
+        return summary->lacks_return_fee;
     case LIST_UNINDEXED:
         return summary->is_unindexed;
     default:

@@ -707,12 +707,14 @@ struct wf_verdict standing_except(struct standing_work *work)
     if (after->phase == STANDING_NONE || after->phase == STANDING_EMERITUS)
         return standing_refuse(after->phase == STANDING_NONE ? STANDING_BECAUSE_NOT_ENDORSED
                                                              : STANDING_BECAUSE_EMERITUS);
-    if (exception->entry[0] == '\0' && !is_requirement(exception->requirement))
+    bool forgives = work->event->gives_back && standing_return_fee_removed(after) != NULL &&
+                    strcmp(exception->requirement, STANDING_RETURN_FEE) == 0;
+    if (exception->entry[0] == '\0' && !forgives && !is_requirement(exception->requirement))
         return standing_refuse(STANDING_BECAUSE_REQUIREMENT_UNKNOWN);
     for (int32_t i = after->exception_count - 1; i >= 0; i--) {
         wf_date due = after->exceptions[i].due;
         if (after->exception_count == STANDING_EXCEPTIONS_MAX && due != after->cycle.due &&
-            due != after->last.due)
+            due != after->last.due && !standing_forgives_return(after, &after->exceptions[i]))
             drop_exception(after, i);
     }
     if (after->exception_count == STANDING_EXCEPTIONS_MAX)
@@ -720,8 +722,9 @@ struct wf_verdict standing_except(struct standing_work *work)
     after->exceptions[after->exception_count] = *exception;
     after->exceptions[after->exception_count].on = work->event->gives_back ? work->today : 0;
     after->exceptions[after->exception_count++].due =
-        after->phase == STANDING_RETURNING || after->phase == STANDING_LEAVE ? 0
-                                                                             : overdue_since(after);
+        forgives || after->phase == STANDING_RETURNING || after->phase == STANDING_LEAVE
+            ? 0
+            : overdue_since(after);
     standing_try(work);
     return wf_applied();
 }

@@ -264,6 +264,13 @@ bool standing_is_returned_with(const struct standing *standing,
            (is_for_last_return(standing, payment->paid_on) || standing->cycle.due != 0);
 }
 
+bool standing_forgives_return(const struct standing *standing,
+                              const struct standing_exception *exception)
+{
+    return strcmp(exception->requirement, STANDING_RETURN_FEE) == 0 &&
+           exception->on >= standing->before_return.on;
+}
+
 const struct wf_removed_entry *standing_return_fee_removed(const struct standing *standing)
 {
     const struct wf_removed_entry *removed = NULL;
@@ -275,6 +282,10 @@ const struct wf_removed_entry *standing_return_fee_removed(const struct standing
         const struct standing_payment *payment = &standing->payments[i];
         if (payment->kind == STANDING_FEE_REINSTATEMENT && payment->paid_on >= removed->on &&
             (payment->paid_on > removed->on || payment->amount_minor == removed->amount))
+            return NULL;
+    }
+    for (int32_t i = 0; i < standing->exception_count; i++) {
+        if (standing_forgives_return(standing, &standing->exceptions[i]))
             return NULL;
     }
     return removed;

@@ -275,6 +275,10 @@ bool standing_is_returned_with(const struct standing *standing,
                                const struct standing_payment *payment);
 /* A payment that was removed from such a return, and that no later one replaces; or NULL. */
 const struct wf_removed_entry *standing_return_fee_removed(const struct standing *standing);
+/* An exception with this code forgives that payment, and is about no renewal. */
+#define STANDING_RETURN_FEE "reinstatement-fee"
+bool standing_forgives_return(const struct standing *standing,
+                              const struct standing_exception *exception);
 /* The due date for someone who returns on a day.  Skips any before today. */
 wf_date standing_return_due(const struct standing_work *work, wf_date on);
 

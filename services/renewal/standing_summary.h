@@ -42,6 +42,7 @@ struct standing_summary {
     bool is_endorsed, is_owing, can_remind;
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
     bool is_audited, is_audit_short, is_audit_failed;
+    bool lacks_return_fee;          /* standing_return_fee_removed */
     bool has_lapsed;                /* one is beyond a late renewal, whatever the others do */
     bool is_inactive, is_unindexed; /* for the inactive registry */
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */

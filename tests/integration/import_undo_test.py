@@ -402,7 +402,14 @@ def check_what_a_reinstatement_rests_on(office):
         sees(sam.get(url), f"Stays {name} They were reinstated", "Emails since the import")
         sees(undone(sam, url), f"{name}: They were reinstated after the import")
     page = sees(sam.get(page.path), "Active since", "$25", f"June 30, {office.year + 2}", "Remove the hours")
-    form = page.follow("Remove the payment").submit("Remove", reason="It bounced.").follow("Enter a payment")
+    page.follow("Remove the payment").submit("Remove", reason="It bounced.")
+    line = "1 person has a reinstatement whose payment was removed"
+    sees(sam.get(base).follow(line), name)
+    sam.get(page.path).follow("waive the fee").submit("Waive it", reason="A hardship.")
+    assert line not in sam.get(base).text
+    sees(sam.get(page.path), "Reinstatement fee").follow("Undo the waiver").submit("Undo the waiver", reason="They offered to pay.")
+    sees(sam.get(base), line)
+    form = sam.get(page.path).follow("Enter a payment")
     page = sees(form.submit("Save", fee="reinstatement", amount="26"), "$26")
     assert 'value="reinstatement"' not in page.follow("Enter a payment").html
 
@@ -420,7 +427,14 @@ def check_what_a_reinstatement_rests_on(office):
     sees(office.robin.get(fee), f"For {name} (application)", f"went to {name}")
     sees(undone(office.robin, fee), f"{name} (application): The application is approved or closed")
     page = sees(office.robin.get(f"{file}/exceptions"), "$65").follow("Correct").submit("Take it out", reason="It bounced.")
+    line = "1 approved application has an unpaid fee"
+    sees(office.robin.get(BASE).follow(line), name)
+    sees(office.person(name), "They still owe $").follow("waive the fee").submit("Waive it", requirement="processing-fee", reason="A hardship.")
+    assert line not in office.robin.get(BASE).text and "still owe" not in office.person(name).text
+    office.robin.get(f"{file}/exceptions").submit("Undo")
+    sees(office.robin.get(BASE), line)
     page.follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="66")
+    assert line not in office.robin.get(BASE).text and "still owe" not in office.person(name).text
     sees(office.robin.get(f"{file}/exceptions"), "$66")
     sees(office.robin.get(file).follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="7"), "$7")
 

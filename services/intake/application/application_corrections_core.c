@@ -57,13 +57,18 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     return wf_applied();
 }
 
+static struct wf_verdict refuse_late(struct application_work *work)
+{
+    return work->after->state == APPLICATION_EXAM_ELIGIBLE ? application_rule_refuse_decided(work)
+                                                           : application_rule_refuse_ended(work);
+}
+
 /* Money can arrive after the decision, as when an employer pays late or a check is replaced. */
 struct wf_verdict application_rule_fee_late(struct application_work *work)
 {
     if (application_by_staff(work) && work->event->is_checked)
         return application_rule_fee(work);
-    return work->after->state == APPLICATION_EXAM_ELIGIBLE ? application_rule_refuse_decided(work)
-                                                           : application_rule_refuse_ended(work);
+    return refuse_late(work);
 }
 
 /* A payment keeps only the sum of its refunds, so they go together. */
@@ -290,6 +295,28 @@ struct wf_verdict application_rule_exception_withdrawn(struct application_work *
     application_doubt_submission(after);
     application_corrected(work);
     return wf_applied();
+}
+
+bool application_can_waive_late(const struct application_state *state, const char *requirement)
+{
+    const struct requirement_row *row = requirement_find(requirement);
+    return application_may_owe(state) && row && row->of == REQUIREMENT_OF_FEES;
+}
+
+/* An approval stands when its check bounces, so all that is left to decide is the debt. */
+struct wf_verdict application_rule_exception_late(struct application_work *work)
+{
+    const struct application_state *after = work->after;
+    if (!application_by_staff(work) || !work->event->is_checked)
+        return refuse_late(work);
+    if (work->event->kind == APPLICATION_EVENT_EXCEPTION)
+        return application_can_waive_late(after, work->event->is.exception.requirement)
+                   ? application_rule_exception(work)
+                   : refuse_late(work);
+    int32_t place = find_exception(after, work->event->is.correction.id);
+    return place >= 0 && application_can_waive_late(after, after->exceptions[place].requirement)
+               ? application_rule_exception_withdrawn(work)
+               : refuse_late(work);
 }
 
 /* ---- more time, SPEC 2.13 ---- */

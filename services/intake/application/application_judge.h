@@ -16,6 +16,13 @@ bool application_judge_on(const struct intake_policy *policy, const struct appli
 bool application_judge_approval(const struct intake_policy *policy,
                                 const struct application_state *state, wf_time now,
                                 struct requirement_list *list);
+/* It is approved, and a payment was taken out of it. */
+bool application_may_owe(const struct application_state *state);
+/* The minor units that such an application lacks, and that are not waived. */
+int64_t application_owed(const struct intake_policy *policy, const struct application_state *state,
+                         wf_time now);
+/* Staff may still waive this requirement, by its code, or undo its waiver. */
+bool application_can_waive_late(const struct application_state *state, const char *requirement);
 
 /* It is the applicant's turn to complete it and submit it. */
 /* The sealed words that go into a request for more information or a deferral.  Returns their count. */

@@ -37,8 +37,8 @@ application_rule_f application_rule_note, application_rule_discount, application
 /* application_corrections_core.c */
 application_rule_f application_rule_fee_withdrawn, application_rule_fee_late,
     application_rule_fee_refunded, application_rule_reopening, application_rule_exception,
-    application_rule_exception_withdrawn, application_rule_extension,
-    application_rule_extension_late, application_rule_extension_undone,
+    application_rule_exception_withdrawn, application_rule_exception_late,
+    application_rule_extension, application_rule_extension_late, application_rule_extension_undone,
     application_rule_decision_withdrawn;
 /* application_early_core.c */
 application_rule_f application_rule_review_early, application_rule_early_withdrawn;

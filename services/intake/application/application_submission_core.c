@@ -192,7 +192,8 @@ bool application_judge_approval(const struct intake_policy *policy,
         .policy = policy, .before = state, .now = now, .after = (struct application_state *)state};
     wf_date submitted = state->submitted_on, today = application_day_after(&work, submitted);
     bool is_open = application_is_with_reviewers(state->state);
-    if (!state->recheck && !(is_open && is_judged_by_decision(&work)))
+    if (!state->recheck && !application_may_owe(state) &&
+        !(is_open && is_judged_by_decision(&work)))
         return judge(&work, submitted, list);
     if (is_open || state->decided_on == WF_NO_DATE)
         return judge_again(&work, today, true, list);
@@ -200,6 +201,27 @@ bool application_judge_approval(const struct intake_policy *policy,
         return false;
     also_judge_on(&work, today, list); /* a payment was replaced after the approval */
     return true;
+}
+
+bool application_may_owe(const struct application_state *state)
+{
+    return (state->state == APPLICATION_ENDORSED || state->state == APPLICATION_EXAM_ELIGIBLE) &&
+           state->removed_fees.count > 0 && !state->removed_on;
+}
+
+int64_t application_owed(const struct intake_policy *policy, const struct application_state *state,
+                         wf_time now)
+{
+    struct requirement_list list;
+    int64_t owed = 0;
+    if (!application_may_owe(state) || !application_judge_approval(policy, state, now, &list))
+        return 0;
+    for (int32_t i = 0; i < list.count; i++) {
+        const struct requirement_result *result = &list.results[i];
+        if (!result->met && requirement_row(result->id)->of == REQUIREMENT_OF_FEES)
+            owed += result->needed - result->have;
+    }
+    return owed;
 }
 
 /* ---- accepted ---- */

@@ -176,6 +176,10 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
         brief->needs = application_needs(policy, state, now);
         brief->judged_on = application_day(policy, state, now);
     }
+    if (application_may_owe(state)) {
+        brief->owed = application_owed(policy, state, now);
+        brief->judged_on = application_day(policy, state, now);
+    }
     return brief;
 }
 

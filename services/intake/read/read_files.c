@@ -253,6 +253,8 @@ static bool has_event(const struct listing *listing, const struct row *row, cons
         if (strcmp(event, deadlines[i].event) == 0)
             return deadline_within(listing, row, &deadlines[i]) != 0;
     }
+    if (strcmp(event, "owing") == 0)
+        return brief->owed > 0 && row->own == OWN_OTHER;
     if (g_str_has_prefix(event, "paid"))
         return paid_as(listing, brief, event) > 0;
     if (strcmp(event, "endorsed") == 0)
@@ -348,6 +350,10 @@ static bool view_today(struct listing *listing, const struct row *row)
     wf_time since = wf_number_in(listing->asked->arguments, "since");
     count(listing->counts, row->place.side, 1);
     count_deadlines(listing, row);
+    if (has_event(listing, row, "owing")) {
+        count(listing->counts, "owing", 1);
+        count(listing->counts, "owedMinor", brief->owed);
+    }
     for (int32_t i = 0; i < brief->ratings; i++) {
         if (brief->rated_at[i] > since)
             count(listing->counts, "rated", 1);

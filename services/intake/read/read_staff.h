@@ -42,7 +42,7 @@ int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMess
 int read_asked_reply(struct read_asked *asked, json_t *answer,
                      struct wf_buffer *reply) WF_MUST_CHECK;
 
-/* ---- read_brief.c: what lists need of an application.  Only `needs` depends on the rules and the day. ---- */
+/* ---- read_brief.c: what lists need of an application.  Only `needs` and `owed` depend on the rules and the day. ---- */
 
 /* The deadlines that end something of an application: the whole of it, emerging status, a rating, a rater's time. */
 enum read_end { READ_END_FILE, READ_END_EMERGING, READ_END_RATING, READ_END_RATER, READ_ENDS };
@@ -56,7 +56,8 @@ struct read_brief {
     bool is_mistaken;             /* it is open, and its applicant's ID is someone else's */
     wf_date registered_under;
     struct application_needs needs;
-    wf_date judged_on; /* the day of `needs`; 0: they cannot change whom it waits for */
+    int64_t owed;      /* application_owed */
+    wf_date judged_on; /* the day of `needs` and `owed`; 0: no list depends on them */
     enum application_state_id state;
     char discipline[APPLICATION_CODE + 1];
     int32_t category, age_line, sector, exam_step, trouble;

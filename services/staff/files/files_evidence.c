@@ -179,6 +179,7 @@ bool files_add_evidence(struct page *page, json_t *file)
                *code = json_object_get(requirement, "code");
         add_words(page, file, requirement);
         if (!wf_flag_in(requirement, "met") && !wf_flag_in(requirement, "is_binding") &&
+            (wf_flag_in(file, "is_open") || wf_flag_in(requirement, "can_waive_late")) &&
             !files_find(missing, "value", code))
             files_append(missing,
                          json_pack("{s:O s:s}", "value", code, "label", label_of(requirement)));

@@ -73,6 +73,22 @@ static void add_line(struct page *page, const struct line *line, const json_t *r
                                     .due = (wf_date)wf_number_in(row, "due_on")});
 }
 
+static void add_owing(struct page *page, const json_t *counts)
+{
+    int64_t count = wf_number_in(counts, "owing"), owed = wf_number_in(counts, "owedMinor");
+    const char *url = staff_url(page, "/applications?event=owing"),
+               *currency = wf_policy_edition(page->policy, page->today)->currency;
+    if (count > 0)
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "unpaid/%d/%d", (int)count, (int)owed),
+                             .title = wf_counted(count, TEXT_OWING_ONE, TEXT_OWING_MANY),
+                             .detail = page_say(page, TEXT_OWING_MORE,
+                                                {"amount", wf_money(page->locale, currency, owed)}),
+                             .url = url,
+                             .button = TEXT_DO_FOLLOW_UP,
+                             .button_url = url});
+}
+
 static void add_others(struct page *page, const json_t *counts)
 {
     const json_t *sides = page_keep(page, files_choices("others", ""));
@@ -153,6 +169,7 @@ void files_today(struct page *page)
         staff_deadline(page, &deadlines[i],
                        staff_url(page, "/applications?event=%s", deadlines[i].name),
                        json_object_get(json_object_get(list, "counts"), deadlines[i].name));
+    add_owing(page, json_object_get(list, "counts"));
     add_others(page, json_object_get(list, "counts"));
     add_changes(page, json_object_get(list, "counts"));
     add_next_review(page);

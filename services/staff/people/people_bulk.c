@@ -169,7 +169,9 @@ static void add_check(struct page *page, const struct staff_bulk *bulk)
         wf_put_text(facts, "forgiven", people_money(page, owed));
     wf_put_text(facts, "usual_end", people_iso(page, ends + USUAL_EXTENSION_DAYS));
     wf_put_text(facts, "earliest", is_back ? staff_day(page, earliest) : "");
-    wf_put_text(facts, "lead", bulk->form.row->hint);
+    bool is_return_fee = wf_flag_in(facts, "is_waive") &&
+                         strcmp(wf_text_in(facts, "requirement"), "reinstatement-fee") == 0;
+    wf_put_text(facts, "lead", is_return_fee ? TEXT_WAIVE_RETURN_FEE : bulk->form.row->hint);
     wf_put_flag(facts, "is_undone_singly", bulk->form.row->button[0]);
     if (wf_flag_in(facts, "is_waive"))
         wf_put_text(facts, "need", people_need(wf_text_in(facts, "requirement")));

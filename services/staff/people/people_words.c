@@ -110,6 +110,7 @@ const char *people_need(const char *code)
                                             {"rsc", TEXT_NEED_RSC},
                                             {"rsc-months", TEXT_NEED_MONTHS},
                                             {"renewal-fee", TEXT_NEED_FEE},
+                                            {"reinstatement-fee", TEXT_NEED_RETURN_FEE},
                                             {"code-of-ethics", TEXT_NEED_ETHICS},
                                             {"no-sanction", TEXT_NEED_STATEMENT},
                                             {"membership", TEXT_NEED_MEMBERSHIP},
@@ -138,6 +139,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"renewed", TEXT_RENEWED_FOR},
                                             {"lapsed-in", TEXT_LAPSED_IN},
                                             {"reopened", TEXT_REOPENED},
+                                            {"return-fee", TEXT_RETURN_UNPAID},
                                             {"died", TEXT_DIED_ELSEWHERE},
                                             {"completed", TEXT_JUST_RENEWED},
                                             {NULL, NULL}};

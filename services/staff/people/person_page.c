@@ -237,6 +237,22 @@ static void add_ended(struct page *page, json_t *model, const json_t *person)
     }
 }
 
+static void add_debts(struct page *page, json_t *model)
+{
+    const json_t *files = json_object_get(model, "files");
+    json_t *debts = json_array();
+    for (size_t i = 0; i < json_array_size(files); i++) {
+        const json_t *file = json_array_get(files, i);
+        int64_t owed = wf_number_in(file, "owed_minor");
+        if (owed > 0)
+            (void)json_array_append_new(debts,
+                                        json_pack("{s:s s:s s:s}", "file", wf_text_in(file, "id"),
+                                                  "endorsement", wf_text_in(file, "endorsement"),
+                                                  "amount", people_money(page, owed)));
+    }
+    wf_put(model, "debts", debts);
+}
+
 void person_page(struct page *page)
 {
     const json_t *person = people_one(page, page->id);
@@ -250,6 +266,7 @@ void person_page(struct page *page)
     json_t *model = person_model(page, person);
     wf_put(model, "files", json_copy(files));
     add_ended(page, model, person);
+    add_debts(page, model);
     if (json_object_get(person, "erasesAt"))
         wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));
     wf_put_text(model, "phone", wf_text_in(person, "phone"));

@@ -135,6 +135,7 @@ void renewals_page(struct page *page)
     wf_put_flag(model, "is_owing", g_strv_contains(owing, list));
     wf_put_flag(model, "can_remind",
                 g_strv_contains(owing, list) && people_count(summary, "remindable") > 0);
+    wf_put_flag(model, "is_return_fee", strcmp(list, "return-fee") == 0);
     wf_put_flag(model, "is_lapsed",
                 strcmp(list, "lapsed") == 0 || strcmp(list, "ended-listing") == 0 ||
                     g_str_has_suffix(list, "-late"));
@@ -234,6 +235,10 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
                                   .detail = TEXT_TODO_REOPENED_DETAIL,
                                   .button = TEXT_OPEN,
                                   .since = since_day(page, people_int(summary, "reopenedOn"))});
+    todo_list(page, "return-fee", people_count(summary, "return-fee"),
+              (struct staff_todo){.title = TEXT_TODO_RETURN_UNPAID,
+                                  .detail = TEXT_TODO_RETURN_UNPAID_DETAIL,
+                                  .button = TEXT_OPEN});
     todo_unreachable(page, unreachable, due);
     if (people_count(summary, "remindable") >
         count_remindable(unreachable) + count_remindable(died))
