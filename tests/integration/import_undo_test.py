@@ -425,13 +425,16 @@ def check_what_a_reinstatement_rests_on(office):
     office.robin.get(f"{file}/do/submit").submit("Submit")
     office.system.wait_quiet()
     sees(office.robin.get(fee), f"For {name} (application)", f"went to {name}")
-    sees(undone(office.robin, fee), f"{name} (application): The application is approved or closed")
+    sees(undone(office.robin, fee), f"{name} (application): The application was approved with this payment")
     page = sees(office.robin.get(f"{file}/exceptions"), "$65").follow("Correct").submit("Take it out", reason="It bounced.")
     line = "1 approved application has an unpaid fee"
     sees(office.robin.get(BASE).follow(line), name)
     sees(office.person(name), "They still owe $").follow("waive the fee").submit("Waive it", requirement="processing-fee", reason="A hardship.")
     assert line not in office.robin.get(BASE).text and "still owe" not in office.person(name).text
     office.robin.get(f"{file}/exceptions").submit("Undo")
+    late = take(office.robin, BASE, "payments", head, [name, "9", f"{office.year}-10-02", "Processing fee"])
+    sees(undone(office.robin, late), "undone for")
+    assert "$9" not in office.robin.get(f"{file}/exceptions").text
     sees(office.robin.get(BASE), line)
     page.follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="66")
     assert line not in office.robin.get(BASE).text and "still owe" not in office.person(name).text

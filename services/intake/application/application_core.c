@@ -118,6 +118,9 @@ void application_enter(struct application_work *work, enum application_state_id 
     work->after->due = 0;
     memset(&work->after->form, 0, sizeof work->after->form);
     work->after->form.on = WF_NO_DATE;
+    bool is_open = state != APPLICATION_EXAM_ELIGIBLE && !application_state_is_final(state);
+    for (int32_t i = 0; is_open && i < work->after->fee_count; i++)
+        work->after->fees[i].is_late = false; /* the next approval counts it */
 }
 
 const struct wf_association *application_association(const struct application_work *work)

@@ -30,6 +30,15 @@ static int32_t find_fee(const struct application_state *state, const char *payme
     return -1;
 }
 
+/* An approval rests on it, even one whose application has closed since, as that can be reopened. */
+static bool is_settled(const struct application_state *state, const struct application_fee *fee)
+{
+    if (state->state == APPLICATION_WITHDRAWN || state->state == APPLICATION_EXPIRED)
+        return !fee->is_late && (!state->is_checked || state->decided_on != WF_NO_DATE);
+    return !fee->is_late &&
+           (state->state == APPLICATION_EXAM_ELIGIBLE || state->state == APPLICATION_ENDORSED);
+}
+
 /* Afterward the same payment ID can be reported again with other details. */
 struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
 {
@@ -39,8 +48,7 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
     const struct application_fee *fee = &after->fees[place];
     bool is_imports_undo = wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);
-    if (is_imports_undo &&
-        (after->state == APPLICATION_EXAM_ELIGIBLE || application_state_is_final(after->state)))
+    if (is_imports_undo && is_settled(after, fee))
         return application_refuse(APPLICATION_REASON_FEE_SETTLED);
     if (is_imports_undo && fee->refunded_minor > 0)
         return application_refuse(APPLICATION_REASON_FEE_HAS_REFUND);
@@ -66,9 +74,13 @@ static struct wf_verdict refuse_late(struct application_work *work)
 /* Money can arrive after the decision, as when an employer pays late or a check is replaced. */
 struct wf_verdict application_rule_fee_late(struct application_work *work)
 {
-    if (application_by_staff(work) && work->event->is_checked)
-        return application_rule_fee(work);
-    return refuse_late(work);
+    int32_t place = work->after->fee_count;
+    if (!application_by_staff(work) || !work->event->is_checked)
+        return refuse_late(work);
+    struct wf_verdict verdict = application_rule_fee(work);
+    if (work->after->fee_count > place)
+        work->after->fees[place].is_late = true;
+    return verdict;
 }
 
 /* A payment keeps only the sum of its refunds, so they go together. */

@@ -1,4 +1,5 @@
 #include "application_script.h"
+#include "wf_bulk_key.h"
 
 #include "application_policies.h"
 #include "application_verbs.h"
@@ -138,6 +139,8 @@ bool application_script_event(struct application_script *script, const char *tex
         portal = staff;
         text += 3;
     }
+    bool is_bulk = strncmp(text, "bulk ", 5) == 0; /* as in an import's Undo */
+    text += is_bulk ? 5 : 0;
     bool is_checked = strncmp(text, "checked ", 8) == 0; /* as this release journals it */
     bool portals = application_verb(text + (is_checked ? 8 : 0), event);
     event->is_checked |= is_checked;
@@ -146,7 +149,8 @@ bool application_script_event(struct application_script *script, const char *tex
     if (event->kind == APPLICATION_EVENT_GRANT_ANSWERED)
         event->is.answer.asked = script->state.grant.asked;
     event->meta.self = wf_address_make(WF_INTAKE, "application", "MA-1");
-    (void)snprintf(event->meta.message_id, sizeof event->meta.message_id, "e%u", ++script->events);
+    (void)snprintf(event->meta.message_id, sizeof event->meta.message_id, "%se%u",
+                   is_bulk ? WF_BULK_KEY : "", ++script->events);
     if (portals)
         (void)snprintf(event->meta.actor, sizeof event->meta.actor, "%s", portal);
     return true;
