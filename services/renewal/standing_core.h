@@ -533,6 +533,9 @@ bool standing_holds(const void *state, const char **broken);
 const char *standing_phase_name(int phase);
 /* The due date that follows another, by the rules in force on the day after it. */
 wf_date standing_due_after(const struct wf_association *association, wf_date due);
+/* Whether what an import says of a due date counts for the renewal rate.  SPEC 4.4. */
+bool standing_is_of_season(const struct wf_association *association, wf_date due,
+                           wf_date imported_on);
 /* The due date that a designation takes along to another association; 0: none.  SPEC 2.14. */
 wf_date standing_due_taken_along(const struct wf_association *association,
                                  const struct standing_designation *one);

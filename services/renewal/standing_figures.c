@@ -145,6 +145,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
                                    .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
                                    .applied_on = one->applied_on,
                                    .endorsed_on = one->endorsed_on,
+                                   .imported_on = one->imported_on,
                                    .began_earlier = one->began_earlier,
                                    .known_on = one->imported_on != 0 ? one->imported_on
                                                : one->edition[0]     ? one->active_since
@@ -268,8 +269,10 @@ static void report_point(void *context, enum standing_figure figure,
     walk->row.figure = figure;
     walk->row.on = figure == STANDING_FIGURE_LAPSED ? point->since : point->on;
     walk->row.detail = point->status;
-    walk->row.is_missed = point->figure == STANDING_FIGURE_LAPSED &&
-                          !needs_no_form(walk, walk->held, point->began, point->on);
+    walk->row.is_missed =
+        point->figure == STANDING_FIGURE_LAPSED &&
+        standing_is_of_season(walk->roster->at.association, point->on, walk->held->imported_on) &&
+        !needs_no_form(walk, walk->held, point->began, point->on);
     if (figure < STANDING_FIGURE_COUNT)
         walk->each(walk, &walk->row);
 }

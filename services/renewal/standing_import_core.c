@@ -62,14 +62,20 @@ static uint32_t mark_of_facts(const struct standing *standing)
     return standing->ordered.is_so ? ~mark : mark;
 }
 
+bool standing_is_of_season(const struct wf_association *association, wf_date due,
+                           wf_date imported_on)
+{
+    return wf_date_to_civil(due).year >= wf_date_to_civil(imported_on).year ||
+           wf_policy_grace_end(standing_edition(association, due), due) >= imported_on;
+}
+
 /* A list that comes in mid-season has those who have renewed already.  Without them, the rate would be too low. */
 static wf_date renewed_before(const struct standing_work *work,
                               const struct standing_designation *one)
 {
     wf_date due = one->term.hours_from - 1;
     const struct wf_edition *edition = standing_edition(work->association, due);
-    bool is_of_season = wf_date_to_civil(due).year >= wf_date_to_civil(work->today).year ||
-                        wf_policy_grace_end(edition, due) >= work->today;
+    bool is_of_season = standing_is_of_season(work->association, due, work->today);
     unsigned free = wf_policy_first_free(edition, one->applied_on, one->endorsed_on, due);
     bool was_owed = wf_policy_first_due(edition, one->applied_on, one->endorsed_on) <= due &&
                     (free & WF_NEED_SUBMISSION) == 0;

@@ -261,6 +261,26 @@ static void take_cycles(struct standing_work *work, const struct standing *their
     }
 }
 
+/* One record shows that a renewal was made, so what the other paid for it does not carry over. */
+static void settle_last(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    wf_date due = after->last.due;
+    bool was_made = false;
+    if (due == 0 || due >= after->cycle.due)
+        return;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        const struct standing_designation *one = &after->designations[i];
+        if (standing_is_open(one, due))
+            return;
+        was_made |= one->status == STANDING_IS_ACTIVE && one->since <= due && one->last.due == 0;
+    }
+    if (!was_made || after->last.paid_until != 0)
+        return;
+    after->last.paid_until = standing_last_day(work, due);
+    after->cycle.paid_from = later(after->cycle.paid_from, after->last.paid_until + 1);
+}
+
 /* ---- payments and exceptions ---- */
 
 static bool is_alike(const struct standing_payment *a, const struct standing_payment *b)
@@ -393,6 +413,7 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     }
     take_state(work, theirs);
     take_cycles(work, theirs);
+    settle_last(work);
     take_payments(after, theirs, work->event->same_payments);
     wf_removed_take(&after->removed_payments, &theirs->removed_payments);
     take_exceptions(after, theirs);
