@@ -163,7 +163,8 @@ def check_each_has_its_own_part_of_a_shared_person(system, relay, east, west):
     before = heard(east, "unseen")
     listed = pathlib.Path(system.state, "list.csv")
     listed.write_text("Name,Email,Category,Endorsed on\nAlice Aardvark unseen,unseen@home.example,Infant Family Associate,2021-03-04\n")
-    system.doors.ctl("import", "endorsed", str(listed), "--association", VIRGINIA, "--person", "2=unseen", "--renewed-until", day(0)[:4] + "-12-31")
+    system.doors.ctl("import", "endorsed", str(listed), "--association", VIRGINIA, "--person", "2=unseen",
+                     "--read", "Alice Aardvark unseen=import", "--renewed-until", day(0)[:4] + "-12-31")
     sees(west.get("/people/unseen/sanction").submit("Record", on=day(1), reason="Invented"), "recorded")
     assert heard(east, "unseen") == before
 
