@@ -265,10 +265,32 @@ bool standing_is_unindexed(const struct standing *standing)
     return !standing->is_indexed && standing_out_since(standing) != 0;
 }
 
-/* Any applied event brings the registry up to date.  This one does nothing else. */
+/* Completes a renewal or a return that lacks nothing.  One that is about to open is left to its opening, and a lapse
+ * stays once no late day is left. */
+static bool completes(struct standing_work *work)
+{
+    const struct standing *after = work->after;
+    bool is_left = (after->phase == STANDING_CURRENT || after->phase == STANDING_LAPSED) &&
+                   standing_owed_due(work) == after->cycle.due;
+    if (is_left)
+        return false;
+    /* No earlier release completed anything this way, so there is no older rule to replay. */
+    struct standing_event event = *work->event;
+    struct standing_work trying = *work;
+    uint16_t reported = work->effects->reports;
+    event.gives_back = true;
+    trying.event = &event;
+    work->effects->reports = 0;
+    standing_try(&trying);
+    bool is_changed = work->effects->reports != 0;
+    work->effects->reports |= reported;
+    return is_changed;
+}
+
+/* Any applied event brings the registry up to date.  Where it is so already, this one catches up with the rules. */
 static struct wf_verdict standing_index(struct standing_work *work)
 {
-    return standing_is_unindexed(work->after) ? wf_applied() : wf_ignored();
+    return standing_is_unindexed(work->after) || completes(work) ? wf_applied() : wf_ignored();
 }
 
 /* ---- the grid ---- */

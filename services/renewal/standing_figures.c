@@ -1,6 +1,8 @@
 /* The board's figures.  One walk reports the rows of all their lists, and a figure counts its rows.  SPEC 4.4. */
 #include "standing_roster.h"
 
+#include "standing_rules.h"
+
 #include "wf_member.h"
 #include "wf_views.h"
 
@@ -107,7 +109,8 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
         size_t count = standing_points_passed(event, before, after, i, at->today, passed);
         bool forgets_import = one->renewed_before == 0 && (event->kind == STANDING_ON_GRANTED ||
                                                            event->kind == STANDING_ON_ERASED);
-        wf_date dues[] = {standing_renewal_passed(before, after, i),
+        bool is_lost = standing_has_lost_while_out(at->policy, before, i, at->today);
+        wf_date dues[] = {is_lost ? 0 : standing_renewal_passed(before, after, i),
                           forgets_import ? renewed_before(&before->designations[i]) : 0};
         for (size_t n = 0; n < count; n++)
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan),
@@ -462,7 +465,8 @@ static void walk_entry(void *person, void *item, void *context)
         walk->row.age_line = held->age_line;
         if (owner == entry || !holds_too(owner, held))
             walk_history(walk, entry, i);
-        report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_for, 0, 0);
+        if ((entry->summary.unrenewed >> i & 1) == 0)
+            report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_for, 0, 0);
         report_once(walk, STANDING_FIGURE_RENEWED, held->renewed_before, 0, 0);
         if (held->due != 0 && held->due == entry->summary.due && entry->summary.is_owing &&
             !needs_no_form(walk, held, held->endorsed_on, held->due))

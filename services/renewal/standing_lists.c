@@ -499,6 +499,7 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;
     (void)id, (void)state;
+    ((struct standing_service *)service)->round.keeps_lists = true;
     if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker), question->association,
                     &roster, error))
         return -1;

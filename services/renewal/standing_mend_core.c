@@ -268,14 +268,37 @@ void standing_judge_last(struct standing_work *work, enum standing_loss lost)
         reopen(work, lacking, lost);
 }
 
+/* What each loss can take from a renewal. */
+static const unsigned needs[] = {[STANDING_LOST_HOURS] = WF_NEED_TRAINING | WF_NEED_RSC,
+                                 [STANDING_LOST_PAYMENT] = WF_NEED_FEE,
+                                 [STANDING_LOST_EXCEPTION] = ~STANDING_NEEDS_OF_THE_DAY,
+                                 [STANDING_LOST_SIGNATURE] = WF_NEED_ETHICS,
+                                 [STANDING_LOST_MEMBERSHIP] = WF_NEED_MEMBERSHIP};
+
+/* It is judged on a copy that has its cycles back, as it would be if the person went on with their term. */
+bool standing_has_lost_while_out(const struct standing_policy *policy,
+                                 const struct standing *standing, int32_t place, wf_date today)
+{
+    const struct standing_designation *one = &standing->designations[place];
+    if (one->lost_while_out == 0 || one->last.due == 0)
+        return false;
+    struct standing back = *standing;
+    if (back.cycle.due == 0 && back.aside.due == back.last.due && back.last.due != one->last.due) {
+        back.cycle = back.last;
+        back.last = back.aside.last;
+    }
+    struct standing_work view = standing_view(policy, &back, today);
+    if (view.association == NULL || standing_cycle_of(&back, one->last.due)->due == 0)
+        return false;
+    unsigned lost = 0;
+    for (unsigned loss = 0; loss < sizeof needs / sizeof needs[0]; loss++)
+        lost |= (one->lost_while_out >> loss & 1) != 0 ? needs[loss] : 0;
+    return (lacks_for_last(&view, &back, &back.designations[place]) & lost) != 0;
+}
+
 /* The letter that says "active again" must name the renewal that is open, not the one after it. */
 void standing_judge_absence(struct standing_work *work)
 {
-    static const unsigned needs[] = {[STANDING_LOST_HOURS] = WF_NEED_TRAINING | WF_NEED_RSC,
-                                     [STANDING_LOST_PAYMENT] = WF_NEED_FEE,
-                                     [STANDING_LOST_EXCEPTION] = ~STANDING_NEEDS_OF_THE_DAY,
-                                     [STANDING_LOST_SIGNATURE] = WF_NEED_ETHICS,
-                                     [STANDING_LOST_MEMBERSHIP] = WF_NEED_MEMBERSHIP};
     struct standing *after = work->after;
     unsigned lacking = 0;
     enum standing_loss lost = STANDING_LOST_HOURS;

@@ -1,5 +1,6 @@
 #include "standing_roster.h"
 
+#include "wf_config.h"
 #include "wf_member.h"
 #include "wf_mirror.h"
 #include "wf_worker.h"
@@ -11,7 +12,6 @@ struct standing_rosters {
     GHashTable *associations; /* code -> its entries */
     struct standing standing; /* room to read one */
     char changed[32];         /* the association that changed last */
-    wf_time read_at;          /* monotonic: when roster_turn reads next */
 };
 
 static void free_entry(void *item)
@@ -136,17 +136,100 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
     return 0;
 }
 
-wf_time roster_turn(void *service, struct wf_worker *worker, wf_time now)
-{
-    struct standing_rosters *rosters = ((struct standing_service *)service)->rosters;
-    struct wf_error for_the_next_question = {0};
+/* ---- the daily round: no event tells a standing that fees or rules now ask for less.  SPEC 3. ---- */
+
+struct looking {
     struct roster roster;
-    if (rosters && now >= rosters->read_at && !wf_worker_is_busy(worker)) {
-        int failed = roster_read(service, wf_worker_store(worker), wf_worker_now(worker),
-                                 rosters->changed, &roster, &for_the_next_question);
-        rosters->read_at = now + (failed ? WF_MINUTE : WF_SECOND);
+    struct wf_worker *worker;
+    struct standing after;
+};
+
+/* The step is tried on a copy, so that only a standing that it changes gets a message. */
+static void look_at(void *person, void *item, void *context)
+{
+    static const struct standing_event event = {.kind = STANDING_ON_INDEXED};
+    struct looking *looking = context;
+    const struct roster *roster = &looking->roster;
+    const struct wf_config *config = wf_worker_config(looking->worker);
+    struct standing_effects effects = {0};
+    g_autofree char *id = g_strdup_printf("%s~%s", roster->at.association->id, (char *)person);
+    (void)item;
+    if (wf_partition(id) % wf_config_instances(config, WF_RENEWAL) !=
+            wf_config_number(config, "instance") ||
+        !roster_open(roster, person))
+        return;
+    ((struct standing *)roster->at.standing)->is_indexed = true; /* that alone is no reason */
+    struct wf_verdict verdict = standing_step(roster->at.policy, roster->at.standing, &event,
+                                              roster->now, &looking->after, &effects);
+    if (verdict.step == WF_APPLIED)
+        (void)wf_worker_submit(looking->worker,
+                               &(struct wf_act){.message = WF_MESSAGE_STANDING_INDEXED,
+                                                .to = wf_address_make(WF_RENEWAL, source.kind, id),
+                                                .actor = "",
+                                                .key = "",
+                                                .message_id = "daily-round",
+                                                .happened = roster->now});
+}
+
+/* A round begins on each new day, and when the rules have changed.  A start alone changes no one's record. */
+static int round_begin(struct standing_service *service, struct wf_worker *worker,
+                       struct wf_error *error)
+{
+    const struct wf_policy_book *book = service->policy.book;
+    struct standing_round *round = &service->round;
+    int64_t days = 0;
+    for (int32_t i = 0; i < book->count; i++)
+        days += wf_policy_local_date(book, &book->associations[i], wf_worker_now(worker));
+    if (round->days == days && strcmp(round->digest, book->digest) == 0)
+        return 0;
+    /* The runtime reads changed fees only when a message or a question comes. */
+    if (wf_worker_domain(worker)->rules->amend(wf_worker_store(worker), (void *)book, error))
+        return -1;
+    round->left = round->days != 0 ? book->count : 0;
+    round->days = days;
+    (void)g_strlcpy(round->digest, book->digest, sizeof round->digest);
+    return 0;
+}
+
+/* Takes one association, so that other work does not wait for all of them. */
+static int round_go_on(struct standing_service *service, struct wf_worker *worker,
+                       struct wf_error *error)
+{
+    struct standing_round *round = &service->round;
+    g_autofree struct looking *looking = g_new0(struct looking, 1);
+    looking->worker = worker;
+    if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker),
+                    service->policy.book->associations[round->left - 1].id, &looking->roster,
+                    error))
+        return -1;
+    g_hash_table_foreach(looking->roster.entries, look_at, looking);
+    if (--round->left == 0 && !round->keeps_lists)
+        roster_forget(service);
+    return 0;
+}
+
+wf_time roster_turn(void *context, struct wf_worker *worker, wf_time now)
+{
+    struct standing_service *service = context;
+    struct standing_round *round = &service->round;
+    struct wf_error error = {0};
+    struct roster roster;
+    if (now < round->at)
+        return round->at;
+    round->at = now + WF_SECOND;
+    if (wf_worker_is_busy(worker) || wf_worker_is_draining(worker))
+        return round->at;
+    int failed = round_begin(service, worker, &error);
+    if (!failed && round->left > 0 && !wf_worker_is_paused(worker)) {
+        failed = round_go_on(service, worker, &error);
+        round->at = failed ? round->at : now;
+    } else if (!failed && service->rosters) {
+        failed = roster_read(service, wf_worker_store(worker), wf_worker_now(worker),
+                             service->rosters->changed, &roster, &error);
     }
-    return WF_NEVER;
+    if (failed && error.code != WF_AGAIN)
+        round->at = now + WF_MINUTE;
+    return round->at;
 }
 
 void roster_forget(struct standing_service *service)

@@ -53,7 +53,8 @@ struct roster {
 int roster_read(struct standing_service *service, struct wf_store *store, wf_time now,
                 const char *association, struct roster *roster,
                 struct wf_error *error) WF_MUST_CHECK;
-/* While there is work, keeps up with it.  Otherwise one page would have to read all that a bulk act has changed. */
+/* While there is work, keeps up with it.  Otherwise one page would have to read all that a bulk act has changed.
+ * It also makes the daily round. */
 wf_time roster_turn(void *service, struct wf_worker *worker, wf_time now);
 /* Reads the person's standing into roster->at.  False: there is none. */
 bool roster_open(const struct roster *roster, const char *person);

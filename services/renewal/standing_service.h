@@ -17,8 +17,15 @@ struct standing_service {
     struct standing_policy policy;    /* the book, for the core */
     struct wf_arena arena;            /* for the facts inside a StandingFact */
     struct wf_ethics_book *ethics;    /* owned; NULL: any version counts */
-    struct standing_rosters *rosters; /* owned; NULL until someone asks for a list */
-    struct standing handed;           /* what the event of a join borrows */
+    struct standing_rosters *rosters; /* owned; NULL until a list or a round needs it */
+    struct standing_round {           /* the daily look for what lacks nothing.  SPEC 3 */
+        int64_t days;                 /* the sum of the associations' dates when it began */
+        char digest[WF_POLICY_DIGEST + 1];
+        int32_t left;     /* associations */
+        bool keeps_lists; /* someone has asked for one */
+        wf_time at;       /* monotonic: when roster_turn goes on */
+    } round;
+    struct standing handed; /* what the event of a join borrows */
 };
 /* The caller lends it policy.book. */
 void standing_service_init(struct standing_service *service);

@@ -60,13 +60,13 @@ static wf_date latest_form(const struct standing *standing)
 }
 
 /* Where the day was not kept, that of the form stands for it. */
-static wf_date completed_on(const struct standing *standing)
+static wf_date completed_on(const struct standing *standing, unsigned unrenewed)
 {
     wf_date latest = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         wf_date on = one->last_done_on != 0 ? one->last_done_on : one->last.renewal_on;
-        if (standing_renewed_for(standing, i) != 0 && on > latest)
+        if (standing_renewed_for(standing, i) != 0 && (unrenewed >> i & 1) == 0 && on > latest)
             latest = on;
     }
     return latest;
@@ -89,9 +89,12 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     bool is_inactive = false, is_blocked = owed != 0 && standing_audit_outlasts_lapse(standing);
     bool has_lapsed = false;
     wf_date reopened_on = 0;
+    unsigned unrenewed = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         is_inactive |= standing_is_inactive(standing, i);
+        if (standing_has_lost_while_out(at->policy, standing, i, at->today))
+            unrenewed |= 1u << i;
         has_lapsed |=
             one->status == STANDING_IS_LAPSED && !(owed != 0 && standing_is_open(one, owed));
         if (standing_is_reopened(one) && one->term.due == owed && one->reopened.on > reopened_on)
@@ -120,7 +123,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .reminded_on = standing->reminded_on,
         .audit_until = standing->audit_until,
         .form_on = form_on,
-        .completed_on = completed_on(standing),
+        .completed_on = completed_on(standing, unrenewed),
+        .unrenewed = (uint16_t)unrenewed,
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
     standing_note_deadlines(at, &summary);

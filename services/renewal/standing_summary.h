@@ -48,6 +48,8 @@ struct standing_summary {
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
     wf_date reopened_on;            /* the renewal that they owe had been complete; 0: it had not */
     wf_date completed_on;           /* their last renewal; 0: none is on record */
+    uint16_t
+        unrenewed; /* bits by place: the last renewal lost what it needed while they were inactive */
     wf_date reminded_on, audit_until, form_on;
     wf_time reminds_at, bounced_at;
     wf_date ends[STANDING_DEADLINE_COUNT], ended[STANDING_DEADLINE_COUNT]; /* last days; 0: none */

@@ -33,7 +33,7 @@ def endorse(office, association, name, due):
     return robin.send(f"/staff/{association}/people", {"find": name}).follow(name).path.rpartition("/")[2], robin
 
 
-def renew(office, association, person, version, hundredths, first_day):
+def renew(office, association, person, version, hundredths, first_day, awaits=True):
     """Sends a whole renewal, and returns the outcome of its signature."""
     today = str(office.system.doors.today())
     tell(office, person, "membership.verified", association=association, untilOn="2040-12-31")
@@ -45,7 +45,7 @@ def renew(office, association, person, version, hundredths, first_day):
     tell(office, person, "renewal.no-sanction.attested", association=association, attestedOn=today)
     tell(office, person, "renewal.submitted", association=association, category="FA", ageLine="IMH", submittedOn=today)
     key = tell(office, person, "renewal.ethics.attested", association=association, version=version, signedOn=today)
-    return wait_until("the answer", lambda: [each["data"] for each in office.portal.outcomes() if each["data"].get("event") == key])[0]
+    return awaits and wait_until("the answer", lambda: [each["data"] for each in office.portal.outcomes() if each["data"].get("event") == key])[0]
 
 
 def words_of(office, name, subject):
@@ -222,6 +222,35 @@ def check_retirement_is_no_lapse(office):
     assert not lacks_lapse()
 
 
+def check_withdrawn_fees_complete_a_renewal(office):
+    """No reminder is due on these days."""
+    name, year = "Gale Placeholder", office.system.doors.today().year
+    office.robin.sign_in()
+    office.get("/more/fees").follow("Change fees").submit("Save", reason=WHY, **{"from": f"{year}-09-01", "fee-3-0": "60"})
+    office.go_to(year, 10, 10)
+    office.robin.sign_in()
+    person, _ = endorse(office, ASSOCIATION, name, f"{year}-12-31")
+    office.year = year
+    renew(office, ASSOCIATION, person, "2026-12", 1500, f"{year}-01-10", awaits=False)
+    tell(office, person, "renewal.fee.paid", association=ASSOCIATION, paymentId="rest", kind="FEE_RENEWAL",
+         amountMinor=2000, currency="USD", paidOn=str(office.system.doors.today()))
+    office.advance("16m")
+    office.get("/more/fees").follow("Withdraw").submit("Withdraw", reason=WHY)
+    assert not office.letters(name, "is renewed")
+    office.advance("1d")
+    assert words_of(office, name, "is renewed")
+    office.system.doors.ctl("decision", "explain", f"{ASSOCIATION}~{person}")
+
+    def is_counted():
+        return name in office.get(f"/figures/renewed?year={year}").text
+
+    office.robin.sign_in()
+    page = office.person(name).follow("Record a sanction").submit("Record a sanction", reason=WHY)
+    assert is_counted()
+    page.follow("Remove the payment").submit("Remove", reason=WHY)
+    assert not is_counted()
+
+
 def main():
     with open_office() as office:
         office.system.add_portal("office", ASSOCIATION, "RIAIMH")
@@ -238,6 +267,7 @@ def main():
         check_reinstatement_fee_pays_for_the_return(office)
         check_retirement_is_no_lapse(office)
         check_new_installation_lists_at_once(office, robin)
+        check_withdrawn_fees_complete_a_renewal(office)
 
 
 if __name__ == "__main__":

@@ -225,6 +225,44 @@ START_TEST(a_renewal_is_completed_on_the_day_that_its_last_need_is_entered)
 }
 END_TEST
 
+/* The fee was raised, and the change is withdrawn after the person has paid the earlier one. */
+START_TEST(a_renewal_is_completed_on_the_day_that_it_needs_less)
+{
+    live("fees 2026-10-01 2026-06-01 2026-12-31 3/0=6000; " OLD RENEWS, "2026-12-31");
+    struct standing_event tick = {.kind = STANDING_ON_TICK}; /* the runtime sets no flag on one */
+    ck_assert_int_eq(step(&tick, noon("2027-01-01")).step, WF_APPLIED);
+    struct standing_case at = standing_case_at(&policy, &state, noon("2027-01-05"));
+    ck_assert_int_eq(standing_summarize(&at).completed_on, day("2027-01-01"));
+}
+END_TEST
+
+#define TWICE IN_VIRGINIA "; 2026-11-01 fee renewal 40 first" RENEWS
+#define ONCE IN_VIRGINIA RENEWS "; 2026-11-01 fee renewal 15 first"
+
+static const struct {
+    const char *life;
+    bool is_unrenewed;
+} absences[] = {
+    {ONCE "; 2027-02-01 leave 2027-06-01", false},
+    {ONCE "; 2027-02-01 leave 2027-06-01; 2027-02-02 no-fee first", true},
+    {ONCE "; 2027-02-01 sanction; 2027-02-02 no-fee first", true},
+    {ONCE "; 2027-02-01 sanction; 2027-02-02 no-hours h1", true},
+    {ONCE "; 2027-02-01 leave 2027-06-01; 2027-02-02 no-hours h1; "
+          "2027-02-03 hours h2 training 15 dei 2026-02-01..2026-09-01",
+     false},
+    {TWICE "; 2026-11-02 fee renewal 5 spare; 2027-02-01 sanction; 2027-02-02 no-fee spare", false},
+};
+
+START_TEST(a_renewal_does_not_count_while_what_it_needed_is_gone)
+{
+    live(absences[_i].life, "2027-03-01");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2027-03-01"));
+    struct standing_summary summary = standing_summarize(&at);
+    ck_assert_int_eq(summary.unrenewed, absences[_i].is_unrenewed);
+    ck_assert_int_eq(summary.completed_on == 0, absences[_i].is_unrenewed);
+}
+END_TEST
+
 #define PAID IN_VIRGINIA "; 2026-11-01 fee renewal 40"
 #define RENEWED IN_VIRGINIA "; 2026-11-01 fee renewal 15 first" RENEWS
 
@@ -315,6 +353,9 @@ int main(void)
     tcase_add_test(cases, a_lapse_by_an_audit_is_a_lapse);
     tcase_add_test(cases, a_status_that_is_new_counts_as_leaving);
     tcase_add_test(cases, a_renewal_is_completed_on_the_day_that_its_last_need_is_entered);
+    tcase_add_test(cases, a_renewal_is_completed_on_the_day_that_it_needs_less);
+    tcase_add_loop_test(cases, a_renewal_does_not_count_while_what_it_needed_is_gone, 0,
+                        G_N_ELEMENTS(absences));
     tcase_add_loop_test(cases, each_deadline_is_told_before_and_after, 0, G_N_ELEMENTS(days));
     tcase_add_loop_test(cases, a_payment_is_shown_with_what_became_of_it, 0,
                         G_N_ELEMENTS(payments));
