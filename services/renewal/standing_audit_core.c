@@ -74,7 +74,10 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     bool is_owed = after->audit == STANDING_AUDIT_NEXT &&
                    (draws || after->is_audit_short || after->ordered.is_so);
     bool is_short = short_of_hours(work, renewed) != 0;
-    if (is_drawn || is_owed || is_short)
+    /* The hours are the person's, so an audit that confirmed them covers each endorsement of that renewal. */
+    bool is_confirmed = work->event->gives_back && after->audit == STANDING_AUDIT_NONE &&
+                        after->audited_due == after->designations[__builtin_ctz(renewed)].last.due;
+    if (!is_confirmed && (is_drawn || is_owed || is_short))
         open_audit(work, renewed, is_short);
 }
 

@@ -181,6 +181,12 @@ static void put_audited_from(struct letter *letter)
 {
     const struct standing *standing = letter->at->standing;
     const struct standing_designation *one = letter->first;
+    for (int32_t i = 0; i < standing->designation_count;
+         i++) { /* the first may not be renewed yet */
+        if ((letter->mail->designations >> i & 1) != 0 &&
+            standing->designations[i].last.due > one->last.due)
+            one = &standing->designations[i];
+    }
     bool has_come_back = one->last.due == 0 && one->since == letter->at->today;
     for (int32_t i = 0; has_come_back && i < standing->returned_count + standing->replaced_count;
          i++) {
