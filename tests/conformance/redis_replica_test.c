@@ -86,6 +86,10 @@ START_TEST(what_was_answered_is_on_the_replica)
 {
     static struct wf_commit commits[MANY];
     static char ids[MANY][12];
+    /* A new replica counts before the first write has reached it, which can take longer than a confirmation may. */
+    struct wf_commit first = first_commit("first");
+    while (wf_store_commit(store, &first, 1, &error))
+        ck_assert_msg(error.code == WF_AGAIN, "%s", error.text);
     for (int i = 0; i < MANY; i++) {
         (void)snprintf(ids[i], sizeof ids[i], "A-%d", i);
         commits[i] = first_commit(ids[i]);
