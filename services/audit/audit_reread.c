@@ -120,8 +120,18 @@ static void compare_answer(void *context, size_t index, uint64_t length,
     comparison->rows[index].is_same = memcmp(hash, comparison->rows[index].hash, AUDIT_HASH) == 0;
 }
 
-static int tell_entry(struct audit_writer *writer, wf_time now, const struct comparison *comparison,
-                      size_t index, struct wf_error *error)
+static void note_length(void *context, size_t index, uint64_t length,
+                        const struct wf_journals_entry *entries, size_t count)
+{
+    (void)index;
+    (void)entries;
+    (void)count;
+    *(uint64_t *)context = length;
+}
+
+static int tell_entry(struct audit_writer *writer, struct wf_journals *journals, wf_time now,
+                      const struct comparison *comparison, size_t index, bool *is_disk,
+                      struct wf_error *error)
 {
     const struct audit_state *state = audit_writer_state(writer);
     const struct compared *row = &comparison->rows[index];
@@ -136,7 +146,16 @@ static int tell_entry(struct audit_writer *writer, wf_time now, const struct com
                                        audit_state_is_cut(stream, alarm.ms, alarm.n));
     if (row->is_same || is_known || audit_state_open_alarm(state, alarm.kind, row->stream))
         return 0;
-    return audit_writer_alarm(writer, now, &alarm, error);
+    /* The next cycle tells of a stream that has just become shorter, and counts what it lacks. */
+    struct wf_journals_ask ask = comparison->asks[index];
+    uint64_t length = 0;
+    ask.is_exact = false;
+    if (wf_journals_read(journals, &ask, 1, note_length, &length, error))
+        return -1;
+    if (!row->is_there && (int64_t)length < (int64_t)stream->count - stream->missing)
+        return 0;
+    *is_disk = audit_writer_alarm(writer, now, &alarm, error) != 0;
+    return *is_disk ? -1 : 0;
 }
 
 static int compare(struct comparison *comparison, struct audit_writer *writer,
@@ -148,10 +167,8 @@ static int compare(struct comparison *comparison, struct audit_writer *writer,
                          error))
         return -1;
     for (size_t i = 0; i < comparison->count; i++) {
-        if (tell_entry(writer, now, comparison, i, error) == 0)
-            continue;
-        *is_disk = true;
-        return -1;
+        if (tell_entry(writer, journals, now, comparison, i, is_disk, error))
+            return -1;
     }
     return 0;
 }

@@ -195,6 +195,7 @@ START_TEST(rereading_finds_what_was_changed_and_what_is_gone)
     ck_assert_uint_eq(state()->open_count, 0);
     copier->streams.entries[5].line = (struct wf_bytes){forged, sizeof forged};
     lose(6);
+    happen(7); /* The stream's length does not show the loss. */
     for (unsigned i = 0; i < 20; i++)
         ck_assert(!audit_copier_reread(copier, 16));
     ck_assert_uint_eq(state()->open_count, 2);
@@ -203,6 +204,18 @@ START_TEST(rereading_finds_what_was_changed_and_what_is_gone)
     assert_alarm(1, AUDIT_ALARM_ENTRY_MISSING, 0);
     ck_assert_uint_eq(state()->open[1].ms, copier->streams.entries[6].ms);
     assert_whole(70);
+}
+END_TEST
+
+START_TEST(a_loss_just_before_the_rereading_is_told_once)
+{
+    happen(70);
+    ck_assert(audit_copier_cycle(copier));
+    lose(6);
+    ck_assert(!audit_copier_reread(copier, 70));
+    ck_assert(audit_copier_cycle(copier));
+    ck_assert_uint_eq(state()->open_count, 1);
+    assert_alarm(0, AUDIT_ALARM_SHORTER, 1);
 }
 END_TEST
 
@@ -278,6 +291,7 @@ int main(void)
     tcase_add_test(tests, lines_put_in_behind_the_copy_are_told);
     tcase_add_test(tests, journals_that_are_away_cost_nothing_but_time);
     tcase_add_test(tests, rereading_finds_what_was_changed_and_what_is_gone);
+    tcase_add_test(tests, a_loss_just_before_the_rereading_is_told_once);
     tcase_add_test(tests, what_is_known_to_be_missing_is_not_told_again_by_the_rereading);
     tcase_add_test(tests, rereading_finds_a_changed_byte_of_the_files);
     tcase_add_test(tests, rereading_finds_files_that_end_too_early);
