@@ -156,6 +156,8 @@ int wf_program_main(const struct wf_domain *domain, int argc, char **argv)
     if (!result)
         result = run(&program, &error);
     int code = result ? exit_code(&error) : WF_EXIT_OK;
+    if (result)
+        wf_log(WF_LOG_FAILED, "text=%s", error.text);
     wf_log(WF_LOG_STOP, "code=%d text=%s", code, error.text);
     close_all(&program);
     return code;
