@@ -100,7 +100,7 @@ json_t *bench_deadline(size_t standings)
 {
     static struct deadline_day day;
     json_t *line = json_object();
-    deadline_day_begin(&day, standings, 20000 + (unsigned)getpid() % 20000);
+    deadline_day_begin(&day, standings);
     wait_for_total(day.port, (long)standings);
     struct bench_reads *reads = bench_reads_start(day.port, standings);
     pause_ms(QUIET_MS);

@@ -153,7 +153,7 @@ static void check_all(void)
 
 START_TEST(a_day_of_many_deadlines_survives_being_killed_in_the_middle)
 {
-    deadline_day_begin(&day, STANDINGS, 20000 + (unsigned)getpid() % 20000);
+    deadline_day_begin(&day, STANDINGS);
     ck_assert_uint_eq(deadline_day_fallen(&day), 0);
     deadline_day_fall(&day);
     for (size_t i = 0; i < KILLS; i++) {

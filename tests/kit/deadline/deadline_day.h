@@ -22,7 +22,7 @@ struct deadline_day {
 };
 
 /* Writes so many standings (of persons p0, p1, ...) and starts the programs an hour before. */
-void deadline_day_begin(struct deadline_day *day, size_t standings, unsigned port);
+void deadline_day_begin(struct deadline_day *day, size_t standings);
 /* The business clock is set behind the deadline. */
 void deadline_day_fall(struct deadline_day *day);
 /* ... and so long behind it. */
