@@ -104,6 +104,7 @@ static const struct record_member head[] = {
     RECORD(118, BOOL, application_state, is_checked),
     RECORD(119, LONG, application_state, registered_at),
     RECORD(120, LONG, application_state, submitted_at),
+    RECORD(121, BOOL, application_state, was_resident),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),

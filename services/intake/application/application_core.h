@@ -470,6 +470,7 @@ struct application_state {
     wf_date member_until;
     char region[12];
     char country[3];
+    bool was_resident; /* when the submission was accepted, since the region has no history */
     char earlier[WF_ID_MAX + 1]; /* the person's application that must end first; or empty */
     wf_date earlier_ended;       /* when that one's end was reported; WF_NO_DATE: there was none */
     char continues_as[WF_ID_MAX + 1]; /* the record that the applicant's has ended in; or empty */

@@ -56,7 +56,7 @@ static void stop(struct application_work *work)
 {
     struct application_state *after = work->after;
     after->is_mistaken = true;
-    after->member_known = false;
+    after->member_known = after->was_resident = false;
     after->member_until = WF_NO_DATE;
     memset(after->region, 0, sizeof after->region);
     memset(after->country, 0, sizeof after->country);

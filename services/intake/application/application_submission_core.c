@@ -319,6 +319,9 @@ static void accept(struct application_work *work, const struct requirement_list 
         after->first_submitted_on = after->submitted_on;
     after->submitted_on = form.on;
     after->submitted_at = after->is_checked ? work->now : 0;
+    after->was_resident =
+        after->is_checked &&
+        wf_policy_is_resident(work->policy->book, application_association(work), after->region);
     after->recheck = false;
     after->amendments += form.amends;
     begin_round(work);

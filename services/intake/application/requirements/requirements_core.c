@@ -1,6 +1,7 @@
 /* Requirements about the applicant, signatures, fees, transcripts, and training.  SPEC 4. */
 #include "requirements_rules.h"
 
+#include "application_judge.h"
 #include "wf_ethics.h"
 #include "wf_fees.h"
 #include "wf_say.h"
@@ -118,8 +119,11 @@ static void doubt_what_is_ahead(struct judging *judging)
 static void judge_residence(struct judging *judging)
 {
     const struct requirement_case *rules = judging->rules;
-    const char *region = judging->state->region;
-    bool here = wf_policy_is_resident(rules->book, rules->association, region);
+    const struct application_state *state = judging->state;
+    const char *region = state->region;
+    bool is_of_submission = rules->on == state->submitted_on && !application_is_draft(state->state);
+    bool here = (is_of_submission && state->was_resident) ||
+                wf_policy_is_resident(rules->book, rules->association, region);
     struct requirement_result *result = judging_add(judging, REQUIREMENT_RESIDENCE, 1, here);
     const struct wf_association *other = wf_policy_association_of_region(rules->book, region);
     if (!here && region[0] && other)
