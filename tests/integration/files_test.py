@@ -228,6 +228,7 @@ def lists_and_bulk_acts(house, robin, submitted):
     check = page.submit("Assign a reviewer", file=both).submit("Continue", reviewer=lane.person)
     sees(sees(check, "1 of 2 can go to Lane Pattern").submit("Assign Lane").submit("Undo"), "1 of 1 went through")
     sees(robin.get(submitted.url + "/reviewers").submit("Assign", reviewer=lane.person).submit("Unassign"), "No one is")
+    house.letter(lane.email, "no longer waits for your review")
     robin.get(submitted.url + "/reviewers").submit("Assign", reviewer=lane.person)
     house.system.doors.ctl("staff", "end", lane.email, "--role", "reviewer", "--association", MASS, "--reason", "Moved")
     sees(robin.get(f"/staff/{MASS}/today"), "is not one of your reviewers now")

@@ -61,8 +61,8 @@ static void store(const struct account_state *after)
 
 static const char *play(const char *words, long minutes)
 {
-    static const char *const mails[] = {"",          ": invitation", ": link",
-                                        ": waiting", ": review",     ": printed"};
+    static const char *const mails[] = {"",         ": invitation",  ": link",   ": waiting",
+                                        ": review", ": review over", ": printed"};
     static struct account_state after;
     static char said[80];
     struct intake_policy policy = {.book = shipped_policies()};

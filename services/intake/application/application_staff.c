@@ -203,6 +203,23 @@ void application_note_review(struct wf_plan *plan, const struct application_stat
                  &message.base);
 }
 
+/* Whoever was asked for a review hears when their turn ends without one. */
+static void note_review_over(const struct application_news *news,
+                             const struct application_event *event, int32_t place)
+{
+    const struct application_reviewer *reviewer = &news->after->reviewers[place];
+    Endorse__V1__StaffReviewNoted message = ENDORSE__V1__STAFF_REVIEW_NOTED__INIT;
+    if (reviewer->decision != DECIDES_NOTHING ||
+        strcmp(news->after->pending.reviewer, reviewer->id) == 0)
+        return;
+    message.person = (char *)news->before->reviewers[place].id;
+    message.is_over = true;
+    if (wf_is_staff(event->meta.actor))
+        message.ended_by = (char *)wf_staff_account(event->meta.actor);
+    wf_plan_send(news->outcomes->plan, WF_MESSAGE_STAFF_REVIEW_NOTED,
+                 news->after->registration.association, &message.base);
+}
+
 /* Held acts, their undoing, and staff's own words stay inside. */
 static bool is_private(const struct application_news *news, const struct application_event *event)
 {
@@ -240,8 +257,11 @@ void application_tell_of_staff(const struct application_news *news,
 {
     tell_act(news, event);
     for (int32_t i = 0; i < news->after->reviewer_count; i++) {
-        if (application_is_reviewers_turn(news->policy, news->after, i) &&
-            !application_is_reviewers_turn(news->policy, news->before, i))
+        bool was = application_is_reviewers_turn(news->policy, news->before, i),
+             is = application_is_reviewers_turn(news->policy, news->after, i);
+        if (is && !was)
             application_note_review(news->outcomes->plan, news->after, i, false);
+        else if (was && !is)
+            note_review_over(news, event, i);
     }
 }

@@ -300,6 +300,7 @@ int account_decode(void *service, const ProtobufCMessage *payload, void *event,
     to->is_alone = act->is_alone;
     to->is_quiet = act->is_quiet;
     to->is_reminder = act->is_reminder;
+    to->is_over = act->is_over;
     to->link = (struct account_link){act->link, act->until_ms};
     to->line = act->line;
     to->mails_off = act->mails_off;

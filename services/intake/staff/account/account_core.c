@@ -528,7 +528,7 @@ static struct wf_verdict rule_tell_review(struct work *work)
     uint32_t which = work->event->is_reminder ? STAFF_MAIL_DUE : STAFF_MAIL_FILE;
     if (!grant_here(work, STAFF_REVIEWER) || work->after->mails_off & which)
         return wf_ignored();
-    work->effects->mail = ACCOUNT_MAIL_REVIEW;
+    work->effects->mail = work->event->is_over ? ACCOUNT_MAIL_REVIEW_OVER : ACCOUNT_MAIL_REVIEW;
     return wf_applied();
 }
 

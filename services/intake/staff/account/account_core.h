@@ -106,7 +106,7 @@ struct account_event {
     struct account_grant grant; /* association, role, person, and given_by */
     struct account_sealed name, email;
     char portal[WF_ID_MAX + 1];
-    bool is_quiet, is_reminder, is_concerned, is_alone;
+    bool is_quiet, is_reminder, is_over, is_concerned, is_alone;
     struct account_link link;
     uint8_t session[32];
     uint32_t line, mails_off;
@@ -123,6 +123,7 @@ struct account_effects {
         ACCOUNT_MAIL_LINK,
         ACCOUNT_MAIL_WAITING,
         ACCOUNT_MAIL_REVIEW,
+        ACCOUNT_MAIL_REVIEW_OVER,
         ACCOUNT_MAIL_PRINTED
     } mail;
     bool destroys_key;

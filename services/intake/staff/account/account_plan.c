@@ -86,6 +86,9 @@ static void write_to_account(struct outcome_plan *outcomes, const struct account
                                                                            : TEXT_REVIEW_CAME},
                                                {"due-date", day}}});
         break;
+    case ACCOUNT_MAIL_REVIEW_OVER:
+        send_letter(outcomes, event, (struct letter){.name = "staff-review-over"});
+        break;
     case ACCOUNT_MAIL_PRINTED:
         send_letter(outcomes, event,
                     (struct letter){.name = "staff-printed-link",

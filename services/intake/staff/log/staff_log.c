@@ -20,7 +20,7 @@ struct staff_log_event {
     size_t length;                    /* 0: news of a review */
     uint8_t line[8 * WF_KIB];
     char account[STAFF_ACCOUNT_LENGTH + 1], due[WF_DATE_TEXT];
-    bool is_reminder;
+    bool is_reminder, is_over;
 };
 
 static int seal_line(struct intake *intake, const struct wf_event_meta *meta,
@@ -54,7 +54,8 @@ static int find_reviewer(struct intake *intake, const char *association,
     json_auto_t *team = account_team(intake, association, STAFF_REVIEWER, error);
     for (size_t i = 0; i < json_array_size(team) && !has_died; i++) {
         const json_t *grant = json_array_get(team, i);
-        if (strcmp(json_string_value(json_object_get(grant, "person")), note.person) == 0)
+        if (strcmp(json_string_value(json_object_get(grant, "person")), note.person) == 0 &&
+            strcmp(json_string_value(json_object_get(grant, "account")), note.ended_by) != 0)
             note.account = (char *)json_string_value(json_object_get(grant, "account"));
     }
     wf_pack(&note.base, kept);
@@ -103,6 +104,7 @@ int staff_log_decode(void *service, const ProtobufCMessage *payload, void *event
         PAYLOAD_TEXT(&reader, to->account, note, account);
         PAYLOAD_TEXT(&reader, to->due, note, due_date);
         to->is_reminder = note->is_reminder;
+        to->is_over = note->is_over;
     }
     return reader.bad ? -1 : 0;
 }
@@ -156,6 +158,7 @@ static void tell_reviewer(const struct staff_log_event *event, struct wf_plan *p
     act.association = (char *)event->meta.self.id;
     act.day = (char *)event->due;
     act.is_reminder = event->is_reminder;
+    act.is_over = event->is_over;
     wf_plan_send(plan, WF_MESSAGE_ACCOUNT_ACT, event->account, &act.base);
 }
 
