@@ -353,6 +353,7 @@ static bool view_today(struct listing *listing, const struct row *row)
     if (has_event(listing, row, "owing")) {
         count(listing->counts, "owing", 1);
         count(listing->counts, "owedMinor", brief->owed);
+        count(listing->counts, "owingMark", g_str_hash(row->id)); /* another debtor is news */
     }
     for (int32_t i = 0; i < brief->ratings; i++) {
         if (brief->rated_at[i] > since)

@@ -79,14 +79,16 @@ static void add_owing(struct page *page, const json_t *counts)
     const char *url = staff_url(page, "/applications?event=owing"),
                *currency = wf_policy_edition(page->policy, page->today)->currency;
     if (count > 0)
-        staff_todo(page, &(struct staff_todo){
-                             .key = page_format(page, "unpaid/%d/%d", (int)count, (int)owed),
-                             .title = wf_counted(count, TEXT_OWING_ONE, TEXT_OWING_MANY),
-                             .detail = page_say(page, TEXT_OWING_MORE,
-                                                {"amount", wf_money(page->locale, currency, owed)}),
-                             .url = url,
-                             .button = TEXT_DO_FOLLOW_UP,
-                             .button_url = url});
+        staff_todo(page,
+                   &(struct staff_todo){
+                       .key = page_format(page, "unpaid/%lld/%d",
+                                          (long long)wf_number_in(counts, "owingMark"), (int)owed),
+                       .title = wf_counted(count, TEXT_OWING_ONE, TEXT_OWING_MANY),
+                       .detail = page_say(page, TEXT_OWING_MORE,
+                                          {"amount", wf_money(page->locale, currency, owed)}),
+                       .url = url,
+                       .button = TEXT_DO_FOLLOW_UP,
+                       .button_url = url});
 }
 
 static void add_others(struct page *page, const json_t *counts)

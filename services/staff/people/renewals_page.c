@@ -1,6 +1,8 @@
 /* Renewals: who still owes one?  Also their lines on Today. */
 #include "people.h"
 
+#include "today/today.h"
+
 #include "people_texts.def"
 
 enum { NAMED_LINES_MAX = 3 };
@@ -292,6 +294,18 @@ static void todo_doubles(struct page *page, const json_t *pairs)
     }
 }
 
+/* Renewal keeps the day of a completion and not its time, so those of the visit's own day may be no news. */
+static const char *maybe_seen(struct page *page, int64_t completed)
+{
+    wf_date visit = staff_deadline_span(page).visit;
+    if (!today_visit_before(page))
+        return NULL;
+    const json_t *later = people_view(page, WF_MESSAGE_RENEWALS_READ, "summary",
+                                      json_pack("{s:i}", "since", visit + 1));
+    int64_t count = later ? completed - wf_number_in(later, "completed") : 0;
+    return count > 0 ? page_say(page, TEXT_MAYBE_SEEN, {"count", wf_number(count)}) : NULL;
+}
+
 static void add_beside(struct page *page, const json_t *summary)
 {
     const json_t *dates = next_dates(page, summary, false);
@@ -301,6 +315,7 @@ static void add_beside(struct page *page, const json_t *summary)
             page, &(struct staff_beside){.side = STAFF_CHANGED,
                                          .url = staff_url(page, "/renewals?list=completed&from=%d",
                                                           (int)staff_deadline_span(page).visit),
+                                         .figure = maybe_seen(page, completed),
                                          .label = wf_counted(completed, TEXT_RENEWAL_COMPLETED,
                                                              TEXT_RENEWALS_COMPLETED)});
     if (owing > 0)
