@@ -457,6 +457,16 @@ START_TEST(corrected_hours_name_the_entry_on_record)
 }
 END_TEST
 
+START_TEST(a_payment_for_another_fee_is_named_as_that)
+{
+    char entry[WF_ID_MAX + 1];
+    struct test test = {"", PAYMENT, .entries = OTHER_FEE,
+                        .row.purpose = _i ? IMPORT_FOR_RENEWAL : IMPORT_FOR_APPLICATION};
+    g_free(judged(&test, entry));
+    ck_assert_msg(!strstr(last_question, "The fees differ") == !_i, "%s", last_question);
+}
+END_TEST
+
 /* The entry's ID says nothing of the supervisor or the fee. */
 START_TEST(an_entry_with_other_details_is_not_surely_this_row)
 {
@@ -692,6 +702,7 @@ int main(void)
     tcase_add_test(tcase, only_the_same_file_or_the_same_title_is_surely_on_record);
     tcase_add_loop_test(tcase, a_row_that_a_join_counted_once_is_asked_about, 0, 5);
     tcase_add_loop_test(tcase, corrected_hours_name_the_entry_on_record, 0, 2);
+    tcase_add_loop_test(tcase, a_payment_for_another_fee_is_named_as_that, 0, 2);
     tcase_add_loop_test(tcase, an_entry_with_other_details_is_not_surely_this_row, 0, 9);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 7);

@@ -556,6 +556,11 @@ static int purpose_fee(const struct import_row *row)
                                               : named_fee(row);
 }
 
+static const char *listed_fee(const struct import_row *row)
+{
+    return purpose_fee(row) ? import_fee_name(purpose_fee(row)) : TEXT_APPLICATION_FEE;
+}
+
 static bool has_other_details(const struct import_row *row, const json_t *entry)
 {
     int64_t kind = wf_number_in(entry, "kind");
@@ -594,8 +599,18 @@ static const char *difference_from(const struct comparing *at, const struct impo
                       {"date", day(at, wf_number_in(entry, "on"))},
                       {"kept", row->topic ? name : import_fee_name(wf_number_in(entry, "kind"))},
                       {"listed", row->topic ? (row->provider_id[0] ? row->provider : TEXT_NOT_NAMED)
-                                 : purpose_fee(row) ? import_fee_name(purpose_fee(row))
-                                                    : TEXT_APPLICATION_FEE});
+                                            : listed_fee(row)});
+}
+
+/* Another fee makes no other payment, since two people name one check differently.  Whoever answers has to know. */
+static const char *with_fees(const struct comparing *at, const struct import_row *row,
+                             const char *question, const json_t *entry)
+{
+    if (at->answers->kind != IMPORT_PAYMENTS || !has_other_details(row, entry))
+        return question;
+    return import_say(at->list, TEXT_FEES_DIFFER, {"question", question},
+                      {"kept", import_fee_name(wf_number_in(entry, "kind"))},
+                      {"listed", listed_fee(row)});
 }
 
 /* No answer for the rest of the list settles this, since someone has to see the difference. */
@@ -660,10 +675,12 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
         return is_said_to_count(
             at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}),
             false);
-    bool counts = is_said_to_count(
-        at, row,
-        kept && row->whose.corrects ? row->whose.corrects : question_about(at, row, other, !kept),
-        !kept);
+    bool counts =
+        is_said_to_count(at, row,
+                         kept && row->whose.corrects
+                             ? row->whose.corrects
+                             : with_fees(at, row, question_about(at, row, other, !kept), other),
+                         !kept);
     /* Until the question is answered, the row may be that entry.  The answer "another" takes that back. */
     if (kept && counts)
         import_share(at->list, row, row->whose.entry);

@@ -6,23 +6,44 @@
 #include "import_trial.h"
 #include "people_form.h"
 
+#include "endorse/v1/events.pb-c.h"
+
 #include "again_texts.def"
+
+/* An application's form names its fee, and a person's form gives its number. */
+static int64_t fee_in(const json_t *data)
+{
+    const ProtobufCEnumValue *named = protobuf_c_enum_descriptor_get_value_by_name(
+        &endorse__v1__fee_kind__descriptor, wf_text_in(data, "kind"));
+    return named ? named->value : wf_number_in(data, "kind");
+}
+
+static const char *describe_payment(struct page *page, const struct import_row *row,
+                                    const json_t *one)
+{
+    const char *application = wf_text_in(one, "application");
+    int64_t amount = wf_number_in(one, "amount"), kind = wf_number_in(one, "kind");
+    const char *said =
+        page_say(page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
+                 {"amount", people_money(page, amount)}, {"date", people_day(page, one, "on")},
+                 {"fee", import_fee_name(kind)}, {"application", application});
+    if (amount != row->hundredths)
+        return page_format(page, "%s. %s", said,
+                           amount < row->hundredths ? TEXT_ALIKE_PART : TEXT_ALIKE_WHOLE);
+    if (!kind || !row->whose.fee_kind || kind == row->whose.fee_kind)
+        return said;
+    return page_format(page, "%s. %s", said,
+                       page_say(page, TEXT_ALIKE_OTHER_FEE, {"kept", import_fee_name(kind)},
+                                {"entered", import_fee_name(row->whose.fee_kind)}));
+}
 
 static const char *describe(struct page *page, bool is_payment, const struct import_row *row,
                             const json_t *one)
 {
-    const char *application = wf_text_in(one, "application"), *day = people_day(page, one, "on");
+    const char *day = people_day(page, one, "on");
     int64_t amount = wf_number_in(one, "amount");
     if (is_payment)
-        return page_format(page, "%s%s%s",
-                           page_say(page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
-                                    {"amount", people_money(page, amount)}, {"date", day},
-                                    {"fee", import_fee_name(wf_number_in(one, "kind"))},
-                                    {"application", application}),
-                           amount == row->hundredths ? "" : ". ",
-                           amount < row->hundredths   ? TEXT_ALIKE_PART
-                           : amount > row->hundredths ? TEXT_ALIKE_WHOLE
-                                                      : "");
+        return describe_payment(page, row, one);
     return page_say(
         page, people_int(one, "until") > people_int(one, "on") ? TEXT_ALIKE_DAYS : TEXT_ALIKE_DAY,
         {"kind",
@@ -85,6 +106,7 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
                      0),
         .hundredths = people_int(data, is_payment ? "amountMinor" : "hoursHundredths"),
         .topic = is_period ? IMPORT_SUPERVISION : IMPORT_TRAINING,
+        .whose.fee_kind = is_payment ? (int32_t)fee_in(data) : 0,
         .whose.application = strcmp(form->kind, "application") == 0 ? form->id : NULL};
     row.until = day_in(data, "untilOn", row.on);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, field->source), sizeof row.id);
