@@ -107,6 +107,12 @@ static GString *read_list(enum import_kind kind, const char *csv, const char *re
     "Name,Type,Title,Date,Hours\nB,Training,DEI workshop,2026-12-01,1\n"                           \
     "C,Training,Giving reflective supervision,2026-12-01,1\nD,RSC,Peer group,2026-12-01,1\n"       \
     "E,Training,Play,2026-12-01,1\nF,DEI,DEI workshop,2026-12-01,1\nG,RSC,RSC in May,2026-12-01,1"
+#define RENEWED                                                                                    \
+    "Name,Endorsement,Since,Last renewed\nB,IFS,2019-05-20,2026-11-15\n"                           \
+    "C,IFS,2019-05-20,2026-01-10\nD,IFS,2019-05-20,2019-05-20"
+#define RENEWED_BESIDE                                                                             \
+    HEAD ",Last renewed\nB,IFS" DAYS ",2025-12-01\nC,IFS" DAYS ",2026-11-15\nD,IFS" DAYS           \
+         ",\nE,IFS" DAYS ",2027-11-15"
 #define PAID ",2026-12-01,25"
 #define TAKEN " 2026-12-01 2500"
 
@@ -115,6 +121,20 @@ static const struct {
     const char *csv, *reading;
     const char *read; /* with * for any text */
 } cases[] = {
+    /* The day of the last renewal: on time, late, and before the endorsement */
+    {IMPORT_ENDORSEMENTS, RENEWED, NULL, "2 ? last renewed; 3 ? last renewed; 4 ? day-missing"},
+    {IMPORT_ENDORSEMENTS, RENEWED, "last renewed=rules",
+     "2 B IFS 2019-05-20 2027-12-31; 3 C IFS" READ "; 4 ? day-missing"},
+    {IMPORT_ENDORSEMENTS, RENEWED_BESIDE, NULL,
+     "2 B IFS" READ "; 3 ? renewed until 2026-12-31 or 2027-12-31; 4 D IFS" READ
+     "; 5 ? day-implausible"},
+    {IMPORT_ENDORSEMENTS, RENEWED_BESIDE, "renewed until 2026-12-31 or 2027-12-31=rules",
+     "*; 3 C IFS 2019-05-20 2027-12-31; *"},
+    {IMPORT_ENDORSEMENTS, RENEWED_BESIDE, "renewed until 2026-12-31 or 2027-12-31=listed",
+     "*; 3 C IFS" READ "; *"},
+    /* This association has no emeritus status */
+    {IMPORT_ENDORSEMENTS, HEAD ",Status\nB,IFS" DAYS ",Retired", "Status: Retired=emeritus",
+     "2 ? Status: Retired"},
     /* PayPal, Stripe, Wild Apricot, and MemberClicks */
     {IMPORT_PAYMENTS,
      "Date,Time,TimeZone,Name,Type,Status,Currency,Gross,Fee,Net,From Email Address,To Email "
@@ -275,8 +295,8 @@ static const struct {
     {0,
      HEAD ",Status\nB,IFS" DAYS ",Active\nC,IFS" DAYS ",\nD,IFS (lapsed)" DAYS ",Active\nE,IFS" DAYS
           ",Retired\nF,IFS,2019-05-20,2022-12-31,Lapsed",
-     "Status: Retired=emeritus",
-     "2 B IFS" READ "; 3 ? Status: empty; 4 ? Endorsement: lapsed; 5 E IFS emeritus" READ
+     "Status: Retired=inactive",
+     "2 B IFS" READ "; 3 ? Status: empty; 4 ? Endorsement: lapsed; 5 E IFS inactive" READ
      "; 6 F IFS lapsed 2019-05-20 2022-12-31"},
     {0, HEAD "\nInactive members\nB,IFS" DAYS "\nRegion 2\nC,IFS" DAYS "\nActive\nD,IFS" DAYS, NULL,
      "3 B IFS inactive" READ "; 5 ? under Region 2; 7 D IFS" READ

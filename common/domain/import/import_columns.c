@@ -31,8 +31,9 @@ static const struct {
 } kinds[IMPORT_KIND_COUNT] = {
     [IMPORT_ENDORSEMENTS] = {BIT(CATEGORY) | BIT(ENDORSED),
                              BIT(AGE_LINE) | BIT(UNTIL) | BIT(STATUS) | BIT(CATEGORY_2) |
-                                 BIT(ENDORSED_2) | BIT(UNTIL_2) | BIT(MEMBER_UNTIL) | BIT(PHONE) |
-                                 BIT(STREET) | BIT(STREET_2) | BIT(CITY) | BIT(STATE) | BIT(ZIP)},
+                                 BIT(ENDORSED_2) | BIT(UNTIL_2) | BIT(MEMBER_UNTIL) | BIT(RENEWED) |
+                                 BIT(PHONE) | BIT(STREET) | BIT(STREET_2) | BIT(CITY) | BIT(STATE) |
+                                 BIT(ZIP)},
     [IMPORT_MEMBERSHIPS] = {BIT(UNTIL), BIT(STATUS) | BIT(PAID)},
     [IMPORT_PAYMENTS] = {BIT(DATE) | BIT(AMOUNT), BIT(STATUS) | BIT(PAID) | BIT(REFUND) |
                                                       BIT(CURRENCY) | BIT(PURPOSE) | BIT(TITLE) |
@@ -171,7 +172,7 @@ static bool has_heading(const struct wf_table *table, size_t row, const char *ph
     return false;
 }
 
-/* In a membership program's export, the date that expires is the membership's.  In Stripe's, "id" is the payment's. */
+/* In a membership program's export, the dates of renewal are the membership's.  In Stripe's, "id" is the payment's. */
 static struct match by_words(const char *heading, enum import_kind kind, bool is_export)
 {
     if (!*heading || strlen(heading) > HEADING_MAX)
@@ -184,6 +185,8 @@ static struct match by_words(const char *heading, enum import_kind kind, bool is
     if (strchr(heading, '#') && import_rank(words, "member|membership"))
         return (struct match){IMPORT_ID, CLOSE};
     struct match match = best_rule(words, kind);
+    if (is_export && match.column == IMPORT_RENEWED)
+        return (struct match){-1, 0};
     return match.score || kind != IMPORT_ENDORSEMENTS ? match : by_pair(words);
 }
 

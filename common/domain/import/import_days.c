@@ -244,9 +244,9 @@ static bool is_american(const struct import_reading *reading)
 /* A date that can be read only one way settles the order for all, unless another contradicts it. */
 void import_days_survey(struct import_reading *reading)
 {
-    static const enum import_column columns[] = {IMPORT_ENDORSED, IMPORT_DATE,
-                                                 IMPORT_UNTIL,    IMPORT_ENDORSED_2,
-                                                 IMPORT_UNTIL_2,  IMPORT_MEMBER_UNTIL};
+    static const enum import_column columns[] = {
+        IMPORT_ENDORSED, IMPORT_DATE,         IMPORT_UNTIL,  IMPORT_ENDORSED_2,
+        IMPORT_UNTIL_2,  IMPORT_MEMBER_UNTIL, IMPORT_RENEWED};
     bool seen[3] = {false};
     for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++)
         for (size_t i = 0; i < G_N_ELEMENTS(columns); i++) {
@@ -274,6 +274,8 @@ static const char *date_name(const struct import_reading *reading, enum import_c
     bool is_end = column == IMPORT_UNTIL || column == IMPORT_UNTIL_2;
     if (column == IMPORT_MEMBER_UNTIL)
         return TEXT_MEMBERSHIP_DATE;
+    if (column == IMPORT_RENEWED)
+        return TEXT_RENEWED_DATE;
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)
         return is_end ? TEXT_RENEWAL_DATE : TEXT_ENDORSED_DATE;
     return is_end ? TEXT_END_DATE : TEXT_PLAIN_DATE;

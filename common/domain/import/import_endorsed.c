@@ -2,6 +2,7 @@
 #include "import_reading.h"
 
 #include "wf_category_names.h"
+#include "wf_locale.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -207,6 +208,114 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
     row->category = answer ? wf_category_find(answer) : row->category;
 }
 
+/* ---- the day of the last renewal ---- */
+
+/* The last day that a renewal can have lasted.  The two differ only where the rules have no renewal window. */
+struct lasting {
+    wf_date least, most;
+};
+
+/* A renewal in the grace period, or before the window opens, is for the due date that has passed. */
+static struct lasting renewal_lasts(const struct wf_association *policy, wf_date on)
+{
+    const struct wf_edition *edition = wf_policy_edition(policy, on);
+    wf_date due = wf_policy_next_due(edition, on - 1), opens = wf_policy_window_opens(edition, due),
+            next = wf_policy_next_due(wf_policy_edition(policy, due + 1), due);
+    int32_t years = edition->renewal == WF_RENEWAL_FIXED ? edition->cycle_years : 1;
+    bool is_late = on <= wf_policy_grace_end(edition, wf_date_add_months(due, -12 * years));
+    if (opens == WF_NO_DATE)
+        return (struct lasting){is_late ? due : next, next};
+    wf_date until = is_late || on < opens ? due : next;
+    return (struct lasting){until, until};
+}
+
+/* 0 if the row has no such day.  Beside a renewal date it is only a check, so other text is a note. */
+static wf_date read_renewed(const struct import_reading *reading, struct import_row *row,
+                            bool has_until)
+{
+    const char *text = import_filled(reading, row, IMPORT_RENEWED);
+    unsigned before = row->questions;
+    wf_date day = 0, other = 0;
+    if (!*text)
+        return 0;
+    if (has_until && import_day_read(text, reading->dates, &day, &other) == IMPORT_DAY_WRONG) {
+        import_note_judge(reading, row, import_heading(reading, IMPORT_RENEWED), text);
+        return 0;
+    }
+    import_day_cell(reading, row, IMPORT_RENEWED, &day);
+    if (row->questions == before && day > reading->answers->today)
+        import_ask_cell(reading, row, IMPORT_RENEWED, "day-implausible",
+                        import_correct_or_skip(reading, row), TEXT_FACT_IN_FUTURE);
+    return day;
+}
+
+/* False if the answer is not to go by the rules. */
+static bool work_out_until(const struct import_reading *reading, struct import_row *row,
+                           wf_date renewed)
+{
+    row->until = renewal_lasts(reading->answers->policy, renewed).least;
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "day-missing",
+            .about = "last renewed",
+            .text = import_say(reading->list, TEXT_ONLY_RENEWED, {"date", wf_day("en-US", renewed)},
+                               {"until", wf_day("en-US", row->until)}),
+            .choices = {{"rules", TEXT_BY_RULES}, {"no", TEXT_NOT_BY_RULES}}});
+    return g_strcmp0(answer, "no") != 0;
+}
+
+/* Rows with the same two dates share the question. */
+static void check_until(const struct import_reading *reading, struct import_row *row,
+                        wf_date renewed)
+{
+    struct lasting lasts = renewal_lasts(reading->answers->policy, renewed);
+    struct import_list *list = reading->list;
+    char listed[WF_DATE_TEXT], ruled[WF_DATE_TEXT];
+    if (row->until >= lasts.least && row->until <= lasts.most)
+        return;
+    wf_date_format(row->until, listed);
+    wf_date_format(lasts.least, ruled);
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "column-unclear",
+            .about = import_say(list, "renewed until {{listed}} or {{ruled}}", {"listed", listed},
+                                {"ruled", ruled}),
+            .text = import_say(list, TEXT_RENEWED_DIFFERS, {"listed", wf_day("en-US", row->until)},
+                               {"date", wf_day("en-US", renewed)},
+                               {"until", wf_day("en-US", lasts.least)}),
+            .choices = {{"listed", import_say(list, TEXT_RENEWED_THROUGH,
+                                              {"date", wf_day("en-US", row->until)})},
+                        {"rules", import_say(list, TEXT_RENEWED_THROUGH,
+                                             {"date", wf_day("en-US", lasts.least)})}}});
+    if (g_strcmp0(answer, "rules") == 0)
+        row->until = lasts.least;
+}
+
+/* Returns whether the row itself gives the date.  A day that is not after the endorsement is no renewal of it. */
+static bool read_until(const struct import_reading *reading, struct import_row *row,
+                       enum import_column column)
+{
+    wf_date day = 0, other = 0;
+    bool has_until = import_day_read(import_cell(reading, row->place, column), reading->dates, &day,
+                                     &other) != IMPORT_DAY_NONE;
+    unsigned before = row->questions;
+    wf_date renewed = column == IMPORT_UNTIL && reading->answers->policy
+                          ? read_renewed(reading, row, has_until)
+                          : 0;
+    bool is_known = row->questions == before && !row->is_left_out && renewed > row->endorsed;
+    if (!has_until &&
+        (row->questions != before || (is_known && work_out_until(reading, row, renewed))))
+        return true;
+    import_day_cell(reading, row, column, &row->until);
+    if (has_until && is_known && row->questions == before && !row->is_left_out)
+        check_until(reading, row, renewed);
+    return has_until;
+}
+
+/* ---- the days of an endorsement ---- */
+
 /* An active row is refused once no late renewal is possible, so only "lapsed" can bring it in. */
 static bool ask_if_over(const struct import_reading *reading, struct import_row *row,
                         const char *until)
@@ -228,7 +337,7 @@ static bool ask_if_over(const struct import_reading *reading, struct import_row 
 }
 
 static void judge_days(const struct import_reading *reading, struct import_row *row,
-                       const struct source *source)
+                       const struct source *source, bool has_until)
 {
     char until[WF_DATE_TEXT];
     const char *leave = import_correct_or_skip(reading, row);
@@ -242,8 +351,7 @@ static void judge_days(const struct import_reading *reading, struct import_row *
         import_ask_cell(reading, row, source->until, "days-reversed", leave,
                         import_say(reading->list, TEXT_REVERSED, {"date", until}));
     else if (row->says_lapsed && row->standing == IMPORT_LAPSED &&
-             row->until >= reading->answers->today &&
-             *import_cell(reading, row->place, source->until))
+             row->until >= reading->answers->today && has_until)
         (void)import_confirm(reading, row, "status-unclear", "lapsed before its date",
                              import_say(reading->list, TEXT_LAPSED_EARLY, {"date", until}));
     else if (has_passed && ask_if_over(reading, row, until))
@@ -276,8 +384,8 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
     struct import_named named;
     read_endorsements(reading, &row, source.category, &named);
     import_day_cell(reading, &row, source.endorsed, &row.endorsed);
-    import_day_cell(reading, &row, source.until, &row.until);
-    judge_days(reading, &row, &source);
+    bool has_until = read_until(reading, &row, source.until);
+    judge_days(reading, &row, &source, has_until);
     if (named.count > 1)
         import_remark(reading->list, row.number, TEXT_SAME_DATES);
     for (size_t i = 0; i < (row.is_left_out ? 1 : MAX(named.count, 1)); i++) {

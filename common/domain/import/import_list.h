@@ -72,6 +72,7 @@ enum import_purpose {
     X(ENDORSED_2, "second-endorsed-on")                                                            \
     X(UNTIL_2, "second-renewed-until")                                                             \
     X(MEMBER_UNTIL, "member-until")                                                                \
+    X(RENEWED, "last-renewed")                                                                     \
     X(PHONE, "phone")                                                                              \
     X(STREET, "address")                                                                           \
     X(STREET_2, "address-2")                                                                       \

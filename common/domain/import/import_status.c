@@ -208,16 +208,23 @@ static bool names_sanction(const char *text)
     return import_has_any(words, "sanction|sanctioned|suspended|suspension|revoked");
 }
 
+static void offer(struct import_question *question, const char *answer, const char *label)
+{
+    size_t place = 0;
+    while (place < IMPORT_CHOICES_MAX - 1 && question->choices[place].name)
+        place++;
+    question->choices[place] = (struct wf_value){answer, label};
+}
+
 /* A list brings no sanction and no death, and "lapsed" would be untrue of both. */
 static void offer_truth(const struct import_reading *reading, const struct import_row *row,
                         struct import_question *question)
 {
     if (row->says_died) {
-        question->choices[IMPORT_CHOICES_MAX - 1] = (struct wf_value){"deceased", TEXT_AS_DECEASED};
+        offer(question, "deceased", TEXT_AS_DECEASED);
     } else if (names_sanction(question->text)) {
         question->text = import_say(reading->list, TEXT_MAY_BE_SANCTION, {"seen", question->text});
-        question->choices[IMPORT_CHOICES_MAX - 1] =
-            (struct wf_value){"sanctioned", TEXT_AS_SANCTIONED};
+        offer(question, "sanctioned", TEXT_AS_SANCTIONED);
     }
 }
 
@@ -230,12 +237,14 @@ static void ask_with(const struct import_reading *reading, struct import_row *ro
                                        .text = text,
                                        .choices = {{"active", unchanged},
                                                    {"lapsed", TEXT_AS_LAPSED},
-                                                   {"inactive", TEXT_AS_INACTIVE},
-                                                   {"emeritus", TEXT_AS_EMERITUS}}};
+                                                   {"inactive", TEXT_AS_INACTIVE}}};
+    const struct wf_association *policy = reading->answers->policy;
     if (reading->answers->kind != IMPORT_ENDORSEMENTS) {
         (void)import_confirm(reading, row, question.code, about, text);
         return;
     }
+    if (!policy || wf_policy_edition(policy, reading->answers->today)->emeritus)
+        offer(&question, "emeritus", TEXT_AS_EMERITUS);
     offer_truth(reading, row, &question);
     const char *answer = import_choose(reading, row, &question);
     if (g_strcmp0(answer, "deceased") == 0)
