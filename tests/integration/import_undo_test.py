@@ -269,7 +269,7 @@ def check_corrections_undone_in_order(office):
     sees(office.get("/import"), "Endorsed people, 1 row. On record from it now: 0 endorsements.")
     for number in numbers:
         assert "Quinn Rosehip" in office.get("/people").text
-        sees(undo(office, number), "The import is undone")
+        assert re.search("The import is undone|Nothing was taken back", undo(office, number).text)
     assert snapshot(office) == before
 
 
@@ -425,7 +425,7 @@ def check_what_a_reinstatement_rests_on(office):
     office.robin.get(f"{file}/do/submit").submit("Submit")
     office.system.wait_quiet()
     sees(office.robin.get(fee), f"For {name} (application)", f"went to {name}")
-    sees(undone(office.robin, fee), f"{name} (application): The application was approved with this payment")
+    sees(undone(office.robin, fee), "Nothing was taken back", f"{name} (application): The application was approved with this payment")
     page = sees(office.robin.get(f"{file}/exceptions"), "$65").follow("Correct").submit("Take it out", reason="It bounced.")
     line = "1 approved application has an unpaid fee"
     sees(office.robin.get(BASE).follow(line), name)
@@ -439,6 +439,7 @@ def check_what_a_reinstatement_rests_on(office):
     page.follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="66")
     assert line not in office.robin.get(BASE).text and "still owe" not in office.person(name).text
     sees(office.robin.get(f"{file}/exceptions"), "$66")
+    sees(page.follow("Enter a payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="66"), "The fees differ", status=422)
     sees(office.robin.get(file).follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="7"), "$7")
 
 

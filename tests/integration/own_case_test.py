@@ -212,8 +212,12 @@ def her_other_records_share_a_name_or_an_address(house):
 
 def an_endorsement_is_a_case_too(house, robin):
     erin = house.workspace.add("coordinator", MASS, name="Erin Office")
-    sees(imported(erin, house, ("Erin Specimen", erin.email), ("Blake Mockup", "blake@home.example")), "1 row imported", OWN)
+    sees(imported(erin, house, ("Erin Specimen", erin.email), ("Blake Mockup", "blake@home.example")), "1 row imported", OWN,
+         "invite a second one")
+    sees(erin.get(f"{BASE}/today"), "Your own endorsement is not imported")
+    assert "is not imported" not in robin.get(f"{BASE}/today").text
     sees(imported(robin, house, ("Erin Specimen", erin.email), ("E. Doubled", "double@home.example")), "2 rows imported")
+    assert "is not imported" not in erin.get(f"{BASE}/today").text
     own, double, blake = (person_of(robin, name) for name in ("Erin Specimen", "E. Doubled", "Blake Mockup"))
     sees(erin.post(f"{BASE}/people/{double}/join", other=own, stays=double, reason="One person"), OWN, status=403)
     sees(erin.get(f"{BASE}/people/{double}"), "E. Doubled")
@@ -350,6 +354,7 @@ def a_stand_in_is_told_of_deadlines(office, val):
     sees(form.submit("Bring", reason="Nobody confirmed it"), name)
     office.system.wait_quiet()
     office.robin.sign_in()
+    sees(office.get("/today"), "(1 on the day of your visit")
     row, = csv.DictReader(io.StringIO(office.get("/lists/more-time?format=csv").body.decode("utf-8-sig")))
     assert row["Renewed through"] == f"{year}-12-31", "more time is no renewal"
     val.get(path).follow("Enter a membership").submit("Save", until=f"{year + 1}-12-31")

@@ -82,11 +82,35 @@ json_t *people_imports(struct page *page)
     return newest_first;
 }
 
+/* The importer's own row has made no record, so only the title of their bulk act remembers it. */
+static void add_own_row(struct page *page, const json_t *histories)
+{
+    const json_t *bulks = staff_bulks(page);
+    wf_time since = 0;
+    for (size_t i = 0; i < json_array_size(bulks); i++) {
+        const json_t *bulk = json_array_get(bulks, i);
+        if (strcmp(wf_text_in(bulk, "title"), TEXT_IMPORTED_BUT_OWN) == 0 &&
+            strcmp(wf_staff_account(wf_text_in(bulk, "actor")), page->account) == 0 &&
+            !wf_flag_in(json_object_get(histories, wf_text_in(bulk, "import")), "isUndone"))
+            since = wf_number_in(bulk, "begunAt");
+    }
+    const json_t *own = since ? staff_own_view(page, page->account, "records", NULL) : NULL;
+    if (own && json_array_size(json_object_get(own, "cases")) == 0)
+        staff_todo(page,
+                   &(struct staff_todo){.key = "own-row",
+                                        .title = TEXT_TODO_OWN_ROW,
+                                        .detail = TEXT_TODO_OWN_ROW_DETAIL,
+                                        .url = staff_url(page, "/staff/invite?role=coordinator"),
+                                        .button = TEXT_INVITE_COORDINATOR,
+                                        .since = since});
+}
+
 void people_imports_today(struct page *page, json_t *held)
 {
     json_t *histories = histories_of(page), *ids = page_keep(page, json_object());
     if (!histories)
         return;
+    add_own_row(page, histories);
     (void)json_object_update(ids, histories);
     (void)json_object_update(ids, held);
     for (void *at = json_object_iter(ids); at; at = json_object_iter_next(ids, at)) {
@@ -351,13 +375,15 @@ static void show_check(struct page *page, const struct taking *taking)
 static void show_result(struct page *page, const struct taking *taking)
 {
     json_t *stays = staying(page, taking);
+    const char *kept = TEXT_NOTHING_UNDONE;
     for (size_t i = 0; i < json_array_size(taking->work.results); i++) {
         const json_t *item = json_array_get(taking->work.results, i);
+        kept = wf_number_in(item, "changed") ? TEXT_UNDONE_FOR_NONE : kept;
         if (wf_text_in(item, "text")[0])
             wf_put_flag(stays, import_whom(&taking->plan, wf_text_in(item, "id")), true);
     }
     json_t *done = whom(page, taking, stays);
-    const char *said = json_object_size(stays) ? TEXT_UNDONE_FOR_NONE : TEXT_IS_ENDED;
+    const char *said = json_object_size(stays) ? kept : TEXT_IS_ENDED;
     if (json_object_size(done))
         said = page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
                         {"people", counted(page, taking, done)});

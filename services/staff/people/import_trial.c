@@ -160,7 +160,9 @@ static void judge_askers(struct page *page, void *argument)
     for (size_t i = 0; i < some->count; i++) {
         const json_t *found = json_object_get(all, some->rows[i]->id);
         if (strcmp(wf_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
-            import_leave_out(some->rows[i], kept(some->trial, wf_text_in(found, "text")));
+            import_leave_out(some->rows[i], some->trial->terms.kind == IMPORT_ENDORSEMENTS
+                                                ? TEXT_OUT_OWN_ENDORSEMENT
+                                                : TEXT_OUT_OWN_ENTRY);
         else if (found)
             import_leave_out(some->rows[i], TEXT_OUT_YOUR_NAME);
     }
@@ -267,8 +269,12 @@ static void import_rows(struct trial *trial)
     struct wf_bulk_head head = {.kind = import_kind_name(trial->terms.kind),
                                 .title = import_kind_title(trial->terms.kind),
                                 .import = trial->import_id};
-    for (size_t i = 0; i < trial->list.rows->len; i++)
-        head.unanswered += trial_row(trial, i)->questions && !trial_row(trial, i)->is_left_out;
+    for (size_t i = 0; i < trial->list.rows->len; i++) {
+        const struct import_row *row = trial_row(trial, i);
+        head.unanswered += row->questions && !row->is_left_out;
+        if (row->is_left_out && strcmp(row->why, TEXT_OUT_OWN_ENDORSEMENT) == 0)
+            head.title = TEXT_IMPORTED_BUT_OWN;
+    }
     staff_work_do(&trial->work, bulk, head);
     wf_bulk_free(&bulk);
     if (trial->work.results)
