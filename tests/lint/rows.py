@@ -158,7 +158,7 @@ def facts():
 def people_read():
     """The same as below for those who read people and standings.  Other members come from renewal's lists and the shared domain code."""
     makers = code(r"services/staff/(people/)?\w+\.(c|def)|common/(web/page|domain|wire)/.*\.(c|def)|services/renewal/standing_(figures|lists|log|roster)\.c"
-                  r"|services/intake/(person/person_(views|log|numbers|cards)|read/read_(files|held_person)|staff/account/\w+)\.c")
+                  r"|services/intake/(bulk/bulk_views|person/person_(views|log|numbers|cards)|read/read_(files|held_person)|staff/account/\w+)\.c")
     known = set(re.findall(r'"(\w+)"', re.sub(READING, "", makers)))
     known |= {name for record in ("application", "person", "standing") for _, name, audiences in members(record) if "COORDINATOR" in " ".join(audiences)}
     known |= {f"is_{name}" for name in re.findall(r'\bFORM\("(\w+)"', makers)}  # staff_form_open
