@@ -38,12 +38,25 @@ bool standing_audit_is_short(const struct standing_work *work)
            short_of_hours(work, UINT16_MAX) != 0;
 }
 
+/* An audit of a renewal is about the endorsements that were renewed then, and one that staff started is about all. */
+static unsigned concerned(const struct standing *standing, unsigned designations)
+{
+    unsigned renewed = 0;
+    for (int32_t i = 0; !standing->ordered.is_so && i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (standing->audited_due != 0 &&
+            (one->last.due == standing->audited_due || one->reopened.due == standing->audited_due))
+            renewed |= 1u << i;
+    }
+    return (designations & renewed) != 0 ? designations & renewed : designations;
+}
+
 static void ask_for_records(struct standing_work *work, unsigned designations, int32_t days)
 {
     work->after->audit_until = work->today + days;
     struct standing_mail *mail = standing_mail_add(
         work, work->after->ordered.is_so ? STANDING_MAIL_AUDIT_ORDERED : STANDING_MAIL_AUDIT);
-    mail->designations = (uint16_t)designations;
+    mail->designations = (uint16_t)concerned(work->after, designations);
     mail->until = work->after->audit_until;
 }
 
@@ -139,7 +152,18 @@ static void tell(struct standing_work *work, enum standing_template letter)
 {
     unsigned active = active_designations(work->after);
     standing_mail_add(work, letter)->designations =
-        (uint16_t)(active != 0 ? active : blocked_designations(work->before));
+        (uint16_t)concerned(work->after, active != 0 ? active : blocked_designations(work->before));
+}
+
+void standing_audit_postpone(struct standing_work *work)
+{
+    enum standing_kind kind = work->event->kind;
+    if (work->after->audit != STANDING_AUDIT_ASKED)
+        return;
+    /* Earlier releases sent no letter, and no grant or tick of theirs reopened a renewal. */
+    if (work->event->gives_back || kind == STANDING_ON_GRANTED || kind == STANDING_ON_TICK)
+        tell(work, STANDING_MAIL_AUDIT_POSTPONED);
+    standing_audit_put_off(work->after);
 }
 
 void standing_audit_ask_again(struct standing_work *work)
@@ -315,6 +339,7 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_NO_ACTIVE);
     if (after->audit < STANDING_AUDIT_ASKED || !after->ordered.is_so)
         return standing_refuse(STANDING_BECAUSE_AUDIT_DRAWN);
+    tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
     after->audit = after->ordered.was_owed ? STANDING_AUDIT_NEXT : STANDING_AUDIT_NONE;
     after->is_audit_short = after->ordered.was_short;
     after->audit_until = 0;
@@ -322,7 +347,6 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
     if (!after->result.is_satisfied)
         memset(&after->result, 0, sizeof after->result);
     work->effects->audit_changed = true;
-    tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
     standing_cycle_try(work);
     return wf_applied();
 }

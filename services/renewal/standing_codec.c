@@ -215,6 +215,12 @@ READING(fee_refunded, FeeRefunded)
     event->amount_minor = from->amount_minor;
 }
 
+READING(refund_withdrawn, FeeWithdrawn)
+{
+    read_fee_withdrawn(reader, from, event);
+    event->is_undone = true;
+}
+
 READING(activity_withdrawn, ActivityWithdrawn)
 {
     PAYLOAD_FIELD(reader, event->reference, activity_withdrawn, from, activity_id);
@@ -368,6 +374,7 @@ static const struct fact {
     {WF_MESSAGE_PERSON_JOINED, STANDING_ON_JOINED, fact_joined},
     {WF_MESSAGE_STANDING_FEE_WITHDRAWN, STANDING_ON_FEE_WITHDRAWN, fact_fee_withdrawn},
     {WF_MESSAGE_STANDING_FEE_REFUNDED, STANDING_ON_FEE_REFUNDED, fact_fee_refunded},
+    {WF_MESSAGE_STANDING_REFUND_WITHDRAWN, STANDING_ON_FEE_REFUNDED, fact_refund_withdrawn},
     {WF_MESSAGE_RENEWAL_WITHDRAWN, STANDING_ON_FORM_WITHDRAWN, fact_form_withdrawn},
     {WF_MESSAGE_STANDING_CHANGE_WITHDRAWN, STANDING_ON_CHANGE_WITHDRAWN, fact_change_withdrawn},
     {WF_MESSAGE_STANDING_EXTENDED, STANDING_ON_EXTENDED, fact_extended},

@@ -196,6 +196,12 @@ struct standing_designation {
         wf_date applied_on;
         char application[WF_ID_MAX + 1];
     } also;
+    struct standing_released {  /* the time that the release of its import gave.  SPEC 2.17 */
+        wf_date due, until;     /* the cycle, and its new last day; 0: an Undo takes none back */
+        wf_date extended_until; /* these four: as the release found the cycle */
+        bool extended_late, could_undo;
+        int32_t given;
+    } released;
 };
 
 struct standing_payment {
@@ -350,6 +356,7 @@ struct standing {
     wf_date
         asked_on; /* the last letter that asked for the renewal, other than a scheduled reminder */
     wf_date died_on;
+    wf_date withdrawn_until;  /* extra time that was undone, until a letter says so; 0: none */
     struct standing_ordered { /* of an audit that staff started, until it is over */
         bool is_so;
         bool was_owed, was_short; /* the next renewal was to be audited anyway, and why */
@@ -428,7 +435,7 @@ struct standing_event {
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
     struct standing_granted right;        /* CORRECTED; what is 0 stays */
-    bool is_undone;                       /* CORRECTED */
+    bool is_undone;                       /* CORRECTED, FEE_REFUNDED */
     struct standing_activity activity;
     struct standing_exception exception;
     bool hands_all;                 /* JOINED: false in facts of earlier releases */
@@ -480,7 +487,8 @@ _Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and cop
     X(REDATED, "renewal-redated")                                                                  \
     X(REOPENED, "renewal-reopened")                                                                \
     X(UNRETURNED, "reinstatement-withdrawn")                                                       \
-    X(UNRETIRED, "retirement-withdrawn")
+    X(UNRETIRED, "retirement-withdrawn")                                                           \
+    X(AUDIT_POSTPONED, "audit-postponed")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)
@@ -503,6 +511,9 @@ struct standing_mail {
     wf_date cycle_due;      /* identifies the cycle */
     wf_date listed_until;   /* the last day on the registry */
     wf_date member_through; /* membership must last through this day */
+    /* What an earlier letter said.  EXTENDED: the first day of the lapse that is over.  Otherwise the last day of
+     * extra time that was undone.  0: nothing. */
+    wf_date corrects;
 };
 
 struct standing_effects {
@@ -587,6 +598,9 @@ struct standing_hours {
 struct standing_hours standing_hours_of(const struct standing_policy *policy,
                                         const struct standing *standing, int32_t designation,
                                         bool gives_rsc);
+/* Whether a form says, or would say, that the person provides reflective supervision: an Endorsed Reflective Supervisor
+ * does, whatever is checked.  `form` is NULL before there is one.  SPEC 2.11. */
+bool standing_gives_rsc(const struct standing *standing, const struct standing_event *form);
 /* The exception that waives a requirement, by its code, for the cycle that ends on a day; NULL: none. */
 const struct standing_exception *standing_waiver(const struct standing *standing, wf_date due,
                                                  const char *requirement);

@@ -25,6 +25,17 @@ static bool is_overdue_somewhere(const struct standing *standing)
     return false;
 }
 
+/* Whether the form is dated within a renewal that a return has replaced. */
+static bool is_before_return(const struct standing_work *work,
+                             const struct standing_designation *one)
+{
+    wf_date on = work->event->on, missed = work->after->last.due;
+    return work->event->gives_back && one->status == STANDING_IS_ACTIVE && one->last.due == 0 &&
+           one->since > one->endorsed_on && on <= one->since && on >= one->endorsed_on &&
+           missed != 0 && missed < one->term.due && on >= standing_opens(work, missed) &&
+           on <= standing_last_day(work, missed) && on < standing_opens(work, one->term.due);
+}
+
 /* Checks that the form is dated within its renewal. */
 static enum standing_reason day_of_form(const struct standing_work *work,
                                         const struct standing_designation *one)
@@ -35,6 +46,8 @@ static enum standing_reason day_of_form(const struct standing_work *work,
     bool is_for_last = one->last.due != 0 && on <= standing_last_day(work, one->last.due);
     if (standing_is_future(work))
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
+    if (is_before_return(work, one))
+        return STANDING_BECAUSE_RETURNED_SINCE;
     if (!one->overdue && (due > work->after->cycle.due || (is_for_last && on < opens)))
         return STANDING_BECAUSE_ALREADY_RENEWED;
     if (on > standing_last_day(work, due) ||
@@ -62,7 +75,7 @@ static void note_form(struct standing_work *work, struct standing_designation *d
         if (!is_meant || !standing_is_open(one, due))
             continue;
         standing_date_form(&one->term, work->event);
-        one->term.gives_rsc = work->event->gives_rsc;
+        one->term.gives_rsc = standing_gives_rsc(after, work->event);
     }
 }
 
@@ -239,8 +252,10 @@ static struct standing_cycle *cycle_on(const struct standing_work *work, wf_date
 /* A return needs signatures dated after the endorsement became inactive. */
 static enum standing_reason day_for_return(const struct standing_work *work)
 {
-    return work->event->on < standing_out_since(work->after) ? STANDING_BECAUSE_WINDOW_NOT_OPEN
-                                                             : STANDING_BECAUSE_NONE;
+    if (work->event->on >= standing_out_since(work->after))
+        return STANDING_BECAUSE_NONE;
+    return work->event->gives_back ? STANDING_BECAUSE_BEFORE_INACTIVE
+                                   : STANDING_BECAUSE_WINDOW_NOT_OPEN;
 }
 
 /* A renewal needs signatures dated between its opening and its last day, which waits during a pause. */

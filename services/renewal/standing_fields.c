@@ -126,6 +126,7 @@ static const struct record_member head[] = {
     RECORD(166, BOOL, standing, result.ordered.is_so),
     RECORD(167, BOOL, standing, result.ordered.was_owed),
     RECORD(168, BOOL, standing, result.ordered.was_short),
+    RECORD(170, INT, standing, withdrawn_until),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -214,6 +215,12 @@ static const struct record_member designation[] = {
     RECORD(95, INT, standing_designation, last_done_on),
     RECORD(96, INT, standing_designation, due_at_result),
     RECORD(97, INT, standing_designation, renewed_before),
+    RECORD(100, INT, standing_designation, released.due),
+    RECORD(101, INT, standing_designation, released.until),
+    RECORD(102, INT, standing_designation, released.extended_until),
+    RECORD(103, BOOL, standing_designation, released.extended_late),
+    RECORD(104, BOOL, standing_designation, released.could_undo),
+    RECORD(105, INT, standing_designation, released.given),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -4,6 +4,8 @@
 #include <string.h>
 
 enum { YEAR = 12 };
+/* Endorsed Reflective Supervisor, by the number of the protocol's Category. */
+enum { ERS = 4 };
 /* Of the bits by Category: the association vetted the provider. */
 enum { VETTED = 1 << 0 };
 
@@ -257,6 +259,17 @@ static void waive(const struct counting *counting, const char *requirement, int3
 {
     if (standing_waiver(counting->standing, counting->designation->term.due, requirement) != NULL)
         *needed = 0;
+}
+
+bool standing_gives_rsc(const struct standing *standing, const struct standing_event *form)
+{
+    bool gives = form != NULL ? form->gives_rsc : standing->gives_rsc;
+    for (int32_t i = 0; (form == NULL || form->gives_back) && i < standing->designation_count;
+         i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        gives |= one->category == ERS && standing_is_open(one, one->term.due);
+    }
+    return gives;
 }
 
 /* Sets the required hours.  They are zero if waived, or if a first renewal is exempt. */

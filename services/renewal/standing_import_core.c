@@ -131,6 +131,67 @@ struct wf_verdict standing_import(struct standing_work *work)
     return wf_applied();
 }
 
+static bool is_of_import(const struct standing_work *work, const struct standing_designation *one)
+{
+    return one->imported_on != 0 && strcmp(one->application, work->event->reference) == 0;
+}
+
+/* A deadline is shared by all that is due on it.  One of other endorsements alone moves only if the wait for the
+ * release held up its first letter, or outlasted it. */
+static void give_release_time(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    const struct standing_cycle was = after->cycle;
+    bool is_owed = !work->event->gives_back || after->phase == STANDING_CURRENT;
+    for (int32_t i = 0; i < after->designation_count; i++)
+        is_owed |= is_of_import(work, &after->designations[i]) &&
+                   standing_is_open(&after->designations[i], was.due);
+    if (was.due == 0 || (!is_owed && work->today <= standing_renew_by(work)))
+        return;
+    standing_give_time(work, work->today);
+    if (!work->event->gives_back || after->cycle.extended_until == 0)
+        return;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (is_of_import(work, &after->designations[i]))
+            after->designations[i].released =
+                (struct standing_released){.due = was.due,
+                                           .until = after->cycle.extended_until,
+                                           .extended_until = was.extended_until,
+                                           .extended_late = was.extended_late,
+                                           .could_undo = was.undo.is_possible,
+                                           .given = was.given};
+    }
+}
+
+/* The time stays if the earlier deadline has passed, or if the release of another import relies on it.  That one's
+ * Undo then takes it back. */
+static void take_release_time(struct standing_work *work, const struct standing_released *gave)
+{
+    struct standing *after = work->after;
+    struct standing_cycle *cycle = &after->cycle;
+    if (gave->due == 0 || gave->due != cycle->due)
+        return;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_released *other = &after->designations[i].released;
+        if (is_of_import(work, &after->designations[i]) || other->due != gave->due ||
+            other->extended_until != gave->until)
+            continue;
+        wf_date until = other->until;
+        *other = *gave;
+        other->until = until;
+        return;
+    }
+    if (cycle->extended_until != gave->until)
+        return;
+    const struct standing_cycle longer = *cycle;
+    cycle->extended_until = gave->extended_until;
+    cycle->extended_late = gave->extended_late;
+    cycle->undo.is_possible = gave->could_undo;
+    cycle->given = gave->given;
+    if (work->today > standing_renew_by(work))
+        *cycle = longer;
+}
+
 /* Starts letters and deadlines, and leaves at least STANDING_FAIR_DAYS to renew. */
 struct wf_verdict standing_release(struct standing_work *work)
 {
@@ -139,7 +200,7 @@ struct wf_verdict standing_release(struct standing_work *work)
     bool is_new = false;
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
-        if (one->imported_on == 0 || strcmp(one->application, work->event->reference) != 0)
+        if (!is_of_import(work, one))
             continue;
         is_known = true;
         is_new |= one->unreleased;
@@ -151,7 +212,7 @@ struct wf_verdict standing_release(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_IMPORT_UNKNOWN);
     if (!is_new)
         return wf_ignored();
-    standing_give_time(work, work->today);
+    give_release_time(work);
     standing_try(work);
     return wf_applied();
 }
@@ -172,10 +233,12 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
     bool is_known = false;
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
-        if (one->imported_on == 0 || strcmp(one->application, work->event->reference) != 0)
+        if (!is_of_import(work, one))
             continue;
         if (work->today > one->imported_on + STANDING_UNDO_DAYS)
             return standing_refuse(STANDING_BECAUSE_IMPORT_SETTLED);
+        if (!is_known)
+            take_release_time(work, &one->released);
         if (one->also.on != 0 || (work->event->spares_changed && is_changed(after, one)))
             return standing_refuse(STANDING_BECAUSE_IMPORT_CHANGED);
         is_known = true;

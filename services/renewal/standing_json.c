@@ -123,7 +123,7 @@ bool standing_refusal_note(const struct standing_case *at, const struct standing
     int32_t place = standing_place_of_form(at->standing, event);
     if (at->association == NULL || place < 0)
         return false;
-    struct standing_lists lists = lists_of(at, place, event->gives_rsc);
+    struct standing_lists lists = lists_of(at, place, standing_gives_rsc(at->standing, event));
     refusal->edition =
         standing_edition(at->association, at->standing->designations[place].term.due)->name;
     refusal->requirements = dumped(lists.requirements);
@@ -194,7 +194,7 @@ void standing_judged(const void *policy, const void *state, wf_time now, struct 
         bool is_due = one->status == STANDING_IS_ACTIVE && one->term.due == standing->cycle.due;
         if (!is_due && !one->overdue)
             continue;
-        struct standing_lists lists = lists_of(&at, i, standing->gives_rsc);
+        struct standing_lists lists = lists_of(&at, i, standing_gives_rsc(standing, NULL));
         for (size_t n = 0; n < json_array_size(lists.requirements); n++) {
             json_t *row = json_array_get(lists.requirements, n);
             wf_put(row, "category", json_string(wf_category_code(one->category)));

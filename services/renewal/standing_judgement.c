@@ -208,7 +208,8 @@ Endorse__V1__Judgement *standing_judge_cycle(const struct standing_case *at,
                               .at = at};
     for (; judging.place < at->standing->designation_count; judging.place++) {
         const struct standing_term *term = &judged(&judging)->term;
-        judging.gives_rsc = term->renewal_on != 0 ? term->gives_rsc : at->standing->gives_rsc;
+        judging.gives_rsc =
+            term->renewal_on != 0 ? term->gives_rsc : standing_gives_rsc(at->standing, NULL);
         if ((about->designations >> judging.place & 1) != 0 && term->due == about->cycle_due)
             judge(&judging);
     }
@@ -298,12 +299,12 @@ static void add_grounds(const struct deciding *deciding, int32_t place, bool is_
     struct judging judging = {.judgement = deciding->judgement,
                               .at = &at,
                               .place = place,
-                              .gives_rsc = with_form.gives_rsc,
+                              .gives_rsc = standing_gives_rsc(&with_form, NULL),
                               .renewed_by = is_renewed ? event->meta.message_id : NULL};
     if (event->kind == STANDING_ON_SUBMITTED) {
         standing_date_form(&with_form.designations[place].term, event);
         at.standing = &with_form;
-        judging.gives_rsc = event->gives_rsc;
+        judging.gives_rsc = standing_gives_rsc(&with_form, event);
         judging.submitted_by = event->meta.message_id;
     }
     judge(&judging);

@@ -10,7 +10,7 @@
 #include "standing_letter_texts.def"
 #include "standing_texts.def"
 
-enum { ARGUMENTS_MAX = 10 };
+enum { ARGUMENTS_MAX = 11 };
 
 struct letter {
     const struct standing_case *at;
@@ -69,6 +69,19 @@ static void put_spanish_items(struct letter *letter, struct standing_items items
     struct wf_buffer sentence = {0};
     standing_items_say(&items, &sentence, argument(letter, "missing-items-es"));
     wf_buffer_fini(&sentence);
+}
+
+/* A lapse of one endorsement must not read as the loss of all. */
+static void put_still_held(struct letter *letter)
+{
+    const struct standing *standing = letter->at->standing;
+    unsigned held = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        held |= standing->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
+    if (held == 0)
+        return;
+    struct standing_items categories = standing_category_items(letter->at, (uint16_t)held);
+    standing_items_say(&categories, argument(letter, "still-held"), NULL);
 }
 
 /* ---- renewals ---- */
@@ -381,6 +394,7 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_UNRETIRED] = fill_categories,
     [STANDING_MAIL_AUDIT_ORDERED] = fill_audit,
     [STANDING_MAIL_AUDIT_WITHDRAWN] = fill_categories,
+    [STANDING_MAIL_AUDIT_POSTPONED] = fill_categories,
     [STANDING_MAIL_AUDIT_FAILED] = fill_audit_failed,
     [STANDING_MAIL_AUDIT_CLEARED] = fill_categories,
     [STANDING_MAIL_REDATED] = fill_redated,
@@ -411,6 +425,11 @@ static void fill(struct letter *letter)
     struct standing_items categories = standing_category_items(letter->at, named_in(letter));
     standing_items_say(&categories, argument(letter, "categories"), NULL);
     fills[mail->template](letter);
+    if (mail->template == STANDING_MAIL_LATE || mail->template == STANDING_MAIL_LAPSED)
+        put_still_held(letter);
+    if (mail->corrects != 0)
+        put_date(letter, mail->template == STANDING_MAIL_EXTENDED ? "lapsed_on" : "withdrawn-until",
+                 mail->corrects);
 }
 
 /* The message borrows from the letter. */

@@ -140,9 +140,8 @@ static void reopen(struct standing_work *work, unsigned designations, enum stand
     standing_cycle_settle(work);
     after->cycle.paid_until = 0;
     /* A new date leaves an audit open, since its Undo could not bring that back. */
-    if (after->audit == STANDING_AUDIT_ASKED &&
-        (lost != STANDING_LOST_DATE || work->event->is_undone))
-        standing_audit_put_off(after);
+    if (lost != STANDING_LOST_DATE || work->event->is_undone)
+        standing_audit_postpone(work);
     standing_ask_again(work, was_late(work, designations, after->cycle.due));
     if (lost == STANDING_LOST_FORM)
         (void)standing_tell_reopened(work,
@@ -208,8 +207,7 @@ static void lapse_again(struct standing_work *work, unsigned designations, enum 
     }
     standing_cycle_settle(work);
     after->cycle.paid_until = 0;
-    if (after->audit == STANDING_AUDIT_ASKED)
-        standing_audit_put_off(after);
+    standing_audit_postpone(work);
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
         if ((designations >> i & 1) == 0)
@@ -402,6 +400,16 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
     return wf_applied();
 }
 
+/* A payment keeps only the sum of its refunds, so they go together. */
+static struct wf_verdict undo_refunds(struct standing_work *work, struct standing_payment *payment)
+{
+    if (payment->refunded_minor == 0)
+        return wf_ignored();
+    payment->refunded_minor = payment->lost_minor = 0;
+    standing_try(work);
+    return wf_applied();
+}
+
 /* A refund does not undo a renewal.  Money refunded before it was used no longer counts. */
 struct wf_verdict standing_refund_fee(struct standing_work *work)
 {
@@ -410,6 +418,8 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
     int64_t amount = work->event->amount_minor;
     if (payment == NULL)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
+    if (work->event->is_undone)
+        return undo_refunds(work, payment);
     if (payment->refunded_minor + amount > payment->amount_minor)
         return standing_refuse(STANDING_BECAUSE_REFUND_TOO_HIGH);
     wf_date day = standing_payment_day(payment);
@@ -617,6 +627,16 @@ static wf_date overdue_since(const struct standing *standing)
     return standing->cycle.due;
 }
 
+/* The day on which all of these lapsed; 0 if one of them did not. */
+static wf_date lapsed_on(const struct standing *standing, unsigned designations)
+{
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        if ((designations >> i & 1) != 0 && !standing->designations[i].overdue)
+            return 0;
+    }
+    return standing->designations[__builtin_ctz(designations)].since;
+}
+
 struct wf_verdict standing_extend(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -657,7 +677,9 @@ struct wf_verdict standing_extend(struct standing_work *work)
         after->phase = STANDING_GRACE;
     else if (work->today >= standing_opens(work, due))
         standing_cycle_open(work);
-    (void)standing_cycle_mail(work, STANDING_MAIL_EXTENDED, due);
+    struct standing_mail *mail = standing_cycle_mail(work, STANDING_MAIL_EXTENDED, due);
+    if (mail != NULL)
+        mail->corrects = lapsed_on(work->before, mail->designations);
     standing_try(work);
     return wf_applied();
 }
@@ -670,6 +692,8 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
     struct standing_cycle *cycle = &after->cycle;
     if (cycle->due == 0 || !cycle->undo.is_possible)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_UNKNOWN);
+    if (work->event->gives_back)
+        after->withdrawn_until = cycle->extended_until;
     cycle->extended_until = cycle->undo.extended_until;
     cycle->extended_late = cycle->undo.extended_late;
     cycle->given += cycle->undo.given;

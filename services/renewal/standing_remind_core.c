@@ -1,6 +1,8 @@
 /* Letters that someone asks for: a coordinator's reminder, and a new renewal link.  SPEC 2.19. */
 #include "standing_rules.h"
 
+#include <string.h>
+
 wf_date standing_owed_due(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
@@ -93,12 +95,28 @@ struct wf_verdict standing_tell_former(struct standing_work *work)
     return wf_applied();
 }
 
+/* A letter that names the deadline is a promise, so no Undo of an import takes that time back.  And the first letter
+ * after extra time was undone corrects the date that was given. */
+static void note_deadline(struct standing *after, struct standing_mail *mail)
+{
+    enum standing_template letter = mail->template;
+    bool names_it =
+        mail->cycle_due != 0 || letter == STANDING_MAIL_RESTORED || letter == STANDING_MAIL_REDATED;
+    for (int32_t i = 0; names_it && i < after->designation_count; i++)
+        memset(&after->designations[i].released, 0, sizeof after->designations[i].released);
+    if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
+        letter == STANDING_MAIL_LATE || letter == STANDING_MAIL_LAPSED)
+        mail->corrects = after->withdrawn_until;
+    after->withdrawn_until = 0;
+}
+
 /* A new letter tries the address again, so an old bounce no longer says anything. */
 void standing_note_letters(struct standing_work *work)
 {
     for (int32_t i = 0; i < work->effects->mail_count; i++) {
         enum standing_template letter = work->effects->mails[i].template;
         work->after->bounced_at = 0;
+        note_deadline(work->after, &work->effects->mails[i]);
         if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
             letter == STANDING_MAIL_LATE)
             work->after->reminded_on = work->today;

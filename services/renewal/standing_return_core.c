@@ -379,6 +379,8 @@ struct wf_verdict standing_come_back(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_NOT_HELD);
     if (after->phase != STANDING_LEAVE && is_by_application(edition))
         return standing_refuse(STANDING_BECAUSE_BY_APPLICATION);
+    if (work->event->gives_back && on != 0 && on < standing_out_since(after))
+        return standing_refuse(STANDING_BECAUSE_BEFORE_INACTIVE);
     after->phase = STANDING_RETURNING;
     after->before_return.is_kept |= work->event->gives_back;
     after->return_on = on == 0 || on > work->today ? work->today : on;

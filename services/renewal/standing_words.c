@@ -329,12 +329,13 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
                                           TEXT_RETIREMENT, TEXT_MOVE};
     const struct standing_event *what = event;
     wf_say(out,
-           what->change == STANDING_CHANGE_LIFT           ? TEXT_LIFT_WITHDRAWN
-           : what->change == STANDING_CHANGE_LEAVE        ? TEXT_LEAVE_WITHDRAWN
-           : what->change == STANDING_CHANGE_RETIREMENT   ? TEXT_RETIREMENT_WITHDRAWN
-           : what->change == STANDING_CHANGE_AUDIT_RESULT ? TEXT_RESULT_WITHDRAWN
-           : what->change == STANDING_CHANGE_RETURN       ? TEXT_RETURN_WITHDRAWN
-                                                          : texts[what->kind],
+           what->change == STANDING_CHANGE_LIFT                        ? TEXT_LIFT_WITHDRAWN
+           : what->change == STANDING_CHANGE_LEAVE                     ? TEXT_LEAVE_WITHDRAWN
+           : what->change == STANDING_CHANGE_RETIREMENT                ? TEXT_RETIREMENT_WITHDRAWN
+           : what->change == STANDING_CHANGE_AUDIT_RESULT              ? TEXT_RESULT_WITHDRAWN
+           : what->change == STANDING_CHANGE_RETURN                    ? TEXT_RETURN_WITHDRAWN
+           : what->kind == STANDING_ON_FEE_REFUNDED && what->is_undone ? TEXT_REFUND_WITHDRAWN
+                                                                       : texts[what->kind],
            {"category", wf_category_name(what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
            {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},

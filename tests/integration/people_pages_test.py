@@ -144,6 +144,10 @@ def check_renewal_by_hand(office):
     renewed = sees(office.person(AVERY), "Up to date", f"through December 31, {office.year + 1}")
     refund = renewed.follow("Record a refund")
     sees(refund.submit("Save", amount="5", on="2001-01-01", reason=WHY), "between the day of the payment and today", status=422)
+    mistaken = renewed.follow("Record a refund").submit("Save", amount="25", reason=WHY)
+    undoing = sees(mistaken.follow("Undo the refund"), "$25 refunded", "counts in full")
+    renewed = sees(undoing.submit("Undo", reason=WHY), "Up to date")
+    assert "$25 refunded" not in renewed.text
     refunded = sees(renewed.follow("Record a refund").submit("Save", amount="5", reason=WHY), "$5 refunded", "Up to date")
     asked = sees(refunded.follow("Enter a payment").submit("Save", amount="25", fee=f"renewal-{office.due}"), status=422)
     sees(asked.submit("Save", **{box.attributes["name"]: box.attributes["value"] for box in asked.all("input")

@@ -281,7 +281,8 @@ static const char *entry_words(struct page *page, const json_t *person)
 static void add_removed(struct page *page, json_t *facts, const json_t *person)
 {
     const json_t *id = page_keep(page, json_string(page_field(page, "entry"))), *entry = NULL;
-    if (strcmp(page->second_id, "undo-payment") == 0 || strcmp(page->second_id, "refund") == 0) {
+    if (strcmp(page->second_id, "undo-payment") == 0 ||
+        g_str_has_suffix(page->second_id, "refund")) {
         entry = chosen_payment(page, person);
         wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
     } else if (strcmp(page->second_id, "undo-waiver") == 0) {

@@ -89,11 +89,14 @@ static json_t *needs_model(struct page *page, const json_t *person)
     json_object_foreach(json_object_get(person, "needs"), code, need)
     {
         bool is_hours = g_str_has_prefix(code, "training") || g_str_has_prefix(code, "rsc");
+        bool is_attested = is_hours && wf_flag_in(person, "isAttested");
+        /* A supervisor who provides no supervision must not have to confirm that training on the form. */
+        bool is_waivable = !is_attested || strcmp(code, "training-giving-rsc") == 0;
         (void)json_array_append_new(
-            needs, json_pack("{s:s s:s s:s s:b s:b}", "code", code, "label", people_need(code),
+            needs, json_pack("{s:s s:s s:s s:b s:b s:b}", "code", code, "label", people_need(code),
                              "amount", amount_of(page, need), "is_met",
                              wf_number_in(need, "have") >= wf_number_in(need, "needed"),
-                             "is_attested", is_hours && wf_flag_in(person, "isAttested")));
+                             "is_attested", is_attested, "is_waivable", is_waivable));
     }
     return needs;
 }

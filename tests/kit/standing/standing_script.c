@@ -13,7 +13,7 @@
  *   transfer ASSOCIATION [on DATE] [by SENDER]
  *   erase
  * and what takes back or decides:
- *   no-hours ID      no-fee ID      refund ID renewal AMOUNT      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
+ *   no-hours ID      no-fee ID      refund ID renewal AMOUNT | refund ID undone      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
  *   no-change sanction|lift|leave|retirement|return      extend DATE
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
  *   import CAT LINE ID endorsed DATE until DATE [lapsed|emeritus]      release ID      no-import ID [spare]
@@ -398,6 +398,8 @@ static struct standing_event read_event(const char *text, const char *today)
             event.age_line = line;
         else if (strcmp(word, "earlier") == 0)
             event.gives_back = false;
+        else if (event.kind == STANDING_ON_FEE_REFUNDED && strcmp(word, "undone") == 0)
+            event.is_undone = true;
         else if (strcmp(word, "wrong") == 0)
             event.corrects_date = true;
         else if (strcmp(word, "undone-import") == 0)
