@@ -1,6 +1,8 @@
-/* links: standing_kit wf_renewal standing_core wf_policy wf_base */
+/* links: standing_kit wf_kit wf_renewal standing_core wf_policy wf_base */
 /* services/renewal/SPEC.md 4.3 and 4.4: what Today says of a life, and where the board's figures count it. */
+#include "mem_store.h"
 #include "standing_history.h"
+#include "standing_roster.h"
 #include "standing_script.h"
 #include "standing_service.h"
 #include "standing_summary.h"
@@ -344,6 +346,43 @@ START_TEST(a_missed_renewal_is_shown_beside_a_complete_one)
 }
 END_TEST
 
+#define LISTED " import FA i1 endorsed 2019-05-20 until "
+
+/* Michigan takes a late renewal through January. */
+static const struct {
+    const char *life;
+    int lapsed, missed, renewed; /* in 2026 */
+} lists[] = {
+    {"at MI-AIMH; 2027-01-31" LISTED "2026-12-31 lapsed", 1, 1, 0},
+    {"at MI-AIMH; 2027-02-01" LISTED "2026-12-31 lapsed", 1, 0, 0},
+    {"at MI-AIMH; 2027-01-31" LISTED "2027-12-31", 0, 0, 1},
+    {"at MI-AIMH; 2027-02-01" LISTED "2027-12-31", 0, 0, 0},
+    {"at MI-AIMH; 2026-03-01" LISTED "2026-12-31; 2026-03-01 release i1", 1, 1, 0},
+};
+
+START_TEST(a_list_counts_for_the_rate_only_in_its_season)
+{
+    struct wf_error error = {0};
+    struct roster_entry entry = {.person = state.person};
+    live(lists[_i].life, "2027-03-01");
+    figures_note(&entry, &state);
+    g_autoptr(GArray) held = entry.held, paid = entry.payments;
+    g_autoptr(GHashTable) entries = g_hash_table_new(g_str_hash, g_str_equal);
+    (void)g_hash_table_insert(entries, entry.person, &entry);
+    struct roster roster = {.at = standing_case_at(&policy, &state, noon("2027-03-01")),
+                            .store = mem_store_create(WF_RENEWAL),
+                            .entries = entries};
+    json_auto_t *asked = json_pack("{s:i}", "year", 2026);
+    json_auto_t *figures = figures_view(&roster, asked, &error);
+    const json_t *year = json_array_get(json_object_get(figures, "years"), 0);
+    wf_store_destroy(&roster.store);
+    ck_assert_msg(year != NULL && held->len == 1 && paid->len == 0, "%s", error.text);
+    ck_assert_int_eq(wf_number_in(year, "lapsed"), lists[_i].lapsed);
+    ck_assert_int_eq(wf_number_in(year, "missed"), lists[_i].missed);
+    ck_assert_int_eq(wf_number_in(year, "renewed"), lists[_i].renewed);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing history");
@@ -365,6 +404,8 @@ int main(void)
     tcase_add_loop_test(cases, the_renewal_page_hears_until_when_facts_count, 0,
                         G_N_ELEMENTS(misses));
     tcase_add_test(cases, a_missed_renewal_is_shown_beside_a_complete_one);
+    tcase_add_loop_test(cases, a_list_counts_for_the_rate_only_in_its_season, 0,
+                        G_N_ELEMENTS(lists));
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
