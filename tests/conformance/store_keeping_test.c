@@ -78,6 +78,32 @@ START_TEST(the_outbox_resumes_what_was_not_trimmed)
 }
 END_TEST
 
+START_TEST(one_call_trims_several_partitions)
+{
+    static const char *const ids[] = {"A-1", "A-2", "A-3"};
+    const struct wf_outgoing outgoing[] = {{entry_of('a'), text("first")},
+                                           {entry_of('b'), text("second")}};
+    const struct wf_entry entries[] = {entry_of('a'), entry_of('b')};
+    static const char *const left[] = {"b=second", "a=first", ""};
+    struct wf_trim trims[WF_PARTITIONS] = {0};
+    open_store(_i);
+    for (size_t i = 0; i < 3; i++) {
+        struct wf_commit one = base(ids[i], 0);
+        one.outgoing = outgoing;
+        one.outgoing_count = 2;
+        ck_assert_int_eq(commit(&one), WF_COMMIT_OK);
+        trims[wf_partition(ids[i])] = (struct wf_trim){&entries[i % 2], 1 + i / 2};
+    }
+    ck_assert_int_eq(wf_store_trims(store, trims, &error), 0);
+    for (size_t i = 0; i < 3; i++) {
+        struct seen seen = {0};
+        ck_assert_int_eq(wf_store_outbox(store, wf_partition(ids[i]), see_entry, &seen, &error), 0);
+        ck_assert_str_eq(seen.text, left[i]);
+    }
+    close_store(_i);
+}
+END_TEST
+
 START_TEST(a_long_outbox_resumes_whole)
 {
     open_store(_i);
@@ -459,6 +485,7 @@ int main(void)
         the_journal_is_read_in_order_and_from_a_time,
         reading_the_journal_stops_when_told,
         the_outbox_resumes_what_was_not_trimmed,
+        one_call_trims_several_partitions,
         a_long_outbox_resumes_whole,
         timers_come_due_in_order_and_in_bounds,
         indexes_of_every_kind_are_written_and_read,

@@ -335,15 +335,17 @@ size_t mem_under_way(const struct wf_store *store)
     return ((const struct mem_store *)(const void *)store)->sent_count;
 }
 
-int mem_trim(struct wf_store *store, unsigned partition, const struct wf_entry *entries,
-             size_t count, struct wf_error *error)
+int mem_trim(struct wf_store *store, const struct wf_trim *trims, struct wf_error *error)
 {
     struct mem_store *mem = mem_of(store);
     int failed = mem_fails(mem, error);
     if (failed && !mem->carried_out)
         return -1;
-    g_autofree char *outbox = mem_key(store, partition, "o", MEM_TEXT(""));
-    for (size_t i = 0; i < count; i++)
-        mem_hash_drop(mem, outbox, (struct wf_bytes){entries[i].bytes, 16});
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        for (size_t i = 0; i < trims[p].count; i++) {
+            g_autofree char *outbox = mem_key(store, p, "o", MEM_TEXT(""));
+            mem_hash_drop(mem, outbox, (struct wf_bytes){trims[p].entries[i].bytes, 16});
+        }
+    }
     return failed;
 }

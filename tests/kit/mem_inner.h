@@ -80,7 +80,6 @@ int mem_commit(struct wf_store *store, struct wf_commit *commits, size_t count,
 bool mem_send(struct wf_store *store, struct wf_commit *commits, size_t count);
 int mem_collect(struct wf_store *store, const struct wf_commit *until, struct wf_error *error);
 size_t mem_under_way(const struct wf_store *store);
-int mem_trim(struct wf_store *store, unsigned partition, const struct wf_entry *entries,
-             size_t count, struct wf_error *error);
+int mem_trim(struct wf_store *store, const struct wf_trim *trims, struct wf_error *error);
 
 #endif

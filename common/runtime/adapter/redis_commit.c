@@ -485,18 +485,24 @@ static void put_trim(struct redis_store *redis, unsigned partition, const struct
         redis_put_bytes(link, entries[i].bytes, sizeof entries->bytes);
 }
 
-int redis_trim(struct wf_store *store, unsigned partition, const struct wf_entry *entries,
-               size_t count, struct wf_error *error)
+int redis_trim(struct wf_store *store, const struct wf_trim *trims, struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
-    for (size_t done = 0, words; done < count; done += words) {
-        words = count - done < TRIM_WORDS ? count - done : TRIM_WORDS;
-        put_trim(redis, partition, entries + done, words);
-        redisReply *reply =
-            redis_expect(redis, partition, REDIS_REPLY_INTEGER, false, "trim an outbox", error);
-        if (!reply)
-            return -1;
-        freeReplyObject(reply);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        for (size_t done = 0; done < trims[p].count; done += TRIM_WORDS) {
+            size_t left = trims[p].count - done;
+            put_trim(redis, p, trims[p].entries + done, left < TRIM_WORDS ? left : TRIM_WORDS);
+        }
+    }
+    redis_send_all(redis);
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        for (size_t done = 0; done < trims[p].count; done += TRIM_WORDS) {
+            redisReply *reply =
+                redis_expect(redis, p, REDIS_REPLY_INTEGER, false, "trim an outbox", error);
+            if (!reply)
+                return -1;
+            freeReplyObject(reply);
+        }
     }
     return 0;
 }

@@ -80,8 +80,7 @@ int redis_commit(struct wf_store *store, struct wf_commit *commits, size_t count
 bool redis_send(struct wf_store *store, struct wf_commit *commits, size_t count);
 int redis_collect(struct wf_store *store, const struct wf_commit *until, struct wf_error *error);
 size_t redis_under_way(const struct wf_store *store);
-int redis_trim(struct wf_store *store, unsigned partition, const struct wf_entry *entries,
-               size_t count, struct wf_error *error);
+int redis_trim(struct wf_store *store, const struct wf_trim *trims, struct wf_error *error);
 
 /* redis_read.c */
 int redis_load(struct wf_store *store, struct wf_load *loads, size_t count, struct wf_error *error);

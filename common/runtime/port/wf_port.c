@@ -189,7 +189,15 @@ int wf_store_commit(struct wf_store *store, struct wf_commit *commits, size_t co
 int wf_store_trim(struct wf_store *store, unsigned partition, const struct wf_entry *entries,
                   size_t count, struct wf_error *error)
 {
-    return count ? store->ops->trim(store, partition, entries, count, error) : 0;
+    struct wf_trim trims[WF_PARTITIONS] = {0};
+    trims[partition] = (struct wf_trim){entries, count};
+    return count ? wf_store_trims(store, trims, error) : 0;
+}
+
+int wf_store_trims(struct wf_store *store, const struct wf_trim trims[static WF_PARTITIONS],
+                   struct wf_error *error)
+{
+    return store->ops->trim(store, trims, error);
 }
 
 int wf_store_outbox(struct wf_store *store, unsigned partition, wf_store_outbox_f *each,

@@ -173,6 +173,13 @@ size_t wf_store_under_way(const struct wf_store *store);
 /* Deletes acknowledged outbox entries of a partition when no commit came along to carry them. */
 int wf_store_trim(struct wf_store *store, unsigned partition, const struct wf_entry *entries,
                   size_t count, struct wf_error *error) WF_MUST_CHECK;
+/* The same for every partition, in one round trip, since each write waits for the disk. */
+struct wf_trim {
+    const struct wf_entry *entries;
+    size_t count;
+};
+int wf_store_trims(struct wf_store *store, const struct wf_trim trims[static WF_PARTITIONS],
+                   struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- walking through the partitions ----
  * On three machines, each read waits for a second one, and a walk would wait 128 times.  Between these calls, reads of
@@ -311,7 +318,7 @@ struct wf_store_ops {
     bool (*send)(struct wf_store *, struct wf_commit *, size_t);
     int (*collect)(struct wf_store *, const struct wf_commit *, struct wf_error *);
     size_t (*under_way)(const struct wf_store *);
-    int (*trim)(struct wf_store *, unsigned, const struct wf_entry *, size_t, struct wf_error *);
+    int (*trim)(struct wf_store *, const struct wf_trim *, struct wf_error *);
     int (*outbox)(struct wf_store *, unsigned, wf_store_outbox_f *, void *, struct wf_error *);
     int (*timers)(struct wf_store *, unsigned, wf_time, size_t, wf_store_timer_f *, void *,
                   struct wf_error *);

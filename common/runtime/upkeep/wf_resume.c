@@ -248,13 +248,32 @@ static bool lacks_timers(const struct wf_worker *worker, unsigned partition)
            worker->timers.partitions[partition].load_after <= worker->monotonic;
 }
 
+/* Once one partition's trims have waited long enough, all go: they share one write to the disk. */
+static int trim_overdue(struct wf_worker *worker, struct wf_error *error)
+{
+    struct wf_outbox *outbox = &worker->outbox;
+    for (unsigned due = 0; due < WF_PARTITIONS; due++) {
+        const struct wf_trims *waiting = &outbox->trims[due];
+        while (waiting->count && !waiting->taken &&
+               waiting->since + trim_after <= worker->monotonic) {
+            struct wf_trim trims[WF_PARTITIONS] = {0};
+            for (unsigned p = 0; p < WF_PARTITIONS; p++)
+                trims[p].entries = wf_outbox_trims(outbox, p, &trims[p].count);
+            int result = wf_store_trims(worker->store, trims, error);
+            for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+                if (trims[p].entries)
+                    wf_outbox_trimmed(outbox, p, result == 0);
+            }
+            if (result)
+                return -1;
+        }
+    }
+    return 0;
+}
+
 static int slow_partition(struct wf_worker *worker, unsigned partition, struct wf_error *error)
 {
-    const struct wf_trims *trims = &worker->outbox.trims[partition];
     if (worker->outbox.lacks_bytes[partition] && load_outbox(worker, partition, error))
-        return -1;
-    if (trims->count && trims->since + trim_after <= worker->monotonic &&
-        trim_partition(worker, partition, error))
         return -1;
     return lacks_timers(worker, partition) ? load_timers(worker, partition, error) : 0;
 }
@@ -277,6 +296,8 @@ int wf_resume_sweep(struct wf_worker *worker, struct wf_error *error)
         return 0;
     if (worker->monotonic >= worker->next_slow) {
         worker->next_slow = worker->monotonic + slow_every;
+        if (trim_overdue(worker, error))
+            return -1;
         for (unsigned p = 0; p < WF_PARTITIONS; p++) {
             if (wf_owns(worker, p) && slow_partition(worker, p, error))
                 return -1;
