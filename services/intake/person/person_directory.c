@@ -27,7 +27,7 @@ enum { JOINED_MOST = 64 };
 struct person_directory {
     struct wf_mirror *mirror;
     GHashTable *entries;   /* by ID; owns them */
-    GPtrArray *sorted;     /* empty until it is first needed */
+    GHashTable *sorted;    /* association, or "" for all -> its entries; made when first needed */
     GHashTable *addresses; /* lower case -> list of entries */
     struct wf_names *names, *former_names, *ended_names;
     wf_time refresh_at;
@@ -483,15 +483,24 @@ static guint place_of(const GPtrArray *sorted, const struct person_entry *entry)
     return low;
 }
 
+static bool is_sorted_under(const struct person_entry *entry, const char *association)
+{
+    return entry && (!association[0] || person_entry_is_at(entry, association));
+}
+
 /* Sorting all again after each change would slow every page during an import. */
-static void keep_sorted(GPtrArray *sorted, const struct person_entry *old,
+static void keep_sorted(GHashTable *lists, const struct person_entry *old,
                         struct person_entry *entry)
 {
-    if (sorted->len == 0)
-        return;
-    if (old)
-        (void)g_ptr_array_remove_index(sorted, place_of(sorted, old));
-    g_ptr_array_insert(sorted, (gint)place_of(sorted, entry), entry);
+    GHashTableIter all;
+    void *association = NULL, *sorted = NULL;
+    for (g_hash_table_iter_init(&all, lists);
+         g_hash_table_iter_next(&all, &association, &sorted);) {
+        if (is_sorted_under(old, association))
+            (void)g_ptr_array_remove_index(sorted, place_of(sorted, old));
+        if (is_sorted_under(entry, association))
+            g_ptr_array_insert(sorted, (gint)place_of(sorted, entry), entry);
+    }
 }
 
 static void put_entry(const struct intake *intake, const struct wf_person_card *card,
@@ -609,7 +618,8 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error)
         struct person_directory *directory = g_new0(struct person_directory, 1);
         directory->mirror = wf_mirror_create(&person_directory_source, intake);
         directory->entries = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_entry);
-        directory->sorted = g_ptr_array_new();
+        directory->sorted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
+                                                  (GDestroyNotify)g_ptr_array_unref);
         directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
         directory->names = wf_names_create();
         directory->former_names = wf_names_create();
@@ -647,7 +657,7 @@ void person_directory_close(struct intake *intake)
     wf_names_destroy(&directory->names);
     wf_names_destroy(&directory->former_names);
     wf_names_destroy(&directory->ended_names);
-    g_ptr_array_unref(directory->sorted);
+    g_hash_table_destroy(directory->sorted);
     g_hash_table_foreach(directory->addresses, free_list, NULL);
     g_hash_table_destroy(directory->addresses);
     g_hash_table_destroy(directory->entries);
@@ -704,20 +714,22 @@ int person_entry_order(const void *left, const void *right)
     return order ? order : strcmp(one->id, other->id);
 }
 
-const struct person_entry *const *person_directory_sorted(const struct intake *intake,
-                                                          size_t *count)
+GPtrArray *person_directory_sorted(const struct intake *intake, const char *association)
 {
-    GPtrArray *sorted = intake->directory->sorted;
+    GPtrArray *sorted = g_hash_table_lookup(intake->directory->sorted, association);
     GHashTableIter all;
     void *entry = NULL;
-    if (sorted->len == 0) {
-        g_hash_table_iter_init(&all, intake->directory->entries);
-        while (g_hash_table_iter_next(&all, NULL, &entry))
+    if (sorted)
+        return sorted;
+    sorted = g_ptr_array_new();
+    g_hash_table_iter_init(&all, intake->directory->entries);
+    while (g_hash_table_iter_next(&all, NULL, &entry)) {
+        if (is_sorted_under(entry, association))
             g_ptr_array_add(sorted, entry);
-        g_ptr_array_sort(sorted, person_entry_order);
     }
-    *count = sorted->len;
-    return (const struct person_entry *const *)sorted->pdata;
+    g_ptr_array_sort(sorted, person_entry_order);
+    (void)g_hash_table_insert(intake->directory->sorted, g_strdup(association), sorted);
+    return sorted;
 }
 
 static void search_addresses(const struct intake *intake, const char *email, wf_names_found *found,

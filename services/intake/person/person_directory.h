@@ -75,9 +75,8 @@ void person_directory_search_former(const struct intake *intake, const char *sea
 const GSList *person_directory_ever_at(const struct intake *intake, const char *email);
 /* Compares two pointers to entries by last name, for sorting. */
 int person_entry_order(const void *left, const void *right);
-/* All entries, by last name. */
-const struct person_entry *const *person_directory_sorted(const struct intake *intake,
-                                                          size_t *count);
+/* The entries on an association's list, or with "" all, by last name.  The directory owns the array. */
+GPtrArray *person_directory_sorted(const struct intake *intake, const char *association);
 /* True for those on the association's list: the people who belong to it, and the reviewers whom its portal entered.
  * False once the record is erased or joined to another. */
 bool person_entry_is_at(const struct person_entry *entry, const char *association);

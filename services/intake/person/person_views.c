@@ -46,14 +46,9 @@ static bool is_asked_for(const json_t *asked, const struct person_entry *entry)
 /* By last name. */
 static GPtrArray *own_entries(const struct viewing *viewing)
 {
-    size_t count = 0;
-    const struct person_entry *const *all = person_directory_sorted(viewing->intake, &count);
-    GPtrArray *own = g_ptr_array_new();
-    for (size_t i = 0; i < count; i++) {
-        if (person_entry_is_at(all[i], viewing->association))
-            g_ptr_array_add(own, (void *)all[i]);
-    }
-    return own;
+    return viewing->association[0]
+               ? g_ptr_array_ref(person_directory_sorted(viewing->intake, viewing->association))
+               : g_ptr_array_new();
 }
 
 static int load_state(const struct viewing *viewing, const char *id, struct wf_error *error)
@@ -165,8 +160,9 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
 /* People of one name are neighbors in the sorted list. */
 static bool has_namesake(const struct viewing *viewing, const struct person_entry *entry)
 {
-    size_t count = 0;
-    const struct person_entry *const *all = person_directory_sorted(viewing->intake, &count);
+    const GPtrArray *sorted = person_directory_sorted(viewing->intake, "");
+    const struct person_entry *const *all = (const struct person_entry *const *)sorted->pdata;
+    size_t count = sorted->len;
     const struct person_entry *const *at =
         bsearch(&entry, all, count, sizeof(void *), person_entry_order);
     WF_ASSERT(at);
@@ -259,8 +255,9 @@ static json_t *view_ended(void *context, const json_t *asked, struct wf_error *e
 static json_t *view_erasures(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    size_t count = 0;
-    const struct person_entry *const *all = person_directory_sorted(viewing->intake, &count);
+    const GPtrArray *sorted = person_directory_sorted(viewing->intake, "");
+    const struct person_entry *const *all = (const struct person_entry *const *)sorted->pdata;
+    size_t count = sorted->len;
     json_auto_t *rows = json_array();
     for (size_t i = 0; i < count && json_array_size(rows) < ERASURES_MAX; i++) {
         if (!is_asked_for(asked, all[i]) ||
