@@ -118,18 +118,31 @@ def peak_mib(system, service):
     return round(int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{system.pid(service)}/status").read_text())[1]) / 1024)
 
 
+def watch(member, page):
+    while "in progress" in page.text:
+        time.sleep(1)
+        page = member.get(page.path)
+    return page
+
+
 def import_list(member, count, due):
     """As a coordinator would, who watches the progress bar."""
     rows = [[name_of(10 ** 5 + number), f"listed{number}@home.example", "IFS", "2020-05-14", due] for number in range(count)]
     times = [time.monotonic()]
     page = member.get(f"/staff/{ASSOCIATIONS[-1]}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows)))
     times.append(time.monotonic())
-    page = page.submit("Import")
-    while "in progress" in page.text:
-        time.sleep(1)
-        page = member.get(page.path)
+    page = watch(member, page.submit("Import"))
     assert f"{count} of {count} went through" in page.text or f"{count} rows imported" in page.text, page
     return {"list_rows": count, "trial_s": round(times[1] - times[0], 1), "list_s": round(time.monotonic() - times[1], 1)}
+
+
+def undo_list(member):
+    start = time.monotonic()
+    page = member.get(f"/staff/{ASSOCIATIONS[-1]}/import").follow("Undo")
+    checked = time.monotonic()
+    page = watch(member, page.submit("Undo the import", reason="The wrong file."))
+    assert re.search("Finished|is undone", page.text) and "stays" not in page.text, page
+    return {"undo_check_s": round(checked - start, 1), "undo_s": round(time.monotonic() - checked, 1)}
 
 
 def measure(jobs, meanwhile):
@@ -143,13 +156,18 @@ def measure(jobs, meanwhile):
     return times, other.result()
 
 
-def measure_import(system, workspace, jobs, count, due):
-    member = workspace.add("coordinator", ASSOCIATIONS[-1])
-    times, imported = measure(jobs, lambda: import_list(member, count, due))
+def measure_beside(jobs, name, act):
+    times, result = measure(jobs, act)
     pages = [each for kind in times if kind != "livez" for each in times[kind]]
     slowest = sorted(times, key=lambda kind: -max(times[kind]))[:3]
-    return {**imported, "list_page_p50_ms": percentile(pages, 0.5), "list_page_p99_ms": percentile(pages, 0.99),
-            "list_slowest_ms": {kind: round(max(times[kind])) for kind in slowest}, "list_rss_mib": peak_mib(system, "staff.0")}
+    return {**result, f"{name}_page_p50_ms": percentile(pages, 0.5), f"{name}_page_p99_ms": percentile(pages, 0.99),
+            f"{name}_slowest_ms": {kind: round(max(times[kind])) for kind in slowest}}
+
+
+def measure_import(system, workspace, jobs, count, due):
+    member = workspace.add("coordinator", ASSOCIATIONS[-1])
+    return {**measure_beside(jobs, "list", lambda: import_list(member, count, due)), "list_rss_mib": peak_mib(system, "staff.0"),
+            **measure_beside(jobs, "undo", lambda: undo_list(member))}
 
 
 def jobs_of(workspace, rated):
