@@ -182,6 +182,7 @@ static bool take_designation(struct standing_work *work, const struct standing_d
     bool is_active = theirs->status == STANDING_IS_ACTIVE, reopens = false;
     if (own == NULL)
         own = &after->designations[after->designation_count++];
+    wf_date renewed_before = later(own->renewed_before, theirs->renewed_before);
     if (is_active && own->status == STANDING_IS_ACTIVE) {
         reopens = unite_earned(work, own, theirs);
     } else if (is_active) {
@@ -194,8 +195,10 @@ static bool take_designation(struct standing_work *work, const struct standing_d
     } else if (own->status == STANDING_IS_NOTHING || (moves(own) && theirs->since > own->since)) {
         arrive(work, own, theirs);
     } else {
+        own->renewed_before = renewed_before;
         return false;
     }
+    own->renewed_before = renewed_before;
     standing_report(work, own);
     return reopens;
 }

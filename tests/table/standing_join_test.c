@@ -196,6 +196,16 @@ START_TEST(an_import_does_not_hold_up_what_the_other_record_holds_too)
 }
 END_TEST
 
+START_TEST(a_renewal_that_a_list_showed_counts_whichever_record_stays)
+{
+    struct standing both[] = {
+        live(FA, "2026-11-02"),
+        live("2026-11-01 import FA i1 endorsed 2020-06-01 until 2027-12-31", "2026-11-02")};
+    (void)join(&both[_i], &both[1 - _i], "2026-11-02", false);
+    ck_assert_int_eq(state.designations[0].renewed_before, day("2026-12-31"));
+}
+END_TEST
+
 /* Each step checks the invariants. */
 START_TEST(any_two_states_can_be_joined)
 {
@@ -227,6 +237,7 @@ int main(void)
     tcase_add_loop_test(tests, a_renewal_that_a_join_opens_has_its_letter_and_its_time, 0, 2);
     tcase_add_loop_test(tests, a_lapsed_record_gives_its_first_date_but_no_unbroken_time, 0, 2);
     tcase_add_loop_test(tests, an_import_does_not_hold_up_what_the_other_record_holds_too, 0, 2);
+    tcase_add_loop_test(tests, a_renewal_that_a_list_showed_counts_whichever_record_stays, 0, 2);
     tcase_add_loop_test(tests, an_import_that_is_not_released_stays_so, 0, 2);
     tcase_add_loop_test(tests, an_approval_from_before_the_join_can_be_taken_back, 0, 3);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
