@@ -249,6 +249,12 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
     if (!is_known)
         return standing_refuse(STANDING_BECAUSE_IMPORT_UNKNOWN);
     standing_rest_again(work);
+    /* The wait for the release held up the other endorsements too. */
+    if (work->event->gives_back && standing_is_unreleased(work->before) &&
+        !standing_is_unreleased(after)) {
+        give_release_time(work);
+        standing_try(work);
+    }
     return wf_applied();
 }
 
