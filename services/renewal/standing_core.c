@@ -372,6 +372,17 @@ static void edition_note(struct standing_work *work, const struct standing *befo
     memcpy(work->effects->edition, edition->name, sizeof edition->name);
 }
 
+/* Someone who has transferred or archived everything rests in LAPSED, but nothing of theirs has lapsed. */
+static bool is_all_archived(const struct standing *standing)
+{
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        enum standing_status status = standing->designations[i].status;
+        if (status != STANDING_IS_ARCHIVED && status != STANDING_IS_NOTHING)
+            return false;
+    }
+    return true;
+}
+
 struct wf_verdict standing_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects)
 {
@@ -404,6 +415,9 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     struct wf_verdict verdict = cells[what->kind][next.phase](&work);
     if (verdict.step == WF_IGNORED && is_moved && what->kind == STANDING_ON_TICK)
         verdict = wf_applied();
+    if (verdict.step == WF_REFUSED && verdict.reason == STANDING_BECAUSE_LAPSED &&
+        what->gives_back && is_all_archived(was))
+        return standing_refuse(STANDING_BECAUSE_NOT_ENDORSED);
     if (verdict.step != WF_APPLIED)
         return verdict;
     standing_mind_death(&work);

@@ -214,7 +214,8 @@ json_t *people_row_model(struct page *page, const json_t *person)
             : "");
     wf_put_flag(row, "signature_waits", people_int(person, "doubtedSince") != 0);
     wf_put_flag(row, "lacks_much", strlen(wf_text_in(person, "missing")) > SHORT_LIST);
-    wf_put_text(row, "reminded", people_day(page, person, "remindedOn"));
+    wf_put_text(row, "reminded",
+                wf_text_in(person, "email")[0] ? people_day(page, person, "remindedOn") : "");
     wf_put_text(row, "reminds_at", reminds_at ? staff_clock(page, reminds_at) : "");
     return row;
 }
