@@ -79,7 +79,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
 {
     struct standing *after = work->after;
     bool draws = edition->audit_percent > 0;
-    if (after->audit == STANDING_AUDIT_ASKED)
+    if (after->audit == STANDING_AUDIT_ASKED && !after->ordered.is_so)
         return;
     if (draws)
         after->audit_seed = seed_of(work->event);
@@ -90,8 +90,16 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     /* The hours are the person's, so an audit that confirmed them covers each endorsement of that renewal. */
     bool is_confirmed = work->event->gives_back && after->audit == STANDING_AUDIT_NONE &&
                         after->audited_due == after->designations[__builtin_ctz(renewed)].last.due;
-    if (!is_confirmed && (is_drawn || is_owed || is_short))
+    if (is_confirmed || !(is_drawn || is_owed || is_short))
+        return;
+    if (after->audit != STANDING_AUDIT_ASKED) {
         open_audit(work, renewed, is_short);
+        return;
+    }
+    /* The audit that staff started serves for this one, so undoing it must not end it. */
+    after->audited_due = after->designations[__builtin_ctz(renewed)].last.due;
+    after->ordered.was_owed = true;
+    after->ordered.was_short = is_short;
 }
 
 /* A portal may send the hours after the form, one by one, so the count waits for the rest. */
@@ -332,12 +340,20 @@ struct wf_verdict standing_audit_order(struct standing_work *work)
     return wf_applied();
 }
 
+bool standing_audit_can_withdraw(const struct standing *standing)
+{
+    bool serves_draw = false;
+    for (int32_t i = 0; standing->audited_due != 0 && i < standing->designation_count; i++)
+        serves_draw |= standing->designations[i].last.due == standing->audited_due;
+    return standing->ordered.is_so && !(standing->ordered.was_owed && serves_draw);
+}
+
 struct wf_verdict standing_audit_withdraw(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->phase == STANDING_LAPSED && !take_up_failed(work))
         return standing_refuse(STANDING_BECAUSE_NO_ACTIVE);
-    if (after->audit < STANDING_AUDIT_ASKED || !after->ordered.is_so)
+    if (after->audit < STANDING_AUDIT_ASKED || !standing_audit_can_withdraw(after))
         return standing_refuse(STANDING_BECAUSE_AUDIT_DRAWN);
     tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
     after->audit = after->ordered.was_owed ? STANDING_AUDIT_NEXT : STANDING_AUDIT_NONE;

@@ -28,13 +28,61 @@ static wf_date waited_since(const struct standing_work *work, wf_date due)
     return 0;
 }
 
+static bool is_of_any(const struct standing *standing, wf_date due)
+{
+    bool is = false;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        is |= one->status != STANDING_IS_NOTHING && (one->term.due == due || one->last.due == due);
+    }
+    return is;
+}
+
+/* A cycle that ran only for a mistaken grant or import must not take the place of the one before, which may still
+ * be judged. */
+static void forget_mistaken_cycle(struct standing_work *work, wf_date next)
+{
+    const struct standing_event *event = work->event;
+    struct standing *after = work->after;
+    bool is_withdrawn =
+        event->kind == STANDING_ON_GRANT_WITHDRAWN || event->kind == STANDING_ON_IMPORT_WITHDRAWN;
+    if (is_withdrawn && (event->gives_back || event->hands_all) && after->last.due != 0 &&
+        (next == 0 || next > after->cycle.due) && next != after->last.due &&
+        !is_of_any(after, after->cycle.due))
+        memset(&after->cycle, 0, sizeof after->cycle);
+}
+
+/* A designation can arrive for a cycle that the person has left behind.  That cycle must not wait for money from after
+ * its own end: what was paid for it counts again, and still pays for no later one. */
+static void mind_earlier_cycle(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    struct standing *after = work->after;
+    struct standing_cycle *cycle = &after->cycle;
+    wf_date due = cycle->due;
+    if (due == 0 || cycle->paid_from <= due ||
+        (due >= work->before->cycle.due && due >= after->last.due) ||
+        !(event->gives_back || event->minds_held || event->mover[0] != '\0'))
+        return;
+    if (after->aside.last.due == due && after->aside.last.paid_from <= due) {
+        memcpy(cycle, &after->aside.last, sizeof *cycle);
+        return;
+    }
+    cycle->paid_until = cycle->paid_from - 1;
+    cycle->paid_from = wf_fee_cycle_begins(standing_cycle_edition(work), due);
+}
+
 void standing_cycle_settle(struct standing_work *work)
 {
     struct standing *after = work->after;
     wf_date due = standing_earliest_due(after);
     if (due == after->cycle.due)
         return;
+    bool is_kept = due == after->last.due;
+    forget_mistaken_cycle(work, due);
     standing_turn(after, due);
+    if (!is_kept)
+        mind_earlier_cycle(work);
     if (due == 0) {
         standing_audit_put_off(after);
         standing_rest(work);

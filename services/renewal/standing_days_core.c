@@ -127,6 +127,19 @@ bool standing_mind_days(struct standing_work *work)
     return is_moved;
 }
 
+/* Time that someone is owed does not go with the Undo of an extension that happened to cover it. */
+static void keep_from_undo(struct standing_work *work, bool is_late)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    wf_date fair = work->today + STANDING_FAIR_DAYS;
+    if (!work->event->gives_back || !cycle->undo.is_possible ||
+        later(cycle->due, cycle->undo.extended_until) + cycle->undo.given >= fair)
+        return;
+    cycle->undo.extended_until = fair;
+    cycle->undo.extended_late = is_late;
+    cycle->undo.given = 0;
+}
+
 void standing_give_time(struct standing_work *work, wf_date from)
 {
     struct standing_cycle *cycle = &work->after->cycle;
@@ -134,8 +147,12 @@ void standing_give_time(struct standing_work *work, wf_date from)
         return;
     wf_date opens = standing_opens(work, cycle->due);
     wf_date until = standing_in_time_until(work, cycle->due);
-    if (work->today < opens || until - work->today >= STANDING_FAIR_DAYS)
+    if (work->today < opens)
         return;
+    if (until - work->today >= STANDING_FAIR_DAYS) {
+        keep_from_undo(work, false);
+        return;
+    }
     wf_date left = until - later(from, opens);
     cycle->extended_until = work->today + later(left, STANDING_FAIR_DAYS);
     cycle->extended_late = false;
@@ -148,8 +165,10 @@ void standing_give_late_time(struct standing_work *work, wf_date from)
     struct standing_cycle *cycle = &work->after->cycle;
     wf_date until = standing_listed_until(work, cycle->due);
     work->after->phase = STANDING_GRACE;
-    if (until - work->today >= STANDING_FAIR_DAYS)
+    if (until - work->today >= STANDING_FAIR_DAYS) {
+        keep_from_undo(work, true);
         return;
+    }
     cycle->on_time_until = standing_in_time_until(work, cycle->due);
     cycle->extended_until = work->today + later(until - from, STANDING_FAIR_DAYS);
     cycle->extended_late = true;

@@ -164,11 +164,13 @@ static void tell_back(struct standing_work *work, unsigned back, bool was_death)
             (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, work->after->cycle.due);
         return;
     }
-    struct standing_mail *mail = standing_mail_add(
-        work, (back & active) != 0 ? STANDING_MAIL_RESTORED : STANDING_MAIL_UNENDED);
-    mail->designations = (uint16_t)((back & active) != 0 ? back & active : back);
-    if ((back & active) != 0)
-        mail->due = standing_renew_by(work);
+    if ((back & ~active) != 0)
+        standing_mail_add(work, STANDING_MAIL_UNENDED)->designations = (uint16_t)(back & ~active);
+    if ((back & active) == 0)
+        return;
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_RESTORED);
+    mail->designations = (uint16_t)(back & active);
+    mail->due = standing_renew_by(work);
 }
 
 struct wf_verdict standing_undo_end(struct standing_work *work)
@@ -190,8 +192,9 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
         if (is_death ? one->ended.by != STANDING_ENDED_BY_DEATH : one->ended.number != number)
             continue;
         from = one->ended.recorded_on < from ? one->ended.recorded_on : from;
+        bool is_sanctioned = after->phase == STANDING_SANCTIONED || after->lifted_on != 0;
         return_on = bring_back(work, one);
-        if (after->phase == STANDING_SANCTIONED && one->status != STANDING_IS_LAPSED &&
+        if (is_sanctioned && one->status != STANDING_IS_LAPSED &&
             one->status != STANDING_IS_SANCTIONED) /* it was reported since */
             standing_put_under_sanction(work, one);
         back |= 1u << i;

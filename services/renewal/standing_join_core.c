@@ -174,6 +174,21 @@ static bool take_first_date(const struct standing_work *work, const struct stand
     return reopens;
 }
 
+/* A leave, a sanction, or an ending does not cancel the renewal or the form that came before it. */
+static void take_renewal(struct standing_designation *active,
+                         const struct standing_designation *other)
+{
+    if (other->status == STANDING_IS_NOTHING)
+        return;
+    if (other->last.due >= active->term.due && other->last.renewal_on != 0) {
+        active->term = other->term;
+        active->last = other->last;
+        active->last_done_on = other->last_done_on;
+        active->lost_while_out = other->lost_while_out;
+    }
+    take_form(&active->term, &other->term);
+}
+
 /* True: a renewal is open again. */
 static bool take_designation(struct standing_work *work, const struct standing_designation *theirs)
 {
@@ -187,10 +202,12 @@ static bool take_designation(struct standing_work *work, const struct standing_d
         reopens = unite_earned(work, own, theirs);
     } else if (is_active) {
         struct standing_designation arriving = *theirs;
+        take_renewal(&arriving, own);
         reopens = take_first_date(work, work->event->handed.all, &arriving, own) &&
                   after->phase != STANDING_SANCTIONED;
         arrive(work, own, &arriving);
     } else if (own->status == STANDING_IS_ACTIVE) {
+        take_renewal(own, theirs);
         reopens = take_first_date(work, work->before, own, theirs);
     } else if (own->status == STANDING_IS_NOTHING || (moves(own) && theirs->since > own->since)) {
         arrive(work, own, theirs);

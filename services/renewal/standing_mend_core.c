@@ -126,6 +126,18 @@ void standing_step_back(const struct standing_work *work, struct standing_design
     one->reopened.is_told = false;
 }
 
+/* The money stays used while the renewal of another designation rests on it. */
+static void free_money(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    for (int32_t i = 0; work->event->gives_back && i < after->designation_count; i++) {
+        const struct standing_designation *one = &after->designations[i];
+        if (one->status == STANDING_IS_ACTIVE && one->last.due == after->cycle.due)
+            return;
+    }
+    after->cycle.paid_until = 0;
+}
+
 static void reopen(struct standing_work *work, unsigned designations, enum standing_loss lost)
 {
     struct standing *after = work->after;
@@ -138,9 +150,10 @@ static void reopen(struct standing_work *work, unsigned designations, enum stand
         standing_report(work, one);
     }
     standing_cycle_settle(work);
-    after->cycle.paid_until = 0;
-    /* A new date leaves an audit open, since its Undo could not bring that back. */
-    if (lost != STANDING_LOST_DATE || work->event->is_undone)
+    free_money(work);
+    /* An audit that staff started is about no one renewal.  A new date leaves any audit open, since its Undo could
+     * not bring that back. */
+    if (!after->ordered.is_so && (lost != STANDING_LOST_DATE || work->event->is_undone))
         standing_audit_postpone(work);
     standing_ask_again(work, was_late(work, designations, after->cycle.due));
     if (lost == STANDING_LOST_FORM)
@@ -206,7 +219,7 @@ static void lapse_again(struct standing_work *work, unsigned designations, enum 
             standing_step_back(work, &after->designations[i], lost);
     }
     standing_cycle_settle(work);
-    after->cycle.paid_until = 0;
+    free_money(work);
     standing_audit_postpone(work);
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
@@ -248,8 +261,8 @@ void standing_judge_last(struct standing_work *work, enum standing_loss lost)
         bool is_renewed = work->event->gives_back ? one->last.due != 0 : one->last.renewal_on != 0;
         if (lost == STANDING_LOST_AUDIT && one->last.due != one->due_at_result)
             continue; /* it was renewed before the audit could hold it up */
-        if (one->status != STANDING_IS_ACTIVE && is_renewed && work->event->gives_back &&
-            !one->overdue)
+        if (one->status != STANDING_IS_ACTIVE && (is_renewed || one->left_last.due != 0) &&
+            work->event->gives_back && !one->overdue)
             one->lost_while_out |= 1 << lost;
         if (one->status != STANDING_IS_ACTIVE || !is_renewed)
             continue;

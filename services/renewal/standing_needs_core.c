@@ -90,21 +90,17 @@ bool standing_pays_for(const struct standing_work *work, const struct standing_p
     return standing_payment_day(payment) >= standing_cycle_of(standing, due)->paid_from;
 }
 
-/* The time that a reopened renewal got may reach into the next one, which must not wait for its end. */
+/* More time that the last renewal got may reach into the next one, which must not wait for its end. */
 wf_date standing_payable_from(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
     wf_date from = standing->cycle.paid_from, due = standing->cycle.due, last = standing->last.due;
-    for (int32_t i = 0; i < standing->designation_count; i++) {
-        const struct standing_designation *one = &standing->designations[i];
-        if (last == 0 || one->reopened.due != last || one->last.due != last || one->term.due != due)
-            continue;
-        wf_date begins = wf_fee_cycle_begins(standing_edition(work->association, due), due);
-        wf_date ended = wf_policy_grace_end(standing_edition(work->association, last), last);
-        begins = begins > ended ? begins : ended + 1;
-        from = begins < from ? begins : from;
-    }
-    return from;
+    if (last == 0 || last >= due)
+        return from;
+    wf_date begins = wf_fee_cycle_begins(standing_edition(work->association, due), due);
+    wf_date ended = wf_policy_grace_end(standing_edition(work->association, last), last);
+    begins = begins > ended ? begins : ended + 1;
+    return begins < from ? begins : from;
 }
 
 static struct fee fee_of(const struct standing_work *work, const struct standing_designation *one)

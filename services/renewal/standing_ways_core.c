@@ -419,14 +419,15 @@ struct wf_verdict standing_sanction(struct standing_work *work)
     return wf_applied();
 }
 
-/* The first day of a designation that was under a sanction in force. */
+/* The first day of a designation that was under a sanction in force, or else under those that were lifted last. */
 static wf_date first_day_under(const struct standing_work *work,
                                const struct standing_designation *one)
 {
     wf_date first = work->today;
+    wf_date lifted_on = work->after->phase == STANDING_SANCTIONED ? 0 : work->after->lifted_on;
     for (int32_t i = 0; i < work->after->sanction_count; i++) {
         const struct standing_sanction *sanction = &work->after->sanctions[i];
-        if (sanction->lifted_on == 0 && sanction->on != 0 && sanction->on < first)
+        if (sanction->lifted_on == lifted_on && sanction->on != 0 && sanction->on < first)
             first = sanction->on;
     }
     return first > one->since ? first : one->since;
