@@ -248,27 +248,28 @@ static bool lacks_timers(const struct wf_worker *worker, unsigned partition)
            worker->timers.partitions[partition].load_after <= worker->monotonic;
 }
 
-/* Once one partition's trims have waited long enough, all go: they share one write to the disk. */
+/* The trims of all partitions that have waited long enough share one write to the disk. */
 static int trim_overdue(struct wf_worker *worker, struct wf_error *error)
 {
     struct wf_outbox *outbox = &worker->outbox;
-    for (unsigned due = 0; due < WF_PARTITIONS; due++) {
-        const struct wf_trims *waiting = &outbox->trims[due];
-        while (waiting->count && !waiting->taken &&
-               waiting->since + trim_after <= worker->monotonic) {
-            struct wf_trim trims[WF_PARTITIONS] = {0};
-            for (unsigned p = 0; p < WF_PARTITIONS; p++)
+    for (;;) {
+        struct wf_trim trims[WF_PARTITIONS] = {0};
+        size_t count = 0;
+        for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+            if (outbox->trims[p].since + trim_after <= worker->monotonic)
                 trims[p].entries = wf_outbox_trims(outbox, p, &trims[p].count);
-            int result = wf_store_trims(worker->store, trims, error);
-            for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-                if (trims[p].entries)
-                    wf_outbox_trimmed(outbox, p, result == 0);
-            }
-            if (result)
-                return -1;
+            count += trims[p].count;
         }
+        if (count == 0)
+            return 0;
+        int result = wf_store_trims(worker->store, trims, error);
+        for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+            if (trims[p].count)
+                wf_outbox_trimmed(outbox, p, result == 0);
+        }
+        if (result)
+            return -1;
     }
-    return 0;
 }
 
 static int slow_partition(struct wf_worker *worker, unsigned partition, struct wf_error *error)
