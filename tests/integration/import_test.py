@@ -201,6 +201,10 @@ def check_whose_rows(system):
     refund = f"Name,Amount,Date\nDana Beth Whose,-25,{day}\n"
     sees(trial("payments", refund), "That payment still counts").follow("Take the payment back").submit("Remove", reason="It was refunded by check.")
     sees(trial("payments", refund), "We found no such payment")
+    paypal = "Name,Amount,Date,Transaction ID,Reference Txn ID\n"
+    assert terminal("payments", paypal + f"Dana Beth Whose,31,{day},5AA,\n")["imported"]
+    refund = paypal + f"Rob Whose,-31,{system.doors.today()},6AA,5AA\n"
+    sees(trial("payments", refund), "on record for Dana Beth Whose").follow("Take the payment back").submit("Remove", reason="It was refunded to Rob.")
 
     page_of("Rob Whose").follow("Enter hours").submit("Save", topic="Training", amount="3", on=str(day))
     hours = f"Name,Kind,Hours,Date\nRob Whose,Training,3,{day}\n"

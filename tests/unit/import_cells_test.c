@@ -568,6 +568,21 @@ static const struct {
      "B,,11/30/2026 09:00:00 AM,11/30/2026 10:00:00 AM,60,Yes,No\n"
      "C,,11/30/2026 09:00:00 AM,11/30/2026 09:05:00 AM,5,Yes,Yes",
      "kind of hours=Training", "2 B Training 2026-11-30 100; 3 ? In Waiting Room: Yes # *"},
+    {IMPORT_PAYMENTS,
+     "Date,Name,Type,Gross,From Email Address,To Email Address,Item Title\n"
+     "2026-12-01,B,Invoice Sent,40,us@x.example,b@x.example,Renewal",
+     "Type: Invoice Sent=import", "2 B b@x.example renewal 2026-12-01 4000 # *"},
+    {IMPORT_MEMBERSHIPS,
+     "First name,Last name,Until\nBlake Jr.,Sample,2027-12-31\n\"Ada, III\",\"Sample, "
+     "MSW\",2027-12-31\nIv,Sample,2027-12-31",
+     NULL,
+     "2 Blake Sample Jr. 2027-12-31; 3 Ada Sample, III, MSW 2027-12-31; 4 Iv Sample 2027-12-31"},
+    {IMPORT_ENDORSEMENTS,
+     "Name,Endorsement,Endorsed on,Renewed through,Status,Renewal,Still missing,Last reminder,Last "
+     "day to renew\n"
+     "B,IFS,2019-05-20,2026-12-31,Active,Something missing,\"the renewal form, 15 hours of "
+     "training\",2026-12-01,2027-01-31",
+     NULL, "2 B IFS 2019-05-20 2026-12-31 # *"},
     {IMPORT_HOURS, CEUS, NULL, "2 ? hours per unit; 3 C Training 2026-12-01 200"},
     {IMPORT_HOURS, CEUS, "hours per unit=10",
      "2 B Training 2026-12-01 300; 3 C Training 2026-12-01 200"},

@@ -46,6 +46,13 @@ enum { TODAY = 20805 }; /* 2026-12-18 */
 #define PAID_BEFORE                                                                                \
     "{'payable':[{'kind':3,'due':20818,'until':20849,'owed':0}],"                                  \
     "'last':{'on':20700,'due':20818,'amount':2500}}"
+#define TIMED(first, second)                                                                       \
+    IMPORT_HOURS, "Name,Kind,Date,Time in,Time out,Hours\nAna Sample,Training,2026-12-10," first   \
+                  "\nAna Sample,Training,2026-12-10," second
+#define TITLED(first, second)                                                                      \
+    IMPORT_HOURS, "Name,Date,Kind,Title,Hours\nAna Sample,2026-12-10," first                       \
+                  "\nAna Sample,2026-12-10," second
+#define ADDED "p1 renewal.activity.added"
 #define ASKED "? on-record skip take skip-rest"
 
 static const struct test {
@@ -199,6 +206,33 @@ static const struct test {
     {"two rows alike", HOURS("Ana Sample,Training,3,2026-12-10\nAna Sample,Training,3,2026-12-10"),
      "p1 renewal.activity.added; ? on-record skip take skip-rest", .matches = ANA},
 
+    {"two devices", IMPORT_HOURS,
+     "Name (Original Name),Join Time,Leave Time,Duration (Minutes),Kind\n"
+     "Ana Sample,11/30/2026 09:05:00 AM,11/30/2026 10:55:00 AM,110,Training\n"
+     "Ana Sample,11/30/2026 09:00:00 AM,11/30/2026 11:00:00 AM,120,Training",
+     "? times-overlap; " ADDED, .matches = ANA},
+    {"count once", TIMED("9:00,11:00,2", "9:05,10:55,1.75"),
+     ADDED "; - row 2 already counts this time", .reading = "overlapping times=once"},
+    {"or each", TIMED("9:00,11:00,2", "9:00,11:00,2"), ADDED "; " ADDED,
+     .reading = "overlapping times=each"},
+    {"only the rest of a row counts", TIMED("1:00,3:00,2", "11am,1:30 PM,2.5"),
+     ADDED " (150); " ADDED, .reading = "overlapping times=once"},
+    {"dropped and rejoined", TIMED("9:00,10:00,1", "10:00,11:00,1"), ADDED "; " ADDED,
+     .matches = ANA},
+    {"one row without times", TIMED("9:00,10:00,1", ",,2"), ADDED "; " ASKED, .matches = ANA},
+    {"more hours than time", TIMED("11:00,1:00,2", "9:00,10:00,6"), ADDED "; ? hours-above-times",
+     .matches = ANA},
+    {"and its answer", TIMED("9:00,10:00,6", "22:00,00:30,2.5"), ADDED " (100); " ADDED,
+     .reading = "360 minutes in 60=times"},
+    {"both times in one cell", IMPORT_HOURS,
+     "Name,Kind,Date,Time,Hours\nAna Sample,Training,2026-12-10,1:00-2:00pm,6",
+     "? hours-above-times", .matches = ANA},
+    {"one title with two amounts", TITLED("Training,Sleep,3", "Training,sleep,2.5"),
+     ADDED "; " ASKED, .matches = ANA},
+    {"two titles", TITLED("Training,Sleep,3", "Training,Play,3"), ADDED "; " ADDED, .matches = ANA},
+    {"two kinds without a title", TITLED("Training,,3", "DEI,,1"), ADDED "; " ADDED,
+     .matches = ANA},
+
     {"hours of an applicant", HOURS("Ana Sample,Training,8,2026-12-10"), "? hours-of-applicant",
      .standing = "{}", .entries = "{'isApplying':true}"},
     {"hours that would be refused", HOURS("Ana Sample,Training,30,2026-12-10"), "- Too many.",
@@ -292,7 +326,22 @@ static json_t *parsed(const char *text)
     return json;
 }
 
-/* Every row gets the same answer. */
+/* The ID of a payment of December 10 that Cora Sample has, or NULL. */
+static const char *coras;
+
+static json_t *answer_for_cora(const char *view, const json_t *asked, const json_t *row)
+{
+    g_autofree char *alike = NULL;
+    if (coras && strcmp(wf_text_in(asked, "of"), "payers") == 0 &&
+        strcmp(wf_text_in(row, "id"), coras) == 0)
+        return parsed("{'payers':[{'person':'p7','name':'Cora Sample'}]}");
+    if (!coras || strcmp(view, "payments") != 0 || strcmp(wf_text_in(row, "person"), "p7") != 0)
+        return NULL;
+    alike = g_strdup_printf("{'alike':[{'id':'%s','on':20797,'amount':2500}]}", coras);
+    return parsed(alike);
+}
+
+/* Every row gets the same answer, unless it is about Cora. */
 static json_t *ask(void *context, enum wf_message owner, const char *view, json_t *arguments)
 {
     const struct test *test = context;
@@ -306,8 +355,12 @@ static json_t *ask(void *context, enum wf_message owner, const char *view, json_
                                                        : "{'isTaken':true}";
     json_t *answer = parsed("{'rows':[]}");
     (void)owner;
-    for (size_t i = 0; i < json_array_size(json_object_get(asked, "rows")); i++)
-        (void)json_array_append(json_object_get(answer, "rows"), parsed(each ? each : "{}"));
+    for (size_t i = 0; i < json_array_size(json_object_get(asked, "rows")); i++) {
+        json_t *hers =
+            answer_for_cora(view, asked, json_array_get(json_object_get(asked, "rows"), i));
+        (void)json_array_append(json_object_get(answer, "rows"),
+                                hers ? hers : parsed(each ? each : "{}"));
+    }
     for (const char *const *id = (const char *[]){"p1", "p2", "p3", NULL}; *id; id++)
         (void)json_object_set(answer, *id, parsed(standing));
     return answer;
@@ -389,7 +442,10 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
               import_judge_fees(&source, &answers, &list));
     for (guint i = 0; i < list.rows->len; i++) {
         g_string_append(said, i ? "; " : "");
-        say_row(said, &list, import_row_at(&list, i), test->kind);
+        const struct import_row *row = import_row_at(&list, i);
+        say_row(said, &list, row, test->kind);
+        if (row->note && strstr(row->note, "We count only"))
+            g_string_append_printf(said, " (%d)", (int)row->hundredths);
         memcpy(entry, import_row_at(&list, i)->whose.entry, WF_ID_MAX + 1);
     }
     if (first->note && strstr(first->note, "death is on record"))
@@ -576,6 +632,35 @@ START_TEST(a_refund_names_the_payment_that_still_counts)
 }
 END_TEST
 
+/* Ana paid T1 for Cora, and has another imported payment of that amount. */
+START_TEST(a_refund_goes_by_its_reference_to_any_record)
+{
+#define HERS "*on record for Cora Sample, and it still counts.*/people/p7/"
+    static const struct {
+        const char *rows, *outcome;
+    } later[] = {
+        {"Ana Sample,-25,2026-12-15,T2,Completed,T1", HERS "undo-payment*"},
+        {"Ana Sample,25,2026-12-10,T1,Refunded,", HERS "undo-payment*"},
+        {"Ana Sample,-25,2026-12-15,T1,Completed,", HERS "undo-payment*"},
+        {"Ana Sample,-10,2026-12-15,T2,Completed,T1\nKim Other,25,2026-12-15,T3,Completed,",
+         HERS "refund*"},
+        {"Ana Sample,-25,2026-12-15,T2,Completed,T9", "*no payment with the reference T9*counts."},
+        {"Ana Sample,25,2026-12-12,T9,Refunded,", "*no payment with the reference T9*counts."}};
+    char entry[WF_ID_MAX + 1], other[WF_ID_MAX + 1];
+    g_free(
+        judged(&(struct test){"", IMPORT_PAYMENTS, .csv = HEAD "Ana Sample,25,2026-12-10,T1,Paid,"},
+               entry));
+    g_autofree char *csv = g_strconcat(HEAD, later[_i].rows, NULL);
+    coras = entry;
+    g_autofree char *said =
+        judged(&(struct test){"", IMPORT_PAYMENTS, csv,
+                              .payments = "{'alike':[{'id':'list-x','on':20797,'amount':2500}]}"},
+               other);
+    coras = NULL;
+    ck_assert_msg(g_pattern_match_simple(later[_i].outcome, said), "%s", said);
+}
+END_TEST
+
 START_TEST(a_refund_finds_parts_and_does_not_miss_what_its_own_file_has)
 {
 #define PART_BACK(amount)                                                                          \
@@ -706,6 +791,7 @@ int main(void)
     tcase_add_loop_test(tcase, an_entry_with_other_details_is_not_surely_this_row, 0, 9);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 7);
+    tcase_add_loop_test(tcase, a_refund_goes_by_its_reference_to_any_record, 0, 6);
     tcase_add_test(tcase, a_transaction_on_record_says_who_paid);
     tcase_add_test(tcase, a_sanction_or_a_death_has_a_true_answer);
     tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);

@@ -45,6 +45,21 @@ static struct clock find_clock(const char *text)
     return clock;
 }
 
+int32_t import_clock_read(const char *text, bool *is_sure)
+{
+    text += strspn(text, " ");
+    int digits = (int)strspn(text, "0123456789");
+    bool is_hour = (digits == 1 || digits == 2) && !strchr(text, ':');
+    g_autofree char *whole =
+        is_hour ? g_strdup_printf("%.*s:00%s", digits, text, text + digits) : g_strdup(text);
+    struct clock clock = find_clock(whole);
+    if (!clock.start || clock.minutes > 24 * 60 || (is_hour && *clock.zone))
+        return -1;
+    const char *mark = strpbrk(clock.start, "aApP");
+    *is_sure = (mark && mark < clock.zone) || *clock.start == '0' || clock.minutes >= 13 * 60;
+    return (int32_t)clock.minutes;
+}
+
 /* Minutes east of UTC, for "PST", "Z", "-05:00", or "GMT+0800 (its name)". */
 static bool read_zone(const char *zone, long *minutes)
 {

@@ -299,18 +299,37 @@ void import_name_entry(struct import_row *row, const char *file, int place)
                      mark);
 }
 
+/* The first row of the person's with that day and title, or without a title, with that kind and supervisor.  Two rows
+ * that both have times are left to import_times_judge(). */
+static unsigned find_session(json_t *sessions, const struct import_row *row)
+{
+    g_autofree char *title = g_utf8_casefold(row->title, -1),
+                    *any = g_strdup_printf("%s %d %d %s %s", row->id, (int)row->on,
+                                           title[0] ? 0 : (int)row->topic,
+                                           title[0] ? "" : row->provider_id, title),
+                    *untimed = g_strconcat(" ", any, NULL);
+    unsigned first = (unsigned)wf_number_in(sessions, row->times.to ? untimed : any);
+    if (!json_object_get(sessions, any))
+        wf_put_number(sessions, any, row->number);
+    if (!row->times.to && !json_object_get(sessions, untimed))
+        wf_put_number(sessions, untimed, row->number);
+    return first;
+}
+
 /* A title or a reference makes a row the same in whichever file it comes.  Without one, only its place in this very
  * file does, and the same facts in another file are a question.  Sets `same_as` where a row before says the same. */
 static void name_entries(const struct comparing *at)
 {
     g_autofree char *file = digest_of(at->source->table);
-    json_auto_t *seen = json_object(), *first = json_object();
+    json_auto_t *seen = json_object(), *first = json_object(), *sessions = json_object();
     for (guint i = 0; i < at->rows->len; i++) {
         struct import_row *row = at->rows->pdata[i];
         g_autofree char *facts = facts_of(row), *key = g_strconcat(row->id, " ", facts, NULL);
         int64_t before = wf_number_in(seen, key);
         wf_put_number(seen, key, before + 1);
         row->same_as = (unsigned)wf_number_in(first, key);
+        unsigned session = row->topic ? find_session(sessions, row) : 0;
+        row->whose.repeats = row->same_as && !row->times.to ? row->same_as : session;
         if (!before)
             wf_put_number(first, key, row->number);
         import_name_entry(row, row->title[0] ? "" : file,
@@ -669,12 +688,14 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
         return is_said_to_be_another(at, row, twin);
     if (!row->is_left_out && row->whose.corrects && !other)
         return is_said_to_count(at, row, row->whose.corrects, false);
-    if (row->is_left_out || (!other && !row->same_as))
+    if (row->is_left_out || (!other && !row->whose.repeats))
         return !row->is_left_out;
     if (!other)
-        return is_said_to_count(
-            at, row, import_say(at->list, TEXT_MAY_BE_ROW, {"row", wf_number(row->same_as)}),
-            false);
+        return is_said_to_count(at, row,
+                                import_say(at->list,
+                                           row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
+                                           {"row", wf_number(row->whose.repeats)}),
+                                false);
     bool counts =
         is_said_to_count(at, row,
                          kept && row->whose.corrects
@@ -1066,6 +1087,8 @@ bool import_judge_entries(const struct import_source *source, const struct impor
                           struct import_list *list)
 {
     bool is_payments = answers->kind == IMPORT_PAYMENTS, is_hours = answers->kind == IMPORT_HOURS;
+    if (is_hours)
+        import_times_judge(answers, list);
     g_autoptr(GPtrArray) ready = import_ready_rows(list), rows = g_ptr_array_new();
     json_auto_t *asked = json_array(), *people = NULL, *standings = NULL;
     for (guint i = 0; i < ready->len; i++) {

@@ -53,6 +53,8 @@ bool import_judge_returns(const struct import_source *source, struct import_list
  * with other facts.  `own` has "<person> <ID>" for the rows themselves.  False: an owner did not answer. */
 bool import_find_corrected(const struct import_source *source, enum import_kind kind,
                            struct import_list *list, const GPtrArray *rows, const json_t *own);
+/* import_repeats.c: a new array with the {payers} who have each payment {id, on, amount} of `asked`, or NULL. */
+json_t *import_ask_payers(const struct import_source *source, json_t *asked);
 /* import_repeats.c: a question about correcting the entry, with a warning if a refund would go with it. */
 const char *import_with_refund(const struct import_source *source, struct import_list *list,
                                const char *question, const json_t *entry);

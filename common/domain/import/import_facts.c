@@ -194,8 +194,10 @@ void import_fact_read(struct import_reading *reading, struct import_row *row)
         read_membership(reading, row);
     else
         read_period(reading, row);
-    if (kind == IMPORT_HOURS)
+    if (kind == IMPORT_HOURS) {
         read_hours(reading, row);
+        import_times_read(reading, row);
+    }
     if (kind == IMPORT_PAYMENTS)
         import_payment_read(reading, row);
     else

@@ -362,6 +362,7 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
     reading.meeting_day = find_above(&reading, IMPORT_DATE, "Start Time");
     reading.meeting_title = find_above(&reading, IMPORT_TITLE, "Topic");
     import_days_survey(&reading);
+    import_times_survey(&reading);
     import_names_survey(&reading);
     import_ids_survey(&reading);
     import_status_survey(&reading);

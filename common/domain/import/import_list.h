@@ -132,7 +132,8 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     /* The question whether a payment is for another renewal, and what its answer is about. */
     const char *renewal_doubt, *doubt_about;
     const char
-        *corrects; /* the question whether it corrects an entry with its reference or title */
+        *corrects;    /* the question whether it corrects an entry with its reference or title */
+    unsigned repeats; /* an earlier row that this one may repeat, or 0 */
     int32_t fee_kind;
     char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
     bool takes_address;        /* someone said that the row's is the right one */
@@ -181,6 +182,12 @@ struct import_row { /* texts live as long as the list and its table */
     bool says_back;        /* a cell or its section may say that money went back */
     wf_date on;            /* of a payment, or the first day of hours */
     int32_t hundredths;    /* of hours, or of the currency */
+    struct
+    { /* Of hours on one day, in minutes after midnight.  `to` is 0 where the list has none. */
+        int32_t from, to;
+    } times;
+    const char
+        *original; /* the reference of the payment that went back, if that is certain, or NULL */
     enum import_topic topic;
     const char *provider; /* as the list names them */
     char provider_id[WF_ID_MAX + 1];

@@ -277,6 +277,13 @@ static char *join_name(const struct import_reading *reading, size_t row)
         first = name; /* "Name" beside "Surname" */
     if (*name && !(*first && *last))
         return g_strdup(name);
+    struct word added = last_word(first, strlen(first));
+    size_t given = (size_t)(added.start - first), family = bare_length(last);
+    while (given > 0 && strchr(", ", first[given - 1]))
+        given--;
+    if (*last && given > 0 && is_generation(&added)) /* "Blake Jr." beside "Sample" */
+        return g_strdup_printf("%.*s %.*s%s%s", (int)given, first, (int)family, last, first + given,
+                               last + family);
     return g_strdup_printf("%s%s%s", first, *first && *last ? " " : "", last);
 }
 

@@ -112,6 +112,28 @@ bool import_is_placed(const struct import_reading *reading, const struct import_
            (is_negative(import_amount_cell(reading, row)) && *reference_of(reading, row->place));
 }
 
+bool import_has_transactions(const struct wf_table *table, const struct import_list *list)
+{
+    int32_t place = list->columns[IMPORT_TITLE];
+    g_autofree char *heading =
+        import_words(place < 0 ? "" : wf_table_cell(table, list->header, (size_t)place));
+    return import_has_any(heading, "id|transaction");
+}
+
+/* A row that is "refunded" is the payment itself, whereas a "refund" may have an ID of its own. */
+static const char *original_of(const struct import_reading *reading, const struct import_row *row,
+                               bool is_refunded)
+{
+    g_autofree char *status = import_words(import_cell(reading, row->place, IMPORT_STATUS));
+    if (row->fate == IMPORT_RETURNED && row->title[0] &&
+        (is_refunded || import_has_any(status, "refunded|reversed|disputed")) &&
+        import_has_transactions(reading->table, reading->list))
+        return row->title;
+    return row->fate >= IMPORT_RETURNED && *reference_of(reading, row->place)
+               ? reference_of(reading, row->place)
+               : NULL;
+}
+
 static void add_payback(struct import_reading *reading, size_t row)
 {
     const char *id = reference_of(reading, row);
@@ -224,7 +246,17 @@ static void read_currency(const struct import_reading *reading, struct import_ro
                              seen);
 }
 
-/* In PayPal's row of a refund, the sender is the association. */
+static bool asks_for_money(const struct import_reading *reading, const struct import_row *row)
+{
+    bool does = false;
+    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+        g_autofree char *words = import_words(wf_table_cell(reading->table, row->place, place));
+        does |= import_rank(words, "invoicesent|requestsent") != 0;
+    }
+    return does;
+}
+
+/* In PayPal's row of a refund or an invoice, the sender is the association. */
 static void read_receiver(const struct import_reading *reading, struct import_row *row)
 {
     for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
@@ -285,4 +317,7 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
     } else if (is_fee && (row->is_left_out || row->questions) && (is_refunded || row->says_back)) {
         row->fate = IMPORT_RETURNED;
     }
+    row->original = original_of(reading, row, is_refunded);
+    if (asks_for_money(reading, row))
+        read_receiver(reading, row);
 }

@@ -31,9 +31,10 @@ struct import_reading {
     GHashTable *returns;  /* a text in a row with a negative amount -> that row's number */
     GHashTable *paybacks; /* the ID of a payment -> struct import_payback */
     int32_t reference;    /* the column in which a refund has that ID, or -1 */
-    GHashTable *sharings; /* those answers */
-    int dates;            /* the order of month and day, as answered or as other rows show */
-    bool is_last_first;   /* the heading or most names say "Sample, Blake" */
+    int32_t time_in, time_out; /* the columns with times of day, or -1; one column may have both */
+    GHashTable *sharings;      /* those answers */
+    int dates;                 /* the order of month and day, as answered or as other rows show */
+    bool is_last_first;        /* the heading or most names say "Sample, Blake" */
     uint8_t watches[WF_TABLE_COLUMNS_MAX];  /* how import_status.c looks at each column */
     uint8_t contents[WF_TABLE_COLUMNS_MAX]; /* what import_notes.c expects in each column */
     struct import_unused unused[WF_TABLE_COLUMNS_MAX];
@@ -192,6 +193,8 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
 int32_t import_size_of(const struct import_reading *reading, const struct import_row *row);
 /* Whether the row is a negative one that names its payment's ID, or is a payment that such a row names. */
 bool import_is_placed(const struct import_reading *reading, const struct import_row *row);
+/* Whether the references are a processor's IDs, which unlike the numbers of checks never repeat. */
+bool import_has_transactions(const struct wf_table *table, const struct import_list *list);
 #define IMPORT_AMOUNTS_UNIT "unit of the amounts" /* what the answer "cents" is about */
 
 /* ---- import_paybacks.c ---- */
@@ -218,9 +221,18 @@ int32_t import_ages_read(const char *text);
 
 /* ---- import_days.c ---- */
 void import_days_survey(struct import_reading *reading);
+/* The minutes after midnight of "9:05", "9am", or a date with a time, or -1.  *is_sure: it cannot be 12 hours later. */
+int32_t import_clock_read(const char *text, bool *is_sure);
 /* Reads the day in a cell, or asks, also if its year seems to be mistyped. */
 void import_day_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, wf_date *day);
+
+/* ---- import_times.c ---- */
+void import_times_survey(struct import_reading *reading);
+/* Reads when a row's hours began and ended, and asks if they do not fit between those times. */
+void import_times_read(const struct import_reading *reading, struct import_row *row);
+/* Once the rows have their people, asks about those whose times overlap. */
+void import_times_judge(const struct import_answers *answers, struct import_list *list);
 
 /* ---- import_endorsed.c and import_facts.c: each adds the row to the list ---- */
 void import_endorsed_read(struct import_reading *reading, struct import_row *row);

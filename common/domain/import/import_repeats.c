@@ -100,6 +100,17 @@ static bool find_theirs(const struct searching *at, const GPtrArray *rows)
     return true;
 }
 
+json_t *import_ask_payers(const struct import_source *source, json_t *asked)
+{
+    json_auto_t *standings = import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "payers",
+                                             json_pack("{s:O}", "rows", asked));
+    for (size_t i = 0; standings && i < json_array_size(asked); i++)
+        (void)json_object_update(json_array_get(asked, i), json_array_get(standings, i));
+    return standings ? import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
+                                       json_pack("{s:O s:s}", "rows", asked, "of", "payers"))
+                     : NULL;
+}
+
 /* The ID of an entry does not depend on whose it is. */
 static bool find_others(const struct searching *at, const GPtrArray *rows)
 {
@@ -109,14 +120,7 @@ static bool find_others(const struct searching *at, const GPtrArray *rows)
         (void)json_array_append_new(asked, json_pack("{s:s s:i s:i}", "id", row->whose.entry, "on",
                                                      row->on, "amount", row->hundredths));
     }
-    json_auto_t *standings = import_ask_rows(at->source, WF_MESSAGE_RENEWALS_READ, "payers",
-                                             json_pack("{s:O}", "rows", asked));
-    for (guint i = 0; standings && i < rows->len; i++)
-        (void)json_object_update(json_array_get(asked, i), json_array_get(standings, i));
-    json_auto_t *found =
-        standings ? import_ask_rows(at->source, WF_MESSAGE_PEOPLE_READ, "entries",
-                                    json_pack("{s:O s:s}", "rows", asked, "of", "payers"))
-                  : NULL;
+    json_auto_t *found = import_ask_payers(at->source, asked);
     for (guint i = 0; found && i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
         const json_t *payers = json_object_get(json_array_get(found, i), "payers");
@@ -132,10 +136,7 @@ static bool find_others(const struct searching *at, const GPtrArray *rows)
 /* One check often pays two fees, or for two people, but it does so on one day.  A processor's ID is one person's. */
 static void find_in_list(const struct searching *at, const GPtrArray *rows)
 {
-    int32_t place = at->list->columns[IMPORT_TITLE];
-    g_autofree char *heading = import_words(
-        place < 0 ? "" : wf_table_cell(at->source->table, at->list->header, (size_t)place));
-    bool is_processors = import_has_any(heading, "id|transaction");
+    bool is_processors = import_has_transactions(at->source->table, at->list);
     g_autoptr(GHashTable) first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint i = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];

@@ -10,6 +10,7 @@
 #include "import_whose_texts.def"
 
 enum { REFUND_DAYS = 366 }; /* before a refund, for a payment that only its amount points to */
+enum { SEARCHES_MAX = 40 }; /* of one list, since each asks the owners about every day of a year */
 enum fit { NO_FIT, LARGER, SAME_AMOUNT, SAME_REFERENCE };
 
 struct finding {
@@ -27,6 +28,12 @@ static bool is_named(const char *name, const json_t *person)
            (listed[0] && wf_names_are_same(listed, kept));
 }
 
+static json_t *payments_asked(const struct import_row *row, const char *person)
+{
+    return json_pack("{s:s s:i s:i}", "person", person, "on", row->on - REFUND_DAYS, "until",
+                     row->on + IMPORT_NEAR_DAYS);
+}
+
 /* Nothing is changed, so everyone whom the row may mean is looked at, and no question is needed. */
 static void add_people(json_t *asked, json_t *people, const struct import_row *row, size_t place,
                        json_t *found)
@@ -39,9 +46,7 @@ static void add_people(json_t *asked, json_t *people, const struct import_row *r
         (void)json_object_set(all, wf_text_in(found, "id"), found);
     json_object_foreach(all, id, person)
     {
-        (void)json_array_append_new(asked, json_pack("{s:s s:i s:i}", "person", id, "on",
-                                                     row->on - REFUND_DAYS, "until",
-                                                     row->on + IMPORT_NEAR_DAYS));
+        (void)json_array_append_new(asked, payments_asked(row, id));
         (void)json_array_append_new(
             people,
             json_pack("{s:I s:s s:s s:b}", "place", (json_int_t)place, "id", id, "name",
@@ -77,8 +82,9 @@ static enum fit fit_of(const struct wf_table *table, const struct import_row *ro
         return SAME_REFERENCE;
     if (row->fate == IMPORT_UNPAID || !wf_flag_in(person, "isNamed"))
         return NO_FIT;
-    /* A later payment with another reference replaces the one that went back. */
-    if (age < 0 && row->title[0] && g_str_has_prefix(wf_text_in(payment, "id"), "list-"))
+    /* An imported payment has another reference then, and a later one replaces the one that went back. */
+    if ((row->original || (age < 0 && row->title[0])) &&
+        g_str_has_prefix(wf_text_in(payment, "id"), "list-"))
         return NO_FIT;
     if (row->fate == IMPORT_RETURNED)
         return amount == row->hundredths && ABS(age) <= IMPORT_NEAR_DAYS ? SAME_AMOUNT : NO_FIT;
@@ -168,7 +174,8 @@ static const struct import_row *find_listed(const struct wf_table *table,
     const struct import_row *found = NULL;
     for (guint i = 0; row->fate == IMPORT_PAID_BACK && i < paid_back->len; i++) {
         const struct import_row *paid = paid_back->pdata[i];
-        if (paid->on > row->on || paid->hundredths < row->hundredths ||
+        if ((row->original && paid->title[0] && !is_same_text(row->original, paid->title)) ||
+            paid->on > row->on || paid->hundredths < row->hundredths ||
             !(is_same_text(row->name, paid->name) || is_same_text(row->email, paid->email)))
             continue;
         enum fit fit = share_check(table, row, paid)         ? SAME_REFERENCE
@@ -230,7 +237,10 @@ static void tell(const struct import_source *source, struct import_list *list,
     const char *found = parts                         ? TEXT_RETURN_PARTS
                         : best->fit == SAME_REFERENCE ? TEXT_RETURN_FOUND
                                                       : TEXT_RETURN_LIKELY;
-    g_autoptr(GString) text = g_string_new(TEXT_RETURN_NOT_FOUND);
+    g_autoptr(GString) text = g_string_new(
+        row->original ? import_say(list, TEXT_RETURN_NO_REFERENCE,
+                                   {"reference", import_short(list, row->original, 80)})
+                      : TEXT_RETURN_NOT_FOUND);
     if (best->fit)
         (void)g_string_assign(
             text,
@@ -264,6 +274,108 @@ static void tell(const struct import_source *source, struct import_list *list,
         add_to_why(list, row, text->str);
 }
 
+/* ---- a payment on the record of someone whom the row does not name ---- */
+
+static int32_t usual_amount(const struct import_list *list)
+{
+    g_autoptr(GHashTable) counts = g_hash_table_new(NULL, NULL);
+    int32_t usual = 0;
+    for (guint i = 0, most = 0; i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        if (row->fate == IMPORT_PAID_BACK)
+            continue;
+        void *key = GINT_TO_POINTER(row->hundredths);
+        guint count = GPOINTER_TO_UINT(g_hash_table_lookup(counts, key)) + 1;
+        (void)g_hash_table_insert(counts, key, GUINT_TO_POINTER(count));
+        usual = count > most ? row->hundredths : usual;
+        most = MAX(most, count);
+    }
+    return usual;
+}
+
+/* Adds the ID that the payment would have on the row's day, and on each of so many days before. */
+static void add_guesses(json_t *guesses, guint place, const struct import_row *row, int32_t amount,
+                        int32_t days)
+{
+    struct import_row paid = {.title = row->original ? row->original : row->title,
+                              .hundredths = amount};
+    for (paid.on = row->on - days; paid.on <= row->on; paid.on++) {
+        paid.until = paid.on;
+        import_name_entry(&paid, "", 0);
+        (void)json_array_append_new(guesses,
+                                    json_pack("{s:s s:i s:i s:i}", "id", paid.whose.entry, "on",
+                                              paid.on, "amount", amount, "place", (int)place));
+    }
+}
+
+/* No reference is stored, so the owners are asked for each ID that it can have led to.  A refund may be for a part, so
+ * the list's usual amount is tried too.  Many people have a check 300, so its day has to be the row's. */
+static json_t *guesses_for(const struct import_source *source, const struct import_list *list,
+                           const GPtrArray *rows, const bool *is_found)
+{
+    json_t *guesses = json_array();
+    bool has_transactions = import_has_transactions(source->table, list);
+    int32_t usual = usual_amount(list);
+    for (guint i = 0, searches = 0; i < rows->len; i++) {
+        const struct import_row *row = rows->pdata[i];
+        if (is_found[i] || (!row->original && !strpbrk(row->title, "0123456789")))
+            continue;
+        /* One check can pay for several people, and only some of its rows may be left out. */
+        if (row->fate == IMPORT_UNPAID && !has_transactions)
+            continue;
+        bool is_own_day = row->fate == IMPORT_UNPAID || row->original == row->title ||
+                          (!row->original && !has_transactions);
+        int32_t days = !is_own_day && searches++ < SEARCHES_MAX ? REFUND_DAYS : 0;
+        add_guesses(guesses, i, row, row->hundredths, days);
+        if (days && usual > row->hundredths)
+            add_guesses(guesses, i, row, usual, days);
+    }
+    return guesses;
+}
+
+/* A new array with {id, name, payments} or {} for each row, or NULL.  The other arguments are about those it names. */
+static json_t *find_elsewhere(const struct import_source *source, const struct import_list *list,
+                              const GPtrArray *rows, const json_t *people, const json_t *files,
+                              const json_t *standings)
+{
+    g_autofree bool *is_found = g_new0(bool, rows->len + 1);
+    for (size_t at = 0; at < json_array_size(people); at++) {
+        int64_t place = wf_number_in(json_array_get(people, at), "place");
+        json_auto_t *all =
+            import_both_alike(json_array_get(files, at), json_array_get(standings, at));
+        for (size_t i = 0; i < json_array_size(all); i++)
+            is_found[place] |=
+                has_reference(source->table, rows->pdata[place], json_array_get(all, i));
+    }
+    json_auto_t *guesses = guesses_for(source, list, rows, is_found),
+                *found = import_ask_payers(source, guesses), *others = json_array(),
+                *asked = json_array(), *askers = json_array(), *their_files = NULL,
+                *their_standings = NULL;
+    for (guint i = 0; i < rows->len; i++)
+        (void)json_array_append_new(others, json_object());
+    for (size_t i = 0; i < json_array_size(found); i++) {
+        const json_t *payer =
+            json_array_get(json_object_get(json_array_get(found, i), "payers"), 0);
+        size_t place = (size_t)wf_number_in(json_array_get(guesses, i), "place");
+        if (!payer)
+            continue;
+        json_t *other = json_array_get(others, place);
+        wf_put_text(other, "id", wf_text_in(payer, "person"));
+        wf_put_text(other, "name", wf_text_in(payer, "name"));
+        (void)json_array_append(askers, other);
+        (void)json_array_append_new(
+            asked, payments_asked(rows->pdata[place], wf_text_in(payer, "person")));
+    }
+    if (!found ||
+        !import_ask_entries(source, IMPORT_PAYMENTS, asked, &their_files, &their_standings))
+        return NULL;
+    for (size_t i = 0; i < json_array_size(askers); i++)
+        wf_put(
+            json_array_get(askers, i), "payments",
+            import_both_alike(json_array_get(their_files, i), json_array_get(their_standings, i)));
+    return json_incref(others);
+}
+
 bool import_judge_returns(const struct import_source *source, struct import_list *list)
 {
     g_autoptr(GPtrArray) rows = g_ptr_array_new(), paid_back = g_ptr_array_new();
@@ -294,6 +406,9 @@ bool import_judge_returns(const struct import_source *source, struct import_list
     }
     if (!matches || !import_ask_entries(source, IMPORT_PAYMENTS, asked, &files, &standings))
         return false;
+    json_auto_t *others = find_elsewhere(source, list, rows, people, files, standings);
+    if (!others)
+        return false;
     for (guint i = 0, at = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
         struct finding best = {NO_FIT, NULL, NULL}, imported = best;
@@ -306,6 +421,8 @@ bool import_judge_returns(const struct import_source *source, struct import_list
             consider_all(&best, source->table, row, person, all, sums);
             find_imported(&imported, paid, person, all);
         }
+        const json_t *other = json_array_get(others, i);
+        consider_all(&best, source->table, row, other, json_object_get(other, "payments"), sums);
         if (paid && fits_better(paid, fit, &best)) {
             best = imported;
             if (!imported.fit) {

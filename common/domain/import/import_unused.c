@@ -185,15 +185,30 @@ static void take_answer(struct import_reading *reading, size_t place, const char
         reading->preferred[rival] = place + 1;
 }
 
+/* The workspace's own downloads say how far each renewal is, which follows from the record. */
+#define DOWNLOADED "renewal|stillmissing|lastreminder|lastdaytorenew"
+static bool is_download(const struct import_reading *reading)
+{
+    unsigned found = 0;
+    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
+        g_autofree char *words =
+            import_words(wf_table_cell(reading->table, reading->list->header, place));
+        found |= 1u << import_rank(words, DOWNLOADED);
+    }
+    return found >> 1 == 0xf;
+}
+
 void import_unused_survey(struct import_reading *reading)
 {
     enum import_kind kind = reading->answers->kind;
+    bool is_ours = is_download(reading);
     for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
         const char *heading = wf_table_cell(reading->table, reading->list->header, place),
                    *title = import_column_title(reading->table, reading->list, place);
         g_autofree char *words = import_words(heading);
         struct import_unused *column = &reading->unused[place];
-        if (is_used(reading, place) || import_answer(reading->answers->columns, heading))
+        if (is_used(reading, place) || import_answer(reading->answers->columns, heading) ||
+            (is_ours && import_rank(words, DOWNLOADED)))
             continue;
         column->is_watched = !is_harmless(reading, words);
         column->may_have_news = !has_harmless_words(heading, words);
