@@ -36,6 +36,35 @@ static bool read_branding(struct page *page, struct wf_branding *branding)
             wf_branding_read(page->intake, page->policy, branding, &error) == 0);
 }
 
+static bool is_contact(const struct wf_branding *branding, const json_t *member)
+{
+    const char *name = wf_text_in(member, "name"), *email = wf_text_in(member, "email");
+    return (name[0] && g_ascii_strcasecmp(name, branding->contact.name) == 0) ||
+           (email[0] && g_ascii_strcasecmp(email, branding->contact.email) == 0);
+}
+
+void branding_today(struct page *page)
+{
+    struct wf_branding branding;
+    if (!page->policy || page->role != STAFF_COORDINATOR)
+        return;
+    const json_t *left = staff_colleagues(page, STAFF_FORMER);
+    if (json_array_size(left) == 0 || !read_branding(page, &branding))
+        return;
+    for (size_t i = 0; i < json_array_size(left); i++) {
+        const json_t *member = json_array_get(left, i);
+        if (is_contact(&branding, member))
+            staff_todo(page,
+                       &(struct staff_todo){
+                           .key = page_format(page, "contact/%s", wf_text_in(member, "account")),
+                           .title = page_say(page, TEXT_TODO_CONTACT,
+                                             {"name", wf_text_in(member, "name")}),
+                           .detail = TEXT_TODO_CONTACT_DETAIL,
+                           .url = staff_url(page, "/more/association"),
+                           .button = TEXT_CHANGE_CONTACT});
+    }
+}
+
 static bool is_usable_logo(struct wf_bytes picture)
 {
     return wf_branding_logo_type(picture) && picture.length <= WF_BRANDING_LOGO_MAX;
