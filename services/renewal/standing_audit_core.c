@@ -51,6 +51,38 @@ static unsigned concerned(const struct standing *standing, unsigned designations
     return (designations & renewed) != 0 ? designations & renewed : designations;
 }
 
+/* The cycle of the last renewal, or the first one.  An imported person made their last renewal elsewhere. */
+static wf_date audited_from(const struct standing_work *work,
+                            const struct standing_designation *one)
+{
+    wf_date from = one->last.due != 0 ? one->last.hours_from : one->term.hours_from;
+    if (one->last.due == 0 && one->imported_on != 0)
+        from = standing_hours_begin(work, from - 1);
+    while (from > work->today)
+        from = standing_hours_begin(work, from - 1);
+    /* A leave within a cycle does not shorten it, and neither does a return after its end. */
+    bool is_whole = (one->leave_on >= from && one->since <= one->leave_until) ||
+                    (one->last.due != 0 && one->since > one->last.due);
+    wf_date began = is_whole || one->since < one->endorsed_on ? one->endorsed_on : one->since;
+    return from > began ? from : began;
+}
+
+/* Those that were renewed last decide, since the others may not be renewed yet. */
+wf_date standing_audit_from(const struct standing_work *work, unsigned designations)
+{
+    wf_date from = 0, due = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        if ((designations >> i & 1) == 0 || one->last.due < due)
+            continue;
+        wf_date own = audited_from(work, one);
+        if (from == 0 || one->last.due > due || own < from)
+            from = own;
+        due = one->last.due;
+    }
+    return from;
+}
+
 static void ask_for_records(struct standing_work *work, unsigned designations, int32_t days)
 {
     work->after->audit_until = work->today + days;
@@ -66,6 +98,7 @@ static void open_audit(struct standing_work *work, unsigned designations, bool i
     wf_date due = after->designations[__builtin_ctz(designations)].last.due;
     after->audit = STANDING_AUDIT_ASKED;
     after->audited_due = due;
+    after->audit_from = standing_audit_from(work, designations);
     after->is_audit_short = is_short;
     memset(&after->ordered, 0, sizeof after->ordered);
     work->effects->audit_changed = true;
@@ -210,6 +243,7 @@ static void keep_for_undo(struct standing_work *work)
     after->result.audit = after->audit;
     after->result.until = after->audit_until;
     after->result.audited_due = after->audited_due;
+    after->result.from = after->audit_from;
     after->result.ordered = after->ordered;
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
@@ -306,6 +340,7 @@ struct wf_verdict standing_audit_undo_result(struct standing_work *work)
     after->audit = after->result.audit;
     after->audit_until = 0;
     after->audited_due = after->result.audited_due;
+    after->audit_from = after->result.from;
     after->is_audit_short = after->result.was_short;
     after->ordered = after->result.ordered;
     memset(&after->result, 0, sizeof after->result);
@@ -333,6 +368,7 @@ struct wf_verdict standing_audit_order(struct standing_work *work)
     after->ordered.was_owed = after->audit == STANDING_AUDIT_NEXT;
     after->ordered.was_short = after->is_audit_short;
     after->audit = STANDING_AUDIT_ASKED;
+    after->audit_from = standing_audit_from(work, active_designations(after));
     after->is_audit_short = false;
     work->effects->audit_changed = true;
     ask_for_records(work, active_designations(after),

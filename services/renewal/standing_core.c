@@ -423,6 +423,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     standing_mind_death(&work);
     if (work.association != NULL)
         standing_judge_absence(&work);
+    standing_return_mind(&work);
     standing_mind_payments(&next);
     standing_end_pause(&work);
     standing_set_aside(&work);

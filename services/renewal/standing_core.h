@@ -340,10 +340,12 @@ struct standing {
     wf_date leave_until;           /* LEAVE: its last day */
     wf_date reminded_of;           /* the end of a leave that the person was last reminded of */
     wf_date return_on;             /* RETURNING: the day it was asked for */
+    int32_t return_told;           /* RETURNING: WF_NEED_... that the person knows to be missing */
     wf_date lifted_on; /* a sanction was lifted and the person is not back yet; else 0 */
     bool gives_rsc;    /* as the last form said */
     enum standing_audit audit;
     wf_date audit_until; /* ASKED: the last day of its answer */
+    wf_date audit_from;  /* the last audit is about the hours since this day; 0: not kept */
     uint64_t audit_seed; /* of the last draw; 0: none was made */
     wf_date audited_due; /* of the last renewal that was audited; 0: none, or not known */
     bool is_audit_short; /* that audit opened because the hours entered fall short */
@@ -365,7 +367,7 @@ struct standing {
         wf_date on; /* it was entered; 0: there is none to undo */
         bool is_satisfied, was_short;
         enum standing_audit audit;
-        wf_date until, audited_due;
+        wf_date until, audited_due, from;
         struct standing_ordered ordered;
     } result;
     struct standing_late late[STANDING_END_COUNT];
@@ -569,6 +571,10 @@ struct standing_return {
 /* The association must have a policy. */
 struct standing_return standing_return_needs(const struct standing_policy *policy,
                                              const struct standing *standing, wf_date today);
+/* The first day whose hours count for a return. */
+wf_date standing_return_hours_from(const struct standing *standing, wf_date today);
+/* Minor units that are paid for the next return. */
+int64_t standing_return_paid(const struct standing *standing);
 /* A sanction was lifted, and a return still needs the statement on sanctions.  The association must have a policy. */
 bool standing_owes_statement(const struct standing_policy *policy, const struct standing *standing,
                              wf_date today);

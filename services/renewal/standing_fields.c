@@ -127,6 +127,9 @@ static const struct record_member head[] = {
     RECORD(167, BOOL, standing, result.ordered.was_owed),
     RECORD(168, BOOL, standing, result.ordered.was_short),
     RECORD(170, INT, standing, withdrawn_until),
+    RECORD(190, INT, standing, return_told),
+    RECORD(191, INT, standing, audit_from),
+    RECORD(192, INT, standing, result.from),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

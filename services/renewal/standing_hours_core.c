@@ -136,8 +136,8 @@ static struct standing_activity part_of(const struct standing_activity *whole, w
 
 static struct standing_activity part_of_a_year(const struct standing_work *work, int32_t place)
 {
-    return part_of(&work->after->activities[place], wf_date_add_months(work->today, -YEAR) + 1,
-                   work->today);
+    return part_of(&work->after->activities[place],
+                   standing_return_hours_from(work->after, work->today), work->today);
 }
 
 int32_t standing_training_of_a_year(const struct standing_work *work)

@@ -385,11 +385,15 @@ static void take_audit(struct standing *after, const struct standing *theirs)
     if (theirs->aside.audit > after->aside.audit) {
         after->aside.audit = theirs->aside.audit;
         after->aside.audit_days = theirs->aside.audit_days;
+        if (after->audit < STANDING_AUDIT_ASKED)
+            after->audit_from = theirs->audit_from;
     }
     if (theirs->audit <= after->audit)
         return;
     after->audit = theirs->audit;
     after->audit_until = theirs->audit_until;
+    if (theirs->audit >= STANDING_AUDIT_ASKED)
+        after->audit_from = theirs->audit_from;
     after->ordered = theirs->ordered;
     after->audit_seed = theirs->audit_seed;
     after->is_audit_short = theirs->is_audit_short;

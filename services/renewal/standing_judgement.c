@@ -239,8 +239,10 @@ Endorse__V1__Judgement *standing_judge_return(const struct standing_case *at,
     Endorse__V1__Judgement *judgement = wf_judgement_new(head);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         const struct standing_need_row *row = &standing_need_rows[rows[i].need];
+        /* A return needs a provider's name, and no number of hours. */
+        const char *unit = rows[i].need == STANDING_NEED_RSC ? "yes" : row->unit;
         if ((needs->missing & rows[i].bit) != 0)
-            (void)wf_judgement_rule(judgement, row->code, rows[i].rule, row->unit, rows[i].needed,
+            (void)wf_judgement_rule(judgement, row->code, rows[i].rule, unit, rows[i].needed,
                                     rows[i].have, false);
     }
     return judgement;

@@ -176,42 +176,14 @@ static void fill_accepted(struct letter *letter)
               standing_paid(at->policy, &renewed, place));
 }
 
-/* The hours of the last renewal.  An imported person made theirs elsewhere, in the year before their term. */
-static wf_date audited_from(const struct standing_designation *one, wf_date today)
-{
-    if (one->last.due != 0)
-        return one->last.hours_from;
-    if (one->imported_on == 0 && one->term.hours_from <= today)
-        return one->term.hours_from;
-    wf_date from = wf_date_add_months(one->term.hours_from, -12);
-    while (from > today)
-        from = wf_date_add_months(from, -12);
-    return from > one->endorsed_on ? from : one->endorsed_on;
-}
-
-/* A return may have begun a new term, but the audit is still about the hours before it. */
+/* Earlier releases did not keep the day. */
 static void put_audited_from(struct letter *letter)
 {
-    const struct standing *standing = letter->at->standing;
-    const struct standing_designation *one = letter->first;
-    for (int32_t i = 0; i < standing->designation_count;
-         i++) { /* the first may not be renewed yet */
-        if ((letter->mail->designations >> i & 1) != 0 &&
-            standing->designations[i].last.due > one->last.due)
-            one = &standing->designations[i];
-    }
-    bool has_come_back = one->last.due == 0 && one->since == letter->at->today;
-    for (int32_t i = 0; has_come_back && i < standing->returned_count + standing->replaced_count;
-         i++) {
-        const struct standing_designation *was =
-            i < standing->returned_count ? &standing->returned[i]
-                                         : &standing->replaced[i - standing->returned_count];
-        if (was->category == one->category && was->age_line == one->age_line &&
-            was->term.due != 0 && was->term.due < letter->first->term.due &&
-            (one == letter->first || was->term.due > one->term.due))
-            one = was;
-    }
-    put_date(letter, "hours-from", audited_from(one, letter->at->today));
+    const struct standing_case *at = letter->at;
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date kept = at->standing->audit_from;
+    put_date(letter, "hours-from",
+             kept != 0 ? kept : standing_audit_from(&view, letter->mail->designations));
 }
 
 static bool corrects_result(const struct letter *letter)

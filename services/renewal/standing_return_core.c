@@ -63,16 +63,32 @@ static int64_t fee_owed(const struct standing *standing, const struct wf_fee_cas
     return wf_fee_of(at, WF_FEE_REINSTATEMENT, 0).minor + (owes_processing ? processing : 0);
 }
 
-static int64_t fee_missing(const struct standing *standing, const struct wf_fee_case *at)
+int64_t standing_return_paid(const struct standing *standing)
 {
-    int64_t missing = fee_owed(standing, at);
+    int64_t paid = 0;
     wf_date since = standing_out_since(standing);
     for (int32_t i = 0; i < standing->payment_count; i++) {
         const struct standing_payment *payment = &standing->payments[i];
         if (payment->kind == STANDING_FEE_REINSTATEMENT && payment->paid_on >= since)
-            missing -= payment->amount_minor - payment->lost_minor;
+            paid += payment->amount_minor - payment->lost_minor;
     }
+    return paid;
+}
+
+static int64_t fee_missing(const struct standing *standing, const struct wf_fee_case *at)
+{
+    int64_t missing = fee_owed(standing, at) - standing_return_paid(standing);
     return missing > 0 ? missing : 0;
+}
+
+/* Hours must not grow too old while the request waits for something else, such as a check in the mail. */
+wf_date standing_return_hours_from(const struct standing *standing, wf_date today)
+{
+    enum { YEAR = 12 };
+    wf_date asked_on = standing->return_on;
+    bool holds = asked_on != 0 && standing->before_return.is_kept &&
+                 today <= wf_date_add_months(asked_on, YEAR);
+    return wf_date_add_months(holds ? asked_on : today, -YEAR) + 1;
 }
 
 /* With `reinstate_provider` (Nebraska), anyone who needs RSC to renew must name a provider. */
@@ -320,8 +336,10 @@ void standing_return_try(struct standing_work *work)
 {
     struct standing *after = work->after;
     unsigned back = 0;
-    if (after->phase != STANDING_RETURNING ||
-        standing_return_needs(work->policy, after, work->today).missing != 0)
+    if (after->phase != STANDING_RETURNING)
+        return;
+    after->before_return.is_kept |= work->event->gives_back;
+    if (standing_return_needs(work->policy, after, work->today).missing != 0)
         return;
     wf_date due = standing_return_due(work, work->today), left_on = 0,
             signed_on = after->cycle.ethics_on;
@@ -360,12 +378,26 @@ void standing_return_try(struct standing_work *work)
 void standing_return_mail(struct standing_work *work)
 {
     unsigned designations = 0;
-    if (standing_signature_waits(work->after, 0) &&
-        standing_return_needs(work->policy, work->after, work->today).missing == WF_NEED_ETHICS)
+    uint16_t missing = standing_return_needs(work->policy, work->after, work->today).missing;
+    work->after->return_told = missing;
+    if (standing_signature_waits(work->after, 0) && missing == WF_NEED_ETHICS)
         return;
     for (int32_t i = 0; i < work->after->designation_count; i++)
         designations |= can_return(&work->after->designations[i]) ? 1u << i : 0;
     tell(work, STANDING_MAIL_RETURN, designations)->until = work->after->leave_until;
+}
+
+/* What was met since the letter is news if it goes missing again.  Earlier releases wrote only once. */
+void standing_return_mind(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    int32_t missing = 0;
+    if (work->association != NULL && after->phase == STANDING_RETURNING &&
+        after->before_return.is_kept)
+        missing = standing_return_needs(work->policy, after, work->today).missing;
+    after->return_told &= missing;
+    if (missing != after->return_told)
+        standing_ask_later(work);
 }
 
 struct wf_verdict standing_come_back(struct standing_work *work)
@@ -382,7 +414,6 @@ struct wf_verdict standing_come_back(struct standing_work *work)
     if (work->event->gives_back && on != 0 && on < standing_out_since(after))
         return standing_refuse(STANDING_BECAUSE_BEFORE_INACTIVE);
     after->phase = STANDING_RETURNING;
-    after->before_return.is_kept |= work->event->gives_back;
     after->return_on = on == 0 || on > work->today ? work->today : on;
     standing_return_try(work);
     if (after->phase == STANDING_RETURNING)

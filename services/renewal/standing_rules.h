@@ -192,6 +192,8 @@ void standing_audit_resume(struct standing_work *work, unsigned designations);
 void standing_audit_keep(struct standing_work *work);
 /* No audit stays aside while anything is active, by whatever way that came about. */
 void standing_audit_come_back(struct standing_work *work);
+/* The first day whose hours an audit of these designations would ask for, if it began today. */
+wf_date standing_audit_from(const struct standing_work *work, unsigned designations);
 
 /* ---- standing_late_core.c: SPEC 3.1 ---- */
 /* Whether this deadline is paused for an unsent letter. */
@@ -268,6 +270,8 @@ void standing_follow_correction(const struct standing *standing, struct standing
 struct wf_verdict standing_come_back(struct standing_work *work);
 /* A mail about what the person owes for the return, if anything. */
 void standing_return_mail(struct standing_work *work);
+/* Has that mail follow if the request lacks something that the person was not told of. */
+void standing_return_mind(struct standing_work *work);
 /* Completes a requested reinstatement once nothing is missing. */
 void standing_return_try(struct standing_work *work);
 /* From now on, the last return cannot be taken back. */

@@ -72,6 +72,13 @@ static wf_date completed_on(const struct standing *standing, unsigned unrenewed)
     return latest;
 }
 
+static bool is_paid_and_waiting(const struct standing_case *at)
+{
+    enum { WAIT_DAYS = 14 };
+    return at->standing->phase == STANDING_RETURNING && standing_return_paid(at->standing) > 0 &&
+           at->today - at->standing->return_on >= WAIT_DAYS;
+}
+
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -127,6 +134,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .unrenewed = (uint16_t)unrenewed,
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
+    if (is_paid_and_waiting(at) && !summary.is_to_confirm && doubted == NULL)
+        summary.paid_return_on = standing->return_on; /* those two have lists of their own */
     standing_note_deadlines(at, &summary);
     return summary;
 }

@@ -42,8 +42,9 @@ struct standing_summary {
     bool is_endorsed, is_owing, can_remind;
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
     bool is_audited, is_audit_short, is_audit_failed;
-    bool lacks_return_fee;          /* standing_return_fee_removed */
-    bool has_lapsed;                /* one is beyond a late renewal, whatever the others do */
+    bool lacks_return_fee;  /* standing_return_fee_removed */
+    wf_date paid_return_on; /* of a request that is paid for and has waited; 0: there is none */
+    bool has_lapsed;        /* one is beyond a late renewal, whatever the others do */
     bool is_inactive, is_unindexed; /* for the inactive registry */
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
     wf_date reopened_on;            /* the renewal that they owe had been complete; 0: it had not */

@@ -297,6 +297,47 @@ START_TEST(a_list_holds_until_its_deadline)
 }
 END_TEST
 
+#define REQUESTS                                                                                   \
+    "at NAIMH; 2025-03-01 grant FA endorsed 2020-03-01; 2028-05-04 member 2028-05-10; "            \
+    "2028-05-04 hours h1 training 15 imh 2027-05-10..2027-05-10; 2028-05-04 return; "
+#define IMPORTS(until)                                                                             \
+    "at NAIMH; 2027-03-01 import FA i1 endorsed 2016-02-02 until " until "; 2027-03-01 release "   \
+    "i1; "
+
+/* The letters that a life ends with, as a pattern.  Only those that `after` causes are read. */
+static const struct {
+    const char *life, *after, *letter;
+} endings[] = {
+    {REQUESTS "2028-05-05 comes", "2028-05-14 fee reinstatement 25; 2028-05-15 comes",
+     "*Still missing:*current membership*"},
+    {REQUESTS "2028-05-05 comes", "2028-05-06 fee reinstatement 25; 2028-05-07 comes", ""},
+    {REQUESTS "2028-05-06 fee reinstatement 25 p1", "2028-05-08 no-fee p1; 2028-05-09 comes",
+     "*Still missing:*a fee of $25*"},
+    {REQUESTS "2028-05-06 member 2030-12-31; 2028-05-06 ethics",
+     "2029-05-05 fee reinstatement 25; 2029-05-06 comes", "*Still missing:*15 hours of training*"},
+    {IMPORTS("2027-12-31") "2027-03-02 comes", "2027-06-01 order", "*since January 1, 2022.*"},
+    {IMPORTS("2030-12-31") "2027-03-02 comes", "2028-06-01 order", "*since January 1, 2025.*"},
+    {"at NAIMH; 2027-03-10 grant FA", "2027-06-01 order", "*since March 10, 2027.*"},
+    {REQUESTS "2028-05-06 ethics; 2028-05-06 fee reinstatement 25",
+     "2028-05-06 order; 2028-06-01 audit no", "*since May 6, 2028.*"},
+    {IMPORTS("2027-12-31") "2027-10-02 member 2030-12-31; 2027-10-02 order; 2027-10-05 ethics; "
+                           "2027-10-05 attest; 2027-10-05 submit FA",
+     "2027-10-09 audit no", "*since January 1, 2022.*"},
+    {VIRGINIAN "; 2026-03-01 member 2035-06-30; 2026-04-01 order; 2026-04-05 leave 2026-09-01; "
+               "2026-06-01 ethics",
+     "2026-06-01 return", "*since January 1, 2026.*"},
+};
+
+START_TEST(a_letter_follows_and_names_the_right_things)
+{
+    script_play(endings[_i].life);
+    wf_buffer_clear(&letters);
+    script_play(endings[_i].after);
+    ck_assert_msg(g_pattern_match_simple(endings[_i].letter, wf_buffer_string(&letters)), "%s",
+                  wf_buffer_string(&letters));
+}
+END_TEST
+
 START_TEST(a_page_asks_for_no_hours_where_the_form_is_waived)
 {
     script_play(VIRGINIAN "; 2026-11-01 except x waive submission");
@@ -320,6 +361,8 @@ int main(void)
     tcase_add_loop_test(cases, a_list_names_what_would_block_and_nothing_else, 0,
                         G_N_ELEMENTS(ways));
     tcase_add_loop_test(cases, a_list_holds_until_its_deadline, 0, G_N_ELEMENTS(lists));
+    tcase_add_loop_test(cases, a_letter_follows_and_names_the_right_things, 0,
+                        G_N_ELEMENTS(endings));
     tcase_add_test(cases, a_page_asks_for_no_hours_where_the_form_is_waived);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

@@ -724,6 +724,45 @@ def a_first_due_date_without_a_form_does_not_lower_the_rate(office):
     assert "Nell Newcomer" not in sees(sam.get(f"{base}/figures/open?year={office.year}"), "Lorna Longheld").text
 
 
+def a_reinstatement_takes_one_way_and_one_fee(office):
+    sam, base, name = office.workspace.add("coordinator", "NAIMH"), "/staff/NAIMH", "Odo Twoways"
+    file = as_csv([*HEADINGS, "Status"], [*office.row(name, "IFS")[:4], f"{office.year - 2}-12-31", "Lapsed"])
+    sam.get(base + "/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
+    page = sees(sam.get(base + "/people").follow(name), "An entry from the last 12 months that names the provider")
+    request, paper = page.follow("Enter a reinstatement"), f"{base}/paper?person={page.path.split('/')[-1]}"
+    sees(page.follow("Send a renewal link").submit("Send the link"))
+    application = sees(sam.get(paper).submit("Open the file", category="FS-IMH", returning="yes")).path.removesuffix("/enter")
+    sees(sam.get(application + "/do/payment").submit("Save", kind="FEE_REINSTATEMENT", amountMinor="25"))
+    assert "Enter a reinstatement" not in sees(sam.get(page.path), "withdraw the application first").text
+    sees(request.submit("Save", ethics="yes"), "withdraw it before you enter a request", status=422)
+    sees(page.follow("Enter a payment").submit("Save", fee="reinstatement", amount="25"), "enter the payment there", status=422)
+    own = sees(stranger(office).get(office.link(name)), "We have your application for reinstatement")
+    assert "to pay" not in own.text and "Send my request" not in own.text, own.text
+
+    sees(sam.get(application + "/do/withdraw").submit("Withdraw", reason=WHY))
+    sees(sam.get(page.path).follow("Enter a reinstatement"), "They paid $25 on an application for reinstatement")
+    sees(page.follow("Enter a payment").submit("Save", fee="reinstatement", amount="10"))
+    sees(sam.get(paper).submit("Open the file", category="FS-IMH", returning="yes"), "would ask for the fee again", status=422)
+    requested = sees(page.follow("Enter a reinstatement").submit("Save", ethics="yes"), "They paid $25")
+    sees(requested.follow("Waive: Fee").submit("Waive", reason=WHY))
+    assert "They paid" not in sam.get(page.path).text
+    sees(sam.get(application + "/do/reopen").submit("Reopen", reason=WHY), "so they need no application", status=422)
+    sees(stranger(office).get(office.link(name)), "An entry of reflective supervision that names the provider")
+
+    line = "1 person has paid for a reinstatement that is not complete"
+    assert line not in sam.get(base + "/today").text
+    office.advance("14d")
+    successor = office.workspace.add("coordinator", "NAIMH")
+    sees(successor.get(base + "/today"), line)
+    listed = sees(successor.get(base + "/renewals?list=return-paid"), name, "15 hours of training")
+    assert "Remind " not in listed.text, listed.text
+
+    sees(successor.get(base + "/more/association").submit("Save", contact_name=sam.name))
+    assert "Emails still tell" not in successor.get(base + "/today").text
+    assert office.system.doors.run("staff", "end", sam.email, "--reason", "Left.") == 0
+    sees(successor.get(base + "/today"), f"Emails still tell people to contact {sam.name}")
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -749,3 +788,4 @@ if __name__ == "__main__":
         nobody_is_taken_for_someone_like_them(opened)
         a_join_keeps_a_lapse_whichever_record_stays(opened)
         a_first_due_date_without_a_form_does_not_lower_the_rate(opened)
+        a_reinstatement_takes_one_way_and_one_fee(opened)  # it moves the clock

@@ -163,7 +163,7 @@ def a_return_needs_the_lift_the_statement_and_a_decision(house, robin, case):
     sees(robin.get(TODAY), "Remy Instance waits for your decision")
     assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift", "statement", "nothing"]
     assert house.system.doors.ctl("decision", "explain", "application/return-1")["agrees"]
-    assert "your endorsement is inactive again" in house.letter(case.email, "disregard")
+    assert "your endorsement is no longer active" in house.letter(case.email, "disregard")
 
 
 def a_second_return_hides_no_rating(house, robin, case):
@@ -301,12 +301,12 @@ def a_correction_minds_what_came_since(house, robin, raters):
 
     def is_refused(name, form, code, words):
         assert code in tell("application.decision.withdrawn", f"application/{name}", reason="A mistake.")
-        assert "inactive again" not in sees(robin.get(f"/staff/{MASS}/applications/{name}/correction"), words).text
+        assert "no longer active" not in sees(robin.get(f"/staff/{MASS}/applications/{name}/correction"), words).text
         sees(form.submit("Take it back", reason="A mistake."), words, status=422)
         assert not house.letters(f"{name}@home.example", "disregard")
 
     form = reinstate("cleared")
-    assert re.search(r"applicants? (was|were) reinstated", robin.get(TODAY).text)
+    assert re.search(r"applications? for reinstatement (was|were) approved", robin.get(TODAY).text)
     tell("standing.change.withdrawn", "person/cleared", association=MASS, change="CHANGE_SANCTION", reason="A mistake.")
     assert [(one["status"], one["since"]) for one in portal.get("/v1/people/cleared").json["standings"]] == [
         ("STANDING_ACTIVE", "2019-04-02")]
@@ -318,7 +318,7 @@ def a_correction_minds_what_came_since(house, robin, raters):
     is_refused("moved", form, "endorsement-moved", "transferred back first")
     tell("standing.transferred", "person/moved", fromAssociation="VAIMH", toAssociation=MASS, on=day())
     tell("application.decision.withdrawn", "application/moved", reason="A mistake.")
-    assert "inactive again" in house.letter("moved@home.example", "disregard")
+    assert "no longer active" in house.letter("moved@home.example", "disregard")
     wait_until("the name off both registries", lambda: not any(
         "Returner moved" in house.system.doors.registry_names(at) for at in (MASS, "VAIMH")), 15)
 
@@ -330,7 +330,7 @@ def a_correction_minds_what_came_since(house, robin, raters):
         tell("standing.transferred", f"person/{name}", fromAssociation=source, toAssociation=target, on=day())
     house.pass_time("31m")
     for name in "back", "still":
-        assert "inactive again" in house.letter(f"{name}@home.example", "disregard")
+        assert "no longer active" in house.letter(f"{name}@home.example", "disregard")
     house.system.wait_quiet()
     for name, at, words in ("freed", MASS, "no longer rests on"), ("gone", "VAIMH", "transferred back first"):
         assert not house.letters(f"{name}@home.example", "disregard"), name

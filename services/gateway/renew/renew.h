@@ -18,6 +18,7 @@ struct renewal {
     const json_t *person, *standing; /* as intake and renewal tell them */
     const json_t *again;             /* of hours that were typed: import_ask_alike() */
     unsigned status;                 /* of the page, if not the usual one */
+    bool has_applied;                /* for reinstatement, so `standing` is empty */
 };
 
 void renew_show_overview(struct renewal *renewal);

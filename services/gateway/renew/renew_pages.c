@@ -93,12 +93,14 @@ static void put_hours_needed(const struct renewal *renewal, json_t *model)
         bool is_hours = strcmp(wf_text_in(need, "unit"), "hour-hundredths") == 0;
         int64_t scale = is_hours ? 1 : 100;
         int64_t have = MIN(wf_number_in(need, "have"), wf_number_in(need, "needed"));
+        bool is_provider = strcmp(wf_text_in(need, "unit"), "yes") == 0;
         is_short |= renew_lacks(renewal, rules[i].name);
         if (need)
             (void)json_array_append_new(
                 rows, json_pack("{s:s s:s s:s s:b}", "label",
-                                wf_in(renewal->page->web.locale, rules[i].value), "have",
-                                wf_hundredths(scale * have, "", ""), "needed",
+                                wf_in(renewal->page->web.locale,
+                                      is_provider ? TEXT_RENEW_PROVIDER : rules[i].value),
+                                "have", wf_hundredths(scale * have, "", ""), "needed",
                                 wf_hundredths(scale * wf_number_in(need, "needed"), "", ""),
                                 "is_met", !renew_lacks(renewal, rules[i].name)));
     }
@@ -231,6 +233,7 @@ void renew_show_overview(struct renewal *renewal)
                   "is_attested", wf_flag_in(renewal->standing, "isAttested"), done, true);
     wf_put_flag(model, "is_paused", wf_flag_in(renewal->standing, "isPaused"));
     wf_put_flag(model, "signature_waits", wf_number_in(renewal->standing, "doubtedSince") != 0);
+    wf_put_flag(model, "has_applied", renewal->has_applied);
     put_dates(renewal, model);
     put_endorsements(renewal, model);
     put_applying(renewal, model);

@@ -126,6 +126,15 @@ static bool lags(const struct renewal *renewal)
            !wf_flag_in(json_object_get(renewal->standing, "hoursKnown"), newest);
 }
 
+/* A request beside an open application would ask for the fee again, so the page then has nothing to send. */
+static void mind_application(struct renewal *renewal)
+{
+    renewal->has_applied =
+        wf_flag_in(renewal->standing, "hasTwoWays") && wf_text_in(renewal->person, "openReturn")[0];
+    if (renewal->has_applied)
+        renewal->standing = page_keep(renewal->page, json_object());
+}
+
 static bool read_standing(struct renewal *renewal)
 {
     struct page_call call = {
@@ -137,6 +146,7 @@ static bool read_standing(struct renewal *renewal)
         answer = settled(renewal, page_query(renewal->page, &call));
         renewal->standing = answer ? answer->json : NULL;
     } while (answer && lags(renewal) && ++call.number < CATCH_UP_TRIES);
+    mind_application(renewal);
     return answer != NULL;
 }
 

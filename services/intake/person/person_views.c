@@ -10,6 +10,7 @@
 #include "person_log.h"
 #include "person_numbers.h"
 #include "person_opened.h"
+#include "read_staff.h"
 #include "read_view.h"
 #include "wf_people.h"
 #include "wf_slice.h"
@@ -74,6 +75,32 @@ static const char *email_of(const struct viewing *viewing, const struct person_e
                : person_entry_withheld(entry, viewing->association);
 }
 
+struct returning {
+    struct intake *intake;
+    const char *person;
+    json_t *opened;
+};
+
+/* The applications for reinstatement that were not granted, since a request would be a second way to the same end. */
+static void note_return(void *context, const char *id, const struct read_brief *brief)
+{
+    const struct returning *returning = context;
+    json_int_t paid = 0;
+    if (!brief->is_return || brief->state == APPLICATION_ENDORSED ||
+        strcmp(own_continued(returning->intake, brief->applicant), returning->person) != 0)
+        return;
+    for (int i = 0; i < APPLICATION_FEES; i++)
+        paid += brief->payments[i].minor;
+    if (!application_state_is_final(brief->state))
+        wf_put_text(returning->opened, "openReturn", id);
+    if (paid > 0 && !json_object_get(returning->opened, "paidReturns"))
+        wf_put(returning->opened, "paidReturns", json_array());
+    if (paid > 0)
+        (void)json_array_append_new(
+            json_object_get(returning->opened, "paidReturns"),
+            json_pack("{s:s s:I s:i}", "id", id, "paid", paid, "on", brief->registered_on));
+}
+
 /* TO_COORDINATOR needs the record in the viewing's state.  NULL: see the error. */
 static json_t *shown(const struct viewing *viewing, const struct person_entry *entry,
                      enum wf_audience audience, struct wf_error *error)
@@ -82,6 +109,9 @@ static json_t *shown(const struct viewing *viewing, const struct person_entry *e
     json_auto_t *opened = json_object();
     if (viewing->is_staff &&
         person_open(viewing->intake, viewing->association, entry, state, opened, error))
+        return NULL;
+    if (state && read_files_each(viewing->intake, viewing->association, note_return,
+                                 &(struct returning){viewing->intake, entry->id, opened}, error))
         return NULL;
     return person_view((struct person_showing){.audience = audience,
                                                .id = entry->id,

@@ -61,6 +61,8 @@ const char *files_say_wait(struct page *page, const json_t *row);
 bool files_add_evidence(struct page *page, json_t *file); /* false: not yet */
 /* Adds `lapses`: the person's lapsed endorsements, which a reinstatement could bring back. */
 void files_add_lapses(struct page *page, json_t *model, const char *person);
+/* Adds "other_way" if the person's own page has a request for reinstatement, or money for one. */
+void files_add_request(struct page *page, json_t *model, const char *person);
 /* Reading them is recorded. */
 /* Whether the text repeats several words in a row of what a rater wrote. */
 bool files_quotes_rating(struct page *page, const json_t *file, const char *text);

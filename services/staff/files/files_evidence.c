@@ -2,6 +2,7 @@
 #include "files.h"
 
 #include "people/people.h"
+#include "people/person_payment.h"
 
 #include "wf_labels.h"
 
@@ -136,15 +137,30 @@ static void name_exception(json_t *file, json_t *exception)
 }
 
 /* It is only a hint, so the page does not wait long for it. */
-void files_add_lapses(struct page *page, json_t *model, const char *person)
+static const json_t *standing_of(struct page *page, const char *person)
 {
     const char *id = page_format(page, "%s~%s", page->association, person);
     struct page_call call = {.message = WF_MESSAGE_RENEWAL_READ,
                              .to = page_format(page, "renewal/standing/%s", id),
                              .is_optional = true,
                              .patience = WF_SECOND};
-    const json_t *held =
-        wf_id_is_valid(id) ? json_object_get(page_query(page, &call)->json, "endorsements") : NULL;
+    return wf_id_is_valid(id) ? page_query(page, &call)->json : NULL;
+}
+
+void files_add_request(struct page *page, json_t *model, const char *person)
+{
+    const json_t *standing = standing_of(page, person);
+    struct payment_request request = payment_request_of(standing);
+    if (request.is_open || request.paid > 0)
+        wf_put(model, "other_way",
+               json_pack("{s:s s:b s:b s:s}", "requester", person, "is_requested", request.is_open,
+                         "is_enough", request.is_enough, "paid_there",
+                         request.paid > 0 ? people_money(page, request.paid) : ""));
+}
+
+void files_add_lapses(struct page *page, json_t *model, const char *person)
+{
+    const json_t *held = json_object_get(standing_of(page, person), "endorsements");
     json_t *lapses = json_array(), *holds = json_array();
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
@@ -189,6 +205,8 @@ bool files_add_evidence(struct page *page, json_t *file)
     wf_put(file, "missing", missing);
     if (wf_flag_in(file, "is_new_draft"))
         files_add_lapses(page, file, wf_text_in(file, "applicant_id"));
+    if (wf_flag_in(file, "is_open") && wf_text_in(file, "entered_return")[0])
+        files_add_request(page, file, wf_text_in(file, "applicant_id"));
     wf_put_text(file, "sanction_part", page_render(page, "files_sanction.html", file));
     wf_put_text(file, "evidence_part", page_render(page, "files_evidence.html", file));
     return true;

@@ -450,14 +450,19 @@ static const char *other_open(const struct staff_form *form, const char *applica
     return "";
 }
 
+static bool reopens(const json_t *facts)
+{
+    return wf_flag_in(facts, "is_reopen") ||
+           (wf_flag_in(facts, "is_extend") && wf_flag_in(facts, "is_expired"));
+}
+
 /* Reopening or correcting a file can give someone two for one endorsement. */
 static bool is_only_one(struct staff_form *form, json_t *data)
 {
     struct page *page = form->page;
     const json_t *facts = form->facts;
     const char *applicant = wf_text_in(facts, "applicant_id"), *code = page_field(page, "category");
-    if (wf_flag_in(facts, "is_reopen") ||
-        (wf_flag_in(facts, "is_extend") && wf_flag_in(facts, "is_expired"))) {
+    if (reopens(facts)) {
         code = entered_code(form);
         wf_put_flag(data, "isSecond", other_open(form, applicant, "")[0]);
     } else if (!wf_flag_in(facts, "is_category") || strcmp(code, entered_code(form)) == 0) {
@@ -467,6 +472,25 @@ static bool is_only_one(struct staff_form *form, json_t *data)
     wf_put_optional(form->facts, "asks_second", other);
     if (other[0] && !page_field(page, "second")[0])
         page_problem(page, "second", page_say(page, TEXT_OPEN_ALREADY, {"file", other}));
+    return !page_has_problems(page) && !page_is_waiting(page);
+}
+
+/* A request and an application each ask for their own fee, so only one of the two may be under way. */
+static bool is_only_way(struct staff_form *form, const char *applicant)
+{
+    struct page *page = form->page;
+    const json_t *facts = form->facts;
+    bool was_return = wf_text_in(facts, "entered_return")[0];
+    json_t *theirs = page_keep(page, json_object());
+    if (was_return ? !reopens(facts) : !page_field(page, "returning")[0])
+        return true;
+    files_add_request(page, theirs, applicant[0] ? applicant : wf_text_in(facts, "applicant_id"));
+    const json_t *way = json_object_get(theirs, "other_way");
+    if (wf_flag_in(way, "is_requested"))
+        page_problem(page, NULL, TEXT_REQUEST_OPEN);
+    else if (wf_flag_in(way, "is_enough"))
+        page_problem(page, NULL,
+                     page_say(page, TEXT_REQUEST_PAID, {"amount", wf_text_in(way, "paid_there")}));
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
@@ -485,7 +509,7 @@ static bool may_begin(struct staff_form *form, const json_t *newcomer)
         return false;
     if (applicant[0] && !page_field(form->page, "person")[0] && !is_not_held(form, applicant))
         return false;
-    if (!is_only_one(form, data))
+    if (!is_only_one(form, data) || (!newcomer && !is_only_way(form, applicant)))
         return false;
     trial.data = newcomer ? json_incref(data) : NULL;
     return !newcomer || form->send(form, trial)->is_ok;
@@ -653,6 +677,7 @@ void files_paper(struct page *page)
     if (json_object_get(facts, "person")) {
         wf_put_text(facts, "text", staff_name(page, person));
         files_add_lapses(page, facts, person);
+        files_add_request(page, facts, person);
         wf_put_text(facts, "sanction_part", page_render(page, "files_sanction.html", facts));
     }
     serve(page, person[0] ? "paper-known" : "paper", facts);

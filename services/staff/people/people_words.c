@@ -140,6 +140,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"lapsed-in", TEXT_LAPSED_IN},
                                             {"reopened", TEXT_REOPENED},
                                             {"return-fee", TEXT_RETURN_UNPAID},
+                                            {"return-paid", TEXT_RETURN_PAID},
                                             {"died", TEXT_DIED_ELSEWHERE},
                                             {"completed", TEXT_JUST_RENEWED},
                                             {NULL, NULL}};

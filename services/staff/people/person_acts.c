@@ -66,6 +66,10 @@ static void read_parts(struct staff_form *form, const struct staff_row *row)
     if (!page_field(page, "ethics")[0] && !page_field(page, "statement")[0] &&
         !page_field(page, "endorsement")[0] && !page_field(page, "request")[0])
         page_problem(page, "parts", TEXT_CHOOSE_PARTS);
+    else if (page_field(page, "request")[0] && payment_return_file(person_of(form))[0])
+        page_problem(
+            page, "parts",
+            page_say(page, TEXT_APPLICATION_OPEN, {"file", payment_return_file(person_of(form))}));
 }
 
 static void read_result(struct staff_form *form, const struct staff_row *row)

@@ -65,7 +65,7 @@ void people_page(struct page *page)
 
 /* ---- one person ---- */
 
-static const char *amount_of(struct page *page, const json_t *need)
+static const char *amount_of(struct page *page, const char *code, const json_t *need)
 {
     const char *unit = wf_text_in(need, "unit");
     int64_t have = wf_number_in(need, "have"), needed = wf_number_in(need, "needed");
@@ -76,7 +76,7 @@ static const char *amount_of(struct page *page, const json_t *need)
     if (strcmp(unit, "months") == 0)
         return page_say(page, TEXT_HAVE, {"have", wf_number(have)}, {"needed", wf_number(needed)});
     if (strcmp(unit, "yes") == 0)
-        return "";
+        return strcmp(code, "rsc") == 0 ? TEXT_NAMES_PROVIDER : "";
     return page_say(page, TEXT_HAVE, {"have", wf_hundredths(have, "", "")},
                     {"needed", wf_hundredths(needed, TEXT_HOUR, TEXT_HOURS)});
 }
@@ -94,7 +94,7 @@ static json_t *needs_model(struct page *page, const json_t *person)
         bool is_waivable = !is_attested || strcmp(code, "training-giving-rsc") == 0;
         (void)json_array_append_new(
             needs, json_pack("{s:s s:s s:s s:b s:b s:b}", "code", code, "label", people_need(code),
-                             "amount", amount_of(page, need), "is_met",
+                             "amount", amount_of(page, code, need), "is_met",
                              wf_number_in(need, "have") >= wf_number_in(need, "needed"),
                              "is_attested", is_attested, "is_waivable", is_waivable));
     }
@@ -188,8 +188,10 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     bool lacks_request = wf_flag_in(person, "isReturn") && wf_flag_in(person, "lacksForm");
     wf_put_flag(model, "lacks_request", lacks_request);
     wf_put_flag(model, "has_needs",
-                lacks_request || (json_object_size(json_object_get(person, "needs")) > 0 &&
-                                  (is_open || !is_active)));
+                !payment_return_file(person)[0] &&
+                    (lacks_request || (json_object_size(json_object_get(person, "needs")) > 0 &&
+                                       (is_open || !is_active))));
+    payment_add_return_files(page, person, model);
     wf_put_flag(model, "can_waive",
                 people_int(person, "due") != 0 || wf_text_in(person, "missing")[0]);
     wf_put_flag(model, "can_renew", is_open || is_overdue);

@@ -63,6 +63,37 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
                      "is_misplaced", is_misplaced, "is_unused", wf_flag_in(payment, "isUnused"));
 }
 
+struct payment_request payment_request_of(const json_t *person)
+{
+    return (struct payment_request){.is_open =
+                                        strcmp(wf_text_in(person, "state"), "returning") == 0,
+                                    .is_enough = wf_flag_in(person, "isReturn"),
+                                    .paid = wf_number_in(person, "returnPaid")};
+}
+
+const char *payment_return_file(const json_t *person)
+{
+    return wf_flag_in(person, "hasTwoWays") ? wf_text_in(person, "openReturn") : "";
+}
+
+void payment_add_return_files(struct page *page, const json_t *person, json_t *model)
+{
+    const json_t *files = json_object_get(person, "paidReturns"), *way_back = return_of(person);
+    const char *open = payment_return_file(person);
+    bool is_asked_for =
+        wf_flag_in(person, "isReturn") && wf_number_in(way_back, "owed") > 0 && !open[0];
+    json_t *paid = json_array();
+    for (size_t i = 0; is_asked_for && i < json_array_size(files); i++) {
+        const json_t *file = json_array_get(files, i);
+        if (people_int(file, "on") >= people_int(way_back, "from"))
+            (void)json_array_append_new(
+                paid, json_pack("{s:s s:s}", "file", wf_text_in(file, "id"), "amount",
+                                people_money(page, wf_number_in(file, "paid"))));
+    }
+    wf_put_text(model, "return_file", open);
+    wf_put(model, "paid_on_files", paid);
+}
+
 /* ---- the form ---- */
 
 static const char *value_of(struct page *page, const json_t *row)
@@ -129,6 +160,7 @@ void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
 {
     const json_t *rows = json_object_get(person, "payable"), *likeliest = find(page, person, "");
     int64_t owed = wf_number_in(likeliest, "owed");
+    payment_add_return_files(page, person, facts);
     json_t *choices = json_array();
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
@@ -226,6 +258,8 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
         page_problem(page, field->field,
                      return_of(person) && !find(page, person, "") ? TEXT_ONLY_RETURN
                                                                   : TEXT_NO_PURPOSE);
+    if (people_int(row, "kind") == FEE(REINSTATEMENT) && payment_return_file(person)[0])
+        page_problem(page, field->field, TEXT_PAY_ON_FILE);
     if (!row || !wf_date_parse(wf_text_in(form->data, "paidOn"), &on))
         return;
     ask_amount(form, row);

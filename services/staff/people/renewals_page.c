@@ -1,6 +1,7 @@
 /* Renewals: who still owes one?  Also their lines on Today. */
 #include "people.h"
 
+#include "files/files.h"
 #include "today/today.h"
 
 #include "people_texts.def"
@@ -137,6 +138,7 @@ void renewals_page(struct page *page)
     wf_put_flag(model, "is_owing", g_strv_contains(owing, list));
     wf_put_flag(model, "can_remind",
                 g_strv_contains(owing, list) && people_count(summary, "remindable") > 0);
+    wf_put_flag(model, "has_owing", files_find(rows, "isOwing", json_true()) != NULL);
     wf_put_flag(model, "is_return_fee", strcmp(list, "return-fee") == 0);
     wf_put_flag(model, "is_lapsed",
                 strcmp(list, "lapsed") == 0 || strcmp(list, "ended-listing") == 0 ||
@@ -241,6 +243,12 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
               (struct staff_todo){.title = TEXT_TODO_RETURN_UNPAID,
                                   .detail = TEXT_TODO_RETURN_UNPAID_DETAIL,
                                   .button = TEXT_OPEN});
+    todo_list(
+        page, "return-paid", people_count(summary, "return-paid"),
+        (struct staff_todo){.title = TEXT_TODO_RETURN_PAID,
+                            .detail = TEXT_TODO_RETURN_PAID_DETAIL,
+                            .button = TEXT_OPEN,
+                            .since = since_day(page, people_int(summary, "returnPaidSince"))});
     todo_unreachable(page, unreachable, due);
     if (people_count(summary, "remindable") >
         count_remindable(unreachable) + count_remindable(died))
