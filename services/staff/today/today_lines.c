@@ -97,6 +97,12 @@ void staff_deadline(struct page *page, const struct staff_deadline *deadline, co
                               .has_ended = deadline->is_past};
     if (count == 0)
         return;
+    wf_date last = (wf_date)wf_number_in(found, "last");
+    if (deadline->detail && last > day)
+        todo.detail = page_format(page, "%s %s",
+                                  page_say(page, TEXT_DAYS_DIFFER, {"first", staff_day(page, day)},
+                                           {"last", staff_day(page, last)}),
+                                  deadline->detail);
     if (deadline->is_past)
         todo.since = wf_policy_midnight(page->book, page->policy, day + 1);
     else
