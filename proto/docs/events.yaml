@@ -309,7 +309,7 @@ groups:
       brings: *sanctioned
       example: {association: MassAIMH, liftedOn: 2026-11-02}
     standing.change.withdrawn:
-      does: Takes back a sanction, lift, leave, or retirement that was reported by mistake. Of several, it takes back the one reported last. An audit that the mistake ended is open again, and lost time is given back. A lift cannot be taken back while an endorsement granted or reinstated after it stands. CHANGE_RETURN takes back a reinstatement by request or a return from leave, until the person renews or their endorsements change. CHANGE_AUDIT_RESULT takes back the last result of an audit, and a renewal that depended on it opens again.
+      does: Takes back a sanction, lift, leave, or retirement that was reported by mistake. Of several, it takes back the one reported last. An audit that the mistake ended is open again, and lost time is given back. A lift cannot be taken back while an endorsement granted or reinstated after it stands. CHANGE_RETURN takes back a reinstatement by request or a return from leave, until the person renews or their endorsements change. While a request is not complete, it withdraws that request. CHANGE_AUDIT_RESULT takes back the last result of an audit, and a renewal that depended on it opens again.
       brings: *sanctioned
       example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
     standing.transferred:

@@ -490,7 +490,8 @@ _Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and cop
     X(REOPENED, "renewal-reopened")                                                                \
     X(UNRETURNED, "reinstatement-withdrawn")                                                       \
     X(UNRETIRED, "retirement-withdrawn")                                                           \
-    X(AUDIT_POSTPONED, "audit-postponed")
+    X(AUDIT_POSTPONED, "audit-postponed")                                                          \
+    X(UNREQUESTED, "reinstatement-canceled")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)

@@ -31,6 +31,21 @@ struct standing_point standing_point_of(const struct standing_designation *one)
     return point;
 }
 
+/* A leave or a retirement was undone beneath a later status.  The history goes back to the last active point, and on
+ * through the other of the two, if that stands. */
+static size_t points_beneath(const struct standing_designation *is,
+                             struct standing_point found[static 2])
+{
+    struct standing_designation then = *is;
+    then.status = STANDING_IS_ACTIVE;
+    then.since = is->active_since;
+    found[0] = standing_point_of(&then);
+    then.status = is->leave_on != 0 ? STANDING_IS_ON_LEAVE : STANDING_IS_EMERITUS;
+    then.since = is->leave_on != 0 ? is->leave_on : is->retired_on;
+    found[1] = standing_point_of(&then);
+    return then.since != 0 ? 2 : 1;
+}
+
 size_t standing_points_passed(const struct standing_event *event, const struct standing *before,
                               const struct standing *after, int32_t place, wf_date today,
                               struct standing_point found[static 2])
@@ -38,6 +53,11 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
     const struct standing_designation *was = &before->designations[place],
                                       *is = &after->designations[place];
     size_t count = 0;
+    if (event->kind == STANDING_ON_CHANGE_WITHDRAWN && is->status != STANDING_IS_ACTIVE &&
+        is->active_since != 0 &&
+        ((was->leave_on != 0 && is->leave_on == 0) ||
+         (was->retired_on != 0 && is->retired_on == 0)))
+        return points_beneath(is, found);
     if (place < before->designation_count && (was->status != is->status || was->since != is->since))
         found[count++] = standing_point_of(was);
     /* A transfer brings its original dates, so only this step knows when it arrived. */

@@ -2,6 +2,7 @@
  * Dates travel as YYYY-MM-DD, so that the courier can move a deadline when a letter is late.  SPEC 6. */
 #include "standing_service.h"
 
+#include "standing_payable.h"
 #include "standing_rules.h"
 #include "wf_json.h"
 #include "wf_locale.h"
@@ -10,7 +11,7 @@
 #include "standing_letter_texts.def"
 #include "standing_texts.def"
 
-enum { ARGUMENTS_MAX = 11 };
+enum { ARGUMENTS_MAX = 16 };
 
 struct letter {
     const struct standing_case *at;
@@ -244,9 +245,60 @@ static void fill_categories(struct letter *letter)
     (void)letter; /* every letter with a row in `fills` has them */
 }
 
+static void put_missed_items(struct letter *letter, const struct standing_mail *missed,
+                             const char *name, const char *language)
+{
+    struct standing_items items = standing_renewal_items(letter->at, missed, language);
+    struct wf_buffer sentence = {0};
+    standing_items_say(&items, &sentence, argument(letter, name));
+    wf_buffer_fini(&sentence);
+}
+
+/* A missed renewal asks less than a reinstatement, so every letter to someone who has lapsed says what can still
+ * complete it.  True: it can be done late, and the letter's list is about that. */
+static bool put_missed(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    wf_date due = standing_missed_due(at);
+    if (due == 0)
+        return false;
+    struct standing_mail missed = standing_needs_by(at->policy, at->standing, due, at->today);
+    if ((missed.designations & letter->mail->designations) == 0 || missed.missing == 0)
+        return false;
+    if (at->today > missed.until) {
+        put_date(letter, "missed-until", missed.until);
+        if ((missed.missing & WF_NEED_SUBMISSION) == 0) {
+            put_missed_items(letter, &missed, "missed-items", NULL);
+            put_missed_items(letter, &missed, "missed-items-es", "es");
+        }
+        return false;
+    }
+    struct standing_items others =
+        standing_category_items(at, letter->mail->designations & (uint16_t)~missed.designations);
+    standing_items_say(&others, argument(letter, "not-covered"), NULL);
+    put_date(letter, "late-until", missed.until);
+    put_items(letter, standing_renewal_items(at, &missed, NULL));
+    put_spanish_items(letter, standing_renewal_items(at, &missed, "es"));
+    return true;
+}
+
+static void fill_unended(struct letter *letter)
+{
+    (void)put_missed(letter);
+}
+
+static void fill_unsanctioned(struct letter *letter)
+{
+    fill_since(letter);
+    (void)put_missed(letter);
+}
+
 /* With `by-application`, the courier leads to where one applies, and not to the renewal page. */
 static void put_way_back(struct letter *letter)
 {
+    if (put_missed(letter))
+        return;
+    put_text(letter, "way-back", TEXT_CAN_RETURN);
     put_items(letter, standing_return_items(letter->at, NULL));
     put_spanish_items(letter, standing_return_items(letter->at, "es"));
     if (standing_returns_by_application(letter->at))
@@ -358,11 +410,11 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_FORMER] = fill_former,
     [STANDING_MAIL_SANCTION] = fill_since,
     [STANDING_MAIL_LIFTED] = fill_lifted,
-    [STANDING_MAIL_UNSANCTIONED] = fill_since,
+    [STANDING_MAIL_UNSANCTIONED] = fill_unsanctioned,
     [STANDING_MAIL_CLEARED] = fill_since,
     [STANDING_MAIL_UNLIFTED] = fill_since,
     [STANDING_MAIL_ENDED] = fill_ended,
-    [STANDING_MAIL_UNENDED] = fill_categories,
+    [STANDING_MAIL_UNENDED] = fill_unended,
     [STANDING_MAIL_UNRETIRED] = fill_categories,
     [STANDING_MAIL_AUDIT_ORDERED] = fill_audit,
     [STANDING_MAIL_AUDIT_WITHDRAWN] = fill_categories,
@@ -371,6 +423,7 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_AUDIT_CLEARED] = fill_categories,
     [STANDING_MAIL_REDATED] = fill_redated,
     [STANDING_MAIL_UNRETURNED] = fill_unreturned,
+    [STANDING_MAIL_UNREQUESTED] = fill_unreturned,
 };
 
 /* The receipt for a form names only what a form came for, while its list is about all that is open. */

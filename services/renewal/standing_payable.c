@@ -96,6 +96,9 @@ struct standing_spent standing_payment_spent(const struct standing_case *at,
             on <= standing_last_day(&view, renewed))
             spent.due = renewed;
     }
+    spent.serves_either = spent.due == standing->last.due && standing->cycle.due != 0 &&
+                          is_missed(&view) && payment->amount_minor > payment->lost_minor &&
+                          standing_pays_for(&view, payment, standing->cycle.due);
     spent.is_carried = payment->kind == STANDING_FEE_LATE && on <= spent.due;
     return spent;
 }

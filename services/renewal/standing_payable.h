@@ -26,8 +26,9 @@ wf_date standing_payment_due(const struct standing_case *at,
 /* What became of a payment on record.  `due` also names the last renewal after its cycle is no longer kept. */
 struct standing_spent {
     wf_date due;
-    bool is_unused;  /* that renewal was left undone, so the money carries over */
-    bool is_carried; /* it was paid as a late fee before that renewal could be late */
+    bool is_unused;     /* that renewal was left undone, so the money carries over */
+    bool is_carried;    /* it was paid as a late fee before that renewal could be late */
+    bool serves_either; /* that renewal was missed, and the running one counts it until then */
 };
 struct standing_spent standing_payment_spent(const struct standing_case *at,
                                              const struct standing_payment *payment);

@@ -91,24 +91,26 @@ static int64_t fee_owed(const SHOWING *at)
     return at->summary.due != 0 ? standing_owed_for(at->of, at->summary.due) : 0;
 }
 
-static json_t *missing_words(const SHOWING *at)
-{
-    struct standing_items items = {0};
-    struct wf_buffer words = {0};
-    if (at->summary.is_owing)
-        items = standing_renewal_items(at->of, &at->needs, NULL);
-    else if (at->standing->phase == STANDING_RETURNING)
-        items = standing_return_items(at->of, NULL);
-    standing_items_say(&items, &words, NULL);
-    return said(&words);
-}
-
 static json_t *missed_words(const SHOWING *at)
 {
     struct standing_mail needs =
         standing_needs_by(at->of->policy, at->standing, at->missed_due, at->of->today);
     struct standing_items items = standing_renewal_items(at->of, &needs, NULL);
     struct wf_buffer words = {0};
+    standing_items_say(&items, &words, NULL);
+    return said(&words);
+}
+
+static json_t *missing_words(const SHOWING *at)
+{
+    struct standing_items items = {0};
+    struct wf_buffer words = {0};
+    if (at->summary.is_missed_paid && !at->summary.is_owing)
+        return missed_words(at);
+    if (at->summary.is_owing)
+        items = standing_renewal_items(at->of, &at->needs, NULL);
+    else if (at->standing->phase == STANDING_RETURNING)
+        items = standing_return_items(at->of, NULL);
     standing_items_say(&items, &words, NULL);
     return said(&words);
 }

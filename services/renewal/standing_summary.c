@@ -1,6 +1,7 @@
 #include "standing_summary.h"
 
 #include "standing_history.h"
+#include "standing_payable.h"
 #include "standing_rules.h"
 
 const char *const standing_stage_names[STANDING_STAGE_COUNT] = {
@@ -79,6 +80,22 @@ static bool is_paid_and_waiting(const struct standing_case *at)
            at->today - at->standing->return_on >= WAIT_DAYS;
 }
 
+static bool lacks_only_entries(unsigned missing)
+{
+    return missing != 0 && (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0;
+}
+
+/* Without money on it, a missed renewal would stay on Today for a whole cycle, with nothing to settle. */
+static bool is_missed_paid(const struct standing_case *at)
+{
+    if (standing_missed_until(at) == 0)
+        return false;
+    struct standing_mail needs =
+        standing_needs_by(at->policy, at->standing, at->standing->last.due, at->today);
+    return lacks_only_entries(needs.missing) &&
+           standing_paid(at->policy, at->standing, __builtin_ctz(needs.designations)) > 0;
+}
+
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -116,8 +133,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_endorsed = standing->cycle.due != 0,
         .is_owing = needs.missing != 0 || (owed != 0 && standing_is_paused(at->policy, standing)),
         .can_remind = standing_remind_refusal(&view) == STANDING_BECAUSE_NONE,
-        .is_to_confirm = form_on != 0 && missing != 0 &&
-                         (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0,
+        .is_to_confirm = form_on != 0 && lacks_only_entries(missing),
+        .is_missed_paid = is_missed_paid(at),
         .is_audited = standing->audit >= STANDING_AUDIT_ASKED || is_blocked,
         .is_audit_failed = standing->audit == STANDING_AUDIT_FAILED || is_blocked,
         .is_audit_short = standing_audit_is_short(&view),
@@ -134,6 +151,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .unrenewed = (uint16_t)unrenewed,
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
+    summary.is_to_confirm |= summary.is_missed_paid;
     if (is_paid_and_waiting(at) && !summary.is_to_confirm && doubted == NULL)
         summary.paid_return_on = standing->return_on; /* those two have lists of their own */
     standing_note_deadlines(at, &summary);

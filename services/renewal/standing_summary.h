@@ -41,6 +41,8 @@ struct standing_summary {
     wf_date in_time_until, listed_until, last_day; /* their own, if they owe it; else 0 */
     bool is_endorsed, is_owing, can_remind;
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
+    bool
+        is_missed_paid; /* the same for a missed renewal with no late day left, whose money we hold */
     bool is_audited, is_audit_short, is_audit_failed;
     bool lacks_return_fee;  /* standing_return_fee_removed */
     wf_date paid_return_on; /* of a request that is paid for and has waited; 0: there is none */

@@ -951,6 +951,23 @@ static void resume_return(struct standing_work *work, const struct standing_sanc
         standing_go_on(work->after, &last->found);
 }
 
+/* An open request has kept a missed renewal from being tried, so that may be complete by now. */
+static struct wf_verdict undo_request(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    wf_date asked_on = after->return_on;
+    after->return_on = 0;
+    after->asks_at = 0;
+    standing_rest(work);
+    standing_go_on(after, &(struct standing_way_back){.lifted_on = after->lifted_on});
+    standing_try(work);
+    tell(work, STANDING_MAIL_UNREQUESTED,
+         holding(after,
+                 bit(STANDING_IS_LAPSED) | bit(STANDING_IS_ON_LEAVE) | bit(STANDING_IS_SANCTIONED)),
+         asked_on);
+    return wf_applied();
+}
+
 /* The request goes too: it would complete the return again, and it keeps the forms of a missed renewal out. */
 static struct wf_verdict undo_return(struct standing_work *work)
 {
@@ -1005,7 +1022,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     if (work->event->change == STANDING_CHANGE_LIFT)
         return undo_lift(work);
     if (work->event->change == STANDING_CHANGE_RETURN)
-        return undo_return(work);
+        return after->phase == STANDING_RETURNING && work->event->gives_back ? undo_request(work)
+                                                                             : undo_return(work);
     if (work->event->change == STANDING_CHANGE_AUDIT_RESULT)
         return standing_audit_undo_result(work);
     if (is_sanction)

@@ -196,6 +196,23 @@ static void list_ethics(struct standing_items *items, const struct standing_case
               state == STANDING_DOUBTED_REFUSED ? TEXT_ETHICS_REFUSED : TEXT_ETHICS);
 }
 
+/* After the due date, membership must reach the date of the form, which may not exist yet. */
+static void list_membership(struct standing_items *items, const struct standing_case *at,
+                            const struct standing_mail *about, bool is_missing)
+{
+    wf_date due = about->cycle_due, deadline = at->today > due ? about->until : about->due;
+    wf_date member_until = at->standing->member_until;
+    bool lacks_form = (about->missing & WF_NEED_SUBMISSION) != 0;
+    bool is_undated = lacks_form && at->today > due;
+    if (is_missing)
+        list_day(items, at, is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
+                 about->member_through);
+    if (lacks_form && deadline > due && !(is_missing && is_undated) &&
+        (standing_needs_by(at->policy, at->standing, due, deadline).missing & WF_NEED_MEMBERSHIP) !=
+            0)
+        list_day(items, at, TEXT_MEMBERSHIP_FOR_FORM, is_missing ? due : member_until);
+}
+
 /* A judgement shows the form and the hours even where they are not required, so the core's `missing` says
  * whether to ask for them. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
@@ -218,15 +235,7 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
     list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
              costs_more ? TEXT_FEE_LATE : TEXT_FEE);
-    /* After the due date, membership must reach the date of the form, which may not exist yet. */
-    bool is_undated = at->today > about->cycle_due && (about->missing & WF_NEED_SUBMISSION) != 0;
-    if (gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL)
-        list_day(&items, at, is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
-                 about->member_through);
-    else if (is_undated &&
-             (standing_needs_by(at->policy, at->standing, about->cycle_due, about->until).missing &
-              WF_NEED_MEMBERSHIP) != 0)
-        list_day(&items, at, TEXT_MEMBERSHIP_FOR_FORM, at->standing->member_until);
+    list_membership(&items, at, about, gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL);
     wf_judgement_free(judgement);
     return items;
 }

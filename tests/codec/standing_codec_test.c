@@ -202,10 +202,11 @@ START_TEST(spec_5_lapse_drops_the_entry_in_the_same_plan)
     const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "standing-lapsed");
     ck_assert_str_eq(mail->to_person_id, "p1");
-    ck_assert_uint_eq(mail->n_arguments, 8);
+    ck_assert_uint_eq(mail->n_arguments, 10);
     ck_assert_str_eq(mail->arguments[0]->value, "Infant Family Specialist (IFS)");
     ck_assert_str_eq(mail->arguments[1]->name, "lapsed_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2026-02-01");
+    ck_assert_str_eq(mail->arguments[3]->name, "missed-until");
     ck_assert(index_is(0, WF_INDEX_HASH_DROP, "registry", "SCIMHA~p1~FS~IMH", ""));
     ck_assert(index_is(2, WF_INDEX_COUNT_UP, "registry-mark", "", ""));
 }

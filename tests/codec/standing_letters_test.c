@@ -270,6 +270,12 @@ static const struct {
      "2025-03-01", true, "an application for reinstatement, 15 hours of training*", "*15 horas*"},
     {"2026-03-01 grant FA endorsed 2022-06-01; 2026-05-01 member 2027-01-15", "2027-01-02", false,
      "*a renewed membership if the form is sent after January 15, 2027", "*15 de enero de 2027"},
+    {VIRGINIAN "; 2026-05-01 member 2026-12-31; 2026-12-27 extend 2027-01-26", "2026-12-27", false,
+     "*a renewed membership if the form is sent after December 31, 2026",
+     "*31 de diciembre de 2026"},
+    {VIRGINIAN "; 2026-12-27 extend 2027-01-26", "2026-12-27", false,
+     "*membership through December 31, 2026, and a renewed membership if * December 31, 2026",
+     "*31 de diciembre de 2026"},
     {SHORT, "2026-11-01", false,
      "15 hours of training*a new renewal form to count any hours that end after November 1, 2026",
      "15 horas de capacitación*un nuevo formulario*1 de noviembre de 2026"},
@@ -315,6 +321,12 @@ static const struct {
      "*Still missing:*a fee of $25*"},
     {REQUESTS "2028-05-06 member 2030-12-31; 2028-05-06 ethics",
      "2029-05-05 fee reinstatement 25; 2029-05-06 comes", "*Still missing:*15 hours of training*"},
+    {REQUESTS "2028-05-06 ethics; 2028-05-06 fee reinstatement 25", "2028-05-07 no-change return",
+     "*dated by * still counts*You can be reinstated.*"},
+    {"at MI-AIMH; 2024-03-01 grant FS endorsed 2020-03-01; 2026-03-01 grant FA endorsed "
+     "2022-06-01; 2027-01-05 sanction",
+     "2027-01-10 lift",
+     "*renew late*does not cover your endorsement as an Infant Family Specialist (IFS),*"},
     {IMPORTS("2027-12-31") "2027-03-02 comes", "2027-06-01 order", "*since January 1, 2022.*"},
     {IMPORTS("2030-12-31") "2027-03-02 comes", "2028-06-01 order", "*since January 1, 2025.*"},
     {"at NAIMH; 2027-03-10 grant FA", "2027-06-01 order", "*since March 10, 2027.*"},
@@ -335,6 +347,42 @@ START_TEST(a_letter_follows_and_names_the_right_things)
     script_play(endings[_i].after);
     ck_assert_msg(g_pattern_match_simple(endings[_i].letter, wf_buffer_string(&letters)), "%s",
                   wf_buffer_string(&letters));
+}
+END_TEST
+
+#define MICHIGANDER "at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01"
+#define NO_MEMBER                                                                                  \
+    MICHIGANDER "; 2026-11-01 ethics; 2026-11-01 attest; 2026-11-01 hours h1 training 15 dei "     \
+                "2026-02-01..2026-09-01; 2026-11-01 fee renewal 30; 2026-11-01 submit FA"
+
+/* Each mistake, and what ends it with a letter to someone who has lapsed. */
+static const char *const detours[][2] = {{"sanction", "lift"},
+                                         {"sanction", "no-change sanction"},
+                                         {"end move", "no-end move"},
+                                         {"end resignation", "no-end resignation"}};
+
+static void detour_says(const char *life, const char *today, const char *letter, size_t which)
+{
+    g_autofree char *steps = g_strdup_printf("%s; %s %s; %s %s", life, today, detours[which][0],
+                                             today, detours[which][1]);
+    state = (struct standing){0};
+    script_play(steps);
+    ck_assert_msg(g_pattern_match_simple(letter, wf_buffer_string(&letters)), "%s",
+                  wf_buffer_string(&letters));
+}
+
+START_TEST(a_letter_after_a_lapse_puts_the_missed_renewal_first)
+{
+    detour_says(MICHIGANDER, "2027-01-31",
+                "*renew late, through January 31, 2027*the renewal form*fee for a late renewal*",
+                (size_t)_i);
+    ck_assert_ptr_null(strstr(wf_buffer_string(&letters), "/apply"));
+    ck_assert_ptr_null(strstr(wf_buffer_string(&letters), "ratings"));
+    detour_says(NO_MEMBER, "2027-02-01",
+                "*dated by January 31, 2027 still counts*lacks only:\n    - membership through "
+                "December 31, 2026\n\n*",
+                (size_t)_i);
+    ck_assert_ptr_null(strstr(wf_buffer_string(&letters), "renew late"));
 }
 END_TEST
 
@@ -363,6 +411,8 @@ int main(void)
     tcase_add_loop_test(cases, a_list_holds_until_its_deadline, 0, G_N_ELEMENTS(lists));
     tcase_add_loop_test(cases, a_letter_follows_and_names_the_right_things, 0,
                         G_N_ELEMENTS(endings));
+    tcase_add_loop_test(cases, a_letter_after_a_lapse_puts_the_missed_renewal_first, 0,
+                        G_N_ELEMENTS(detours));
     tcase_add_test(cases, a_page_asks_for_no_hours_where_the_form_is_waived);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

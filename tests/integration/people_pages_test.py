@@ -292,6 +292,8 @@ def check_leave_and_return(office):
     sees(page.follow("Make the leave longer").submit("Give", reason=WHY), "more time", "March 31")
     own = sees(stranger(office).get(office.link(name, "leave")), "Make your endorsement active again")
     sees(own.submit("Send my request", **all_boxes(own)), "We have what you sent")
+    form = sees(sam.get(page.path).follow("Undo the reinstatement request"), "We withdraw it")
+    sees(form.submit("Undo", reason=WHY), "On leave since", "Request for reinstatement Missing")
     sees(page.follow("Enter a reinstatement").submit("Save", ethics="yes"), "Reinstatement was requested")
     page.follow("Enter hours").submit("Save", topic="diversity", amount="1", on=f"{office.year}-03-02")
     page.follow("Enter a membership").submit("Save", until=office.due)

@@ -89,6 +89,13 @@ static const struct {
      "2026-09-11", "2026: start lapsed reinstated end 2027: start end"},
     {IN_VIRGINIA "; 2026-05-01 leave 2026-08-31; 2026-09-10 no-change leave", "2026-09-11",
      "2026: start end 2027: start end"},
+    {IN_VIRGINIA "; 2026-12-01 leave 2027-06-01; 2027-01-10 sanction; 2027-01-11 no-change leave",
+     "2027-01-12", "2026: start end 2027: start left"},
+    {"at CT-AIMH; " OLD "; 2026-12-01 retire; 2027-01-10 sanction; 2027-01-11 no-change retirement",
+     "2027-01-12", "2026: start end 2027: start left"},
+    {"at CT-AIMH; " OLD "; 2026-12-01 leave 2027-06-01; 2027-01-05 retire; 2027-01-10 sanction; "
+     "2027-01-11 no-change retirement",
+     "2027-01-12", "2026: start left 2027:"},
     {OLD "; 2026-05-01 end death on 2026-04-01", "2027-03-01", "2026: start left 2027:"},
     {OLD "; 2027-03-01 end death on 2026-04-01; 2027-03-02 no-end death", "2027-03-03",
      "2026: start lapsed 2027:"},
@@ -295,6 +302,51 @@ START_TEST(a_payment_is_shown_with_what_became_of_it)
         json_array_get(json_object_get(shown, "payments"), (size_t)state.payment_count - 1);
     ck_assert_int_eq(wf_number_in(first, "due"), day(payments[_i].due));
     ck_assert_int_eq(wf_flag_in(first, "isUnused"), payments[_i].is_unused);
+    ck_assert(!wf_flag_in(first, "servesEither"));
+}
+END_TEST
+
+static json_t *shown_after(const char *life, const char *today)
+{
+    live(life, today);
+    struct standing_case at = standing_case_at(&policy, &state, noon(today));
+    return standing_shown(&at, TO_COORDINATOR, noon(today));
+}
+
+START_TEST(money_that_two_renewals_show_says_so)
+{
+    json_auto_t *shown = shown_after(PAID "; 2027-03-01 grant FS back", "2027-03-02");
+    ck_assert(wf_flag_in(json_array_get(json_object_get(shown, "payments"), 0), "servesEither"));
+}
+END_TEST
+
+START_TEST(a_leave_beside_an_active_endorsement_shows_no_end)
+{
+    json_auto_t *shown =
+        shown_after(IN_VIRGINIA "; 2026-05-01 leave 2026-09-01; 2026-06-01 grant FS", "2026-06-02");
+    ck_assert(
+        !json_object_get(json_array_get(json_object_get(shown, "endorsements"), 0), "leaveEndsOn"));
+}
+END_TEST
+
+#define SENT                                                                                       \
+    IN_VIRGINIA "; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 "        \
+                "ethics; 2026-11-01 attest; 2026-11-01 submit FA"
+
+/* What the list `to-confirm` says is missing after the last late day; "": the person is not on it. */
+static const char *const missed[][2] = {
+    {SENT "; 2026-11-01 fee renewal 40", "membership through December 31, 2026"},
+    {SENT "; 2026-11-01 fee renewal 40 p1; 2027-02-20 refund p1 renewal 40", ""},
+    {SENT, ""},
+    {PAID, ""},
+};
+
+START_TEST(a_missed_renewal_is_to_confirm_while_we_hold_its_money)
+{
+    json_auto_t *shown = shown_after(missed[_i][0], "2027-03-01");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2027-03-01"));
+    ck_assert_int_eq(standing_summarize(&at).is_to_confirm, missed[_i][1][0] != '\0');
+    ck_assert_str_eq(wf_text_in(shown, "missing"), missed[_i][1]);
 }
 END_TEST
 
@@ -406,6 +458,10 @@ int main(void)
     tcase_add_test(cases, a_missed_renewal_is_shown_beside_a_complete_one);
     tcase_add_loop_test(cases, a_list_counts_for_the_rate_only_in_its_season, 0,
                         G_N_ELEMENTS(lists));
+    tcase_add_test(cases, money_that_two_renewals_show_says_so);
+    tcase_add_test(cases, a_leave_beside_an_active_endorsement_shows_no_end);
+    tcase_add_loop_test(cases, a_missed_renewal_is_to_confirm_while_we_hold_its_money, 0,
+                        G_N_ELEMENTS(missed));
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

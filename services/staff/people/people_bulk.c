@@ -21,8 +21,8 @@ static const char *why_no_reminder(const json_t *person)
 
 static const char *why_no_renewal(const json_t *person)
 {
-    return people_int(person, "due") != 0 || wf_text_in(person, "missing")[0] ? ""
-                                                                              : TEXT_NO_RENEWAL;
+    bool is_returning = wf_text_in(person, "missing")[0] && people_int(person, "missedUntil") == 0;
+    return people_int(person, "due") != 0 || is_returning ? "" : TEXT_NO_RENEWAL;
 }
 
 /* Of a leave that runs or has run out; 0: there is none. */

@@ -318,6 +318,7 @@ static json_t *facts_of(struct page *page, json_t *person)
     (void)json_object_update_new(facts, json_pack("{s:o s:o s:O}", "topics", topics, "forms",
                                                   forms_model(page, person), "record", person));
     wf_put_flag(facts, "has_standing", holds_endorsement(person));
+    wf_put_flag(facts, "has_request", payment_request_of(person).is_open);
     wf_put_flag(facts, "is_shared", wf_flag_in(person, "isShared"));
     wf_put_flag(facts, "has_portal", wf_flag_in(person, "hasPortal"));
     wf_put_flag(facts, "needs_statement", json_object_get(needs, "no-sanction") != NULL);

@@ -193,14 +193,19 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
                                        (is_open || !is_active))));
     payment_add_return_files(page, person, model);
     wf_put_flag(model, "can_waive",
-                people_int(person, "due") != 0 || wf_text_in(person, "missing")[0]);
+                people_int(person, "due") != 0 ||
+                    (payment_request_of(person).is_open && wf_text_in(person, "missing")[0]));
     wf_put_flag(model, "can_renew", is_open || is_overdue);
     wf_put_flag(model, "can_return", wf_flag_in(person, "isReturn"));
     wf_put_flag(model, "is_stand_in", page->is_stand_in);
     wf_put_flag(model, "can_use_link",
                 people_int(person, "due") != 0 || wf_flag_in(person, "isReturn"));
     wf_put_flag(model, "can_leave", is_active && edition->leave_months_max > 0);
-    wf_put_flag(model, "has_leave", has_leave && !is_active);
+    wf_put_flag(model, "has_leave", has_leave);
+    wf_put_flag(model, "has_endless_leave",
+                is_active &&
+                    files_find(endorsements, "status",
+                               page_keep(page, json_integer(PEOPLE_STATUS(INACTIVE_VOLUNTARY)))));
     wf_put_text(model, "returned_on", people_day(page, person, "returnedOn"));
     wf_put_flag(model, "can_retire", is_active && edition->emeritus);
 }
@@ -278,9 +283,10 @@ void person_page(struct page *page)
     wf_put_text(model, "postal", wf_text_in(person, "postal"));
     wf_put_flag(model, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(model, "extended", people_day(page, person, "extendedUntil"));
-    if (people_int(person, "due") != 0 && json_object_get(person, "missedLacks"))
+    if (json_object_get(person, "missedLacks"))
         wf_put(model, "missed",
-               json_pack("{s:s s:s}", "lacks", wf_text_in(person, "missedLacks"), "last_day",
+               json_pack("{s:b s:s s:s}", "holds_other", people_int(person, "due") != 0, "lacks",
+                         wf_text_in(person, "missedLacks"), "last_day",
                          people_day(page, person, "missedUntil")));
     if (wf_number_in(person, "returnFeeRemoved") > 0)
         wf_put_text(model, "return_fee",

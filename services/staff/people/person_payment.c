@@ -54,13 +54,14 @@ json_t *payment_model(struct page *page, const json_t *person, const json_t *pay
     bool is_misplaced = people_int(payment, "kind") == FEE(REINSTATEMENT) &&
                         wf_flag_in(way_back, "isByApplication") &&
                         people_int(payment, "on") >= people_int(way_back, "from");
-    return json_pack("{s:b s:s s:s s:s s:s s:s s:s s:b s:b}", "can_refund",
+    return json_pack("{s:b s:s s:s s:s s:s s:s s:s s:b s:b s:b}", "can_refund",
                      refunded < wf_number_in(payment, "amount"), "place",
                      place_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"),
                      "amount", people_money(page, wf_number_in(payment, "amount")), "refunded",
                      refunded ? people_money(page, refunded) : "", "day",
                      people_day(page, payment, "on"), "purpose", purpose(page, payment),
-                     "is_misplaced", is_misplaced, "is_unused", wf_flag_in(payment, "isUnused"));
+                     "is_misplaced", is_misplaced, "is_unused", wf_flag_in(payment, "isUnused"),
+                     "serves_either", wf_flag_in(payment, "servesEither"));
 }
 
 struct payment_request payment_request_of(const json_t *person)
