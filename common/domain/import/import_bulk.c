@@ -158,9 +158,13 @@ struct wf_bulk *import_bulk_of(const struct import_list *list, const struct impo
         const struct import_row *row = import_row_at(list, i);
         add_row(bulk, row, terms);
         add_replacing(bulk, row, terms->kind);
-        if (row->whose.shared)
-            wf_bulk_add_shared(bulk, row->whose.shared_with ? row->whose.shared_with : row->id,
-                               row->number, row->whose.shared, 0);
+        if (!row->whose.shared)
+            continue;
+        g_autofree char *words =
+            g_strconcat(row->questions && !row->is_left_out ? IMPORT_IN_QUESTION " " : "",
+                        row->whose.shared, NULL);
+        wf_bulk_add_shared(bulk, row->whose.shared_with ? row->whose.shared_with : row->id,
+                           row->number, words, 0);
     }
     return bulk;
 }

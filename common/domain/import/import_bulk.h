@@ -14,6 +14,8 @@ enum { IMPORT_UNDO_DAYS = 30 };
 #define IMPORT_RETURNED_SINCE "returned"
 #define IMPORT_EXCEPTED "excepted"
 #define IMPORT_REPLACES "replaces-"
+/* The first word of a row that was not imported because of an open question.  Such a row holds nothing. */
+#define IMPORT_IN_QUESTION "in-question"
 
 /* As in a command and in a bulk act: "endorsed". */
 const char *import_kind_name(enum import_kind kind);
@@ -58,6 +60,9 @@ struct import_undo {
     json_t *letters; /* by template: the IDs of those who have got it since the import */
     json_t *
         kept; /* by later import: the IDs of those for whom something stays, because that has it too */
+    json_t
+        *asked; /* as keys, those who lose something that a later list has an open question about */
+    json_t *losing; /* as keys, those for whom something goes, whatever else stays */
     json_t *spared; /* as keys, those for whom everything stays, because they were joined since */
     json_t *joined; /* for import_whom() */
     json_t *applications; /* as keys, those of all these IDs that are no person's */

@@ -702,7 +702,7 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
                              ? row->whose.corrects
                              : with_fees(at, row, question_about(at, row, other, !kept), other),
                          !kept);
-    /* Until the question is answered, the row may be that entry.  The answer "another" takes that back. */
+    /* An open question names the entry too, so that its Undo can tell of the row. */
     if (kept && counts)
         import_share(at->list, row, row->whose.entry);
     else if (kept)

@@ -398,6 +398,8 @@ static bool add_shared(const struct planning *plan, const char *import, const js
             wf_put_number(seen, number, (int64_t)run);
             json_t *words = object_in(object_in(plan->shared, import),
                                       import_whom(plan->undo, wf_text_in(row, "id")));
+            if (g_strcmp0(json_string_value(json_array_get(what, 0)), IMPORT_IN_QUESTION) == 0)
+                words = object_in(words, IMPORT_IN_QUESTION);
             for (size_t k = 0; k < json_array_size(what); k++)
                 wf_put_flag(words, json_string_value(json_array_get(what, k)), true);
         }
@@ -405,12 +407,16 @@ static bool add_shared(const struct planning *plan, const char *import, const js
     return true;
 }
 
-/* Whether the import ran after the record's own, and found on record what the step takes back. */
-static bool shares(const struct planning *plan, const char *import, const json_t *record,
-                   const json_t *step)
+static const json_t *words_of(const struct planning *plan, const char *import, const json_t *record)
 {
-    const json_t *words = json_object_get(json_object_get(plan->shared, import),
-                                          import_whom(plan->undo, wf_text_in(record, "id")));
+    return json_object_get(json_object_get(plan->shared, import),
+                           import_whom(plan->undo, wf_text_in(record, "id")));
+}
+
+/* Whether the import ran after the record's own, and these words of it name what the step takes back. */
+static bool names_step(const struct planning *plan, const char *import, const json_t *words,
+                       const json_t *record, const json_t *step)
+{
     char what[WF_ID_MAX + 1];
     if (!words || !step || message_of(step) == WF_MESSAGE_STANDING_IMPORTED ||
         wf_number_in(json_object_get(plan->histories, import), "lastAt") <=
@@ -419,6 +425,28 @@ static bool shares(const struct planning *plan, const char *import, const json_t
     name_step(step, what);
     return json_object_get(words, what) || (message_of(step) == WF_MESSAGE_IMPORT_WITHDRAWN &&
                                             json_object_get(words, IMPORT_SHARES_ENDORSEMENT));
+}
+
+static bool shares(const struct planning *plan, const char *import, const json_t *record,
+                   const json_t *step)
+{
+    return names_step(plan, import, words_of(plan, import, record), record, step);
+}
+
+/* Notes that the step takes something away, and whether a later list has an open question about that. */
+static void note_loss(const struct planning *plan, const json_t *record, const json_t *step)
+{
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    wf_put_flag(plan->undo->losing, id, true);
+    for (void *at = json_object_iter(plan->shared); at;
+         at = json_object_iter_next(plan->shared, at)) {
+        const char *import = json_object_iter_key(at);
+        if (strcmp(import, plan->import) != 0 &&
+            names_step(plan, import,
+                       json_object_get(words_of(plan, import, record), IMPORT_IN_QUESTION), record,
+                       step))
+            wf_put_flag(plan->undo->asked, id, true);
+    }
 }
 
 /* Another import that shares it, or NULL. */
@@ -494,14 +522,15 @@ static void add_item(const struct planning *plan, const json_t *record, const js
         wf_put_flag(plan->undo->applications, id, true);
 }
 
-/* The owner keeps a value that a later import has replaced, without a word.  So it is named here. */
-static void note_replaced(const struct planning *plan, const json_t *record, const json_t *step)
+/* The owner keeps a value that a later import has replaced, without a word.  So it is named here, and the result is true. */
+static bool note_replaced(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id")), *import = NULL;
     const json_t *people = NULL;
     char what[WF_ID_MAX + 1];
     if (message_of(step) != WF_MESSAGE_IMPORT_UNDONE)
-        return;
+        return false;
+    bool is_replaced = false;
     name_step(step, what);
     g_autofree char *word = g_strconcat(IMPORT_REPLACES, what, NULL);
     json_object_foreach(plan->shared, import, people)
@@ -513,7 +542,9 @@ static void note_replaced(const struct planning *plan, const json_t *record, con
             continue;
         wf_put_flag(object_in(plan->undo->kept, import), id, true);
         wf_bulk_add_shared(plan->undo->bulk, id, 0, "", 0);
+        is_replaced = true;
     }
+    return is_replaced;
 }
 
 /* Its stored undo is the step itself, for the next Undo if this one is refused. */
@@ -656,12 +687,17 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
             (void)json_array_remove(steps, i);
             continue;
         }
-        note_replaced(plan, record, json_array_get(steps, i));
+        size_t built_on = json_array_size(plan->undo->built_on);
+        bool is_replaced = note_replaced(plan, record, json_array_get(steps, i));
         if (!withdrawal && !removal && !spare_built_on(plan, record, json_array_get(steps, i))) {
             add_item(plan, record, json_array_get(steps, i));
             add_step(plan, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
         }
+        if (!is_replaced && json_array_size(plan->undo->built_on) == built_on)
+            note_loss(plan, record, json_array_get(steps, i));
     }
+    if (withdrawal)
+        note_loss(plan, record, withdrawal);
     if (withdrawal || removal)
         add_endorsements_undo(plan, record, steps, withdrawal, removal);
 }
@@ -711,6 +747,8 @@ static struct import_undo new_undo(void)
                                 json_array(),
                                 json_object(),
                                 json_object(),
+                                .asked = json_object(),
+                                .losing = json_object(),
                                 .spared = json_object(),
                                 .joined = json_object(),
                                 .applications = json_object(),
@@ -884,6 +922,8 @@ void import_undo_free(struct import_undo *undo)
     json_decref(undo->items);
     json_decref(undo->letters);
     json_decref(undo->kept);
+    json_decref(undo->asked);
+    json_decref(undo->losing);
     json_decref(undo->spared);
     json_decref(undo->joined);
     json_decref(undo->applications);

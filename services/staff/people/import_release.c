@@ -283,6 +283,15 @@ static json_t *staying(struct page *page, const struct taking *taking)
     return all;
 }
 
+/* As keys, those for whom it leaves everything. */
+static json_t *untouched(struct page *page, const struct taking *taking)
+{
+    json_t *all = staying(page, taking), *losing = taking->plan.losing;
+    for (void *at = json_object_iter(losing); at; at = json_object_iter_next(losing, at))
+        (void)json_object_del(all, json_object_iter_key(at));
+    return all;
+}
+
 /* As keys, those of the items that are not among `except`. */
 static json_t *whom(struct page *page, const struct taking *taking, const json_t *except)
 {
@@ -345,8 +354,8 @@ static void show_check(struct page *page, const struct taking *taking)
     const json_t *stays = staying(page, taking);
     json_t *model = json_pack(
         "{s:b s:b s:o s:o s:b s:b}", "narrow", true, "is_undo", taking->is_undo, "whom",
-        named_in(page, taking, whom(page, taking, stays)), "letters", letters_of(page, taking),
-        "has_letters", json_object_size(taking->plan.letters) > 0,
+        named_in(page, taking, whom(page, taking, untouched(page, taking))), "letters",
+        letters_of(page, taking), "has_letters", json_object_size(taking->plan.letters) > 0,
         page_format(page, "is_%s", import_kind_name(kind)), true);
     json_t *out = json_array();
     for (size_t i = 0; i < json_array_size(taking->left_out); i++) {
@@ -358,6 +367,7 @@ static void show_check(struct page *page, const struct taking *taking)
     }
     wf_put(model, "out", out);
     wf_put(model, "kept", kept_of(page, taking));
+    wf_put(model, "asked", named_in(page, taking, taking->plan.asked));
     wf_put(model, "spared", named_in(page, taking, taking->plan.spared));
     wf_put(model, "returned", named_in(page, taking, taking->plan.returned));
     wf_put(model, "built_on", built_on_of(page, taking));
@@ -374,15 +384,16 @@ static void show_check(struct page *page, const struct taking *taking)
 
 static void show_result(struct page *page, const struct taking *taking)
 {
-    json_t *stays = staying(page, taking);
+    json_t *stays = staying(page, taking), *not_done = untouched(page, taking);
     const char *kept = TEXT_NOTHING_UNDONE;
     for (size_t i = 0; i < json_array_size(taking->work.results); i++) {
         const json_t *item = json_array_get(taking->work.results, i);
         kept = wf_number_in(item, "changed") ? TEXT_UNDONE_FOR_NONE : kept;
         if (wf_text_in(item, "text")[0])
-            wf_put_flag(stays, import_whom(&taking->plan, wf_text_in(item, "id")), true);
+            wf_put_flag(not_done, import_whom(&taking->plan, wf_text_in(item, "id")), true);
     }
-    json_t *done = whom(page, taking, stays);
+    (void)json_object_update(stays, not_done);
+    json_t *done = whom(page, taking, not_done);
     const char *said = json_object_size(stays) ? kept : TEXT_IS_ENDED;
     if (json_object_size(done))
         said = page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
