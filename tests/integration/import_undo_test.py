@@ -262,6 +262,41 @@ def check_overlapping_files(office):
         assert snapshot(office) == before, kind
 
 
+def check_open_question_holds_nothing(office):
+    """The later file has one payment again, and a row that may be the other."""
+    name, head = "Juno Jest", ["Name", "Amount", "Paid on", "Check number"]
+    office.endorse(office.row(name))
+    both, asked, new = ([name, amount, f"{office.year}-10-03", number] for amount, number in (("3.11", "601"), ("4.22", "602"), ("5.99", "603")))
+    first = bring(office, False, "payments", [head, both, asked])
+    bring(office, False, "payments", [head, both, [*asked[:3], "777"], new])
+    sees(office.get(f"/import/{first}/undo"), f"For {name}", f"Stays {name}", f"Open question {name} A later list had a row")
+    sees(undo(office, first), f"undone for {name}.")
+    office.system.wait_quiet()
+    sees(office.trial(head, both, asked, kind="payments"), "1 ready", "already on record")
+
+
+def check_namesakes(office):
+    """Two people with nothing but one name get a record each, and the same list finds both again."""
+    for in_terminal, name in enumerate(["Mary Makebelieve", "Nora Notreal"]):
+        one, two, three = ([name, "", *office.row(name)[2:3], f"201{n}-05-20", office.due, f"555-010{n}"] for n in range(3))
+        rows, later = [[*HEADINGS, "Phone"], one, two], [[*HEADINGS, "Phone"], three]
+        for some, question, answer in (rows, "one person or two?", ("--read", "row 3 person=new")), (later, "555-0101)", ("--person", "2=new")):
+            trial = sees(office.trial(*some), "1 with a question", question)
+            if in_terminal:
+                bring(office, True, "endorsed", some, *answer)
+            else:
+                trial.submit("Import", **{trial.all("select")[0].attributes["name"]: "new"})
+            office.system.wait_quiet()
+        assert len({link.attributes["href"] for link in office.get("/people").all("a") if link.text == name}) == 3
+        if not in_terminal:
+            assert office.trial(*rows).text.count("already on record") == 2
+    head = ["ID", *HEADINGS]
+    jane, twin = ([f"70{n}", "Jane Jape", f"jape{n}@example.org", *office.row("Jane Jape")[2:]] for n in (1, 2))
+    bring(office, False, "endorsed", [head, jane, twin])
+    office.system.wait_quiet()
+    sees(office.trial(head, ["701", *twin[1:]]), "1 with a question", "and the email address of Jane Jape (jape2@")
+
+
 def check_corrections_undone_in_order(office):
     """The Undo of a correcting list brings back the one before, which must not outlast its own Undo."""
     before, row = snapshot(office), office.row("Quinn Rosehip")
@@ -515,6 +550,8 @@ def main():
         check_renewal_on_a_wrong_membership(office)
         check_those_who_had_renewed(office)
         check_what_was_built_on_a_row(office)
+        check_open_question_holds_nothing(office)
+        check_namesakes(office)
         check_crashes(office)
 
 

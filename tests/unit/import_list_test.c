@@ -174,7 +174,7 @@ static const struct {
      NULL},
     {HEADER BLAKE BLAKE, "2 " BLAKE_READ "; 3 - the same as a row before", {0}, NULL, NULL},
     {HEADER BLAKE "BLAKE SAMPLE,B@x.example,IFS,2015-05-03,2026-12-31\n",
-     "2 " BLAKE_READ "; 3 ? twice",
+     "2 ? twice; 3 ? twice",
      {0},
      NULL,
      NULL},

@@ -65,6 +65,8 @@ static bool has_other_address(const struct import_row *row, const char *email)
 
 const char *import_row_record(struct import_list *list, const struct import_row *row)
 {
+    if (row->whose.new_with)
+        return import_say(list, TEXT_GOES_WITH_ROW, {"row", wf_number(row->whose.new_with)});
     if (!row->is_there)
         return say_person(list, TEXT_GOES_TO_NEW, "", row->email);
     const char *text = import_say(list, TEXT_GOES_TO, {"person", import_row_person(list, row)});
@@ -125,15 +127,20 @@ static const char *offer_person(struct import_list *list, struct import_row *row
                                 const json_t *person)
 {
     const char *name = name_of(id, person), *email = wf_text_in(person, "email");
+    const char *detail = wf_text_in(person, "detail"),
+               *shown = email[0] || !detail[0]
+                            ? email
+                            : import_say(list, TEXT_NO_ADDRESS_BUT,
+                                         {"detail", import_short(list, detail, 80)});
     import_offer(
         list, row, id,
         say_person(list,
                    can_move(row, email) && email[0] ? TEXT_SAME_PERSON_KEEPS : TEXT_SAME_PERSON,
-                   name, email));
+                   name, shown));
     if (can_move(row, email))
         import_offer(list, row, joined(list, id, "", WITH_ADDRESS),
                      say_person(list, TEXT_SAME_PERSON_MOVES, name, row->email));
-    return say_person(list, TEXT_PERSON_AT, name, email);
+    return say_person(list, TEXT_PERSON_AT, name, shown);
 }
 
 /* Returns who was offered. */
@@ -164,6 +171,12 @@ static void ask_who(struct import_list *list, struct import_row *row,
     const char *question = match->has_name ? TEXT_KNOWN_NAME : TEXT_KNOWN_EMAIL;
     if (match->has_name == match->has_email)
         question = match->has_name ? TEXT_KNOWN : TEXT_KNOWN_ALIKE;
+    if (match->has_name && import_is_name_only(row) &&
+        !wf_text_in(json_object_get(matches, match->similar), "email")[0])
+        question = TEXT_KNOWN_NAME_ONLY;
+    if (match->has_other_number && !row->category &&
+        (match->has_name ? !row->email[0] : !row->name[0]))
+        question = TEXT_KNOWN_OTHER_ID;
     if (match->is_one_of_several && (match->has_name || match->has_email))
         question = TEXT_KNOWN_SEVERAL;
     if (match->is_id_taken)
@@ -235,10 +248,19 @@ void import_person_decide(struct import_list *list, struct import_row *row,
     }
     /* The ID comes from the list or from an earlier import of this row.  Sending it again changes nothing. */
     (void)g_strlcpy(row->id, match->id, sizeof row->id);
-    row->is_there = match->is_there;
+    const json_t *own = json_object_get(json_object_get(match->found, "matches"), row->id);
+    /* An ID that was made from a name alone does not tell namesakes apart. */
+    bool is_in_doubt = import_is_name_only(row) && match->similar && !is_new &&
+                       !wf_flag_in(match->found, "isOfNumber") && wf_flag_in(own, "isInDoubt");
+    row->is_there = match->is_there && !is_in_doubt;
     note_record(list, row, match->found);
     if (row->is_there && !row->is_left_out)
         ask_about_address(list, row, match);
+    /* A record of their own settles what the list alone leaves open. */
+    if (!row->is_there && row->namesakes[0]) {
+        import_ask_namesakes(list, row);
+        return;
+    }
     if (is_new || row->is_there || !match->similar)
         return;
     if (match->whose)

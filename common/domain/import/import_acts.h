@@ -19,6 +19,7 @@ struct import_match {
     bool has_name, has_email; /* what they share with the row */
     bool is_one_of_several;   /* someone else fits just as well */
     bool is_id_taken;         /* someone of the association has the list's ID, under another name */
+    bool has_other_number;    /* the row and the similar one each have a number, and not the same */
     bool asks_address;        /* a new address beside a known ID is a question */
     const char *whose;        /* NULL if the similar one is the association's own */
     bool is_answer_there;     /* the ID in import_person_answer() exists */

@@ -1,6 +1,7 @@
 #include "import_ask.h"
 
 #include "import_entries.h"
+#include "import_reading.h"
 #include "wf_category_names.h"
 #include "wf_locale.h"
 #include "wf_member.h"
@@ -51,18 +52,97 @@ json_t *import_row_json(const struct import_row *row, const char *id)
                      if_clean(row->email, WF_EMAIL_MAX));
 }
 
-json_t *import_ask_matches(const struct import_source *source, const struct import_list *list)
+/* With its mark, the row is asked about as a number that no one can have, and under a name that has made no ID.  Intake
+ * then makes the ID from that number, and searches for the `bare` name. */
+static json_t *match_asked(const struct import_row *row, bool with_mark)
+{
+    json_t *asked = import_row_json(row, row->given_id);
+    if (row->category)
+        wf_put_flag(asked, "isEndorsed", true);
+    if (!with_mark)
+        return asked;
+    g_autofree char *number = g_strconcat("namesake ", row->mark, NULL);
+    if (!json_object_get(asked, "bare"))
+        (void)json_object_set(asked, "bare", json_object_get(asked, "name"));
+    wf_put_text(asked, "id", number);
+    wf_put_text(asked, "name", number);
+    return asked;
+}
+
+static json_t *ask_match(const struct import_source *source, json_t *rows)
+{
+    return import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "match",
+                           json_pack("{s:o}", "rows", rows));
+}
+
+/* Intake's search ends with someone who has both name and address, so it can miss whoever has the row's ID. */
+static void add_numbered(json_t *found)
+{
+    json_t *matches = json_object_get(found, "matches");
+    const char *id = wf_text_in(found, "id");
+    if (wf_flag_in(found, "isOfNumber") && json_object_get(found, "name") &&
+        !json_object_get(matches, id))
+        wf_put(matches, id,
+               json_pack("{s:s s:s s:b}", "name", wf_text_in(found, "name"), "email",
+                         wf_text_in(found, "email"), "hasDied", wf_flag_in(found, "hasDied")));
+}
+
+/* Whether the ID that the name gives may be someone else's.  A record that is tied to the row came from it. */
+static bool is_name_taken(const json_t *found)
+{
+    bool is_taken = wf_flag_in(found, "isThere");
+    const char *id = NULL;
+    const json_t *person = NULL;
+    json_object_foreach(json_object_get(found, "matches"), id, person)
+    {
+        if (wf_flag_in(person, "isTied"))
+            return false;
+        is_taken |= wf_flag_in(person, "hasName") && !wf_text_in(person, "email")[0];
+    }
+    return is_taken;
+}
+
+static bool may_need_mark(const struct import_row *row)
+{
+    return row->is_said_new && !row->is_apart && row->mark && import_is_name_only(row);
+}
+
+/* "Another person" needs an ID of their own, also if they have nothing but the name of someone on record. */
+static bool part_from_namesakes(const struct import_source *source, const struct import_list *list,
+                                json_t *found)
 {
     json_t *rows = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
-        const struct import_row *row = import_row_at(list, i);
-        json_t *asked = import_row_json(row, row->given_id);
-        if (row->category)
-            wf_put_flag(asked, "isEndorsed", true);
-        (void)json_array_append_new(rows, asked);
+        if (may_need_mark(import_row_at(list, i)))
+            (void)json_array_append_new(rows, match_asked(import_row_at(list, i), true));
     }
-    return import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "match",
-                           json_pack("{s:o}", "rows", rows));
+    json_auto_t *marked = ask_match(source, rows);
+    for (guint i = 0, next = 0; marked && i < list->rows->len; i++) {
+        json_t *own = may_need_mark(import_row_at(list, i)) ? json_array_get(marked, next++) : NULL;
+        if (own && (wf_flag_in(own, "isThere") || is_name_taken(json_array_get(found, i))))
+            (void)json_array_set(found, i, own);
+    }
+    return marked != NULL;
+}
+
+json_t *import_ask_matches(const struct import_source *source, const struct import_list *list)
+{
+    json_t *rows = json_array();
+    for (guint i = 0; i < list->rows->len; i++)
+        (void)json_array_append_new(
+            rows, match_asked(import_row_at(list, i), import_row_at(list, i)->is_apart));
+    json_auto_t *found = ask_match(source, rows);
+    if (!found || !import_compare_namesakes(source, list, found) ||
+        !part_from_namesakes(source, list, found))
+        return NULL;
+    for (size_t i = 0; i < json_array_size(found); i++)
+        add_numbered(json_array_get(found, i));
+    return json_incref(found);
+}
+
+static bool is_number(const char *id)
+{
+    return id[0] && !id[strspn(id, "0123456789")];
 }
 
 /* Intake does not know the letters after a name from a "Jr.", so the last word on a name is said here. */
@@ -79,7 +159,12 @@ static bool has_name(const struct import_row *row, const json_t *person)
 static bool is_exact(const struct import_answers *answers, const struct import_row *row,
                      const struct import_match *match)
 {
-    bool is_part_enough = answers->kind != IMPORT_ENDORSEMENTS && !match->is_id_taken;
+    bool is_part_enough =
+        answers->kind != IMPORT_ENDORSEMENTS && !match->is_id_taken && !match->has_other_number;
+    const json_t *matches = json_object_get(match->found, "matches");
+    if (!match->similar ||
+        (match->is_id_taken && !wf_flag_in(json_object_get(matches, match->similar), "hasId")))
+        return false;
     return !match->is_one_of_several && (match->has_name || match->has_email) &&
            (match->has_name || (is_part_enough && !row->name[0])) &&
            (match->has_email || (is_part_enough && !row->email[0]));
@@ -113,6 +198,10 @@ struct import_match import_match_of(const struct import_answers *answers,
         match.has_name = is_named;
         match.has_email = is_addressed;
     }
+    match.has_other_number = match.similar && is_number(row->given_id) &&
+                             is_number(match.similar) &&
+                             strcmp(row->given_id + strspn(row->given_id, "0"),
+                                    match.similar + strspn(match.similar, "0")) != 0;
     /* An ID that was made from a name alone does not tell namesakes apart. */
     if (answers->kind != IMPORT_ENDORSEMENTS && !wf_flag_in(found, "isOfNumber") && match.similar)
         match.is_there = false;
@@ -363,26 +452,33 @@ static void note_standing(const struct import_source *source, const struct impor
     row->is_endorsed = titles->len > 0;
 }
 
-/* A new object by person, or NULL.  A new person has no standing. */
-static json_t *ask_standings(const struct import_source *source, const struct import_list *list)
+json_t *import_ask_standings(const struct import_source *source, const json_t *ids)
 {
     json_auto_t *all = json_object();
-    g_autoptr(GString) ids = g_string_new(NULL);
+    g_autoptr(GString) some = g_string_new(NULL);
     bool have_come = true;
-    for (guint i = 0, count = 0; i < list->rows->len; i++) {
-        const struct import_row *row = import_row_at(list, i);
-        if (import_has_part(row, IMPORT_PART_FACT) && row->is_there) {
-            g_string_append_printf(ids, "%s ", row->id);
-            count++;
-        }
-        if (count == 0 || (count < ROWS_AT_ONCE && i + 1 < list->rows->len))
+    for (size_t i = 1; i <= json_array_size(ids); i++) {
+        g_string_append_printf(some, "%s ", json_string_value(json_array_get(ids, i - 1)));
+        if (i % ROWS_AT_ONCE && i < json_array_size(ids))
             continue;
         have_come &=
             json_object_update(all, source->ask(source->context, WF_MESSAGE_RENEWALS_READ, "rows",
-                                                json_pack("{s:s}", "ids", ids->str))) == 0;
-        (void)g_string_truncate(ids, count = 0);
+                                                json_pack("{s:s}", "ids", some->str))) == 0;
+        (void)g_string_truncate(some, 0);
     }
     return have_come ? json_incref(all) : NULL;
+}
+
+/* A new person has no standing. */
+static json_t *ask_standings(const struct import_source *source, const struct import_list *list)
+{
+    json_auto_t *ids = json_array();
+    for (guint i = 0; i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        if (import_has_part(row, IMPORT_PART_FACT) && row->is_there)
+            (void)json_array_append_new(ids, json_string(row->id));
+    }
+    return import_ask_standings(source, ids);
 }
 
 static void note_shared(const struct import_answers *answers, struct import_list *list,
@@ -432,4 +528,5 @@ void import_add_notes(struct import_list *list)
             import_leave_out(row, TEXT_OUT_HERE);
         import_add_note(list, row, row->is_held ? TEXT_ENDORSEMENT_HERE : standings[row->standing]);
     }
+    import_note_same_records(list);
 }

@@ -7,20 +7,12 @@
 
 #include "endorse/v1/events.pb-c.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
 /* ---- who is who ---- */
-
-static const char *person_key(const struct import_reading *reading, const struct import_row *row)
-{
-    g_autofree char *name = import_name_key(row->name), *email = g_ascii_strdown(row->email, -1),
-                    *key = g_strconcat(email, name, NULL);
-    return *row->given_id ? row->given_id : g_string_chunk_insert_const(reading->list->texts, key);
-}
 
 static void judge_contact(const struct import_reading *reading, struct import_row *row)
 {
@@ -34,50 +26,24 @@ static void judge_contact(const struct import_reading *reading, struct import_ro
                                    {"text", import_short(reading->list, row->email, 200)}));
 }
 
-static void judge_twice(struct import_reading *reading, struct import_row *row)
+/* An address that two names share: two people, or one whose name was written twice?  Two IDs say two. */
+static void judge_address(struct import_reading *reading, struct import_row *row)
 {
-    char leave[80];
-    g_autofree char *key =
-        g_strdup_printf("%d.%d.%s", row->category, row->age_line, person_key(reading, row));
-    size_t before = GPOINTER_TO_SIZE(g_hash_table_lookup(reading->persons, key));
+    char email[260];
+    if (!*row->email || row->is_left_out)
+        return;
+    import_plain(row->email, email, sizeof email);
+    size_t before = GPOINTER_TO_SIZE(g_hash_table_lookup(reading->emails, email));
     if (!before) {
-        (void)g_hash_table_insert(reading->persons, g_strdup(key),
+        (void)g_hash_table_insert(reading->emails, g_strdup(email),
                                   GSIZE_TO_POINTER(reading->list->rows->len + 1));
         return;
     }
     const struct import_row *first = import_row_at(reading->list, before - 1);
-    (void)snprintf(leave, sizeof leave, "--leave-out %u (or %u)", row->number, first->number);
-    row->same_as = first->number;
-    if (first->endorsed == row->endorsed && first->until == row->until &&
-        first->standing == row->standing)
-        import_leave_out(row, TEXT_OUT_REPEATED);
-    else
-        import_list_ask(reading->list, row, "twice", leave,
-                        import_say(reading->list, TEXT_TWICE, {"row", wf_number(first->number)}));
-}
-
-/* An address that two names share: two people, or one whose name was written twice? */
-static void judge_address(struct import_reading *reading, struct import_row *row)
-{
-    char email[260];
-    if (!*row->email || *row->given_id || row->is_left_out)
-        return;
-    import_plain(row->email, email, sizeof email);
-    const char *name = g_hash_table_lookup(reading->emails, email);
-    if (!name) {
-        (void)g_hash_table_insert(reading->emails, g_strdup(email), (gpointer)(uintptr_t)row->name);
-        return;
-    }
+    const char *name = first->name;
     g_autofree char *one = import_name_key(name), *other = import_name_key(row->name);
-    if (strcmp(one, other) == 0) {
-        char whole[2][200];
-        import_plain(name, whole[0], sizeof whole[0]);
-        import_plain(row->name, whole[1], sizeof whole[1]);
-        row->name = strcmp(whole[0], whole[1]) != 0
-                        ? name
-                        : row->name; /* other letters would make another ID */
+    if (strcmp(one, other) == 0 || (*row->given_id && *first->given_id))
         return;
-    }
     const char *answer = import_indexed_answer(reading->sharings, row->number);
     if (reading->answers->shared == IMPORT_SHARED_TWO || g_strcmp0(answer, "two") == 0)
         return;
@@ -399,8 +365,6 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
             ask_mentor(reading, &one, source.category, named.count == 1 && !*named.rest);
         if (!one.is_left_out && one.category > 0)
             judge_offered(reading, &one);
-        if (!one.is_left_out && one.category > 0)
-            judge_twice(reading, &one);
         const GArray *rows = reading->list->rows;
         const struct import_row *before =
             rows->len ? import_row_at(reading->list, rows->len - 1) : NULL;

@@ -58,6 +58,12 @@ json_t *import_ask_payers(const struct import_source *source, json_t *asked);
 /* import_repeats.c: a question about correcting the entry, with a warning if a refund would go with it. */
 const char *import_with_refund(const struct import_source *source, struct import_list *list,
                                const char *question, const json_t *entry);
+/* import_namesakes.c: where a name is all that there is to go by, adds to each such match in `found` whether more
+ * `isTied` to the row, whether it `isInDoubt`, and a `detail` to tell it by.  False: an owner did not answer. */
+bool import_compare_namesakes(const struct import_source *source, const struct import_list *list,
+                              json_t *found);
+/* import_ask.c: a new object with the standing of each of the IDs, or NULL. */
+json_t *import_ask_standings(const struct import_source *source, const json_t *ids);
 /* Names those on record whom a row calls dead, unless their death is recorded.  As import_judge_f. */
 bool import_judge_deaths(const struct import_source *source, struct import_list *list);
 

@@ -373,6 +373,8 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
         read_row(&reading, row);
     if (answers->kind == IMPORT_PAYMENTS)
         import_paybacks_judge(&reading);
+    if (answers->kind == IMPORT_ENDORSEMENTS)
+        import_namesakes_judge(&reading);
     return 0;
 }
 

@@ -132,8 +132,9 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     /* The question whether a payment is for another renewal, and what its answer is about. */
     const char *renewal_doubt, *doubt_about;
     const char
-        *corrects;    /* the question whether it corrects an entry with its reference or title */
-    unsigned repeats; /* an earlier row that this one may repeat, or 0 */
+        *corrects;     /* the question whether it corrects an entry with its reference or title */
+    unsigned repeats;  /* an earlier row that this one may repeat, or 0 */
+    unsigned new_with; /* an earlier row that goes to the same new record, or 0 */
     int32_t fee_kind;
     char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
     bool takes_address;        /* someone said that the row's is the right one */
@@ -150,14 +151,21 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     } replaces;
 };
 
+enum { IMPORT_NAMESAKES_MAX = 4 };
 /* A row of the file with several endorsements becomes several, with the same number. */
 struct import_row { /* texts live as long as the list and its table */
     unsigned number;
     unsigned sibling;                    /* how many rows before it have the same number */
-    unsigned same_as;                    /* an earlier row with this person and endorsement, or 0 */
+    unsigned same_as;                    /* another row with this person and endorsement, or 0 */
     size_t place;                        /* in the table */
     const char *name, *email, *given_id; /* "" where there is none */
     char id[WF_ID_MAX + 1];              /* the person's ID, set by import_person_decide */
+    /* Earlier rows of this name that may be the same person, and this person's first row if that is another. */
+    unsigned namesakes[IMPORT_NAMESAKES_MAX], asked_with;
+    const char *mark; /* of someone with nothing but a name: a digest of all else about them */
+    bool
+        is_apart; /* an earlier row has the ID that this name gives, so theirs comes from the mark */
+    bool is_said_new; /* they are none of the people on record */
     int32_t category, age_line;
     wf_date endorsed, until;
     enum import_standing standing;

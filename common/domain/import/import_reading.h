@@ -25,12 +25,12 @@ struct import_reading {
     struct import_list *list;
     GHashTable *meanings, *corrections; /* the answers `readings` and `cells`, in lower case */
     GHashTable *left_out;               /* row numbers */
-    GHashTable *persons;  /* key of a person and endorsement -> struct import_row's place + 1 */
-    GHashTable *emails;   /* -> first name seen with it */
-    GHashTable *ids;      /* -> struct import_holders */
-    GHashTable *returns;  /* a text in a row with a negative amount -> that row's number */
-    GHashTable *paybacks; /* the ID of a payment -> struct import_payback */
-    int32_t reference;    /* the column in which a refund has that ID, or -1 */
+    GHashTable *persons;       /* the cells of each membership, payment, or entry of hours so far */
+    GHashTable *emails;        /* -> the place + 1 of the first row with it */
+    GHashTable *ids;           /* -> struct import_holders */
+    GHashTable *returns;       /* a text in a row with a negative amount -> that row's number */
+    GHashTable *paybacks;      /* the ID of a payment -> struct import_payback */
+    int32_t reference;         /* the column in which a refund has that ID, or -1 */
     int32_t time_in, time_out; /* the columns with times of day, or -1; one column may have both */
     GHashTable *sharings;      /* those answers */
     int dates;                 /* the order of month and day, as answered or as other rows show */
@@ -237,6 +237,16 @@ void import_times_judge(const struct import_answers *answers, struct import_list
 /* ---- import_endorsed.c and import_facts.c: each adds the row to the list ---- */
 void import_endorsed_read(struct import_reading *reading, struct import_row *row);
 void import_fact_read(struct import_reading *reading, struct import_row *row);
+
+/* ---- import_namesakes.c ---- */
+/* Once all endorsed people are read, gives the rows of one person one ID, name, and address, and judges repeats. */
+void import_namesakes_judge(const struct import_reading *reading);
+/* Asks whether the row is one of its `namesakes`. */
+void import_ask_namesakes(struct import_list *list, struct import_row *row);
+/* Whether an endorsement has neither an ID nor an email address. */
+bool import_is_name_only(const struct import_row *row);
+/* Sets `whose.new_with`.  A new record gets the address of its first row. */
+void import_note_same_records(struct import_list *list);
 
 /* ---- import_words.c ---- */
 /* A new text of lower-case words, with a space on both sides of each: "E-mail (work)" -> " e mail work ". */

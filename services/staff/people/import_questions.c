@@ -117,7 +117,7 @@ static const char *ask(const struct asking *asking)
     }
     offer(asking, page_format(asking->page, "%u", asking->row->same_as), TEXT_USE_THIS_ROW);
     offer(asking, number, TEXT_USE_OTHER_ROW);
-    return page_format(asking->page, "out %s", number);
+    return page_format(asking->page, "out %u", MAX(asking->row->number, asking->row->same_as));
 }
 
 static void add_question(struct asking *asking, json_t *questions)

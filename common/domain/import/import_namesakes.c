@@ -1,0 +1,468 @@
+/* Which rows of a list of endorsed people are one person, and what tells people of one name apart. */
+#include "import_entries.h"
+#include "import_reading.h"
+
+#include "wf_people.h"
+
+#include "import_row_texts.def"
+#include "import_whose_texts.def"
+
+enum { PHONE_DIGITS = 10, MARK_DIGITS = 24, DETAIL_MAX = 240 };
+
+/* Without punctuation, and for a phone number without the country's code. */
+static void plain_detail(const char *text, bool is_phone, char plain[static DETAIL_MAX])
+{
+    import_plain(text, plain, DETAIL_MAX);
+    if (is_phone && plain[0] == '1' && strspn(plain, "0123456789") > PHONE_DIGITS)
+        memmove(plain, plain + 1, strlen(plain));
+}
+
+/* Sets neither flag if one of the two is missing. */
+static void compare_detail(const char *one, const char *other, bool is_phone, bool *agrees,
+                           bool *differs)
+{
+    char left[DETAIL_MAX], right[DETAIL_MAX];
+    plain_detail(one, is_phone, left);
+    plain_detail(other, is_phone, right);
+    if (left[0] && right[0])
+        *(strcmp(left, right) == 0 ? agrees : differs) = true;
+}
+
+bool import_is_name_only(const struct import_row *row)
+{
+    return row->category && !row->given_id[0] && !row->email[0];
+}
+
+/* ---- between the rows of one list ---- */
+
+static const enum import_column details[] = {IMPORT_PHONE, IMPORT_STREET, IMPORT_STREET_2,
+                                             IMPORT_CITY,  IMPORT_STATE,  IMPORT_ZIP};
+
+struct person {
+    const struct import_row *first;
+    const char *id, *email, *details[G_N_ELEMENTS(details)]; /* the first that any row gives */
+    bool is_apart;
+};
+
+/* A row is compared with only the first few people of its name, so the work grows with the rows. */
+struct namesakes {
+    struct person *first[IMPORT_NAMESAKES_MAX], *without_id[IMPORT_NAMESAKES_MAX];
+    bool has_name_only;
+};
+
+struct sorting {
+    const struct import_reading *reading;
+    GPtrArray *people;
+    GHashTable *names; /* -> struct namesakes */
+    GHashTable *ties;  /* a name with an ID, an address, or a mark -> the one person, or NULL */
+    GHashTable *held;  /* a person's endorsement -> the first row with it */
+    int32_t town;      /* the place of that column, or -1 */
+};
+
+/* A town without a street is not imported, but it still tells people apart. */
+static int32_t find_town(const struct import_reading *reading)
+{
+    const struct import_list *list = reading->list;
+    for (size_t i = 0; i < wf_table_cells(reading->table, list->header); i++) {
+        g_autofree char *words = import_words(wf_table_cell(reading->table, list->header, i));
+        if (import_has_only(words, "city|town", "address|primary|home|mailing"))
+            return (int32_t)i;
+    }
+    return -1;
+}
+
+static const char *detail_of(const struct sorting *at, const struct import_row *row, size_t which)
+{
+    if (details[which] == IMPORT_PHONE)
+        return row->phone;
+    if (details[which] == IMPORT_CITY && at->reading->list->columns[IMPORT_CITY] < 0 &&
+        at->town >= 0)
+        return wf_table_cell(at->reading->table, row->place, (size_t)at->town);
+    return import_cell(at->reading, row->place, details[which]);
+}
+
+/* The endorsements of one row of the file. */
+struct line {
+    struct import_row *rows;
+    size_t count;
+    char *name, *by_id, *by_email, *by_mark;
+};
+
+static const char *mark_of(const struct sorting *at, const struct line *line)
+{
+    g_autoptr(GString) all = g_string_new(line->name);
+    char plain[DETAIL_MAX];
+    for (size_t i = 0; i < G_N_ELEMENTS(details); i++) {
+        plain_detail(detail_of(at, line->rows, i), i == 0, plain);
+        g_string_append_printf(all, "\n%s", plain);
+    }
+    for (const struct import_row *row = line->rows; row < line->rows + line->count; row++)
+        g_string_append_printf(all, "\n%d %d %d %d", (int)row->category, (int)row->age_line,
+                               (int)row->endorsed, (int)row->until);
+    g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, all->str, -1);
+    return g_string_chunk_insert_len(at->reading->list->texts, digest, MARK_DIGITS);
+}
+
+static char *held_key(const struct person *person, const struct import_row *row)
+{
+    return g_strdup_printf("%u %d %d", person->first->number, (int)row->category,
+                           (int)row->age_line);
+}
+
+static bool is_repeat(const struct import_row *one, const struct import_row *other)
+{
+    return one->endorsed == other->endorsed && one->until == other->until &&
+           one->standing == other->standing;
+}
+
+/* For a line with nothing but a name.  Beside other namesakes, its phone number or street has to agree too. */
+static bool fits(const struct sorting *at, const struct line *line, const struct person *person,
+                 bool is_alone)
+{
+    bool agrees = false, differs = person->id[0] || person->email[0], tells_little = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(details); i++)
+        compare_detail(detail_of(at, line->rows, i), person->details[i], i == 0,
+                       i < 2 ? &agrees : &tells_little, &differs);
+    for (size_t i = 0; i < line->count; i++) {
+        g_autofree char *key = held_key(person, line->rows + i);
+        const struct import_row *other = g_hash_table_lookup(at->held, key);
+        differs |= other && !is_repeat(other, line->rows + i);
+    }
+    return !differs && (is_alone || agrees);
+}
+
+static struct person *find_tied(const struct sorting *at, const struct line *line,
+                                const struct namesakes *same)
+{
+    const struct import_row *row = line->rows;
+    struct person *person = row->given_id[0] ? g_hash_table_lookup(at->ties, line->by_id) : NULL;
+    if (person)
+        return person;
+    if (row->given_id[0] || row->email[0]) {
+        person = row->email[0] ? g_hash_table_lookup(at->ties, line->by_email) : NULL;
+        return person && !(person->id[0] && row->given_id[0]) ? person : NULL;
+    }
+    person = g_hash_table_lookup(at->ties, line->by_mark);
+    for (size_t i = 0; !person && i < IMPORT_NAMESAKES_MAX && same->first[i]; i++)
+        person = fits(at, line, same->first[i], !same->first[1]) ? same->first[i] : NULL;
+    return person;
+}
+
+static const char *about_row(struct import_list *list, const struct import_row *row)
+{
+    return import_say(list, "row {{row}} person", {"row", wf_number(row->number)});
+}
+
+/* The person whom an answer names, or NULL.  Without an answer, the line keeps whom it may be. */
+static struct person *find_said(const struct sorting *at, const struct line *line,
+                                const struct namesakes *same)
+{
+    bool has_id = line->rows->given_id[0];
+    struct person *const *others = has_id ? same->without_id : same->first;
+    const char *answer =
+        others[0] ? import_meant(at->reading, about_row(at->reading->list, line->rows)) : NULL;
+    unsigned numbers[IMPORT_NAMESAKES_MAX] = {0};
+    for (size_t i = 0, count = 0; i < IMPORT_NAMESAKES_MAX && others[i]; i++) {
+        if (has_id && others[i]->id[0])
+            continue;
+        numbers[count++] = others[i]->first->number;
+        if (g_strcmp0(answer, wf_number(others[i]->first->number)) == 0)
+            return others[i];
+    }
+    for (size_t i = 0; i < line->count; i++) {
+        if (g_strcmp0(answer, IMPORT_LEAVE_OUT) == 0)
+            import_leave_out(line->rows + i, TEXT_OUT_ASKED);
+        else if (g_strcmp0(answer, "new") != 0)
+            memcpy(line->rows[i].namesakes, numbers, sizeof numbers);
+    }
+    return NULL;
+}
+
+static void add_if_room(struct person **people, struct person *person)
+{
+    size_t count = 0;
+    while (count < IMPORT_NAMESAKES_MAX && people[count])
+        count++;
+    if (count < IMPORT_NAMESAKES_MAX)
+        people[count] = person;
+}
+
+static struct person *add_person(const struct sorting *at, const struct import_row *row,
+                                 struct namesakes *same)
+{
+    struct person *person = g_new(struct person, 1);
+    bool is_name_only = !row->given_id[0] && !row->email[0];
+    *person = (struct person){row, "", "", .is_apart = is_name_only && same->has_name_only};
+    for (size_t i = 0; i < G_N_ELEMENTS(details); i++)
+        person->details[i] = "";
+    same->has_name_only |= is_name_only;
+    g_ptr_array_add(at->people, person);
+    add_if_room(same->first, person);
+    if (!row->given_id[0])
+        add_if_room(same->without_id, person);
+    return person;
+}
+
+/* What two people share ties no row to either. */
+static void tie(const struct sorting *at, const char *key, struct person *person)
+{
+    bool is_shared =
+        g_hash_table_contains(at->ties, key) && g_hash_table_lookup(at->ties, key) != person;
+    (void)g_hash_table_insert(at->ties, g_strdup(key), is_shared ? NULL : person);
+}
+
+static void learn(const struct sorting *at, const struct line *line, struct person *person)
+{
+    const struct import_row *row = line->rows;
+    if (row->given_id[0])
+        tie(at, line->by_id, person);
+    if (row->email[0])
+        tie(at, line->by_email, person);
+    if (!row->given_id[0] && !row->email[0])
+        tie(at, line->by_mark, person);
+    person->id = person->id[0] ? person->id : row->given_id;
+    person->email = person->email[0] ? person->email : row->email;
+    for (size_t i = 0; i < G_N_ELEMENTS(details); i++) {
+        if (!person->details[i][0])
+            person->details[i] = detail_of(at, row, i);
+    }
+}
+
+static void ask_twice(struct import_list *list, struct import_row *row, unsigned other)
+{
+    g_autofree char *leave =
+        g_strdup_printf("--leave-out %u (or %u)", MAX(row->number, other), MIN(row->number, other));
+    row->same_as = other;
+    import_list_ask(list, row, "twice", leave,
+                    import_say(list, TEXT_TWICE, {"row", wf_number(other)}));
+}
+
+/* Either row may be the wrong one, so both wait. */
+static void judge_twice(const struct sorting *at, const struct person *person,
+                        struct import_row *row)
+{
+    g_autofree char *key = held_key(person, row);
+    struct import_row *first = g_hash_table_lookup(at->held, key);
+    if (!first) {
+        (void)g_hash_table_insert(at->held, g_steal_pointer(&key), row);
+    } else if (is_repeat(first, row)) {
+        row->same_as = first->number;
+        import_leave_out(row, TEXT_OUT_REPEATED);
+    } else {
+        if (!first->same_as && first->number != row->number)
+            ask_twice(at->reading->list, first, row->number);
+        ask_twice(at->reading->list, row, first->number);
+    }
+}
+
+static bool is_left_out(const struct line *line)
+{
+    bool is = true;
+    for (size_t i = 0; i < line->count; i++)
+        is &= line->rows[i].is_left_out;
+    return is;
+}
+
+/* NULL if the line is left out. */
+static struct person *sort_line(const struct sorting *at, struct import_row *rows, size_t count)
+{
+    struct line line = {rows, count, NULL, NULL, NULL, NULL};
+    if (is_left_out(&line))
+        return NULL;
+    g_autofree char *name = line.name = import_name_key(rows->name),
+                    *email = g_ascii_strdown(rows->email, -1);
+    const char *mark = rows->given_id[0] || email[0] ? "" : mark_of(at, &line);
+    g_autofree char *by_id = g_strconcat(name, "\nid ", rows->given_id, NULL),
+                    *by_email = g_strconcat(name, "\nemail ", email, NULL),
+                    *by_mark = g_strconcat(name, "\nmark ", mark, NULL);
+    line = (struct line){rows, count, name, by_id, by_email, by_mark};
+    struct namesakes *same = g_hash_table_lookup(at->names, name);
+    if (!same)
+        (void)g_hash_table_insert(at->names, g_strdup(name), same = g_new0(struct namesakes, 1));
+    struct person *person = find_tied(at, &line, same);
+    person = person ? person : find_said(at, &line, same);
+    if (is_left_out(&line))
+        return NULL;
+    person = person ? person : add_person(at, rows, same);
+    learn(at, &line, person);
+    for (size_t i = 0; i < count; i++) {
+        rows[i].mark = mark;
+        if (!rows[i].is_left_out && rows[i].category > 0)
+            judge_twice(at, person, rows + i);
+    }
+    return person;
+}
+
+/* The owners find a record by ID, or else by name and address, so all rows of a person must say the same. */
+static void unite(struct import_list *list, struct import_row *row, const struct person *person)
+{
+    if (!person->id[0] && row->email[0] && g_ascii_strcasecmp(row->email, person->email) != 0) {
+        row->whose.hint = import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
+        import_add_note(list, row, row->whose.hint);
+    }
+    if (!person->id[0] || !row->email[0])
+        row->email = person->email;
+    if (!row->given_id[0])
+        row->name = person->first->name;
+    row->given_id = person->id;
+    row->mark = person->first->mark;
+    row->is_apart = person->is_apart && import_is_name_only(row);
+    if (row->number != person->first->number && person->first->namesakes[0]) {
+        memcpy(row->namesakes, person->first->namesakes, sizeof row->namesakes);
+        row->asked_with = person->first->number;
+    }
+}
+
+static int by_row(const void *left, const void *right)
+{
+    const struct import_question *one = left, *other = right;
+    return (one->row > other->row) - (one->row < other->row); /* GLib's sort is stable */
+}
+
+void import_namesakes_judge(const struct import_reading *reading)
+{
+    struct import_list *list = reading->list;
+    g_autoptr(GPtrArray) people = g_ptr_array_new_with_free_func(g_free), whose = g_ptr_array_new();
+    g_autoptr(GHashTable) names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+                          ties = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                          held = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                          said = import_answers_index(reading->answers->people);
+    const struct sorting at = {reading, people, names, ties, held, find_town(reading)};
+    for (guint from = 0, to = 0; from < list->rows->len; from = to) {
+        while (++to < list->rows->len && import_row_at(list, to)->sibling)
+            continue;
+        struct person *person = sort_line(&at, import_row_at(list, from), to - from);
+        while (whose->len < to)
+            g_ptr_array_add(whose, person);
+    }
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        if (whose->pdata[i])
+            unite(list, row, whose->pdata[i]);
+        row->is_said_new = g_strcmp0(import_indexed_answer(said, row->number), "new") == 0;
+    }
+    g_array_sort(list->questions, by_row);
+}
+
+void import_ask_namesakes(struct import_list *list, struct import_row *row)
+{
+    const struct import_row asked = {.number = row->asked_with ? row->asked_with : row->number};
+    struct import_question question = {
+        .code = "name-shared",
+        .about = about_row(list, &asked),
+        .text = import_say(list, TEXT_SHARED_NAME, {"row", wf_number(row->namesakes[0])})};
+    size_t count = 0;
+    for (; count < IMPORT_NAMESAKES_MAX && row->namesakes[count]; count++) {
+        const char *number =
+            g_string_chunk_insert_const(list->texts, wf_number(row->namesakes[count]));
+        question.choices[count] =
+            (struct wf_value){number, import_say(list, TEXT_SAME_AS_ROW, {"row", number})};
+    }
+    question.choices[count] = (struct wf_value){"new", TEXT_NOT_SAME_AS_ROW};
+    g_autoptr(GHashTable) none = g_hash_table_new(NULL, NULL);
+    (void)import_choose(&(struct import_reading){.list = list, .meanings = none}, row, &question);
+}
+
+void import_note_same_records(struct import_list *list)
+{
+    g_autoptr(GHashTable) firsts = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        if (row->is_there || !import_has_part(row, IMPORT_PART_FACT))
+            continue;
+        const struct import_row *first = g_hash_table_lookup(firsts, row->id);
+        if (!first)
+            (void)g_hash_table_insert(firsts, row->id, row);
+        if (!first || first->number == row->number)
+            continue;
+        row->whose.new_with = first->number;
+        if (!first->email[0] || g_ascii_strcasecmp(row->email, first->email) == 0)
+            continue;
+        import_add_note(list, row, import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email}));
+        row->email = first->email;
+    }
+}
+
+/* ---- between a row and the people on record ---- */
+
+static size_t count_namesakes(json_t *matches)
+{
+    size_t count = 0;
+    for (void *at = json_object_iter(matches); at; at = json_object_iter_next(matches, at))
+        count += wf_flag_in(json_object_iter_value(at), "hasName");
+    return count;
+}
+
+/* Whether the person has an endorsement of this row of the file, from the same day. */
+static bool holds(const struct import_list *list, guint place, const json_t *standing)
+{
+    const json_t *held = json_object_get(standing, "endorsements");
+    const struct import_row *line = import_row_at(list, place);
+    for (guint i = place - line->sibling;
+         i < list->rows->len && import_row_at(list, i)->number == line->number; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        for (size_t k = 0; k < json_array_size(held); k++) {
+            const json_t *one = json_array_get(held, k);
+            if (wf_number_in(one, "category") == row->category &&
+                wf_number_in(one, "ageLine") == row->age_line &&
+                wf_number_in(one, "endorsedOn") == row->endorsed)
+                return true;
+        }
+    }
+    return false;
+}
+
+/* A new array of {person, place, match}: those for whom a name is all that there is to go by. */
+static json_t *find_namesakes(const struct import_list *list, const json_t *found)
+{
+    json_t *all = json_array(), *person = NULL;
+    const char *id = NULL;
+    for (guint i = 0; i < list->rows->len; i++) {
+        json_t *matches = json_object_get(json_array_get(found, i), "matches");
+        bool is_name_only = import_is_name_only(import_row_at(list, i)),
+             are_several = count_namesakes(matches) > 1;
+        json_object_foreach(matches, id, person)
+        {
+            if (wf_flag_in(person, "hasName") &&
+                (is_name_only || (are_several && !wf_text_in(person, "email")[0])))
+                (void)json_array_append_new(all, json_pack("{s:s s:i s:O s:b}", "person", id,
+                                                           "place", (int)i, "match", person,
+                                                           "areSeveral", are_several));
+        }
+    }
+    return all;
+}
+
+bool import_compare_namesakes(const struct import_source *source, const struct import_list *list,
+                              json_t *found)
+{
+    json_auto_t *all = find_namesakes(list, found), *asked = json_array(), *ids = json_array();
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *id = json_object_get(json_array_get(all, i), "person");
+        (void)json_array_append(ids, id);
+        (void)json_array_append_new(asked, json_pack("{s:O}", "person", id));
+    }
+    json_auto_t *kept = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
+                                        json_pack("{s:O s:s}", "rows", asked, "of", "memberships")),
+                *standings = import_ask_standings(source, ids);
+    for (size_t i = 0; kept && standings && i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        json_t *match = json_object_get(one, "match");
+        guint place = (guint)wf_number_in(one, "place");
+        const char *id = wf_text_in(one, "person"),
+                   *phone = wf_text_in(json_array_get(kept, i), "phone"),
+                   *postal = wf_text_in(json_array_get(kept, i), "postal");
+        bool agrees = false, differs = false, are_several = wf_flag_in(one, "areSeveral");
+        compare_detail(import_row_at(list, place)->phone, phone, true, &agrees, &differs);
+        compare_detail(import_row_at(list, place)->postal, postal, false, &agrees, &differs);
+        bool is_tied = holds(list, place, json_object_get(standings, id)) || (agrees && !differs);
+        wf_put_flag(match, "isTied", is_tied);
+        wf_put_flag(match, "isInDoubt", !is_tied && (differs || are_several));
+        wf_put_optional(match, "detail",
+                        phone[0]      ? phone
+                        : postal[0]   ? postal
+                        : are_several ? id
+                                      : "");
+    }
+    return kept && standings;
+}
