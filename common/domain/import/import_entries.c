@@ -299,14 +299,13 @@ void import_name_entry(struct import_row *row, const char *file, int place)
                      mark);
 }
 
-/* The first row of the person's with that day and title, or without a title, with that kind and supervisor.  Two rows
+/* The first row of the person's with that day and title, or without a title, with that kind.  Two rows
  * that both have times are left to import_times_judge(). */
 static unsigned find_session(json_t *sessions, const struct import_row *row)
 {
     g_autofree char *title = g_utf8_casefold(row->title, -1),
-                    *any = g_strdup_printf("%s %d %d %s %s", row->id, (int)row->on,
-                                           title[0] ? 0 : (int)row->topic,
-                                           title[0] ? "" : row->provider_id, title),
+                    *any = g_strdup_printf("%s %d %d %s", row->id, (int)row->on,
+                                           title[0] ? 0 : (int)row->topic, title),
                     *untimed = g_strconcat(" ", any, NULL);
     unsigned first = (unsigned)wf_number_in(sessions, row->times.to ? untimed : any);
     if (!json_object_get(sessions, any))
@@ -328,7 +327,9 @@ static void name_entries(const struct comparing *at)
         int64_t before = wf_number_in(seen, key);
         wf_put_number(seen, key, before + 1);
         row->same_as = (unsigned)wf_number_in(first, key);
-        unsigned session = row->topic ? find_session(sessions, row) : 0;
+        /* Hours with one supervisor cannot share a day, whatever the answer: import_judge_overlaps(). */
+        bool is_supervised = row->topic >= IMPORT_SUPERVISION && row->provider_id[0];
+        unsigned session = row->topic && !is_supervised ? find_session(sessions, row) : 0;
         row->whose.repeats = row->same_as && !row->times.to ? row->same_as : session;
         if (!before)
             wf_put_number(first, key, row->number);
