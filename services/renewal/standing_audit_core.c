@@ -55,14 +55,15 @@ static unsigned concerned(const struct standing *standing, unsigned designations
 static wf_date audited_from(const struct standing_work *work,
                             const struct standing_designation *one)
 {
-    wf_date from = one->last.due != 0 ? one->last.hours_from : one->term.hours_from;
-    if (one->last.due == 0 && one->imported_on != 0)
+    if (one->last.due != 0) /* all that the renewal counted */
+        return one->last.hours_from;
+    wf_date from = one->term.hours_from;
+    if (one->imported_on != 0)
         from = standing_hours_begin(work, from - 1);
     while (from > work->today)
         from = standing_hours_begin(work, from - 1);
-    /* A leave within a cycle does not shorten it, and neither does a return after its end. */
-    bool is_whole = (one->leave_on >= from && one->since <= one->leave_until) ||
-                    (one->last.due != 0 && one->since > one->last.due);
+    /* A leave within a cycle does not shorten it. */
+    bool is_whole = one->leave_on >= from && one->since <= one->leave_until;
     wf_date began = is_whole || one->since < one->endorsed_on ? one->endorsed_on : one->since;
     return from > began ? from : began;
 }

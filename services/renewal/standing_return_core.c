@@ -396,7 +396,8 @@ void standing_return_mind(struct standing_work *work)
         after->before_return.is_kept)
         missing = standing_return_needs(work->policy, after, work->today).missing;
     after->return_told &= missing;
-    if (missing != after->return_told)
+    /* Whoever gets their money back has given up, and must not be asked for it. */
+    if (missing != after->return_told && work->event->kind != STANDING_ON_FEE_REFUNDED)
         standing_ask_later(work);
 }
 

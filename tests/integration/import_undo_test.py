@@ -320,7 +320,7 @@ def terminal(office, *words):
 
 def is_on_hold(office, name):
     office.system.wait_quiet()
-    return "until you release the import" in office.person(name).text
+    return "until a coordinator releases the import" in office.person(name).text
 
 
 def check_release_of_overlapping_files(office):
