@@ -91,19 +91,19 @@ static void call_money_back(struct standing_work *work)
     }
 }
 
-/* A refund did not undo the renewal while it was complete.  Now that it is open, that money pays for nothing. */
-static void mind_refunds(struct standing_work *work)
+/* A refund does not undo a complete renewal.  Once that is judged again, the money that went back pays for nothing. */
+static void mind_refunds(struct standing_work *work, wf_date due)
 {
     for (int32_t i = 0; work->event->gives_back && i < work->after->payment_count; i++) {
         struct standing_payment *one = &work->after->payments[i];
-        if (standing_pays_for(work, one, work->after->cycle.due))
+        if (standing_pays_for(work, one, due))
             one->lost_minor = one->refunded_minor;
     }
 }
 
 void standing_ask_again(struct standing_work *work, bool is_late)
 {
-    mind_refunds(work);
+    mind_refunds(work, work->after->cycle.due);
     if (is_late)
         standing_give_late_time(work, work->today);
     else
@@ -389,6 +389,20 @@ static struct standing_payment *payment_of(const struct standing_work *work)
     return NULL;
 }
 
+/* Refunded money does not stand in for money that a complete renewal loses. */
+static void count_what_is_held(struct standing_work *work, const struct standing_payment *removed)
+{
+    if (removed->refunded_minor >= removed->amount_minor)
+        return;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        wf_date due = work->after->designations[i].last.due;
+        bool is_passed_on = due < work->after->cycle.due &&
+                            standing_pays_for(work, removed, work->after->cycle.due);
+        if (due != 0 && !is_passed_on && standing_pays_for(work, removed, due))
+            mind_refunds(work, due);
+    }
+}
+
 /* Frees the ID, so that the corrected payment can reuse it. */
 struct wf_verdict standing_withdraw_fee(struct standing_work *work)
 {
@@ -406,6 +420,7 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
                        (struct wf_removed_entry){.on = payment->paid_on,
                                                  .until = payment->paid_on,
                                                  .amount = payment->amount_minor});
+    count_what_is_held(work, payment);
     struct standing_payment *end = &after->payments[--after->payment_count];
     memmove(payment, payment + 1, (size_t)(end - payment) * sizeof *payment);
     memset(end, 0, sizeof *end);
