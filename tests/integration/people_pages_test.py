@@ -446,7 +446,8 @@ def lapses_are_told_and_counted(office):
     assert missed["End of the year"] == now["Start of the year"]
     sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 17%", "Fees received $75")
     assert office.get(f"/figures/lapsed?year={office.year}&format=csv").html.count("\n") == 1 + 8
-    sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY)
+    sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY, "Bring back")
+    sees(office.get(f"/renewals/extend?person={id_of(office, CASEY)}"), "This person has lapsed")
     sees(office.get("/figures/applied"), status=404)
     form = sees(office.person(CASEY).follow("Enter an application"), "a reinstatement may ask less")
     file = sees(form.submit("Open the file", category="FA-IMH"), "Enter what arrived", "a reinstatement may ask less")

@@ -70,6 +70,8 @@ json_t *people_row_model(struct page *page, const json_t *person);
 json_t *people_hours_model(struct page *page, const json_t *person, const json_t *entry);
 json_t *people_waiver_model(struct page *page, const json_t *person, const json_t *waiver);
 json_t *people_row_models(struct page *page, const json_t *people);
+/* Whether an endorsement of theirs lapsed by a missed renewal, so that it can be brought back. */
+bool people_is_overdue(const json_t *person);
 /* A bar with three shares, as HTML. */
 const char *people_shares(struct page *page, const int64_t counts[static 3],
                           const char *const labels[static 3]);

@@ -19,10 +19,22 @@ static const char *why_no_reminder(const json_t *person)
     return why[0] ? why : people_unreachable(person);
 }
 
+bool people_is_overdue(const json_t *person)
+{
+    const json_t *endorsements = json_object_get(person, "endorsements");
+    for (size_t i = 0; i < json_array_size(endorsements); i++) {
+        if (wf_flag_in(json_array_get(endorsements, i), "isOverdue"))
+            return true;
+    }
+    return false;
+}
+
 static const char *why_no_renewal(const json_t *person)
 {
     bool is_returning = wf_text_in(person, "missing")[0] && people_int(person, "missedUntil") == 0;
-    return people_int(person, "due") != 0 || is_returning ? "" : TEXT_NO_RENEWAL;
+    if (people_int(person, "due") != 0 || is_returning)
+        return "";
+    return people_is_overdue(person) ? TEXT_BRING_BACK_FIRST : TEXT_NO_RENEWAL;
 }
 
 /* Of a leave that runs or has run out; 0: there is none. */
@@ -42,12 +54,7 @@ static const char *why_no_deadline(const json_t *person)
 
 static const char *why_not_back(const json_t *person)
 {
-    const json_t *endorsements = json_object_get(person, "endorsements");
-    for (size_t i = 0; i < json_array_size(endorsements); i++) {
-        if (wf_flag_in(json_array_get(endorsements, i), "isOverdue"))
-            return "";
-    }
-    return TEXT_NOT_OVERDUE;
+    return people_is_overdue(person) ? "" : TEXT_NOT_OVERDUE;
 }
 
 static const struct staff_row forms[] = {
