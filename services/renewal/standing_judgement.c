@@ -63,6 +63,21 @@ int32_t standing_divided_part(const struct standing_case *at, int32_t place,
     return -1;
 }
 
+bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
+                                const Endorse__V1__JudgedDoubt *doubt)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date due = at->standing->designations[place].last.due;
+    if (due == 0 || strcmp(doubt->why, doubts[STANDING_DOUBT_BEFORE].code) != 0)
+        return false;
+    for (int32_t i = 0; i < at->standing->activity_count; i++) {
+        const struct standing_activity *one = &at->standing->activities[i];
+        if (strcmp(one->id, doubt->id) == 0)
+            return one->until >= standing_hours_begin(&view, due) && one->until <= due;
+    }
+    return false;
+}
+
 int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event)
 {
     for (int32_t i = 0; event->kind == STANDING_ON_SUBMITTED && i < standing->designation_count;

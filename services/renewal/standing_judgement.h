@@ -36,6 +36,10 @@ struct standing_case standing_case_at(const struct standing_policy *policy,
 int32_t standing_divided_part(const struct standing_case *at, int32_t place,
                               const Endorse__V1__JudgedDoubt *doubt);
 
+/* Whether the doubt is only that the hours belong to the period of the last renewal. */
+bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
+                                const Endorse__V1__JudgedDoubt *doubt);
+
 /* The index of the active designation that a submitted form is for; -1 if none, or for other events. */
 int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event);
 

@@ -6,10 +6,13 @@
 #include "standing_summary.h"
 
 #include "wf_category_names.h"
+#include "wf_say.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "standing_texts.def"
 
 #define SHOWING struct showing
 #define wf_put_nonzero(object, name, number) wf_put(object, name, nonzero(number))

@@ -96,7 +96,7 @@ def check_hours_after_the_form_are_counted(office, robin, due):
     assert words_of(office, name, "is renewed")
     tell(office, person, "renewal.activity.added", activityId="h1", topic="TRAINING_DEI", trainingHundredths=1000,
          fromOn=f"{office.year}-02-01", untilOn=f"{office.year}-02-03")
-    wait_until("the hours", lambda: "belong to an earlier period" in robin.get(f"/staff/RIAIMH/people/{person}").text)
+    wait_until("the hours", lambda: "belong to the last renewal" in robin.get(f"/staff/RIAIMH/people/{person}").text)
     assert not office.letters(name, "Please send records")
     office.advance("16m")
     assert "fewer than you confirmed" in words_of(office, name, "Please send records")
