@@ -317,8 +317,8 @@ static const struct {
     {REQUESTS "2028-05-05 comes", "2028-05-14 fee reinstatement 25; 2028-05-15 comes",
      "*Still missing:*current membership*"},
     {REQUESTS "2028-05-05 comes", "2028-05-06 fee reinstatement 25; 2028-05-07 comes", ""},
-    {REQUESTS "2028-05-06 fee reinstatement 25 p1", "2028-05-08 refund p1 reinstatement 25; 2028-05-09 comes",
-     ""},
+    {REQUESTS "2028-05-06 fee reinstatement 25 p1",
+     "2028-05-08 refund p1 reinstatement 25; 2028-05-09 comes", ""},
     {REQUESTS "2028-05-06 ethics; 2028-05-06 fee reinstatement 25; 2030-10-02 member 2030-12-31; "
               "2030-10-02 ethics; 2030-10-02 attest",
      "2030-10-05 submit FA", "*since January 1, 2028.*"},

@@ -190,6 +190,14 @@ def check_whose_rows(system):
     sees(answered(asked, "Keep the address"), "The list's address, dana@whose.example, is not taken")
     sees(answered(trial("endorsed", head + dana.format("dana")), "Change the address"), "1 row imported", "changes the email address")
     assert "boss@" not in sees(page_of("Dana Beth Whose"), "dana@whose.example").text
+    terminal("endorsed", head + f"Kit Mover,kit@whose.example,IFA,2015-02-03,{due}\n")
+    member = f"Name,Email,Member through\nKit Mover,{{}}@whose.example,{due}\n"
+    hours = f"Name,Email,Kind,Title,Hours,Date\nKit Mover,{{}}@whose.example,Training,Sleep,2,{day - datetime.timedelta(days=2)}\n"
+    for kind, text in ("memberships", member), ("hours", hours):
+        sees(trial(kind, text.format("kit")).submit("Import"), "1 row imported")
+    sees(answered(trial("hours", hours.format("kit.new")), "Change the address"), "kit.new@whose.example, is not taken")
+    sees(answered(trial("memberships", member.format("kit.new")), "Change the address"), "changes the email address")
+    sees(page_of("Kit Mover"), "kit.new@whose.example")
 
     names = "Ana Beth Whose", "Bob Whose", "Rob Lee Whose", "Dana Beth Whose"
     paid = "Name,Amount,Date\n" + "".join(f"{name},25,{day}\n" for name in names)

@@ -526,6 +526,8 @@ void import_add_notes(struct import_list *list)
         struct import_row *row = import_row_at(list, i);
         if (row->is_outdated && !import_brings_more(row))
             import_leave_out(row, TEXT_OUT_HERE);
+        if (row->is_left_out && row->whose.takes_address && !row->whose.hint)
+            row->whose.hint = import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
         import_add_note(list, row, row->is_held ? TEXT_ENDORSEMENT_HERE : standings[row->standing]);
     }
     import_note_same_records(list);

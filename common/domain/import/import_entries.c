@@ -175,7 +175,9 @@ static void compare_membership(const struct comparing *at, struct import_row *ro
     }
     if (kept)
         row->whose.has = import_say(at->list, TEXT_HAS_MEMBERSHIP, {"date", day(at, kept)});
-    if (until == kept)
+    if (until == kept && row->whose.takes_address)
+        row->is_outdated = true; /* only the address is sent */
+    else if (until == kept)
         import_leave_out(row, TEXT_OUT_HERE);
     else if (until < kept)
         row->whose.shortens_membership = is_said_to_count(
