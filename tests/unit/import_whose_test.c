@@ -661,6 +661,45 @@ START_TEST(a_refund_goes_by_its_reference_to_any_record)
 }
 END_TEST
 
+/* Ana paid $25 as T1, and has a second payment.  A refund of one of the two is on record. */
+START_TEST(a_recorded_refund_serves_one_row)
+{
+#define BACK(id, original) "Ana Sample,-25,2026-12-15," id ",Completed," original "\n"
+#define SERVED "*This row seems to be that refund.*record it on their page."
+#define ADVISED "*still counts. A refund of $25 is already on record*Record a refund*entry="
+    static const struct {
+        const char *rows;
+        int refunded, other_refunded, other_on;
+        const char *outcome;
+    } later[] = {
+        {BACK("R1", ""), 2500, 0, 20797, "*and so is its refund."},
+        {BACK("R1", ""), 0, 2500, 20797, SERVED},
+        {BACK("R1", ""), 0, 2500, 20700, SERVED},
+        {BACK("R1", "T1"), 0, 2500, 20797, SERVED},
+        {BACK("R1", "T1"), 0, 2500, 20700, ADVISED "list-*"},
+        {BACK("R1", "") BACK("R2", ""), 0, 2500, 20797, SERVED ";" ADVISED "list-*"},
+        {BACK("R1", "") BACK("R2", ""), 2500, 0, 20797, "*so is its refund.;" ADVISED "x"},
+        {BACK("R1", "") BACK("R2", ""), 2500, 2500, 20797, "*so is its refund.;" SERVED},
+        {"Ana Sample,25,2026-12-10,T1,Refunded,", 0, 2500, 20797, SERVED},
+        {"Ana Sample,25,2026-12-10,T1,Refunded,\n" BACK("R1", ""), 0, 2500, 20797,
+         SERVED ";" SERVED},
+        {"Ana Sample,25,2026-12-10,T1,Bounced,", 0, 2500, 20797, ADVISED "list-*"},
+        {"Ana Sample,-10,2026-12-15,R1,Completed,", 0, 2500, 20700, "*already on record*a part*"}};
+    char entry[WF_ID_MAX + 1], other[WF_ID_MAX + 1];
+    g_free(
+        judged(&(struct test){"", IMPORT_PAYMENTS, .csv = HEAD "Ana Sample,25,2026-12-10,T1,Paid,"},
+               entry));
+    g_autofree char *csv = g_strconcat(HEAD, later[_i].rows, NULL);
+    g_autofree char *payments =
+        g_strdup_printf("{'alike':[{'id':'%s','on':20797,'amount':2500,'refunded':%d},"
+                        "{'id':'x','on':%d,'amount':2500,'refunded':%d}]}",
+                        entry, later[_i].refunded, later[_i].other_on, later[_i].other_refunded);
+    g_autofree char *said =
+        judged(&(struct test){"", IMPORT_PAYMENTS, csv, .payments = payments}, other);
+    ck_assert_msg(g_pattern_match_simple(later[_i].outcome, said), "%s", said);
+}
+END_TEST
+
 START_TEST(a_refund_finds_parts_and_does_not_miss_what_its_own_file_has)
 {
 #define PART_BACK(amount)                                                                          \
@@ -792,6 +831,7 @@ int main(void)
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 7);
     tcase_add_loop_test(tcase, a_refund_goes_by_its_reference_to_any_record, 0, 6);
+    tcase_add_loop_test(tcase, a_recorded_refund_serves_one_row, 0, 12);
     tcase_add_test(tcase, a_transaction_on_record_says_who_paid);
     tcase_add_test(tcase, a_sanction_or_a_death_has_a_true_answer);
     tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);

@@ -12,6 +12,7 @@
 enum { REFUND_DAYS = 366 }; /* before a refund, for a payment that only its amount points to */
 enum { SEARCHES_MAX = 40 }; /* of one list, since each asks the owners about every day of a year */
 enum fit { NO_FIT, LARGER, SAME_AMOUNT, SAME_REFERENCE };
+enum outcome { NOT_FOUND, COUNTS, REFUNDED, OTHER_REFUNDED };
 
 struct finding {
     enum fit fit;
@@ -222,16 +223,104 @@ static void tell_listed(const struct import_source *source, struct import_list *
                                                 paid->hundredths - row->hundredths)}));
 }
 
+/* ---- refunds that are on record ---- */
+
+/* A bounced check is not the refund of another payment. */
+static bool is_refund(const struct wf_table *table, const struct import_row *row)
+{
+    bool is = row->fate == IMPORT_PAID_BACK;
+    for (size_t i = 0; row->fate == IMPORT_RETURNED && i < wf_table_cells(table, row->place); i++) {
+        g_autofree char *words = import_words(wf_table_cell(table, row->place, i));
+        is |= import_has_any(words, "refund|refunded");
+    }
+    return is;
+}
+
+static int64_t amount_back(const struct import_row *row, const json_t *payment)
+{
+    int64_t amount = wf_number_in(payment, "amount");
+    return row->hundredths ? MIN(amount, row->hundredths) : amount;
+}
+
+/* An export can show one refund twice, as a mark on the payment and as a negative row, so each kind has its own count. */
+static char *served_key(const struct import_row *row, const json_t *person, const json_t *payment)
+{
+    return g_strdup_printf("%d %s %s %s", (int)row->fate, wf_text_in(person, "id"),
+                           wf_text_in(payment, "application"), wf_text_in(payment, "id"));
+}
+
+/* What is refunded of the payment, less what earlier rows of the list stand for. */
+static int64_t unclaimed(const json_t *served, const struct import_row *row, const json_t *person,
+                         const json_t *payment)
+{
+    g_autofree char *key = served_key(row, person, payment);
+    return wf_number_in(payment, "refunded") - wf_number_in(served, key);
+}
+
+/* Whoever records the refund of a double payment picks either of the two, whatever its reference. */
+static bool are_twins(const json_t *one, const json_t *other)
+{
+    return wf_number_in(one, "amount") == wf_number_in(other, "amount") &&
+           ABS(wf_number_in(one, "on") - wf_number_in(other, "on")) <= IMPORT_NEAR_DAYS;
+}
+
+/* Gives the row a recorded refund if one is left for it, or else a payment that can still be refunded. */
+static enum outcome settle(const struct wf_table *table, const struct import_row *row,
+                           struct finding *best, json_t *served)
+{
+    const json_t *all = json_object_get(best->person, "payments");
+    struct finding refunded = {NO_FIT, NULL, NULL}, counting = refunded;
+    int64_t back = amount_back(row, best->payment);
+    bool is_own = unclaimed(served, row, best->person, best->payment) >= back;
+    for (size_t i = 0; !is_own && is_refund(table, row) && i < json_array_size(all); i++) {
+        struct finding other = {SAME_AMOUNT, json_array_get(all, i), best->person};
+        bool is_twin = are_twins(other.payment, best->payment);
+        if (!is_twin &&
+            (best->fit == SAME_REFERENCE || !fit_of(table, row, other.person, other.payment)))
+            continue;
+        int64_t left = unclaimed(served, row, other.person, other.payment);
+        if (is_twin ? left >= back : left == back)
+            consider(&refunded, row, other);
+        if (wf_number_in(other.payment, "amount") - wf_number_in(other.payment, "refunded") >= back)
+            consider(&counting, row, other);
+    }
+    if (is_own || refunded.fit) {
+        *best = is_own ? *best : refunded;
+        g_autofree char *key = served_key(row, best->person, best->payment);
+        wf_put_number(served, key, wf_number_in(served, key) + back);
+        return is_own ? REFUNDED : OTHER_REFUNDED;
+    }
+    if (wf_number_in(best->payment, "refunded") < wf_number_in(best->payment, "amount"))
+        return COUNTS;
+    *best = counting.fit ? counting : *best;
+    return counting.fit ? COUNTS : REFUNDED;
+}
+
+static void add_refunds(GString *text, const struct import_source *source, struct import_list *list,
+                        const json_t *all)
+{
+    const char *locale = import_locale(source);
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        if (wf_number_in(one, "refunded"))
+            g_string_append_printf(
+                text, " %s",
+                import_say(
+                    list, TEXT_RETURN_HAS_REFUND,
+                    {"back", wf_money(locale, source->currency, wf_number_in(one, "refunded"))},
+                    {"date", wf_day(locale, (wf_date)wf_number_in(one, "on"))}));
+    }
+}
+
 /* ---- what the row is told ---- */
 
 static void tell(const struct import_source *source, struct import_list *list,
-                 struct import_row *row, const struct finding *best)
+                 struct import_row *row, const struct finding *best, enum outcome outcome)
 {
     const char *locale = import_locale(source), *id = wf_text_in(best->payment, "id"),
                *application = wf_text_in(best->payment, "application");
     int64_t amount = wf_number_in(best->payment, "amount");
-    bool counts = best->fit && wf_number_in(best->payment, "refunded") <
-                                   MIN(amount, row->hundredths ? row->hundredths : amount);
+    bool counts = outcome == COUNTS;
     bool is_part = row->fate == IMPORT_PAID_BACK && amount > row->hundredths;
     int64_t parts = wf_number_in(best->payment, "parts");
     const char *found = parts                         ? TEXT_RETURN_PARTS
@@ -248,7 +337,10 @@ static void tell(const struct import_source *source, struct import_list *list,
                        {"amount", wf_money(locale, source->currency, amount)},
                        {"date", wf_day(locale, (wf_date)wf_number_in(best->payment, "on"))},
                        {"count", wf_number(parts)}, {"person", wf_text_in(best->person, "name")}));
+    if (outcome == OTHER_REFUNDED)
+        g_string_append_printf(text, " %s", TEXT_RETURN_SEEMS_KNOWN);
     if (counts) {
+        add_refunds(text, source, list, json_object_get(best->person, "payments"));
         const char *way = application[0] ? TEXT_RETURN_WAY_APPLICATION : TEXT_RETURN_WAY;
         g_string_append_printf(
             text, " %s",
@@ -380,7 +472,7 @@ bool import_judge_returns(const struct import_source *source, struct import_list
 {
     g_autoptr(GPtrArray) rows = g_ptr_array_new(), paid_back = g_ptr_array_new();
     g_autoptr(GHashTable) paying_back = g_hash_table_new(NULL, NULL);
-    json_auto_t *sums = json_array();
+    json_auto_t *sums = json_array(), *served = json_object();
     json_t *named = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
@@ -414,10 +506,11 @@ bool import_judge_returns(const struct import_source *source, struct import_list
         struct finding best = {NO_FIT, NULL, NULL}, imported = best;
         enum fit fit = NO_FIT;
         const struct import_row *paid = find_listed(source->table, paid_back, row, &fit);
-        for (const json_t *person;
+        for (json_t *person;
              (person = json_array_get(people, at)) && wf_number_in(person, "place") == i; at++) {
             json_auto_t *all =
                 import_both_alike(json_array_get(files, at), json_array_get(standings, at));
+            wf_put(person, "payments", json_incref(all));
             consider_all(&best, source->table, row, person, all, sums);
             find_imported(&imported, paid, person, all);
         }
@@ -430,10 +523,11 @@ bool import_judge_returns(const struct import_source *source, struct import_list
                 continue;
             }
         }
+        enum outcome outcome = best.fit ? settle(source->table, row, &best, served) : NOT_FOUND;
         /* A payment that this very list has is not missing. */
         if (best.fit || !(row->paid_back_in ||
                           g_hash_table_contains(paying_back, GUINT_TO_POINTER(row->number))))
-            tell(source, list, row, &best);
+            tell(source, list, row, &best, outcome);
     }
     return true;
 }
