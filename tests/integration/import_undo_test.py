@@ -273,6 +273,9 @@ def check_open_question_holds_nothing(office):
     sees(undo(office, first), f"undone for {name}.")
     office.system.wait_quiet()
     sees(office.trial(head, both, asked, kind="payments"), "1 ready", "already on record")
+    first = bring(office, True, "payments", [head, asked])
+    bring(office, False, "payments", [head, [*asked[:3], "778"], [name, "6.01", *new[2:3], "604"]])
+    assert "a later list had a row with an open question" in terminal(office, "undo", first, "--reason", "The wrong file.")
 
 
 def check_namesakes(office):
@@ -295,6 +298,9 @@ def check_namesakes(office):
     bring(office, False, "endorsed", [head, jane, twin])
     office.system.wait_quiet()
     sees(office.trial(head, ["701", *twin[1:]]), "1 with a question", "and the email address of Jane Jape (jape2@")
+    office.endorse(unnumbered := office.row("Opal Offhand"))
+    sees(office.trial(head, ["701", *unnumbered]), "1 with a question", "This ID is on record under another name")
+    sees(office.trial(head, ["709", *unnumbered]), "already on record")
 
 
 def check_corrections_undone_in_order(office):

@@ -104,6 +104,8 @@ static const struct with_record {
      NULL, NULL},
     {JANE ";" KIM, "702,Jane Sample,j1@x.example,", ASKS, ASKS, NULL},
     {JANE ";" KIM, "701,Jane Sample,k@x.example,", ASKS, ASKS, NULL},
+    {MADE ";" KIM, "702,Jane Sample,,", ASKS, ASKS, NULL},
+    {MADE ";" KIM, "702,Jane Sample,,", "e-jane sample-", "e-jane sample-", "e-jane sample-"},
     {MADE, BARE, "e-jane sample-", "e-jane sample-", NULL},
     {MADE, BARE "555-0101", "e-jane sample-", NULL, NULL},
     {MADE, BARE "555-0102", ASKS, NULL, NULL},

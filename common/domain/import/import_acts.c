@@ -249,9 +249,11 @@ void import_person_decide(struct import_list *list, struct import_row *row,
     /* The ID comes from the list or from an earlier import of this row.  Sending it again changes nothing. */
     (void)g_strlcpy(row->id, match->id, sizeof row->id);
     const json_t *own = json_object_get(json_object_get(match->found, "matches"), row->id);
-    /* An ID that was made from a name alone does not tell namesakes apart. */
-    bool is_in_doubt = import_is_name_only(row) && match->similar && !is_new &&
-                       !wf_flag_in(match->found, "isOfNumber") && wf_flag_in(own, "isInDoubt");
+    /* An ID that was made from a name alone does not tell namesakes apart, nor does one from name and address
+     * outweigh the row's own ID. */
+    bool is_in_doubt = match->similar && !is_new && !wf_flag_in(match->found, "isOfNumber") &&
+                       ((import_is_name_only(row) && wf_flag_in(own, "isInDoubt")) ||
+                        (match->is_id_taken && !wf_flag_in(own, "hasId")));
     row->is_there = match->is_there && !is_in_doubt;
     note_record(list, row, match->found);
     if (row->is_there && !row->is_left_out)

@@ -137,7 +137,10 @@ int person_number_of(struct intake *intake, const char *association, const json_
                     sizeof number->holder);
     if (!listed.cards)
         return -1;
-    for (size_t i = 0; given[0] && i < G_N_ELEMENTS(candidates); i++) {
+    /* A record that was made from name and address does not stand for a number that someone else has. */
+    bool is_disputed = number->holder[0] && is_own(&listed, by_name) &&
+                       strcmp(own_continued(intake, by_name), number->holder) != 0;
+    for (size_t i = 0; given[0] && i < G_N_ELEMENTS(candidates) - is_disputed; i++) {
         if (may_use(&listed, candidates[i], &number->is_of_number, error))
             return -1;
         if (number->is_of_number) {
