@@ -285,8 +285,9 @@ static struct standing_point old_lapse(const struct walk *walk, const struct ros
                                        wf_date since)
 {
     wf_date due = standing_due_after(walk->roster->at.association, wf_date_add_months(since, -12));
-    return (struct standing_point){STANDING_IS_LAPSED, since, STANDING_FIGURE_LAPSED,
-                                   MIN(due, since - 1), held->point.began};
+    return (struct standing_point){STANDING_IS_LAPSED,     since,
+                                   STANDING_FIGURE_LAPSED, MIN(due, since - 1),
+                                   held->point.began,      0};
 }
 
 /* Whether a point belongs to the designation that is at `place` after all the points up to `end`. */
@@ -344,7 +345,7 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
             continue;
         add_point(history, (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
                                                    (int32_t)is[FIGURE], (wf_date)is[ON],
-                                                   (wf_date)is[BEGAN]});
+                                                   (wf_date)is[BEGAN], 0});
         /* An active one goes on, and only its dates may change. */
         if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
             g_ptr_array_add(joined, history);

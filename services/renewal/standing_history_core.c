@@ -63,15 +63,17 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
     /* A transfer brings its original dates, so only this step knows when it arrived. */
     if (event->is_transfer && was->status != STANDING_IS_ACTIVE &&
         is->status == STANDING_IS_ACTIVE && !standing_undoes_move(event, was, today))
-        found[count++] = (struct standing_point){STANDING_IS_ACTIVE, is->since,
-                                                 STANDING_FIGURE_MOVED_IN, today, 0};
+        found[count++] = (struct standing_point){
+            STANDING_IS_ACTIVE, is->since, STANDING_FIGURE_MOVED_IN, today, 0, 0};
     return count;
 }
 
 static size_t push(struct standing_point *history, size_t count, struct standing_point point)
 {
-    if (count > 0 && point.on < history[count - 1].on)
+    if (count > 0 && point.on < history[count - 1].on) {
+        point.moved = point.on;
         point.on = history[count - 1].on;
+    }
     history[count] = point;
     return count + 1;
 }
@@ -106,8 +108,8 @@ size_t standing_history_add(struct standing_point *history, size_t count,
     if (count > 0 && history[count - 1].status == point.status)
         count--; /* its date was corrected */
     if (count == 0 && !is_active(&point) && point.began != 0)
-        history[count++] = (struct standing_point){STANDING_IS_ACTIVE, point.began,
-                                                   STANDING_FIGURE_ENDORSED, point.began, 0};
+        history[count++] = (struct standing_point){
+            STANDING_IS_ACTIVE, point.began, STANDING_FIGURE_ENDORSED, point.began, 0, 0};
     return push(history, count, point);
 }
 
@@ -145,22 +147,45 @@ static enum standing_figure figure_of(const struct standing_point *history, size
     return (enum standing_figure)history[place].figure;
 }
 
+/* A short leave can reach beyond a due date.  If that renewal is then missed, only the lapse counts, for its own year. */
+static struct standing_point counted_at(const struct standing_point *history, size_t count,
+                                        size_t *place)
+{
+    const struct standing_point *at = &history[*place];
+    if (*place == 0 || *place + 2 >= count || at->status != STANDING_IS_ON_LEAVE ||
+        !is_active(&at[1]) || at[2].figure != STANDING_FIGURE_LAPSED || at[2].moved == 0)
+        return *at;
+    struct standing_point lapse = at[2];
+    lapse.on = lapse.moved > at[-1].on ? lapse.moved : at[-1].on;
+    *place += 2;
+    return lapse;
+}
+
 void standing_history_count(const struct standing_point *history, size_t count, int32_t year,
                             standing_counted_f *each, void *context)
 {
     wf_date first = wf_date_from_civil((struct wf_civil){year, 1, 1}),
             next = wf_date_from_civil((struct wf_civil){year + 1, 1, 1});
-    size_t i = 0;
-    while (i < count && history[i].on < first)
-        i++;
-    if (i > 0 && is_active(&history[i - 1]))
-        each(context, STANDING_FIGURE_START, &history[i - 1]);
-    for (; i < count && history[i].on < next; i++) {
-        if (is_active(&history[i]) != (i > 0 && is_active(&history[i - 1])))
-            each(context, figure_of(history, count, i, next), &history[i]);
+    struct standing_point last = {0};
+    size_t place = 0;
+    for (size_t i = 0; i < count; place = ++i) {
+        struct standing_point point = counted_at(history, count, &i);
+        if (point.on >= first)
+            break;
+        last = point;
     }
-    if (i > 0 && is_active(&history[i - 1]))
-        each(context, STANDING_FIGURE_END, &history[i - 1]);
+    if (is_active(&last))
+        each(context, STANDING_FIGURE_START, &last);
+    for (size_t i = place; i < count; i++) {
+        struct standing_point point = counted_at(history, count, &i);
+        if (point.on >= next)
+            break;
+        if (is_active(&point) != is_active(&last))
+            each(context, figure_of(history, count, i, next), &point);
+        last = point;
+    }
+    if (is_active(&last))
+        each(context, STANDING_FIGURE_END, &last);
 }
 
 /* A first due date that asks only for membership passes by itself, and is no renewal. */

@@ -204,6 +204,12 @@ static void list_membership(struct standing_items *items, const struct standing_
     wf_date member_until = at->standing->member_until;
     bool lacks_form = (about->missing & WF_NEED_SUBMISSION) != 0;
     bool is_undated = lacks_form && at->today > due;
+    /* Once the last day is over, a form that still comes is an old one, and can be from before the due date. */
+    if (lacks_form && at->today > about->until && about->until != 0) {
+        if (is_missing && member_until < due)
+            list_day(items, at, TEXT_MEMBERSHIP, due);
+        return;
+    }
     if (is_missing)
         list_day(items, at, is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
                  about->member_through);

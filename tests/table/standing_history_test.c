@@ -58,6 +58,10 @@ static void say_figure(void *text, enum standing_figure figure, const struct sta
     g_string_append_printf(text, " %s", names[figure]);
 }
 
+#define SHORT_LEAVE                                                                                \
+    "; 2026-12-20 leave 2027-01-15; 2027-01-08 member 2030-12-31; 2027-01-08 ethics; 2027-01-08 "  \
+    "return"
+
 static const struct {
     const char *life, *until, *figures;
 } lives[] = {
@@ -83,6 +87,10 @@ static const struct {
     {OLD "; 2026-05-01 archive FA; 2026-06-01 unarchive FA", "2026-07-01",
      "2026: start left reinstated end 2027: start end"},
     {IN_VIRGINIA "; 2026-05-01 leave 2027-02-01", "2027-03-01", "2026: start left 2027:"},
+    {IN_VIRGINIA SHORT_LEAVE, "2027-01-09", "2026: start left 2027: reinstated end"},
+    {IN_VIRGINIA SHORT_LEAVE, "2027-03-01", "2026: start lapsed 2027:"},
+    {IN_VIRGINIA SHORT_LEAVE "; 2027-03-01 extend 2027-04-01", "2027-03-02",
+     "2026: start left 2027: reinstated end"},
     {IN_VIRGINIA "; 2026-05-01 leave 2026-12-15", "2027-03-01", "2026: start lapsed 2027:"},
     {IN_VIRGINIA "; 2026-05-01 leave 2026-12-31", "2027-03-01", "2026: start lapsed 2027:"},
     {IN_VIRGINIA "; 2026-05-01 leave 2026-08-31; 2026-09-10 grant FA app again back asked",
@@ -383,6 +391,18 @@ START_TEST(the_renewal_page_hears_until_when_facts_count)
 }
 END_TEST
 
+START_TEST(a_missed_renewal_lacks_a_membership_only_if_it_ended_before_the_due_date)
+{
+    json_auto_t *shown = shown_after(_i ? IN_VIRGINIA "; 2026-03-01 member 2026-12-30"
+                                        : IN_VIRGINIA "; 2026-03-01 member 2026-12-31",
+                                     "2027-01-12");
+    const char *lacks = wf_text_in(shown, "missedLacks");
+    ck_assert_ptr_nonnull(strstr(lacks, "form"));
+    ck_assert_msg(_i ? strstr(lacks, "December 31, 2026") != NULL : !strstr(lacks, "member"), "%s",
+                  lacks);
+}
+END_TEST
+
 START_TEST(a_missed_renewal_is_shown_beside_a_complete_one)
 {
     live(OLD "; 2026-03-01 grant FA ECMH endorsed 2022-06-01 app other" RENEWS, "2027-02-05");
@@ -456,6 +476,8 @@ int main(void)
     tcase_add_loop_test(cases, the_renewal_page_hears_until_when_facts_count, 0,
                         G_N_ELEMENTS(misses));
     tcase_add_test(cases, a_missed_renewal_is_shown_beside_a_complete_one);
+    tcase_add_loop_test(
+        cases, a_missed_renewal_lacks_a_membership_only_if_it_ended_before_the_due_date, 0, 2);
     tcase_add_loop_test(cases, a_list_counts_for_the_rate_only_in_its_season, 0,
                         G_N_ELEMENTS(lists));
     tcase_add_test(cases, money_that_two_renewals_show_says_so);
