@@ -2,6 +2,7 @@
 #include "bench_desk.h"
 
 #include "bench_measure.h"
+#include "free_port.h"
 #include "wf_error.h"
 #include "wf_seal.h"
 
@@ -73,17 +74,6 @@ static void furnish(struct redis_fixture *redis)
 }
 
 /* ---- the program ---- */
-
-static uint16_t free_port(void)
-{
-    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t length = sizeof address;
-    int fd = socket(AF_INET, SOCK_STREAM, 0);
-    WF_ASSERT(fd >= 0 && !bind(fd, (struct sockaddr *)&address, sizeof address) &&
-              !getsockname(fd, (struct sockaddr *)&address, &length));
-    (void)close(fd);
-    return ntohs(address.sin_port);
-}
 
 static void add_secrets(const struct redis_fixture *redis)
 {

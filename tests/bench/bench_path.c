@@ -4,6 +4,7 @@
 #include "zmq_portal.h"
 
 #include "endorse/v1/events.pb-c.h"
+#include "free_port.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -247,8 +248,7 @@ static void open_all(struct run *run, size_t chains)
         give_up("no eventfd");
     zmq_portal_new_keys(run->door_public, run->door_secret);
     zmq_portal_new_keys(run->portal_public, run->portal_secret);
-    (void)snprintf(run->endpoint, sizeof run->endpoint, "tcp://127.0.0.1:%d",
-                   20000 + (int)(getpid() % 20000));
+    (void)snprintf(run->endpoint, sizeof run->endpoint, "tcp://127.0.0.1:%u", free_port());
     add_fingerprint_key(run, "intake");
     add_fingerprint_key(run, "renewal");
     for (size_t i = PROGRAMS; i-- > 0;)

@@ -1,7 +1,7 @@
 /* Two replicas in a row behind a primary: bench_replicas.h. */
 #include "bench_replicas.h"
+#include "free_port.h"
 
-#include <netinet/in.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,17 +40,6 @@ static void wait_for_info(struct redis_fixture *redis, const char *wanted)
     }
 }
 
-static void find_free_port(char port[static PORT_TEXT])
-{
-    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t length = sizeof address;
-    int fd = socket(AF_INET, SOCK_STREAM, 0);
-    WF_ASSERT(fd >= 0 && !bind(fd, (struct sockaddr *)&address, length) &&
-              !getsockname(fd, (struct sockaddr *)&address, &length));
-    (void)close(fd);
-    (void)snprintf(port, PORT_TEXT, "%u", ntohs(address.sin_port));
-}
-
 /* One file is the key, the certificate, and the authority of all three. */
 static void make_certificate(const char *folder, char path[static PATH_TEXT])
 {
@@ -74,7 +63,7 @@ static void start_behind(struct redis_fixture *replica, struct redis_fixture *so
                          const char *certificate)
 {
     char port[PORT_TEXT];
-    find_free_port(port);
+    (void)snprintf(port, PORT_TEXT, "%u", free_port());
     set(source, "bind", "127.0.0.1");
     set(source, "tls-port", port);
     redis_fixture_start_users(replica, "masteruser admin\nmasterauth pw-admin");

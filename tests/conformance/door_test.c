@@ -1,5 +1,6 @@
 /* links: wf_kit wf_zmq_bus wf_zmq_portal wf_wire */
 /* SPEC 5.1 on the real door: who holds a known key is let in under that key, nobody else is. */
+#include "free_port.h"
 #include "zmq_bus.h"
 #include "zmq_portal.h"
 
@@ -38,12 +39,9 @@ static void open_door(void)
         zmq_bus_open(&bus, &(struct zmq_bus_settings){.run_dir = folder, .service = WF_INTAKE},
                      &error),
         0);
-    int result = -1;
-    for (int port = 20000 + getpid() % 20000; result && port < 60000; port += 997) {
-        (void)snprintf(endpoint, sizeof endpoint, "tcp://127.0.0.1:%d", port);
-        result = wf_bus_open_door(bus, endpoint, door_secret, is_allowed, NULL, &error);
-    }
-    ck_assert_msg(result == 0, "%s", error.text);
+    (void)snprintf(endpoint, sizeof endpoint, "tcp://127.0.0.1:%u", free_port());
+    ck_assert_msg(wf_bus_open_door(bus, endpoint, door_secret, is_allowed, NULL, &error) == 0, "%s",
+                  error.text);
     wf_arena_init(&arena, 1 << 16);
 }
 

@@ -1,10 +1,10 @@
 /* links: wf_kit wf_redis_store wf_port */
 /* A store that waits for a replica says nothing that the replica does not have. */
+#include "free_port.h"
 #include "redis_fixture.h"
 #include "redis_store.h"
 
 #include <check.h>
-#include <netinet/in.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -20,17 +20,6 @@ static struct wf_store *store;
 static struct wf_error error;
 static struct wf_buffer value;
 static const struct wf_bytes word = {(const uint8_t *)"word", 4};
-
-static unsigned free_port(void)
-{
-    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-    socklen_t length = sizeof address;
-    int fd = socket(AF_INET, SOCK_STREAM, 0);
-    ck_assert(!bind(fd, (struct sockaddr *)&address, length) &&
-              !getsockname(fd, (struct sockaddr *)&address, &length));
-    (void)close(fd);
-    return ntohs(address.sin_port);
-}
 
 static void open_confirmed(void)
 {

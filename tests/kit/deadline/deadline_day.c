@@ -1,15 +1,14 @@
 #include "deadline_day.h"
 
+#include "free_port.h"
 #include "wf_error.h"
 
 #include <errno.h>
-#include <netinet/in.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -129,27 +128,6 @@ static void make_mail_folders(const struct deadline_day *day)
         (void)snprintf(path, sizeof path, "%s/%s", day->redis.folder, names[i]);
         (void)mkdir(path, 0700);
     }
-}
-
-/* The port is free while the gateway restarts.  So it lies below those of the other tests (system.py), and below those
- * that the system gives to whoever connects. */
-static unsigned free_port(void)
-{
-    enum { FIRST = 10000, COUNT = 5000 };
-    for (unsigned i = 0; i < COUNT; i++) {
-        unsigned port = FIRST + ((unsigned)getpid() + i) % COUNT;
-        struct sockaddr_in address = {.sin_family = AF_INET,
-                                      .sin_port = htons((uint16_t)port),
-                                      .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-        int probe = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-        if (probe < 0)
-            break;
-        bool is_free = bind(probe, (const struct sockaddr *)&address, sizeof address) == 0;
-        (void)close(probe);
-        if (is_free)
-            return port;
-    }
-    deadline_give_up("no port is free");
 }
 
 void deadline_day_begin(struct deadline_day *day, size_t standings)
