@@ -119,8 +119,14 @@ void application_enter(struct application_work *work, enum application_state_id 
     memset(&work->after->form, 0, sizeof work->after->form);
     work->after->form.on = WF_NO_DATE;
     bool is_open = state != APPLICATION_EXAM_ELIGIBLE && !application_state_is_final(state);
-    for (int32_t i = 0; is_open && i < work->after->fee_count; i++)
-        work->after->fees[i].is_late = false; /* the next approval counts it */
+    /* The next approval counts the payments and refunds that came after the last one. */
+    for (int32_t i = 0; is_open && i < work->after->fee_count; i++) {
+        struct application_fee *fee = &work->after->fees[i];
+        work->after->recheck |= fee->repaid_late_minor > 0;
+        fee->repaid_minor += fee->repaid_late_minor;
+        fee->repaid_late_minor = 0;
+        fee->is_late = false;
+    }
 }
 
 const struct wf_association *application_association(const struct application_work *work)

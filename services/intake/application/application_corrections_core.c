@@ -88,13 +88,14 @@ static struct wf_verdict undo_refunds(struct application_work *work, struct appl
 {
     if (fee->refunded_minor == 0)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    fee->refunded_minor = 0;
+    fee->refunded_minor = fee->repaid_minor = fee->repaid_late_minor = 0;
     fee->refunded_on = WF_NO_DATE;
     application_corrected(work);
     return wf_applied();
 }
 
-/* A refund is a new fact, not a mistake, so the payment still counts. */
+/* A refund is a new fact, not a mistake.  Portals report scholarships this way, so theirs leave the fee met; staff
+ * have the waiver for that. */
 struct wf_verdict application_rule_fee_refunded(struct application_work *work)
 {
     const struct application_correction *refund = &work->event->is.correction;
@@ -116,6 +117,12 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
         return application_refuse(APPLICATION_REASON_REFUND_EXCEEDS);
     fee->refunded_minor += refund->amount_minor;
     fee->refunded_on = refund->on;
+    if (is_file_act && is_settled(work->after, fee)) {
+        fee->repaid_late_minor += refund->amount_minor;
+    } else if (is_file_act) {
+        fee->repaid_minor += refund->amount_minor;
+        application_doubt_submission(work->after);
+    }
     application_corrected(work);
     return wf_applied();
 }

@@ -203,8 +203,9 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
     for (int32_t i = 0; i < judging->state->fee_count; i++) {
         const struct application_fee *fee = &judging->state->fees[i];
         bool is_shared = kind == WF_FEE_PROCESSING && fee->covers_return;
+        int64_t held = fee->amount_minor - fee->repaid_minor;
         if (fee->kind == FEE_KIND_REINSTATEMENT && !fee->covers_return)
-            reserved -= reserved < fee->amount_minor ? reserved : fee->amount_minor;
+            reserved -= reserved < held ? reserved : held;
         if (fee->kind != (int32_t)kind && !is_shared)
             continue;
         if (strcmp(fee->currency, judging->rules->edition->currency) != 0) {
@@ -215,7 +216,7 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
             judging_doubt(judging, REQUIREMENT_OF_FEES, i, REQUIREMENT_DOUBT_AHEAD, NULL);
             continue;
         }
-        int64_t counts = fee->amount_minor - (is_shared ? reserved : 0);
+        int64_t counts = held - (is_shared ? reserved : 0);
         if (is_shared)
             reserved = counts < 0 ? -counts : 0;
         if (is_shared && counts <= 0)
