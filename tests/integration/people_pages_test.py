@@ -172,7 +172,7 @@ def check_own_renewal(office):
     hours = page.follow("Add hours")
     days = {"from": f"{office.year}-02-01", "until": f"{office.year}-09-01"}
     supervision = {"topic": "Reflective supervision", "amount": "12", **days}
-    for wrong, said in [({"amount": "-1"}, "as a number"), ({"from": "2001-01-01"}, "before your renewal period"),
+    for wrong, said in [({"amount": "-1"}, "as a number"), ({"from": "2001-01-01"}, "before the period that counts"),
                         ({"until": office.due}, "in the future"), ({"amount": "30", "until": ""}, "more hours than fit"),
                         ({"supervisor": "No One"}, "cannot find"), ({"supervisor": BLAKE}, "your own name")]:
         kept = sees(hours.submit("Save", **supervision | wrong), said, status=422).fields("Save")
