@@ -14,6 +14,18 @@ static uint64_t seed_of(const struct standing_event *event)
     return seed;
 }
 
+/* The hours that a reinstatement took were not entered for the renewal after it. */
+static bool has_only_hours_of_return(const struct standing *standing,
+                                     const struct standing_designation *one)
+{
+    bool has = one->since == standing->before_return.on && one->leave_on == 0;
+    for (int32_t i = 0; i < standing->activity_count; i++) {
+        wf_date until = standing->activities[i].until;
+        has &= until <= one->since || until > one->term.renewal_on;
+    }
+    return has;
+}
+
 /* Bits of the designations whose last renewal was attested, although the hours entered for it fall short. */
 static unsigned short_of_hours(const struct standing_work *work, unsigned designations)
 {
@@ -26,7 +38,8 @@ static unsigned short_of_hours(const struct standing_work *work, unsigned design
             continue;
         struct standing_hours hours =
             standing_hours_for(work->policy, work->after, &one, one.term.gives_rsc);
-        if (hours.is_entered && hours.lacks != STANDING_BECAUSE_NONE)
+        if (hours.is_entered && hours.lacks != STANDING_BECAUSE_NONE &&
+            !has_only_hours_of_return(work->after, &one))
             found |= 1u << i;
     }
     return found;

@@ -419,6 +419,22 @@ static void take_state(struct standing_work *work, const struct standing *theirs
     }
 }
 
+/* The last letter said that no renewal is needed during the leave. */
+static void tell_leave_over(struct standing_work *work)
+{
+    unsigned back = 0;
+    for (int32_t i = 0; i < work->before->designation_count; i++) {
+        if (work->before->designations[i].status == STANDING_IS_ON_LEAVE &&
+            work->after->designations[i].status == STANDING_IS_ACTIVE)
+            back |= 1u << i;
+    }
+    if (back == 0)
+        return;
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_REINSTATED);
+    mail->designations = (uint16_t)back;
+    mail->due = standing_renew_by(work);
+}
+
 struct wf_verdict standing_take_over(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -455,6 +471,7 @@ struct wf_verdict standing_take_over(struct standing_work *work)
         standing_ask_again(work, after->phase == STANDING_GRACE);
         standing_ask_later(work);
     }
+    tell_leave_over(work);
     standing_try(work);
     return wf_applied();
 }

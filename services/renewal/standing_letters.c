@@ -313,10 +313,15 @@ static void fill_lapsed(struct letter *letter)
     const char *again = letter->first->reopened.lost == STANDING_LOST_PAYMENT
                             ? TEXT_CAUSE_NOT_PAID
                             : TEXT_CAUSE_NOT_RENEWED;
+    struct standing_work view =
+        standing_view(letter->at->policy, letter->at->standing, letter->at->today);
+    int64_t owed = 0;
     put_text(letter, "cause",
              !letter->first->overdue ? cause
              : is_again              ? again
-                                     : TEXT_CAUSE_RENEWAL);
+             : (standing_lacks(&view, letter->first, &owed) & WF_NEED_AUDIT) != 0
+                 ? TEXT_CAUSE_BLOCKED
+                 : TEXT_CAUSE_RENEWAL);
     put_way_back(letter);
 }
 
@@ -358,6 +363,8 @@ static void fill_active(struct letter *letter)
     put_date(letter, "next_due_on", letter->mail->due);
     if (owed != 0 && owed == letter->first->term.due)
         put_date(letter, "opened-on", standing_opens(&view, owed));
+    if (letter->event->kind == STANDING_ON_JOINED && letter->first->since != at->today)
+        return; /* it was active on the other record, and was not reinstated on that day */
     for (int32_t i = 0; i < letter->at->standing->designation_count; i++) {
         if ((letter->mail->designations >> i & 1) != 0 &&
             letter->at->standing->designations[i].since != letter->first->since)

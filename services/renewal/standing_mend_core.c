@@ -809,6 +809,8 @@ struct wf_verdict standing_withdraw_exception(struct standing_work *work)
     int32_t place = find_exception(work->after, work->event->reference);
     if (place < 0)
         return standing_refuse(STANDING_BECAUSE_EXCEPTION_UNKNOWN);
+    if (strcmp(work->after->exceptions[place].requirement, "renewal-fee") == 0)
+        mind_refunds(work, work->after->exceptions[place].due);
     drop_exception(work->after, place);
     standing_judge_last(work, STANDING_LOST_EXCEPTION);
     return wf_applied();

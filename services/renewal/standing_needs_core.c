@@ -373,7 +373,10 @@ struct wf_verdict standing_ask(struct standing_work *work)
             (standing_is_reopened(one) && !one->reopened.is_told))
             due = one->term.due;
     }
-    if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_tell_reopened(work, due))
+    /* A request to return takes the place of the missed renewal.  Earlier releases asked for both. */
+    bool is_replaced = after->phase == STANDING_RETURNING && after->before_return.is_kept;
+    if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_tell_reopened(work, due) &&
+        !is_replaced)
         (void)standing_cycle_mail(work, STANDING_MAIL_RECEIVED, due);
     return wf_applied();
 }

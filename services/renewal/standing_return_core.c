@@ -296,7 +296,10 @@ const struct wf_removed_entry *standing_return_fee_removed(const struct standing
     }
     for (int32_t i = 0; removed != NULL && i < standing->payment_count; i++) {
         const struct standing_payment *payment = &standing->payments[i];
-        if (payment->kind == STANDING_FEE_REINSTATEMENT && payment->paid_on >= removed->on &&
+        bool is_held = payment->refunded_minor == 0 ||
+                       payment->amount_minor - payment->refunded_minor >= removed->amount;
+        if (payment->kind == STANDING_FEE_REINSTATEMENT && is_held &&
+            payment->paid_on >= removed->on &&
             (payment->paid_on > removed->on || payment->amount_minor == removed->amount))
             return NULL;
     }

@@ -1012,6 +1012,19 @@ static void tell_unretired(struct standing_work *work)
              holding(work->before, bit(STANDING_IS_EMERITUS)) & inactive, 0);
 }
 
+/* What was waived during the mistake had no renewal to belong to.  A waiver for a request to return goes with that. */
+static void take_up_waivers(struct standing_work *work, wf_date from)
+{
+    wf_date asked_on = work->before->return_on;
+    if (work->before->cycle.due != 0 || from == WF_NO_DATE)
+        return;
+    for (int32_t i = 0; i < work->after->exception_count; i++) {
+        struct standing_exception *one = &work->after->exceptions[i];
+        if (one->due == 0 && one->on >= from && (asked_on == 0 || one->on < asked_on))
+            one->due = work->after->cycle.due;
+    }
+}
+
 struct wf_verdict standing_undo_change(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -1048,6 +1061,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }
+    take_up_waivers(work, from);
     tell_unretired(work);
     tell_restored(work);
     standing_take_up_aside(work);

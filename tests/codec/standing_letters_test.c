@@ -309,6 +309,11 @@ END_TEST
 #define IMPORTS(until)                                                                             \
     "at NAIMH; 2027-03-01 import FA i1 endorsed 2016-02-02 until " until "; 2027-03-01 release "   \
     "i1; "
+#define RETURNED                                                                                   \
+    REQUESTS "2028-05-04 hours h0 training 1 imh 2028-02-01..2028-02-01; 2028-05-06 ethics; "      \
+             "2028-05-06 fee reinstatement 25; 2030-10-02 member 2030-12-31; 2030-10-02 ethics; "  \
+             "2030-10-02 attest"
+#define FAILED IMPORTS("2027-12-31") "2027-06-01 order; 2027-06-02 audit no"
 
 /* The letters that a life ends with, as a pattern.  Only those that `after` causes are read. */
 static const struct {
@@ -322,6 +327,11 @@ static const struct {
     {REQUESTS "2028-05-06 ethics; 2028-05-06 fee reinstatement 25; 2030-10-02 member 2030-12-31; "
               "2030-10-02 ethics; 2030-10-02 attest",
      "2030-10-05 submit FA", "*since January 1, 2028.*"},
+    {RETURNED, "2030-10-05 submit FA",
+     "*We need them by November ??, 2030.\n\n    Records should*"},
+    {RETURNED "; 2030-10-02 hours h2 training 1 imh 2029-01-05..2029-01-05", "2030-10-05 submit FA",
+     "*fewer than you confirmed*"},
+    {FAILED, "2028-01-02 comes", "*has lapsed*could not confirm*"},
     {REQUESTS "2028-05-06 fee reinstatement 25 p1", "2028-05-08 no-fee p1; 2028-05-09 comes",
      "*Still missing:*a fee of $25*"},
     {REQUESTS "2028-05-06 member 2030-12-31; 2028-05-06 ethics",
@@ -401,6 +411,15 @@ START_TEST(a_page_asks_for_no_hours_where_the_form_is_waived)
 }
 END_TEST
 
+START_TEST(a_page_offers_the_result_of_a_failed_audit_after_a_lapse)
+{
+    script_play(FAILED "; 2028-03-01 comes");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2028-03-01"));
+    json_auto_t *shown = standing_shown(&at, TO_COORDINATOR, noon("2028-03-01"));
+    ck_assert(json_is_true(json_object_get(shown, "isAudited")));
+}
+END_TEST
+
 int main(void)
 {
     struct wf_error error = {0};
@@ -410,6 +429,7 @@ int main(void)
     TCase *cases = tcase_create("letters");
     add_tests_of_standing(cases);
     tcase_add_test(cases, every_letter_reads_as_it_did);
+    tcase_add_test(cases, a_page_offers_the_result_of_a_failed_audit_after_a_lapse);
     tcase_add_test(cases, the_longest_list_of_categories_is_whole);
     tcase_add_loop_test(cases, a_list_names_what_would_block_and_nothing_else, 0,
                         G_N_ELEMENTS(ways));

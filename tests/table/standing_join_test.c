@@ -142,6 +142,16 @@ START_TEST(an_approval_from_before_the_join_can_be_taken_back)
 }
 END_TEST
 
+START_TEST(a_leave_that_a_join_ends_has_its_letter)
+{
+    struct standing away = live(VA FA "; 2026-04-01 leave 2027-03-31", "2026-05-01");
+    struct standing active = live(VA FA, "2026-05-01");
+    (void)join(&away, &active, "2026-05-01", false);
+    ck_assert(effects.mail_count == 1 && effects.mails[0].template == STANDING_MAIL_REINSTATED);
+    ck_assert_int_eq(effects.mails[0].due, day("2026-12-31"));
+}
+END_TEST
+
 START_TEST(a_renewal_that_a_join_opens_has_its_letter_and_its_time)
 {
     struct standing both[] = {live(VA FA, "2026-12-20"), live(PASSED, "2026-12-20")};
@@ -244,6 +254,7 @@ int main(void)
     tcase_add_loop_test(tests, an_approval_from_before_the_join_can_be_taken_back, 0, 3);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
                         STANDING_STATE_COUNT * STANDING_STATE_COUNT);
+    tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
