@@ -201,9 +201,10 @@ static void ask_about_address(struct import_list *list, struct import_row *row,
     const char *other = is_anothers ? offer_person(list, row, match->similar,
                                                    json_object_get(matches, match->similar))
                                     : "";
-    g_autofree char *option =
-        g_strdup_printf("--person %u=%s (or %u=%s%s)", row->number, row->id, row->number,
-                        is_anothers ? match->similar : row->id, is_anothers ? "" : WITH_ADDRESS);
+    import_offer(list, row, "new", row->category ? TEXT_OTHER_PERSON : TEXT_OTHER_PERSON_OUT);
+    g_autofree char *option = g_strdup_printf(
+        "--person %u=%s (or %u=%s%s, or %u=new)", row->number, row->id, row->number,
+        is_anothers ? match->similar : row->id, is_anothers ? "" : WITH_ADDRESS, row->number);
     import_list_ask(list, row, "person-known", option,
                     import_say(list, is_anothers ? TEXT_ADDRESS_OF_ANOTHER : TEXT_OTHER_ADDRESS,
                                {"person", person}, {"other", other}));
@@ -256,7 +257,7 @@ void import_person_decide(struct import_list *list, struct import_row *row,
                         (match->is_id_taken && !wf_flag_in(own, "hasId")));
     row->is_there = match->is_there && !is_in_doubt;
     note_record(list, row, match->found);
-    if (row->is_there && !row->is_left_out)
+    if (row->is_there && !row->is_left_out && !is_new)
         ask_about_address(list, row, match);
     /* A record of their own settles what the list alone leaves open. */
     if (!row->is_there && row->namesakes[0]) {

@@ -61,7 +61,10 @@ static json_t *match_asked(const struct import_row *row, bool with_mark)
         wf_put_flag(asked, "isEndorsed", true);
     if (!with_mark)
         return asked;
-    g_autofree char *number = g_strconcat("namesake ", row->mark, NULL);
+    g_autofree char *name = import_name_key(wf_text_in(asked, "name")),
+                    *number = row->given_id[0]
+                                  ? g_strjoin(" ", "namesake", wf_text_in(asked, "id"), name, NULL)
+                                  : g_strconcat("namesake ", row->mark, NULL);
     if (!json_object_get(asked, "bare"))
         (void)json_object_set(asked, "bare", json_object_get(asked, "name"));
     wf_put_text(asked, "id", number);
@@ -102,24 +105,43 @@ static bool is_name_taken(const json_t *found)
     return is_taken;
 }
 
-static bool may_need_mark(const struct import_row *row)
+/* Whether the row's ID is someone else's, and the row would still go to a record that it has not made.  An ID from name
+ * and address counts even while it is free, so that the same answer finds the same record again. */
+static bool is_number_taken(const struct import_row *row, const json_t *found)
 {
+    json_t *matches = json_object_get(found, "matches");
+    const json_t *own = json_object_get(matches, wf_text_in(found, "id"));
+    if (wf_flag_in(found, "isOfNumber"))
+        return json_object_get(found, "name") &&
+               !(wf_flag_in(own, "hasName") && (wf_flag_in(own, "hasEmail") || !row->email[0]));
+    bool is_taken = false;
+    for (void *at = json_object_iter(matches); at; at = json_object_iter_next(matches, at))
+        is_taken |= wf_flag_in(json_object_iter_value(at), "hasId");
+    return is_taken;
+}
+
+static bool may_need_mark(const struct import_row *row, const json_t *found)
+{
+    if (row->is_said_new && row->given_id[0])
+        return is_number_taken(row, found);
     return row->is_said_new && !row->is_apart && row->mark && import_is_name_only(row);
 }
 
-/* "Another person" needs an ID of their own, also if they have nothing but the name of someone on record. */
+/* "Another person" needs an ID of their own, also if they have nothing but the name or the ID of someone on record. */
 static bool part_from_namesakes(const struct import_source *source, const struct import_list *list,
                                 json_t *found)
 {
     json_t *rows = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
-        if (may_need_mark(import_row_at(list, i)))
+        if (may_need_mark(import_row_at(list, i), json_array_get(found, i)))
             (void)json_array_append_new(rows, match_asked(import_row_at(list, i), true));
     }
     json_auto_t *marked = ask_match(source, rows);
     for (guint i = 0, next = 0; marked && i < list->rows->len; i++) {
-        json_t *own = may_need_mark(import_row_at(list, i)) ? json_array_get(marked, next++) : NULL;
-        if (own && (wf_flag_in(own, "isThere") || is_name_taken(json_array_get(found, i))))
+        const struct import_row *row = import_row_at(list, i);
+        const json_t *first = json_array_get(found, i);
+        json_t *own = may_need_mark(row, first) ? json_array_get(marked, next++) : NULL;
+        if (own && (row->given_id[0] || wf_flag_in(own, "isThere") || is_name_taken(first)))
             (void)json_array_set(found, i, own);
     }
     return marked != NULL;
