@@ -106,6 +106,16 @@ static const struct with_record {
     {JANE ";" KIM, "701,Jane Sample,k@x.example,", ASKS, ASKS, NULL},
     {MADE ";" KIM, "702,Jane Sample,,", ASKS, ASKS, NULL},
     {MADE ";" KIM, "702,Jane Sample,,", "e-jane sample-", "e-jane sample-", "e-jane sample-"},
+    {MADE ";" KIM, "702,Jane Sample,,", "new", "out", "new"},
+    {JANE, "701,Jane Sample,j2@x.example,", "new", "out", "new"},
+    {JANE, "701,Kim Mockup,j1@x.example,", "new", "out", "new"},
+    {JANE, "701,Jane Sample,j1@x.example,", "701", NULL, "new"}, /* the same import again */
+    {JANE "555-0101", ",Jane Wed,w@x.example,555 0101", ASKS, NULL, NULL},
+    {JANE "555-0101", ",Jane Wed,w@x.example,555-0101", "701", NULL, "701"},
+    {JANE "555-0101", ",Jane Wed,w@x.example,555-0101", "new", NULL, "new"},
+    {JANE "555-0101", ",Jane Wed,w@x.example,555-0102", "new", NULL, NULL},
+    {JANE "555-0101", ",Jan Wed,w@x.example,555-0101", "new", NULL, NULL},
+    {JANE "555-0101", JANE IFA "\n,Jane Wed,w@x.example,555-0101", "701; new", NULL, NULL},
     {MADE, BARE, "e-jane sample-", "e-jane sample-", NULL},
     {MADE, BARE "555-0101", "e-jane sample-", NULL, NULL},
     {MADE, BARE "555-0102", ASKS, NULL, NULL},
@@ -157,7 +167,16 @@ static json_t *ask(void *context, enum wf_message owner, const char *view, json_
     const struct owners *owners = context;
     json_auto_t *asked = arguments;
     json_t *answers = json_array(), *answer = json_pack("{s:o}", "rows", answers);
-    (void)owner;
+    const char *id = NULL;
+    json_t *one = NULL;
+    json_object_foreach(owners->people, id, one)
+    {
+        if (strcmp(view, "ids") == 0 &&
+            strcasestr(wf_text_in(one, "name"), wf_text_in(asked, "find")))
+            (void)json_array_append_new(answers, json_string(id));
+        if (strcmp(view, "rows") == 0 && owner == WF_MESSAGE_PEOPLE_READ)
+            (void)json_object_set(answer, id, one);
+    }
     for (size_t i = 0; i < json_array_size(json_object_get(asked, "rows")); i++) {
         const json_t *row = json_array_get(json_object_get(asked, "rows"), i),
                      *person = json_object_get(owners->people, wf_text_in(row, "person"));

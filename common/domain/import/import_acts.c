@@ -171,6 +171,8 @@ static void ask_who(struct import_list *list, struct import_row *row,
     const char *question = match->has_name ? TEXT_KNOWN_NAME : TEXT_KNOWN_EMAIL;
     if (match->has_name == match->has_email)
         question = match->has_name ? TEXT_KNOWN : TEXT_KNOWN_ALIKE;
+    if (wf_flag_in(json_object_get(matches, match->similar), "isRenamed"))
+        question = TEXT_KNOWN_RENAMED;
     if (match->has_name && import_is_name_only(row) &&
         !wf_text_in(json_object_get(matches, match->similar), "email")[0])
         question = TEXT_KNOWN_NAME_ONLY;

@@ -155,7 +155,7 @@ json_t *import_ask_matches(const struct import_source *source, const struct impo
             rows, match_asked(import_row_at(list, i), import_row_at(list, i)->is_apart));
     json_auto_t *found = ask_match(source, rows);
     if (!found || !import_compare_namesakes(source, list, found) ||
-        !part_from_namesakes(source, list, found))
+        !part_from_namesakes(source, list, found) || !import_find_renamed(source, list, found))
         return NULL;
     for (size_t i = 0; i < json_array_size(found); i++)
         add_numbered(json_array_get(found, i));
@@ -474,7 +474,8 @@ static void note_standing(const struct import_source *source, const struct impor
     row->is_endorsed = titles->len > 0;
 }
 
-json_t *import_ask_standings(const struct import_source *source, const json_t *ids)
+json_t *import_ask_by_id(const struct import_source *source, enum wf_message owner,
+                         const json_t *ids)
 {
     json_auto_t *all = json_object();
     g_autoptr(GString) some = g_string_new(NULL);
@@ -484,7 +485,7 @@ json_t *import_ask_standings(const struct import_source *source, const json_t *i
         if (i % ROWS_AT_ONCE && i < json_array_size(ids))
             continue;
         have_come &=
-            json_object_update(all, source->ask(source->context, WF_MESSAGE_RENEWALS_READ, "rows",
+            json_object_update(all, source->ask(source->context, owner, "rows",
                                                 json_pack("{s:s}", "ids", some->str))) == 0;
         (void)g_string_truncate(some, 0);
     }
@@ -500,7 +501,7 @@ static json_t *ask_standings(const struct import_source *source, const struct im
         if (import_has_part(row, IMPORT_PART_FACT) && row->is_there)
             (void)json_array_append_new(ids, json_string(row->id));
     }
-    return import_ask_standings(source, ids);
+    return import_ask_by_id(source, WF_MESSAGE_RENEWALS_READ, ids);
 }
 
 static void note_shared(const struct import_answers *answers, struct import_list *list,

@@ -62,8 +62,13 @@ const char *import_with_refund(const struct import_source *source, struct import
  * `isTied` to the row, whether it `isInDoubt`, and a `detail` to tell it by.  False: an owner did not answer. */
 bool import_compare_namesakes(const struct import_source *source, const struct import_list *list,
                               json_t *found);
-/* import_ask.c: a new object with the standing of each of the IDs, or NULL. */
-json_t *import_ask_standings(const struct import_source *source, const json_t *ids);
+/* The same, for an endorsement that names no one on record: adds a match that `isRenamed` for whoever has its first
+ * name and more. */
+bool import_find_renamed(const struct import_source *source, const struct import_list *list,
+                         json_t *found);
+/* import_ask.c: a new object with the owner's row for each of the IDs, or NULL. */
+json_t *import_ask_by_id(const struct import_source *source, enum wf_message owner,
+                         const json_t *ids);
 /* Names those on record whom a row calls dead, unless their death is recorded.  As import_judge_f. */
 bool import_judge_deaths(const struct import_source *source, struct import_list *list);
 

@@ -2,6 +2,8 @@
 #include "import_entries.h"
 #include "import_reading.h"
 
+#include "wf_bulk.h"
+#include "wf_names.h"
 #include "wf_people.h"
 
 #include "import_row_texts.def"
@@ -444,7 +446,7 @@ bool import_compare_namesakes(const struct import_source *source, const struct i
     }
     json_auto_t *kept = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
                                         json_pack("{s:O s:s}", "rows", asked, "of", "memberships")),
-                *standings = import_ask_standings(source, ids);
+                *standings = import_ask_by_id(source, WF_MESSAGE_RENEWALS_READ, ids);
     for (size_t i = 0; kept && standings && i < json_array_size(all); i++) {
         const json_t *one = json_array_get(all, i);
         json_t *match = json_object_get(one, "match");
@@ -465,4 +467,141 @@ bool import_compare_namesakes(const struct import_source *source, const struct i
                                       : "");
     }
     return kept && standings;
+}
+
+/* ---- someone with a new last name and a new email address ---- */
+
+static char *first_name(const char *name)
+{
+    g_autofree char *first = g_utf8_make_valid(name, (gssize)MIN(strcspn(name, " "), WF_NAME_MAX));
+    return wf_name_folded(first);
+}
+
+static void add_trait(GPtrArray *traits, const char *first, const char *text, bool is_phone)
+{
+    char plain[DETAIL_MAX];
+    plain_detail(text, is_phone, plain);
+    if (plain[0])
+        g_ptr_array_add(traits, g_strconcat(first, "\n", plain, NULL));
+}
+
+/* A new array of keys: the first name with the phone number, with the mailing address, and with each endorsement. */
+static GPtrArray *traits_of(const char *name, const char *phone, const char *postal,
+                            const json_t *held)
+{
+    GPtrArray *traits = g_ptr_array_new_with_free_func(g_free);
+    g_autofree char *first = first_name(name);
+    add_trait(traits, first, phone, true);
+    add_trait(traits, first, postal, false);
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        g_ptr_array_add(traits,
+                        g_strdup_printf("%s\n%d %d %d", first, (int)wf_number_in(one, "category"),
+                                        (int)wf_number_in(one, "ageLine"),
+                                        (int)wf_number_in(one, "endorsedOn")));
+    }
+    return traits;
+}
+
+/* Whether the row has the ID, the name, or the address of someone on record, who becomes a key of `named`. */
+static bool names_someone(const json_t *found, json_t *named)
+{
+    json_t *matches = json_object_get(found, "matches"), *person = NULL;
+    const char *id = NULL;
+    bool does = wf_flag_in(found, "isThere");
+    wf_put_flag(named, wf_text_in(found, "id"), true);
+    json_object_foreach(matches, id, person)
+    {
+        if (!wf_flag_in(person, "hasName") && !wf_flag_in(person, "hasEmail"))
+            continue;
+        wf_put_flag(named, id, true);
+        does = true;
+    }
+    return does;
+}
+
+/* A new array of the IDs that a search for the keys of `firsts` finds, except those in `named`; or NULL. */
+static json_t *ask_by_first_name(const struct import_source *source, json_t *firsts, json_t *named)
+{
+    const struct wf_bulk_port port = {.ask = source->ask, .context = source->context};
+    json_auto_t *ids = json_array();
+    for (void *at = json_object_iter(firsts); at; at = json_object_iter_next(firsts, at)) {
+        json_auto_t *some = wf_bulk_rows(&port, WF_MESSAGE_PEOPLE_READ, "ids",
+                                         json_pack("{s:s}", "find", json_object_iter_key(at)));
+        if (!some)
+            return NULL;
+        for (size_t i = 0; i < json_array_size(some); i++) {
+            const char *id = json_string_value(json_array_get(some, i));
+            if (!json_object_get(named, id))
+                (void)json_array_append_new(ids, json_string(id));
+            wf_put_flag(named, id, true);
+        }
+    }
+    return json_incref(ids);
+}
+
+/* A new object that has, for each of these people's traits, the first few with it as matches; or NULL. */
+static json_t *ask_traits(const struct import_source *source, const json_t *ids)
+{
+    json_t *asked = json_array();
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        (void)json_array_append_new(asked, json_pack("{s:O}", "person", json_array_get(ids, i)));
+    json_auto_t *kept = import_ask_rows(source, WF_MESSAGE_PEOPLE_READ, "entries",
+                                        json_pack("{s:o s:s}", "rows", asked, "of", "memberships")),
+                *people = import_ask_by_id(source, WF_MESSAGE_PEOPLE_READ, ids),
+                *standings = import_ask_by_id(source, WF_MESSAGE_RENEWALS_READ, ids);
+    json_t *all = kept && people && standings ? json_object() : NULL;
+    for (size_t i = 0; all && i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        const json_t *person = json_object_get(people, id), *contact = json_array_get(kept, i);
+        g_autoptr(GPtrArray) traits = traits_of(
+            wf_text_in(person, "name"), wf_text_in(contact, "phone"), wf_text_in(contact, "postal"),
+            json_object_get(json_object_get(standings, id), "endorsements"));
+        for (guint k = 0; k < traits->len; k++) {
+            if (!json_object_get(all, traits->pdata[k]))
+                (void)json_object_set_new_nocheck(all, traits->pdata[k], json_object());
+            json_t *matches = json_object_get(all, traits->pdata[k]);
+            if (json_object_size(matches) < IMPORT_NAMESAKES_MAX)
+                wf_put(matches, id,
+                       json_pack("{s:s s:s s:b s:b}", "name", wf_text_in(person, "name"), "email",
+                                 wf_text_in(person, "email"), "isAlike", true, "isRenamed", true));
+        }
+    }
+    return all;
+}
+
+/* Many are endorsed on one day, so whoever has a row of their own in the list is not suggested for another. */
+bool import_find_renamed(const struct import_source *source, const struct import_list *list,
+                         json_t *found)
+{
+    json_auto_t *named = json_object(), *firsts = json_object(), *places = json_array();
+    for (guint i = 0; i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        if (!row->category || names_someone(json_array_get(found, i), named))
+            continue;
+        g_autofree char *first = first_name(row->name);
+        if (first[0])
+            wf_put_flag(firsts, first, true);
+        (void)json_array_append_new(places, json_integer(i));
+    }
+    json_auto_t *ids = ask_by_first_name(source, firsts, named),
+                *all = ids ? ask_traits(source, ids) : NULL;
+    for (size_t i = 0; json_object_size(all) > 0 && i < json_array_size(places); i++) {
+        guint place = (guint)json_integer_value(json_array_get(places, i));
+        const struct import_row *row = import_row_at(list, place);
+        json_auto_t *held = json_array();
+        for (guint k = place - row->sibling;
+             k < list->rows->len && import_row_at(list, k)->number == row->number; k++) {
+            const struct import_row *one = import_row_at(list, k);
+            (void)json_array_append_new(held, json_pack("{s:i s:i s:i}", "category", one->category,
+                                                        "ageLine", one->age_line, "endorsedOn",
+                                                        one->endorsed));
+        }
+        g_autoptr(GPtrArray) traits = traits_of(row->name, row->phone, row->postal, held);
+        for (guint k = 0; k < traits->len; k++)
+            (void)json_object_update_missing(
+                json_object_get(json_array_get(found, place), "matches"),
+                json_object_get(all, traits->pdata[k]));
+    }
+    return all != NULL;
 }
