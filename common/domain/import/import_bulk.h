@@ -33,6 +33,7 @@ void import_take_results(struct import_list *list, const struct import_terms *te
 /* A new object, from the association's "list" of bulk acts.  For each import it has:
  *   kind, at, rows   of its last runs, the latest of which began `lastAt`
  *   runs             the IDs of those that began from `since` on and have not been undone
+ *   unanswered       how many rows its last run left with a question; 0 after an Undo
  *   undos            [{id, at}]
  *   rest             the ID of its last Undo, if that was refused for some and can be repeated
  *   last             the ID of its last bulk act of any kind, or of one that `isRunning`, with its `done` and `items`

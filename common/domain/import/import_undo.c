@@ -24,6 +24,7 @@ static void add_bulk(json_t *history, const json_t *bulk, wf_time since)
     if (strcmp(kind, IMPORT_RELEASE) == 0)
         return;
     wf_put_flag(history, "isUndone", strcmp(kind, IMPORT_UNDO) == 0);
+    wf_put_number(history, "unanswered", wf_number_in(bulk, "unanswered"));
     if (wf_flag_in(history, "isUndone")) {
         (void)json_array_clear(runs);
         (void)json_array_append_new(json_object_get(history, "undos"),

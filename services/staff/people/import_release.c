@@ -105,6 +105,25 @@ static void add_own_row(struct page *page, const json_t *histories)
                                         .since = since});
 }
 
+/* The file is not kept, so only the same file can answer them. */
+static void add_unanswered(struct page *page, const char *id, const json_t *history)
+{
+    int64_t count = wf_number_in(history, "unanswered");
+    wf_time at = wf_number_in(history, "lastAt");
+    if (count == 0 || at == 0)
+        return;
+    const char *title = page_format(page, "%s", wf_counted(count, TEXT_TODO_ROW, TEXT_TODO_ROWS));
+    const char *detail = page_say(
+        page, TEXT_TODO_ROWS_DETAIL, {"kind", people_list_label(wf_text_in(history, "kind"))},
+        {"day", staff_day(page, staff_date_of(page, at))}, {"time", staff_clock(page, at)});
+    staff_todo(page, &(struct staff_todo){.key = page_format(page, "unanswered/%s", id),
+                                          .title = title,
+                                          .detail = detail,
+                                          .url = staff_url(page, "/import"),
+                                          .button = TEXT_CHOOSE_AGAIN,
+                                          .since = at});
+}
+
 void people_imports_today(struct page *page, json_t *held)
 {
     json_t *histories = histories_of(page), *ids = page_keep(page, json_object());
@@ -119,6 +138,7 @@ void people_imports_today(struct page *page, json_t *held)
         wf_time begun = wf_number_in(history, "at");
         wf_date on = import ? people_int(import, "on") : staff_date_of(page, begun);
         int64_t count = import_waiting(import, history);
+        add_unanswered(page, id, history);
         if (count == 0)
             continue;
         /* Without a bulk act there is no time of day, so its name tells it apart. */
