@@ -70,7 +70,8 @@ struct import_undo {
     json_t *applicants;   /* by application: the person's ID */
     json_t *
         returned; /* as keys, those whose hours or membership stay, because they were reinstated since */
-    /* [{id, on, amount, isHours}]: payments that stay for their refund, and hours that stay for an exception. */
+    /* [{id, on, amount, isHours}]: hours that stay for an exception, and payments that stay.  One of those also
+     * `isRefunded`, `isApprovedWith`, or `isReturnedWith`. */
     json_t *built_on;
     bool ends_import; /* so it is to be sent even without items */
 };

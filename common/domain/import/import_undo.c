@@ -74,7 +74,7 @@ struct planning {
     json_t *named;    /* the IDs in the Undo's items */
     json_t *heirs;    /* by ID: the import that a person's endorsements are left to */
     json_t *joins;    /* by ID: when another record last ended in theirs */
-    json_t *built_on; /* by "<ID> <entry>": a payment with a refund, or hours with an exception */
+    json_t *built_on; /* by "<ID> <entry>": a payment or hours that will stay */
     json_t *withdrawal, *removal; /* its steps for an endorsement, and for someone whom it added */
     struct import_undo *undo;
 };
@@ -337,13 +337,34 @@ static void add_entries(const struct planning *plan, json_t *records, json_t *as
     }
 }
 
+/* The flag that says why its owner will keep a payment, or NULL.  A reinstatement's fee stays once they are back. */
+static const char *why_kept(const json_t *payment, const json_t *standing)
+{
+    const json_t *held = json_object_get(standing, "endorsements");
+    bool is_back = false;
+    for (size_t i = 0; i < json_array_size(held); i++)
+        is_back |= wf_number_in(json_array_get(held, i), "status") ==
+                   ENDORSE__V1__STANDING_STATUS__STANDING_ACTIVE;
+    if (wf_flag_in(payment, "isApprovedWith"))
+        return "isApprovedWith";
+    if (is_back && !json_object_get(payment, "application") &&
+        wf_number_in(payment, "kind") == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT)
+        return "isReturnedWith";
+    return wf_number_in(payment, "refunded") ? "isRefunded" : NULL;
+}
+
 static bool find_built_on(const struct planning *plan)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
-    json_auto_t *asked = json_array(), *files = NULL, *standings = NULL;
+    json_auto_t *asked = json_array(), *payers = json_array(), *files = NULL, *standings = NULL;
     add_entries(plan, plan->records, asked);
     add_entries(plan, plan->handed, asked);
-    if (!import_ask_entries(&source, IMPORT_PAYMENTS, asked, &files, &standings))
+    for (size_t i = 0; i < json_array_size(asked); i++) {
+        if (!wf_flag_in(json_array_get(asked, i), "isHours"))
+            (void)json_array_append(payers, json_object_get(json_array_get(asked, i), "person"));
+    }
+    json_auto_t *held = import_ask_by_id(&source, WF_MESSAGE_RENEWALS_READ, payers);
+    if (!held || !import_ask_entries(&source, IMPORT_PAYMENTS, asked, &files, &standings))
         return false;
     for (size_t i = 0; i < json_array_size(asked); i++) {
         json_t *row = json_array_get(asked, i), *standing = json_array_get(standings, i);
@@ -352,9 +373,11 @@ static bool find_built_on(const struct planning *plan)
         bool is_built_on = wf_flag_in(json_object_get(standing, "inFull"), entry);
         for (size_t k = 0; k < json_array_size(all); k++) {
             const json_t *one = json_array_get(all, k);
-            if (strcmp(wf_text_in(one, "id"), entry) != 0 || !wf_number_in(one, "refunded"))
+            const char *why = why_kept(one, json_object_get(held, wf_text_in(row, "person")));
+            if (strcmp(wf_text_in(one, "id"), entry) != 0 || !why)
                 continue;
             is_built_on = true;
+            wf_put_flag(row, why, true);
             wf_put_number(row, "amount", wf_number_in(one, "amount"));
         }
         g_autofree char *key = g_strconcat(wf_text_in(row, "id"), " ", entry, NULL);
@@ -638,7 +661,7 @@ static bool spare_joined(const struct planning *plan, const json_t *record)
     return true;
 }
 
-/* True if the step is not to be sent.  The owner of a refunded payment refuses it, so that the Undo can be repeated.
+/* True if the step is not to be sent.  The owner of a payment that stays refuses it, so that the Undo can be repeated.
  * Hours belong to the person's record, which knows of no exception. */
 static bool spare_built_on(const struct planning *plan, const json_t *record, const json_t *step)
 {

@@ -128,6 +128,14 @@ static void add_fees(struct looking *at, const char *id, json_t *fees)
     }
 }
 
+/* As the application judges it when an import's Undo would remove a fee. */
+static bool was_approved(const struct application_state *file)
+{
+    if (file->state == APPLICATION_WITHDRAWN || file->state == APPLICATION_EXPIRED)
+        return !file->is_checked || file->decided_on != WF_NO_DATE;
+    return file->state == APPLICATION_EXAM_ELIGIBLE || file->state == APPLICATION_ENDORSED;
+}
+
 /* Where there are too many, those with the row's amount stay. */
 static void add_payment(const struct looking *at, const char *id, const struct application_fee *fee,
                         json_t *alike)
@@ -137,10 +145,11 @@ static void add_payment(const struct looking *at, const char *id, const struct a
     if (amount && (on < wf_number_in(at->row, "on") || on > wf_number_in(at->row, "until")))
         return;
     (void)json_array_insert_new(alike, fee->amount_minor == amount ? 0 : json_array_size(alike),
-                                json_pack("{s:s s:i s:I s:I s:s s:i}", "id", fee->payment, "on", on,
-                                          "amount", (json_int_t)fee->amount_minor, "refunded",
+                                json_pack("{s:s s:i s:I s:I s:s s:i s:b}", "id", fee->payment, "on",
+                                          on, "amount", (json_int_t)fee->amount_minor, "refunded",
                                           (json_int_t)fee->refunded_minor, "application", id,
-                                          "kind", fee->kind));
+                                          "kind", fee->kind, "isApprovedWith",
+                                          !fee->is_late && was_approved(&at->file)));
     (void)json_array_remove(alike, ALIKE_MAX);
 }
 
