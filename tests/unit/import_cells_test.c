@@ -301,6 +301,8 @@ static const struct {
     {0, HEAD "\nInactive members\nB,IFS" DAYS "\nRegion 2\nC,IFS" DAYS "\nActive\nD,IFS" DAYS, NULL,
      "3 B IFS inactive" READ "; 5 ? under Region 2; 7 D IFS" READ
      " # Row 2: \"Inactive members\" is a heading*"},
+    {0, "Roster 2026\n" HEAD "\nInactive\nB,IFS" DAYS "\nRoster 2026\n" HEAD "\nC,IFS" DAYS, NULL,
+     "4 B IFS inactive" READ "; 7 C IFS inactive" READ " #*"},
     {0, "Lapsed in 2025\n" HEAD "\nB,IFS" DAYS, "under Lapsed in 2025=leave-out",
      "3 - left out, as you said # Row 1: *"},
     {0,

@@ -209,6 +209,20 @@ static bool repeats_header(const struct import_reading *reading, size_t row)
     return same > 1;
 }
 
+/* A printed list repeats its title with the headings on each page, and the section goes on below them. */
+static bool repeats_title(const struct import_reading *reading, size_t row, const char *text)
+{
+    size_t header = reading->list->header, filled = 0;
+    for (size_t above = 0; above < header; above++) {
+        if (row + header - above < wf_table_rows(reading->table) &&
+            strcmp(text, first_text(reading->table, above, &filled)) == 0 &&
+            repeats_header(reading, row + header - above))
+            return import_title_is_harmless(reading, text) &&
+                   !import_is_status(text, reading->answers->kind) && !import_ages_read(text);
+    }
+    return false;
+}
+
 /* True for a total, a header repeated on each page, a comment, or the heading of a section. */
 static bool take_other_row(struct import_reading *reading, const struct import_row *row)
 {
@@ -228,7 +242,7 @@ static bool take_other_row(struct import_reading *reading, const struct import_r
                 !*import_cell(reading, row->place, IMPORT_ENDORSED);
     if (!is_heading && !is_total && !repeats_header(reading, row->place))
         return false;
-    if (is_heading && !is_total)
+    if (is_heading && !is_total && !repeats_title(reading, row->place, text))
         import_section_begin(reading, text);
     import_remark(reading->list, row->number,
                   import_say(reading->list, TEXT_NO_ONES_ROW,

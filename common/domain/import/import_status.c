@@ -460,7 +460,7 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
     }
     if (reading->sheet != reading->section)
         ask_title(reading, row, reading->sheet, TEXT_ON_SHEET);
-    ask_title(reading, row, reading->title, TEXT_UNDER_TITLE);
+    ask_title(reading, row, reading->title, TEXT_HAS_TITLE);
     ask_title(reading, row, reading->file_name, TEXT_IN_FILE);
     ask_title(reading, row, reading->footnote, TEXT_UNDER_TITLE);
     watch_cells(reading, row);
