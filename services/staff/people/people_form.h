@@ -20,6 +20,8 @@ const struct page_answer *people_send(struct staff_form *form, struct page_call 
 extern const struct staff_field again_field;
 /* The last row of an act that enters a membership.  Its member is the day of purchase, and its source is the same. */
 extern const struct staff_field in_time_field;
+/* Follows the row that reads the day of a death, and has the same member. */
+extern const struct staff_field died_early_field;
 struct import_row;
 /* What again_field does, for an act that reads its own fields. */
 void people_ask_again(struct staff_form *form, bool is_payment, const struct import_row *row);

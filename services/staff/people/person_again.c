@@ -1,5 +1,5 @@
 /* A form asks what an import would: whether a payment or hours are on record already, whether a payment's year is right,
- * and whether a membership began in time. */
+ * whether a membership began in time, and whether the day of a death is right. */
 #include "people.h"
 
 #include "import_entries.h"
@@ -139,3 +139,24 @@ static void read_in_time(struct staff_form *form, const struct staff_row *field)
 }
 
 const struct staff_field in_time_field = {.read = read_in_time};
+
+/* It is a question and no refusal, since an endorsement can be granted before anyone hears of the death. */
+static void read_died_early(struct staff_form *form, const struct staff_row *field)
+{
+    const json_t *held = json_object_get(json_object_get(form->facts, "record"), "endorsements");
+    const char *answer = wf_text_in(form->data, field->name);
+    wf_date endorsed = 0;
+    for (size_t i = 0; i < json_array_size(held); i++)
+        endorsed = MAX(endorsed, people_int(json_array_get(held, i), "endorsedOn"));
+    if (!endorsed || day_in(form->data, field->name, endorsed) >= endorsed)
+        return;
+    bool is_answered = strcmp(page_field(form->page, "early"), answer) == 0;
+    wf_put(form->facts, "died_early",
+           json_pack("{s:s s:b}", "answer", answer, "is_answered", is_answered));
+    if (!is_answered)
+        page_problem(
+            form->page, "early",
+            page_say(form->page, TEXT_DIED_EARLY, {"date", staff_day(form->page, endorsed)}));
+}
+
+const struct staff_field died_early_field = {.read = read_died_early};
