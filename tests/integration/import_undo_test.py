@@ -178,7 +178,8 @@ def check_acts_before_the_undo(office):
     for one, other in (stays, ends), (older, newer):
         office.get(f"/people/{ids[one]}/join?other={ids[other]}").submit("Join", stays=ids[one], reason="One person.")
     office.get(f"/people/{ids[moved]}/transfer").submit("Transfer", toAssociation="VAIMH", reason="Moved.")
-    office.get(f"/people/{ids[dead]}/death").submit("Record", on=f"{office.year}-10-01", reason="An obituary.")
+    asked = office.get(f"/people/{ids[dead]}/death").submit("Record", on="2001-10-01", reason="An obituary.")
+    sees(sees(asked, "before their endorsement of", status=422).submit("Record", early="2001-10-01"), "The death is recorded")
     office.get(f"/people/{ids[barred]}/sanction").submit("Record", reason="The board's order.")
     office.system.wait_quiet()
     whom, _, kept = sees(office.get(f"/import/{number}/undo"), "joined with another").text.partition("Stays")
@@ -280,6 +281,11 @@ def check_open_question_holds_nothing(office):
 
 def check_namesakes(office):
     """Two people with nothing but one name get a record each, and the same list finds both again."""
+    def answered(trial, answer):
+        page = trial.submit("Import", **{trial.all("select")[0].attributes["name"]: answer})
+        office.system.wait_quiet()
+        return page
+
     for in_terminal, name in enumerate(["Mary Makebelieve", "Nora Notreal"]):
         one, two, three = ([name, "", *office.row(name)[2:3], f"201{n}-05-20", office.due, f"555-010{n}"] for n in range(3))
         rows, later = [[*HEADINGS, "Phone"], one, two], [[*HEADINGS, "Phone"], three]
@@ -288,7 +294,7 @@ def check_namesakes(office):
             if in_terminal:
                 bring(office, True, "endorsed", some, *answer)
             else:
-                trial.submit("Import", **{trial.all("select")[0].attributes["name"]: "new"})
+                answered(trial, "new")
             office.system.wait_quiet()
         assert len({link.attributes["href"] for link in office.get("/people").all("a") if link.text == name}) == 3
         if not in_terminal:
@@ -301,6 +307,25 @@ def check_namesakes(office):
     office.endorse(unnumbered := office.row("Opal Offhand"))
     sees(office.trial(head, ["701", *unnumbered]), "1 with a question", "This ID is on record under another name")
     sees(office.trial(head, ["709", *unnumbered]), "already on record")
+    sees(answered(office.trial(head, ["701", *unnumbered]), "new"), "1 row imported", "A new record")
+    sees(answered(office.trial(head, ["701", *unnumbered]), "new"), "already on record")
+
+    wed, other = office.row("Jane Wedlock"), office.row("Jane Otherday")
+    rows = HEADINGS, wed, [*other[:3], "2011-11-11", other[4]]
+    trial = sees(office.trial(*rows), "1 ready", "with a new last name?", "Jane Jape (jape1@")
+    waits = "1 row of an import has an open question"
+    before = office.get("/today").text.count(waits)
+    trial.submit("Import")
+    assert office.get("/today").text.count(waits) == before + 1
+    sees(answered(office.trial(*rows), "new"), "1 row imported")
+    assert office.get("/today").text.count(waits) == before
+
+    ben, cy = office.row("Ben Household"), office.row("Cy Household")
+    sees(answered(office.trial(HEADINGS, ben, [cy[0], *ben[1:]]), "two"), "2 rows imported")
+    assert "Household may be listed twice" not in office.get("/today").text
+    bring(office, False, "endorsed", [head, *([f"71{n}", f"{first} Numbered", "numbered@example.org", *ben[2:]] for n, first in enumerate(["Dee", "Delia"]))])
+    sees(sees(office.get("/today"), "Numbered may be listed twice").follow("Compare"), "Join two records")
+    sees(office.search(ben[1].partition("@")[0] + "@"), "whole email address")
 
 
 def check_corrections_undone_in_order(office):
@@ -438,6 +463,7 @@ def check_what_a_reinstatement_rests_on(office):
     hours = take(sam, base, "hours", ["Name", "Kind", "Hours", "Date"], [name, "Diversity training", "15", day])
     member = take(sam, base, "memberships", ["Name", "Member through"], [name, f"{office.year + 2}-06-30"])
     fee = take(sam, base, "payments", head, [name, "25", day, "Reinstatement"])
+    assert f"For {name}" not in sees(sam.get(fee), f"Stays {name}: The payment of $25", "reinstated with it").text
     sees(undone(sam, fee), f"{name}: They were reinstated with this payment")
     for url in hours, member:
         sees(sam.get(url), f"Stays {name} They were reinstated", "Emails since the import")
@@ -465,7 +491,7 @@ def check_what_a_reinstatement_rests_on(office):
         office.robin.get(f"{file}/do/rating").submit("Save", name=f"{rater} Tuppence", role=f"RATER_{role}", recommended="yes", endorsedCategory="MHM_C-IMH")
     office.robin.get(f"{file}/do/submit").submit("Submit")
     office.system.wait_quiet()
-    sees(office.robin.get(fee), f"For {name} (application)", f"went to {name}")
+    assert f"For {name}" not in sees(office.robin.get(fee), f"Stays {name} (application): The payment of $65", f"went to {name}").text
     sees(undone(office.robin, fee), "Nothing was taken back", f"{name} (application): The application was approved with this payment")
     page = sees(office.robin.get(f"{file}/exceptions"), "$65").follow("Correct").submit("Take it out", reason="It bounced.")
     line = "1 approved application has an unpaid fee"

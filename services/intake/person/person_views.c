@@ -224,7 +224,23 @@ static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *er
     return json_incref(rows);
 }
 
-/* "doubles": pairs of records with one email address */
+/* Whether the record has the address with which staff or an import entered it. */
+static bool is_as_entered(const struct viewing *viewing, const struct person_entry *entry)
+{
+    return !entry->addressed_at && load_state(viewing, entry->id, &(struct wf_error){0}) == 0 &&
+           !viewing->state->keeper[0];
+}
+
+/* Two names get one address that way only after the answer that they are two people, unless a list gave both an ID. */
+static bool are_said_two(const struct viewing *viewing, const struct person_entry *one,
+                         const struct person_entry *other)
+{
+    return (g_str_has_prefix(one->id, "e-") || g_str_has_prefix(other->id, "e-")) &&
+           !wf_names_are_same(one->name, other->name) && is_as_entered(viewing, one) &&
+           is_as_entered(viewing, other);
+}
+
+/* "doubles": pairs of records with one email address, which may be one person's */
 static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error *error)
 {
     g_autoptr(GPtrArray) entries = own_entries(viewing);
@@ -237,7 +253,8 @@ static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error 
             continue;
         char *email = g_ascii_strdown(entry->email, -1);
         const struct person_entry *first = g_hash_table_lookup(seen, email);
-        if (first && email[0] && is_open(viewing, first) && is_open(viewing, entry))
+        if (first && email[0] && is_open(viewing, first) && is_open(viewing, entry) &&
+            !are_said_two(viewing, first, entry))
             (void)json_array_append_new(pairs, json_pack("{s:s s:s s:s}", "id", first->id, "name",
                                                          first->name, "other", entry->id));
         (void)g_hash_table_insert(seen, email, (void *)entry);
