@@ -217,8 +217,7 @@ static bool repeats_title(const struct import_reading *reading, size_t row, cons
         if (row + header - above < wf_table_rows(reading->table) &&
             strcmp(text, first_text(reading->table, above, &filled)) == 0 &&
             repeats_header(reading, row + header - above))
-            return import_title_is_harmless(reading, text) &&
-                   !import_is_status(text, reading->answers->kind) && !import_ages_read(text);
+            return !import_is_status(text, reading->answers->kind) && !import_ages_read(text);
     }
     return false;
 }
