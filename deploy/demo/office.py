@@ -109,10 +109,10 @@ def reviews(files: list[Any]) -> list[Event]:
     return events
 
 
-def endorsed_rows(last: str, count: int, until: datetime.date) -> list[list[str]]:
+def endorsed_rows(last: str, count: int, until: datetime.date, day: str = "05-14") -> list[list[str]]:
     names = [invented_name(number, last) for number in range(count)]
     return [[name, f"{name.lower().replace(' ', '.')}@home.example", ("IFA", "IFS", "IMHS")[number % 3],
-             f"{until.year - 3 - number % 6}-05-14", until.isoformat()] for number, name in enumerate(names)]
+             f"{until.year - 3 - number % 6}-{day}", until.isoformat()] for number, name in enumerate(names)]
 
 
 def write_list(path: pathlib.Path, rows: list[list[str]]) -> None:
@@ -127,7 +127,7 @@ def endorse_people(doors: Any) -> None:
     write_list(path, endorsed_rows("Standin", 12, due) + endorsed_rows("Exemplar", 8, next_due))
     imported = doors.ctl("import", "endorsed", str(path), "--association", ASSOCIATION)
     doors.ctl("import", "release", imported["import"])
-    rows = endorsed_rows("Newcomer", 10, next_due)
+    rows = endorsed_rows("Newcomer", 10, next_due, "06-18")  # on the others' day, they would seem to have new last names
     rows[3][2] = "IMHM"  # which of the three kinds of mentor?
     rows[7][2] = "Home visitor"
     write_list(path, rows)

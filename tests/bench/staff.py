@@ -127,7 +127,7 @@ def watch(member, page):
 
 def import_list(member, count, due):
     """As a coordinator would, who watches the progress bar."""
-    rows = [[name_of(10 ** 5 + number), f"listed{number}@home.example", "IFS", "2020-05-14", due] for number in range(count)]
+    rows = [[name_of(10 ** 5 + number), f"listed{number}@home.example", "IFS", "2019-05-14", due] for number in range(count)]
     times = [time.monotonic()]
     page = member.get(f"/staff/{ASSOCIATIONS[-1]}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows)))
     times.append(time.monotonic())

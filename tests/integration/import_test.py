@@ -146,7 +146,7 @@ def check_one_list(system):
     for n, (maker, actor) in enumerate(itertools.product(("terminal", "workspace"), repeat=2)):
         kinds = ("IFA", "IFS") if maker == actor else ("IFA & IFS",)
         text = "Name,Email,Endorsement,Endorsed on,Renewed until\n" + "".join(
-            f"Una {maker}{actor},una{n}@one.example,{kind},2015-02-03,2027-12-31\n" for kind in kinds)
+            f"Una{maker}{actor} Sample,una{n}@one.example,{kind},2015-02-03,2027-12-31\n" for kind in kinds)
         first = new_import(maker, text)
         people = agree(first, "waits for its release", "release", "undo")
         number = new_import(actor, text.replace("2015", "2016"))

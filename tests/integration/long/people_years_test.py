@@ -43,7 +43,7 @@ def check_ten_thousand(office):
     finished(office, office.get("/renewals").submit("Undo"))
     path = pathlib.Path(office.system.state, "many.csv")
     path.write_bytes(as_csv(HEADINGS, *rows[2000:]))
-    office.system.doors.ctl("import", "endorsed", str(path), "--association", ASSOCIATION)
+    office.system.doors.ctl("import", "endorsed", str(path), "--association", ASSOCIATION, "--person", "similar=new")
     sees(office.search("sample9876 many"), "1 person found")
     sees(office.get("/renewals?list=not-begun&page=200"), "Many Sample9999")
     assert office.get("/lists/endorsed?format=csv").html.count("Many Sample") == 10000
