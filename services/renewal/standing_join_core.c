@@ -459,6 +459,8 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     take_exceptions(after, theirs);
     take_audit(after, theirs);
     after->gives_rsc |= theirs->gives_rsc;
+    if (theirs->asks_at != 0) /* its letter about missing items had not left yet */
+        standing_ask_later(work);
     after->member_until = later(after->member_until, theirs->member_until);
     after->reminded_on = later(after->reminded_on, theirs->reminded_on);
     after->asked_on = later(after->asked_on, theirs->asked_on);

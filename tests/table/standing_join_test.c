@@ -162,6 +162,16 @@ START_TEST(a_renewal_that_a_join_opens_has_its_letter_and_its_time)
 }
 END_TEST
 
+START_TEST(a_letter_about_missing_items_outlasts_a_join)
+{
+    struct standing stays = live(VA FA, "2026-11-02"), ends = stays;
+    strcpy(ends.person, "p2");
+    ends.asks_at = noon("2026-11-02") + WF_MINUTE;
+    (void)join(&stays, &ends, "2026-11-02", false);
+    ck_assert(state.asks_at != 0);
+}
+END_TEST
+
 START_TEST(the_earlier_start_stays_and_both_categories_renew_with_one_fee)
 {
     struct standing one = live(FA MEMBER HOURS SIGNED FORM, "2026-11-02");
@@ -254,6 +264,7 @@ int main(void)
     tcase_add_loop_test(tests, an_approval_from_before_the_join_can_be_taken_back, 0, 3);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
                         STANDING_STATE_COUNT * STANDING_STATE_COUNT);
+    tcase_add_test(tests, a_letter_about_missing_items_outlasts_a_join);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
