@@ -239,7 +239,8 @@ static bool has_term_of_return(const struct standing_before_return *kept,
 {
     return one->term.due == kept->due ||
            (was->status == STANDING_IS_ON_LEAVE && one->term.due == was->term.due) ||
-           (kept->last_due == kept->due && one->term.due > kept->due && one->last.due == 0);
+           ((kept->last_due == kept->due || was->status == STANDING_IS_ON_LEAVE) &&
+            one->term.due > kept->due && one->last.due == 0);
 }
 
 /* What is active must be just what the return made so, or the undo would also end something decided since. */
