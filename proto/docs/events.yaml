@@ -380,6 +380,7 @@ fields:
   hoursPerWeek: Whole hours of work in a week.
   imported: The application began elsewhere. No emails are sent until it is submitted here.
   importId: Your ID for everything that is imported together.
+  isMistake: With `archived`, an imported category was never held, and leaves the figures too. With `added`, that removal is undone, with all its dates.
   items: The number of questions.
   keptBy: The ID of the person or office that keeps the form.
   AppealRequested.kind: The kind of appeal.

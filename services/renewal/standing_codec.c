@@ -160,6 +160,11 @@ READING(category, CategoryChanged)
 {
     check_self(reader, event, from->association, NULL);
     read_kind(reader, (int)from->category, (int)from->age_line, event);
+    event->is_checked = wf_is_staff(event->fact_portal);
+    if (!from->is_mistake)
+        return;
+    event->is_undone = event->kind == STANDING_ON_UNARCHIVED;
+    event->kind = STANDING_ON_MISTAKEN;
 }
 
 /* A leave without an end is longer than any association allows. */

@@ -176,7 +176,7 @@ struct standing_designation {
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
     } moved;
-    struct { /* of one that is ARCHIVED since it ended.  SPEC 2.21 */
+    struct { /* of one that ended, or without `by`, that was taken out alone.  SPEC 2.13, 2.21 */
         enum standing_ending by;
         int32_t number; /* counts the endings in the order of their records */
         wf_date recorded_on;
@@ -410,10 +410,10 @@ struct standing_event {
     int32_t fee_kind;
     int64_t amount_minor;
     char currency[4];
-    bool gives_rsc;         /* SUBMITTED */
-    bool satisfied;         /* AUDIT, SIGNATURE_DECIDED */
-    bool is_checked;        /* ETHICS: staff entered it, so its version needs no decision */
-    bool is_return;         /* GRANTED: a reinstatement */
+    bool gives_rsc;  /* SUBMITTED */
+    bool satisfied;  /* AUDIT, SIGNATURE_DECIDED */
+    bool is_checked; /* staff entered it.  ETHICS: any version counts; ARCHIVED: it can be undone */
+    bool is_return;  /* GRANTED: a reinstatement */
     bool is_sure_return;    /* GRANTED: even if no earlier endorsement is on record */
     bool needs_statement;   /* GRANTED: if one is owed, it stops an asked grant */
     bool minds_held;        /* GRANTED: false in facts of earlier releases, and in a transfer */
@@ -437,7 +437,7 @@ struct standing_event {
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
     struct standing_granted right;        /* CORRECTED; what is 0 stays */
-    bool is_undone;                       /* CORRECTED, FEE_REFUNDED */
+    bool is_undone;                       /* CORRECTED, FEE_REFUNDED, MISTAKEN */
     struct standing_activity activity;
     struct standing_exception exception;
     bool hands_all;                 /* JOINED: false in facts of earlier releases */
@@ -635,6 +635,10 @@ bool standing_is_reopened(const struct standing_designation *one);
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
 /* Whether the person died, or nothing is left of what they held since staff recorded an ending.  SPEC 2.21. */
 bool standing_has_ended(const struct standing *standing);
+/* Whether it was removed as a mistake, or archived by staff, and that can be undone.  SPEC 2.13. */
+bool standing_is_taken_out(const struct standing_designation *one);
+/* Whether it can be removed as a mistake. */
+bool standing_is_removable(const struct standing_designation *one);
 /* A designation of the ending that was recorded last; NULL: none has ended. */
 const struct standing_designation *standing_last_ended(const struct standing *standing);
 /* Whether it came by a transfer so lately that sending it back says that this was a mistake.  SPEC 2.14. */

@@ -68,6 +68,12 @@ wf_date standing_last_day(const struct standing_work *work, wf_date due)
                           later(wf_policy_grace_end(edition, due), extended_until(work, due)));
 }
 
+bool standing_is_late(const struct standing_work *work, wf_date due)
+{
+    wf_date in_time_until = standing_in_time_until(work, due);
+    return work->today > in_time_until && standing_last_day(work, due) > in_time_until;
+}
+
 wf_date standing_renew_by(const struct standing_work *work)
 {
     wf_date due = work->after->cycle.due;

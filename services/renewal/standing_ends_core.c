@@ -32,6 +32,22 @@ bool standing_has_ended(const struct standing *standing)
     return standing->died_on != 0 || standing_last_ended(standing) != NULL;
 }
 
+/* Keeps what bring_back() needs. */
+static void take_out(struct standing_work *work, struct standing_designation *one,
+                     enum standing_status to)
+{
+    one->ended.recorded_on = work->today;
+    one->ended.status = one->status;
+    one->ended.since = one->since;
+    one->ended.return_on = work->after->return_on;
+    one->ended.was_overdue = one->overdue;
+    if (one->status == STANDING_IS_ACTIVE)
+        one->active_since = one->since;
+    one->status = to;
+    one->overdue = false;
+    standing_report(work, one);
+}
+
 /* Returns a bit for each designation that ended.  A sanction stays in force, so no one resigns their way out of it. */
 static uint16_t end_all(struct standing_work *work, enum standing_ending by, wf_date on)
 {
@@ -45,17 +61,8 @@ static uint16_t end_all(struct standing_work *work, enum standing_ending by, wf_
             continue;
         one->ended.by = by;
         one->ended.number = number;
-        one->ended.recorded_on = work->today;
-        one->ended.status = one->status;
-        one->ended.since = one->since;
-        one->ended.return_on = after->return_on;
-        one->ended.was_overdue = one->overdue;
-        if (one->status == STANDING_IS_ACTIVE)
-            one->active_since = one->since;
-        one->status = STANDING_IS_ARCHIVED;
+        take_out(work, one, STANDING_IS_ARCHIVED);
         one->since = on > one->active_since ? on : one->active_since;
-        one->overdue = false;
-        standing_report(work, one);
         ended |= 1u << i;
     }
     if (ended == 0)
@@ -133,8 +140,9 @@ enum standing_reason standing_ended_refusal(const struct standing_work *work)
         kind == STANDING_ON_REMINDED || kind == STANDING_ON_LINK_WANTED ||
         kind == STANDING_ON_AUDIT || kind == STANDING_ON_AUDIT_ORDERED ||
         kind == STANDING_ON_SIGNATURE_DECIDED || kind == STANDING_ON_CORRECTED ||
+        kind == STANDING_ON_MISTAKEN ||
         (kind == STANDING_ON_ENDED && work->event->ending != STANDING_ENDED_BY_DEATH);
-    if (!needs_endorsement || !standing_has_ended(standing))
+    if (!needs_endorsement || !standing_has_ended(standing) || standing_is_paid_before(work))
         return STANDING_BECAUSE_NONE;
     return standing->died_on != 0 ? STANDING_BECAUSE_DIED : STANDING_BECAUSE_ENDED;
 }
@@ -153,13 +161,13 @@ static wf_date bring_back(struct standing_work *work, struct standing_designatio
     return return_on;
 }
 
-/* After a death no letter had gone out, so none is corrected.  The renewal's own letter says what is due. */
-static void tell_back(struct standing_work *work, unsigned back, bool was_death)
+/* If no letter had gone out, as after a death, none is corrected.  The renewal's own letter says what is due. */
+static void tell_back(struct standing_work *work, unsigned back, bool was_silent)
 {
     unsigned active = 0;
     for (int32_t i = 0; i < work->after->designation_count; i++)
         active |= work->after->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
-    if (was_death) {
+    if (was_silent) {
         if (work->after->phase == STANDING_OPEN || work->after->phase == STANDING_GRACE)
             (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, work->after->cycle.due);
         return;
@@ -171,6 +179,19 @@ static void tell_back(struct standing_work *work, unsigned back, bool was_death)
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_RESTORED);
     mail->designations = (uint16_t)(back & active);
     mail->due = standing_renew_by(work);
+}
+
+static void go_on(struct standing_work *work, wf_date from, unsigned back, bool was_silent)
+{
+    struct standing *after = work->after;
+    if (after->cycle.due != work->before->cycle.due) {
+        standing_give_time_back(work, from);
+        if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
+            standing_cycle_open(work);
+    }
+    tell_back(work, back, was_silent);
+    standing_take_up_aside(work);
+    standing_try(work);
 }
 
 struct wf_verdict standing_undo_end(struct standing_work *work)
@@ -204,14 +225,59 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
     standing_rest_again(work);
     if (after->cycle.due == 0 && after->phase != STANDING_SANCTIONED)
         standing_go_on(after, &(struct standing_way_back){after->lifted_on, 0, return_on});
-    if (after->cycle.due != work->before->cycle.due) {
-        standing_give_time_back(work, from);
-        if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
-            standing_cycle_open(work);
-    }
-    tell_back(work, back, is_death);
-    standing_take_up_aside(work);
+    go_on(work, from, back, is_death);
+    return wf_applied();
+}
+
+/* ---- one endorsement alone (SPEC 2.13) ---- */
+
+bool standing_is_taken_out(const struct standing_designation *one)
+{
+    return one->ended.by == STANDING_ENDED_BY_NOTHING && one->ended.recorded_on != 0;
+}
+
+bool standing_is_removable(const struct standing_designation *one)
+{
+    return one->imported_on != 0 && one->also.on == 0 &&
+           (one->status == STANDING_IS_ACTIVE || one->status == STANDING_IS_LAPSED ||
+            one->status == STANDING_IS_EMERITUS);
+}
+
+void standing_take_out(struct standing_work *work, struct standing_designation *one,
+                       enum standing_status to)
+{
+    take_out(work, one, to);
+    one->since = work->today;
+    standing_rest_again(work);
+    /* The wait for the release held up the other endorsements too. */
+    if (standing_is_unreleased(work->before) && !standing_is_unreleased(work->after))
+        standing_give_time(work, work->today);
     standing_try(work);
+}
+
+struct wf_verdict standing_mend(struct standing_work *work)
+{
+    struct standing_designation *one =
+        standing_find(work->after, work->event->category, work->event->age_line);
+    if (!work->event->is_undone) {
+        if (one == NULL || one->status == STANDING_IS_NOTHING)
+            return standing_refuse(STANDING_BECAUSE_NOT_HELD);
+        if (!standing_is_removable(one))
+            return standing_refuse(STANDING_BECAUSE_NOT_REMOVABLE);
+        standing_take_out(work, one, STANDING_IS_NOTHING);
+        return wf_applied();
+    }
+    if (one == NULL || !standing_is_taken_out(one))
+        return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
+    if (work->after->lifted_on != 0 && one->ended.status != STANDING_IS_LAPSED)
+        return standing_refuse(STANDING_BECAUSE_INACTIVE); /* that would get around the sanction */
+    wf_date from = one->ended.recorded_on;
+    (void)bring_back(work, one);
+    standing_rest_again(work);
+    if (one->status == STANDING_IS_ACTIVE)
+        go_on(work, from, 0, true);
+    else
+        standing_try(work);
     return wf_applied();
 }
 
@@ -325,7 +391,11 @@ static enum standing_reason due_refusal(const struct standing_work *work,
     wf_date latest = work->today - 1;
     for (int i = 0; i < DUE_DATES_AHEAD; i++)
         latest = standing_due_after(work->association, latest);
-    bool is_over = one->overdue ? due < work->today : standing_last_day(work, due) < work->today;
+    /* The time that move_due() gives must be for the only renewal that is owed. */
+    wf_date next = standing_due_after(work->association, due), opens = standing_opens(work, next);
+    bool is_followed = opens != 0 ? opens <= work->today : next <= work->today + STANDING_FAIR_DAYS;
+    bool is_over = one->overdue ? due < work->today
+                                : is_followed && standing_last_day(work, due) < work->today;
     return is_over || due > latest ? STANDING_BECAUSE_DUE_UNFIT : STANDING_BECAUSE_NONE;
 }
 

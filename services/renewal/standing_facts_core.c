@@ -115,6 +115,25 @@ static bool is_out(enum standing_phase phase)
            phase == STANDING_RETURNING;
 }
 
+wf_date standing_left_on(const struct standing *standing)
+{
+    wf_date on = 0;
+    for (int32_t i = 0; standing->cycle.due == 0 && i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_LAPSED &&
+            one->since > on)
+            on = one->since;
+    }
+    return on;
+}
+
+bool standing_is_paid_before(const struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    return event->kind == STANDING_ON_FEE && event->gives_back && event->on != 0 &&
+           event->on <= standing_left_on(work->after);
+}
+
 /* Whether such a fee can be paid now, for a renewal or for a return. */
 static enum standing_reason kind_of_fee(const struct standing_work *work)
 {
@@ -125,8 +144,11 @@ static enum standing_reason kind_of_fee(const struct standing_work *work)
         return is_out(after->phase) || standing_return_fee_removed(after) != NULL
                    ? STANDING_BECAUSE_NONE
                    : STANDING_BECAUSE_FEE_KIND;
-    if ((kind != STANDING_FEE_RENEWAL && kind != STANDING_FEE_LATE) ||
-        after->phase == STANDING_RETURNING)
+    if (kind != STANDING_FEE_RENEWAL && kind != STANDING_FEE_LATE)
+        return STANDING_BECAUSE_FEE_KIND;
+    if (standing_is_paid_before(work))
+        return STANDING_BECAUSE_NONE;
+    if (after->phase == STANDING_RETURNING)
         return STANDING_BECAUSE_FEE_KIND;
     if (after->phase == STANDING_LAPSED)
         return is_overdue_somewhere(after) && on <= standing_last_day(work, after->last.due)
@@ -218,16 +240,28 @@ struct wf_verdict standing_pay(struct standing_work *work)
     if (event->gives_back && payment.kind != STANDING_FEE_REINSTATEMENT) {
         payment.heard_on = work->today;
         payment.after_due = comes_after(work, payment.paid_on);
+        if (after->cycle.due < after->last.due && payment.paid_on < after->cycle.paid_from &&
+            payment.paid_on >= standing_payable_from(work))
+            payment.counts_on = after->cycle.paid_from;
     }
     standing_keep_payment(after, &payment);
     standing_mind_payments(after);
-    if (payment.kind != STANDING_FEE_REINSTATEMENT && payment.paid_on < after->cycle.paid_from &&
-        payment.after_due == 0 && !is_overdue_somewhere(after)) {
+    if (payment.kind != STANDING_FEE_REINSTATEMENT &&
+        standing_payment_day(&payment) < after->cycle.paid_from && payment.after_due == 0 &&
+        !is_overdue_somewhere(after)) {
         work->effects->told = STANDING_BECAUSE_PAID_ALREADY;
         work->effects->told_unchanged = true;
     }
     standing_try(work);
     return wf_applied();
+}
+
+struct wf_verdict standing_pay_before(struct standing_work *work)
+{
+    if (standing_is_paid_before(work))
+        return standing_pay(work);
+    return standing_refuse(work->after->phase == STANDING_SANCTIONED ? STANDING_BECAUSE_SANCTIONED
+                                                                     : STANDING_BECAUSE_EMERITUS);
 }
 
 /* ---- signatures ---- */

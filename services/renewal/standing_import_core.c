@@ -7,7 +7,8 @@
 bool standing_is_unreleased(const struct standing *standing)
 {
     for (int32_t i = 0; i < standing->designation_count; i++) {
-        if (standing->designations[i].unreleased)
+        if (standing->designations[i].unreleased &&
+            !standing_is_taken_out(&standing->designations[i]))
             return true;
     }
     return false;
@@ -223,6 +224,8 @@ static bool is_changed(const struct standing *standing, const struct standing_de
     bool is_as_it_came =
         one->status == (one->imported_as ? one->imported_as : STANDING_IS_ACTIVE) ||
         (one->status == one->imported_into && one->moved.on == 0);
+    if (one->status == STANDING_IS_NOTHING) /* it was removed as a mistake */
+        return false;
     return !is_as_it_came || one->term.renewal_on != 0 || one->last.renewal_on != 0 ||
            one->granted.category != 0 || (facts != 0 && facts != one->imported_beside);
 }

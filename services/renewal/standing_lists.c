@@ -443,6 +443,7 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
         struct wf_verdict verdict = wf_applied();
         struct standing_event fee = {
             .kind = STANDING_ON_FEE,
+            .gives_back = true,
             .fee_kind = (int32_t)MAX(wf_number_in(row, "kind"), STANDING_FEE_RENEWAL),
             .amount_minor = wf_number_in(row, "amount"),
             .on = (wf_date)wf_number_in(row, "on")};

@@ -95,8 +95,10 @@ wf_date standing_payable_from(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
     wf_date from = standing->cycle.paid_from, due = standing->cycle.due, last = standing->last.due;
-    if (last == 0 || last >= due)
+    if (last == 0 || due == 0)
         return from;
+    if (last > due) /* this renewal opened again, and the next one waits behind it */
+        last = standing_hours_begin(work, due) - 1;
     wf_date begins = wf_fee_cycle_begins(standing_edition(work->association, due), due);
     wf_date ended = wf_policy_grace_end(standing_edition(work->association, last), last);
     begins = begins > ended ? begins : ended + 1;
@@ -129,8 +131,12 @@ static bool is_paid_in_time(const struct standing_designation *one, const struct
 static int64_t fee_missing(const struct standing_work *work, const struct standing_designation *one)
 {
     struct fee fee = fee_of(work, one);
+    /* Earlier releases asked for the late fee even where no day was late. */
+    bool is_earlier =
+        work->event != NULL && !work->event->gives_back && work->event->kind != STANDING_ON_TICK;
     bool is_late =
-        standing_form_day(&one->term) > fee.in_time_until || work->today > fee.in_time_until;
+        standing_form_day(&one->term) > fee.in_time_until ||
+        (is_earlier ? work->today > fee.in_time_until : standing_is_late(work, one->term.due));
     bool has_form = one->term.renewal_on != 0;
     if (is_paid_in_time(one, &fee) && (has_form || !is_late))
         return 0;

@@ -151,7 +151,7 @@ static void add_renewal(struct standing_payables *rows, const struct standing_ca
     wf_date due = cycle->due, until = standing_last_day(&view, due);
     wf_date from = cycle == &at->standing->cycle ? standing_payable_from(&view) : cycle->paid_from;
     int64_t owed = standing_owed_for(at, due), late = standing_late_fee(&view, due);
-    bool is_late = late > 0 && owed > 0 && at->today > standing_in_time_until(&view, due);
+    bool is_late = late > 0 && owed > 0 && standing_is_late(&view, due);
     if (!is_late || owed > late)
         (void)add(rows, STANDING_FEE_RENEWAL, due, owed, from, until);
     if (is_late)
@@ -194,7 +194,7 @@ struct standing_removal standing_removal(const struct standing_case *at, enum st
             continue;
         removal.due = due;
         removal.owed = standing_owed_for(&then, due);
-        removal.is_late = at->today > standing_in_time_until(&view, due);
+        removal.is_late = standing_is_late(&view, due);
         removal.lapses = after.designations[i].overdue;
     }
     return removal;
@@ -221,6 +221,9 @@ struct standing_payables standing_payables(const struct standing_case *at)
     if (!is_offered && cycle->due != 0 && last->due != 0 && from > last->paid_from)
         add(&rows, STANDING_FEE_RENEWAL, last->due, 0, last->paid_from, from - 1)->is_complete =
             true;
+    wf_date left_on = standing_left_on(standing);
+    if (!is_offered && left_on != 0)
+        (void)add(&rows, STANDING_FEE_RENEWAL, 0, 0, 0, left_on);
     for (int32_t i = 0; i < rows.count; i++)
         rows.rows[i].earlier_until =
             rows.rows[i].due != 0 ? earlier_until(at, rows.rows[i].due) : 0;

@@ -22,7 +22,10 @@ static void report(const struct standing *standing, const struct standing_event 
     char due[WF_DATE_TEXT] = "";
     char held_from[WF_DATE_TEXT] = "";
     wf_date_format(one->since, since);
-    if (event->imported_as && one->status == event->imported_as)
+    bool is_put_back = event->kind == STANDING_ON_MISTAKEN && event->is_undone &&
+                       one->category == event->category && one->age_line == event->age_line;
+    if ((event->imported_as && one->status == event->imported_as) ||
+        (is_put_back && one->status != STANDING_IS_ACTIVE))
         wf_date_format(one->endorsed_on, held_from);
     if (one->status == STANDING_IS_ACTIVE)
         wf_date_format(standing_held_until(standing, index), due);

@@ -53,6 +53,8 @@ wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
 wf_date standing_listed_until(const struct standing_work *work, wf_date due);
 /* The last day whose facts count for the renewal, with the late fee where there is one. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due);
+/* Whether what is sent now is late.  It never is where every day that still counts is on time. */
+bool standing_is_late(const struct standing_work *work, wf_date due);
 /* The day that the letter after an undo names: the last on time, or for a late renewal the last on the registry. */
 wf_date standing_renew_by(const struct standing_work *work);
 /* The next due date.  Skips any that passed during an extension. */
@@ -120,6 +122,12 @@ struct wf_verdict standing_submit(struct standing_work *work);
 /* Gives the term the date of the event's form. */
 void standing_date_form(struct standing_term *term, const struct standing_event *event);
 struct wf_verdict standing_pay(struct standing_work *work);
+/* The day on which the last endorsement ended or became inactive, other than by a lapse; 0: none did, or one is active. */
+wf_date standing_left_on(const struct standing *standing);
+/* Whether the event is a payment dated by that day, which would have been taken had it been entered first. */
+bool standing_is_paid_before(const struct standing_work *work);
+/* Takes only such a payment. */
+struct wf_verdict standing_pay_before(struct standing_work *work);
 /* Called after each step: money for the current cycle stays there, however long the one before has taken. */
 void standing_mind_payments(struct standing *standing);
 /* Puts it in its place.  A full list loses its oldest. */
@@ -256,6 +264,11 @@ wf_time standing_leave_deadline(const struct standing_work *work);
 /* ---- standing_ends_core.c: SPEC 2.21, 2.22 ---- */
 struct wf_verdict standing_end(struct standing_work *work);
 struct wf_verdict standing_undo_end(struct standing_work *work);
+/* Archives one designation, or with NOTHING removes it, so that standing_mend() can undo that.  SPEC 2.13. */
+void standing_take_out(struct standing_work *work, struct standing_designation *one,
+                       enum standing_status to);
+/* Removes a designation that was never held, or puts back one that was taken out. */
+struct wf_verdict standing_mend(struct standing_work *work);
 /* Called after each step: someone who has died holds nothing, and gets no letter. */
 void standing_mind_death(struct standing_work *work);
 /* Why an ending rules the event out; NONE if it does not. */

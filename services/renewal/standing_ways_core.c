@@ -133,7 +133,8 @@ void standing_set_aside(struct standing_work *work)
     enum standing_kind kind = work->event->kind;
     bool can_be_undone = kind == STANDING_ON_SANCTIONED || kind == STANDING_ON_LEAVE ||
                          kind == STANDING_ON_RETIRED || kind == STANDING_ON_ARCHIVED ||
-                         kind == STANDING_ON_TRANSFERRED || kind == STANDING_ON_ENDED;
+                         kind == STANDING_ON_TRANSFERRED || kind == STANDING_ON_ENDED ||
+                         kind == STANDING_ON_MISTAKEN;
     bool is_audit_owed = kind == STANDING_ON_TICK && before->audit == STANDING_AUDIT_FAILED;
     /* Something stays active, so this step ends no audit, and its undo must not bring back an older one. */
     if ((kind == STANDING_ON_ARCHIVED || kind == STANDING_ON_TRANSFERRED) &&
@@ -173,6 +174,10 @@ struct wf_verdict standing_archive(struct standing_work *work)
         standing_find(work->after, work->event->category, work->event->age_line);
     if (designation == NULL || designation->status != STANDING_IS_ACTIVE)
         return standing_refuse(STANDING_BECAUSE_NOT_HELD);
+    if (work->event->is_checked) {
+        standing_take_out(work, designation, STANDING_IS_ARCHIVED);
+        return wf_applied();
+    }
     designation->status = STANDING_IS_ARCHIVED;
     designation->since = work->today;
     designation->term.renewal_on = 0;
@@ -194,6 +199,7 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_NEEDS_APPLICATION);
     if (designation->term.due < work->today)
         return standing_refuse(STANDING_BECAUSE_ARCHIVE_OVER);
+    memset(&designation->ended, 0, sizeof designation->ended);
     designation->status = STANDING_IS_ACTIVE;
     designation->since = work->today;
     standing_report(work, designation);

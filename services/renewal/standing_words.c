@@ -227,8 +227,8 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
 {
     const struct wf_edition *edition = standing_edition(at->association, about->cycle_due);
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
-    bool costs_more = (at->today > about->due || about->template == STANDING_MAIL_LATE) &&
-                      standing_late_fee(&view, about->cycle_due) > 0;
+    bool costs_more =
+        standing_is_late(&view, about->cycle_due) && standing_late_fee(&view, about->cycle_due) > 0;
     Endorse__V1__Judgement *judgement = standing_judge_cycle(at, about);
     struct standing_items items = {.language = language};
     if ((about->missing & WF_NEED_SUBMISSION) != 0)
@@ -349,6 +349,7 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
            : what->change == STANDING_CHANGE_RETIREMENT                ? TEXT_RETIREMENT_WITHDRAWN
            : what->change == STANDING_CHANGE_AUDIT_RESULT              ? TEXT_RESULT_WITHDRAWN
            : what->change == STANDING_CHANGE_RETURN                    ? TEXT_RETURN_WITHDRAWN
+           : what->kind == STANDING_ON_MISTAKEN && what->is_undone     ? TEXT_PUT_BACK
            : what->kind == STANDING_ON_FEE_REFUNDED && what->is_undone ? TEXT_REFUND_WITHDRAWN
                                                                        : texts[what->kind],
            {"category", wf_category_name(what->category, what->age_line)},

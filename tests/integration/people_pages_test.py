@@ -377,6 +377,10 @@ def endings_and_corrections(office):
     form = office.person(ada).follow("Record a death")
     sees(form.submit("Record", on=f"{office.year + 1}-06-01", reason=WHY), "cannot be in the future", status=422)
     died = sees(form.submit("Record", on=f"{office.year}-10-01", reason=WHY), "Deceased since October 1", "no emails")
+    payment = sees(died.follow("Enter a payment"), "while they were still endorsed")
+    sees(payment.submit("Save", amount="40", on=f"{office.year}-10-02"), "must be dated by October 1", status=422)
+    sees(payment.submit("Save", amount="40", on=f"{office.year}-10-01"), "The payment is saved", "Deceased since October 1")
+    sees(office.trial(["Name", "Amount", "Date"], [ada, "25", f"{office.year}-09-01"], kind="payments").submit("Import 1 row"), "1 row imported")
     wait_until("the name to go", lambda: ada not in registry().text)
     assert office.robin.name in office.person(ada).html.partition("Death")[2].partition("</li>")[0], "the history names who recorded it"
     sees(office.get(f"/paper?person={ada_id}").submit("Open the file", category="FA-IMH"), "A death is recorded for", status=422)
@@ -445,7 +449,7 @@ def lapses_are_told_and_counted(office):
     missed, now = (figures_of(office.robin, f"{BASE}/figures?year={year}") for year in (office.year, office.year + 1))
     assert (missed["Lapsed"], missed["Renewed"], now["Lapsed"]) == (8, 2, 0), (missed, now)
     assert missed["End of the year"] == now["Start of the year"]
-    sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 17%", "Fees received $75")
+    sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 17%", "Fees received $140")
     assert office.get(f"/figures/lapsed?year={office.year}&format=csv").html.count("\n") == 1 + 8
     sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY, "Bring back")
     sees(office.get(f"/renewals/extend?person={id_of(office, CASEY)}"), "This person has lapsed")
@@ -466,6 +470,11 @@ def hold_two_endorsements(office):
     sam.get("/staff/NAIMH/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
     page = sam.get("/staff/NAIMH/people").follow("Abe Twofold")
     sees(page.follow("Enter a membership").submit("Save", until=f"{office.year + 1}-12-31"))
+    for link, button, told in ("Record that they gave it up: Infant", "End", "Given up"), ("Remove it as a mistake: Infant", "Remove", "Removed as a mistake"):
+        out = sees(page.follow(link).submit(button, reason=WHY), told)
+        assert "Correct the category: Infant" not in out.text, out
+        page = sees(out.follow("Put back").submit("Put", reason=WHY), "Correct the category: Infant")
+        assert page.text.count("Active since May 20, 2019") == 2, page
     return page.path
 
 

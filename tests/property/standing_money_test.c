@@ -159,11 +159,34 @@ static void entry_goes_back(const struct standing_event *event, enum standing_ki
     if (!step(&tried, event, noon()))
         return;
     HOLDS(step(&tried, &back, noon()), "an entry cannot be taken back");
-    bool is_same = tried.designations[0].term.due == state.designations[0].term.due &&
-                   owed_by(&tried) == owed_by(&state);
+    /* New days for someone who had lapsed are late ones, even if none were before. */
+    bool may_rise = state.phase == STANDING_LAPSED && tried.phase == STANDING_GRACE;
+    bool is_same =
+        tried.designations[0].term.due == state.designations[0].term.due &&
+        (may_rise ? owed_by(&tried) >= owed_by(&state) : owed_by(&tried) == owed_by(&state));
     if (!is_same)
         tell(event);
     HOLDS(is_same, "the last entry and its removal change what is owed");
+}
+
+/* The payment is dated today, or on the last day that counts. */
+static void what_is_asked_for_is_just_enough(void)
+{
+    static struct standing tried;
+    struct standing_work view = standing_view(&policy, &state, today);
+    struct standing_event fee = event_of(STANDING_ON_FEE, ENTRIES_MAX);
+    wf_date due = state.designations[0].term.due, last_day = standing_last_day(&view, due);
+    fee.on = today < last_day ? today : last_day;
+    if (owed_by(&state) == 0 || state.designations[0].term.renewal_on == 0 ||
+        today > standing_next_due(&view, due))
+        return;
+    for (int less = 0; less < 2; less++) {
+        tried = state;
+        fee.amount_minor = owed_by(&state) - less;
+        if (step(&tried, &fee, noon()))
+            HOLDS((tried.designations[0].term.due > due) == (less == 0),
+                  less ? "less than is asked for renews" : "what is asked for does not renew");
+    }
 }
 
 static void others_stay(const struct standing *before)
@@ -267,6 +290,7 @@ static void live(void)
     act(&event);
     for (int i = 0; i < STEPS && state.payment_count < STANDING_PAYMENTS_MAX; i++) {
         let_time_pass();
+        what_is_asked_for_is_just_enough();
         event = event_draw();
         if (event.kind == STANDING_ON_FEE)
             entry_goes_back(&event, STANDING_ON_FEE_WITHDRAWN);

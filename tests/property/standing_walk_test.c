@@ -102,7 +102,9 @@ static struct standing_event event_draw(const struct wf_association *association
     event.ending = (enum standing_ending)(1 + draw(4));
     event.right =
         (struct standing_granted){1 + (int32_t)draw(8), event.age_line, event.on - 400, 0, 0};
-    event.is_undone = event.kind == STANDING_ON_CORRECTED && event.satisfied;
+    event.is_undone = (event.kind == STANDING_ON_CORRECTED || event.kind == STANDING_ON_MISTAKEN) &&
+                      event.satisfied;
+    event.is_checked = event.kind == STANDING_ON_ARCHIVED && event.satisfied;
     event.exception.id[0] = (char)('a' + draw(26));
     strcpy(event.exception.requirement, requirements[draw(4)]);
     event.is_bounced = event.spares_changed = event.satisfied;
@@ -158,7 +160,8 @@ static void deadline_agrees(const struct standing *state, wf_time deadline)
     running |= state->asks_at != 0 || state->reminds_at != 0;
     running |= state->audit == STANDING_AUDIT_ASKED; /* a pause is only the renewal's */
     for (int32_t i = 0; i < state->designation_count; i++)
-        running &= !state->designations[i].unreleased;
+        running &=
+            !state->designations[i].unreleased || standing_is_taken_out(&state->designations[i]);
     ck_assert_int_eq(deadline != WF_NEVER, running);
 }
 
@@ -399,7 +402,9 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
         ck_assert_msg(mail->cycle_due == 0 || mail->missing != 0, "letter %d asks for nothing",
                       (int)mail->template);
         met.renewed += effects.mails[i].template == STANDING_MAIL_ACCEPTED;
-        met.audited += effects.mails[i].template == STANDING_MAIL_AUDIT;
+        /* One that staff started may have moved to this renewal, whatever the policy draws. */
+        met.audited +=
+            effects.mails[i].template == STANDING_MAIL_AUDIT && state->audit != STANDING_AUDIT_NEXT;
     }
     if (after.died_on != 0)
         ck_assert(effects.mail_count == 0 && standing_has_ended(&after));

@@ -149,6 +149,8 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
                    page_field(page, "held")) != 0)
             continue;
         wf_put_text(facts, "held_title", people_title(page, one));
+        wf_put_flag(facts, "is_removable", wf_flag_in(one, "isRemovable"));
+        wf_put_flag(facts, "has_others", json_array_size(held) > 1);
         wf_put_text(facts, "endorsed", people_day(page, one, "endorsedOn"));
         wf_put_text(facts, "held_due", people_day(page, one, "dueOn"));
         const json_t *first = json_object_get(one, "granted");
@@ -178,10 +180,20 @@ static json_t *elsewhere_model(struct page *page, const json_t *span)
                      people_day(page, span, "from"), "until", people_day(page, span, "until"));
 }
 
+static json_t *link_model(struct page *page, const json_t *one)
+{
+    return json_pack("{s:s s:s s:s s:b s:b}", "title", people_title(page, one), "kind",
+                     people_kind(page, people_int(one, "category"), people_int(one, "ageLine")),
+                     "day", people_day(page, one, "on"), "is_corrected",
+                     wf_flag_in(one, "isCorrected"), "is_removed", wf_flag_in(one, "isRemoved"));
+}
+
 void people_add_ends(struct page *page, json_t *model, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     const json_t *spans = json_object_get(person, "verified");
+    const json_t *out = json_object_get(person, "takenOut");
+    json_t *removable = json_array(), *taken_out = json_array();
     json_t *active = json_array(), *overdue = json_array(), *elsewhere = json_array();
     bool has_died = people_int(person, "diedOn") != 0, can_end = false, has_ending = false;
     for (size_t i = 0; i < json_array_size(held); i++) {
@@ -190,17 +202,14 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
         has_ending |= people_ending(one) != NULL;
         add_moved_to(page, model, wf_text_in(one, "movedTo"));
         if (wf_flag_in(one, "isOverdue"))
-            (void)json_array_append_new(
-                overdue, json_pack("{s:s s:s}", "title", people_title(page, one), "kind",
-                                   people_kind(page, people_int(one, "category"),
-                                               people_int(one, "ageLine"))));
+            (void)json_array_append_new(overdue, link_model(page, one));
         if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE))
-            (void)json_array_append_new(
-                active, json_pack("{s:s s:s s:b}", "title", people_title(page, one), "kind",
-                                  people_kind(page, people_int(one, "category"),
-                                              people_int(one, "ageLine")),
-                                  "is_corrected", wf_flag_in(one, "isCorrected")));
+            (void)json_array_append_new(active, link_model(page, one));
+        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE) || wf_flag_in(one, "isRemovable"))
+            (void)json_array_append_new(removable, link_model(page, one));
     }
+    for (size_t i = 0; i < json_array_size(out); i++)
+        (void)json_array_append_new(taken_out, link_model(page, json_array_get(out, i)));
     for (size_t i = 0; i < json_array_size(spans); i++)
         (void)json_array_append_new(elsewhere, elsewhere_model(page, json_array_get(spans, i)));
     wf_put_text(model, "died", people_day(page, person, "diedOn"));
@@ -211,7 +220,10 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "can_audit", json_array_size(active) && !wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "can_undo_audit", wf_flag_in(person, "isAuditOrdered"));
     wf_put_flag(model, "can_undo_result", wf_flag_in(person, "canUndoResult"));
-    wf_put_flag(model, "has_several", json_array_size(active) + json_array_size(overdue) > 1);
+    wf_put_flag(model, "has_several", json_array_size(held) > 1);
+    wf_put_flag(model, "can_give_up", json_array_size(active) > 1);
+    wf_put(model, "removable", removable);
+    wf_put(model, "taken_out", taken_out);
     wf_put_text(model, "moved_from", association_name(page, moved_from(held)));
     wf_put(model, "lapsed_by_date", overdue);
     wf_put(model, "active", active);

@@ -14,6 +14,8 @@ static const char *purpose(struct page *page, const json_t *row)
     const char *due = people_day(page, row, "due");
     if (people_int(row, "kind") == FEE(REINSTATEMENT))
         return TEXT_FOR_RETURN;
+    if (!due[0] && people_int(row, "until") != 0)
+        return TEXT_FOR_BEFORE;
     if (wf_flag_in(row, "isCarried"))
         return page_say(page, TEXT_FOR_CARRIED, {"due", due});
     if (people_int(row, "kind") == FEE(LATE))
@@ -101,6 +103,8 @@ static const char *value_of(struct page *page, const json_t *row)
 {
     if (people_int(row, "kind") == FEE(REINSTATEMENT))
         return "reinstatement";
+    if (people_int(row, "due") == 0)
+        return "before";
     return page_format(page, "%s-%s", people_int(row, "kind") == FEE(LATE) ? "late" : "renewal",
                        people_iso(page, people_int(row, "due")));
 }
@@ -184,12 +188,12 @@ void payment_add_bar(struct page *page, const json_t *person, json_t *facts)
     const json_t *files = people_files_by(page, "person", wf_text_in(person, "id"));
     const char *state = wf_text_in(person, "state"), *bar = "";
     json_t *open = json_array();
-    if (wf_flag_in(person, "hasDied"))
+    bool has_none = json_array_size(json_object_get(person, "payable")) == 0;
+    if (has_none && wf_flag_in(person, "hasDied"))
         bar = TEXT_BAR_DIED;
-    else if (strcmp(state, "sanctioned") == 0)
+    else if (has_none && strcmp(state, "sanctioned") == 0)
         bar = TEXT_BAR_SANCTIONED;
-    else if (json_array_size(json_object_get(person, "payable")) == 0 &&
-             people_int(person, "due") == 0)
+    else if (has_none && people_int(person, "due") == 0)
         bar = TEXT_BAR_NOT_ACTIVE;
     for (size_t i = 0; i < json_array_size(files); i++) {
         json_t *file = json_array_get(files, i);
@@ -243,7 +247,8 @@ static int64_t excess(const struct staff_form *form, const json_t *person, const
         if (people_int(json_array_get(rows, i), "due") == people_int(row, "due"))
             owed = MAX(owed, wf_number_in(json_array_get(rows, i), "owed"));
     }
-    return owed > 0 ? wf_number_in(form->data, "amountMinor") - owed : 0;
+    bool is_before = strcmp(value_of(form->page, row), "before") == 0;
+    return owed > 0 && !is_before ? wf_number_in(form->data, "amountMinor") - owed : 0;
 }
 
 /* A payment counts by its date, so one that would count for something else than was chosen is not sent.  Where

@@ -6,7 +6,7 @@
  *   ethics [on DATE]      attest [on DATE]
  *   member DATE | member bought DATE | member never             member-ended DATE
  *   hours ID [training HOURS imh|dei|giving] [rsc HOURS] [peer] [reviewing] [by CAT|nobody] FROM..UNTIL
- *   archive CAT LINE      unarchive CAT LINE
+ *   archive CAT LINE [staff]      unarchive CAT LINE      mistake CAT LINE [undone]
  *   sanction [on DATE]    lift [on DATE]     retire [on DATE]     return [on DATE]
  *   leave UNTIL [on DATE]
  *   audit yes|no [on DATE]
@@ -302,6 +302,7 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_NO_SANCTION:
     case STANDING_ON_ARCHIVED:
     case STANDING_ON_UNARCHIVED:
+    case STANDING_ON_MISTAKEN:
     case STANDING_ON_SANCTIONED:
     case STANDING_ON_LIFTED:
     case STANDING_ON_RETIRED:
@@ -363,6 +364,7 @@ static const struct {
              {"end", STANDING_ON_ENDED},
              {"no-end", STANDING_ON_END_WITHDRAWN},
              {"correct", STANDING_ON_CORRECTED},
+             {"mistake", STANDING_ON_MISTAKEN},
              {"order", STANDING_ON_AUDIT_ORDERED},
              {"no-order", STANDING_ON_AUDIT_WITHDRAWN},
              {"index", STANDING_ON_INDEXED},
@@ -398,8 +400,11 @@ static struct standing_event read_event(const char *text, const char *today)
             event.age_line = line;
         else if (strcmp(word, "earlier") == 0)
             event.gives_back = false;
-        else if (event.kind == STANDING_ON_FEE_REFUNDED && strcmp(word, "undone") == 0)
+        else if ((event.kind == STANDING_ON_FEE_REFUNDED || event.kind == STANDING_ON_MISTAKEN) &&
+                 strcmp(word, "undone") == 0)
             event.is_undone = true;
+        else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "staff") == 0)
+            event.is_checked = true;
         else if (strcmp(word, "wrong") == 0)
             event.corrects_date = true;
         else if (strcmp(word, "undone-import") == 0)
