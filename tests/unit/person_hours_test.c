@@ -479,6 +479,13 @@ START_TEST(spec_3_4_a_transfer_names_two_known_associations)
             refused("transfer-not-possible");
         ck_assert_int_eq(count(PERSON_PASS_ON), !is_in_force);
     }
+    state->erasures[state->erasure_count++] = (struct person_erasure){.association = "Two"};
+    begin(PERSON_EVENT_TRANSFERRED, "portal/A");
+    strcpy(event->is.fact.association, "One");
+    strcpy(event->is.fact.target, "Two");
+    event->sender.awaits_renewal = true;
+    step();
+    refused("transfer-not-possible");
 }
 END_TEST
 

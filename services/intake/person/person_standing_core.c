@@ -46,9 +46,10 @@ struct wf_verdict person_rule_transferred(struct person_work *work)
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
     if (reason == PERSON_REASON_NONE)
         reason = person_may_pass_on(work, work->event->is.fact.target);
-    /* A sanction or a death there would end the endorsement.  The first association is not told of it. */
+    /* A sanction, a death, or an erasure there would end the endorsement.  The first association is not told of it. */
     if (reason == PERSON_REASON_NONE &&
         (person_sanction_at(work->after, work->event->is.fact.target).state == SANCTION_IN_FORCE ||
+         person_is_erased_at(work->after, work->event->is.fact.target) ||
          person_died_on(work->after, work->event->is.fact.target) != WF_NO_DATE))
         reason = PERSON_REASON_TRANSFER_NOT_POSSIBLE;
     if (reason != PERSON_REASON_NONE)
