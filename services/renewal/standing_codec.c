@@ -463,6 +463,7 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->edition, from, edition);
     READ_DAY(reader, event->until, from, renewed_until_on);
     READ_DAY(reader, event->extended_until, from, extended_until_on);
+    READ_DAY(reader, event->moved_on, from, transferred_on);
     PAYLOAD_TEXT(reader, event->target, from, transferred_from);
     PAYLOAD_TEXT(reader, event->mover, from, transferred_by);
     event->is_audited = from->is_audited;

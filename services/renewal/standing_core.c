@@ -145,11 +145,12 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
     one->is_due_given = true;
 }
 
-/* True if the joined record had more time for the renewal that is open here. */
-static bool take_extension(struct standing_work *work)
+/* True if the other standing had given more time for the renewal that is next here. */
+static bool take_extension(struct standing_work *work, const struct standing_designation *one)
 {
     struct standing_cycle *cycle = &work->after->cycle;
-    if (work->event->extended_until == 0 || cycle->due != work->event->until ||
+    wf_date due = work->event->is_transfer ? one->term.due : work->event->until;
+    if (work->event->extended_until == 0 || cycle->due != due ||
         work->event->extended_until <= standing_in_time_until(work, cycle->due))
         return false;
     cycle->extended_until = work->event->extended_until;
@@ -184,7 +185,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         }
         if (event->until != 0) { /* a duplicate from the person's other record */
             struct wf_verdict verdict = standing_keep_older(work, one);
-            return take_extension(work) || audits ? wf_applied() : verdict;
+            return take_extension(work, one) || audits ? wf_applied() : verdict;
         }
         application_note(one, event);
         standing_report(work, one);
@@ -214,7 +215,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (event->is_transfer && (event->until != 0 || event->target[0] != '\0' || is_undo) &&
         one->term.due == after->cycle.due)
         standing_give_time(work, work->today);
-    (void)take_extension(work);
+    (void)take_extension(work, one);
     (void)take_audit(work);
     standing_cycle_try(work);
     return wf_applied();

@@ -152,6 +152,7 @@ struct standing_designation {
     /* The dates of a leave, retirement, or sanction, or 0.  They stay until the next one, so that a
  * mistake can be undone. */
     wf_date leave_on, leave_until, retired_on, sanctioned_on;
+    wf_date lapsed_since;   /* a lapse that one of those replaced by its earlier date; 0: none */
     wf_date renewed_before; /* the due date of that season that its import showed as met; 0: none */
     wf_date imported_on;    /* 0: it was earned here */
     enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
@@ -417,7 +418,8 @@ struct standing_event {
     bool is_sure_return;    /* GRANTED: even if no earlier endorsement is on record */
     bool needs_statement;   /* GRANTED: if one is owed, it stops an asked grant */
     bool minds_held;        /* GRANTED: false in facts of earlier releases, and in a transfer */
-    wf_date extended_until; /* GRANTED: the time that a joined record had been given */
+    wf_date extended_until; /* GRANTED: the time that the other standing had given */
+    wf_date moved_on;       /* GRANTED: the date of the transfer; 0 in earlier releases */
     bool is_transfer;       /* GRANTED: by the standing at another association */
     uint32_t asked;         /* GRANTED: not 0 if the application waits for an answer */
     int32_t letter;         /* MAIL: enum standing_template */
@@ -646,7 +648,9 @@ bool standing_has_just_moved(const struct standing_designation *one, wf_date tod
 /* Whether it lapsed because its leave ended, and nothing has happened since. */
 bool standing_leave_ran_out(const struct standing *standing,
                             const struct standing_designation *one);
-/* Whether it has left again, by such an Undo. */
+/* Whether a transfer took it to another association. */
+bool standing_has_moved(const struct standing_designation *one);
+/* Whether that transfer undid the one by which it came. */
 bool standing_was_sent_back(const struct standing_designation *one);
 /* Whether the event is the grant by which that Undo arrives where the designation came from. */
 bool standing_undoes_move(const struct standing_event *event,

@@ -156,10 +156,16 @@ static void take_back_lapse(struct standing_work *work, struct standing_designat
     standing_report(work, one);
 }
 
-/* A renewal also stands for those that open within the time that an undo gave back.  SPEC 2.15. */
-static wf_date due_after_renewal(const struct standing_work *work, const struct standing_term *term)
+/* A renewal also stands for those that open within the time that an undo gave back, and a late one for a due date
+ * within its late period, which no payment could tell from it.  SPEC 2.7, 2.15. */
+static wf_date due_after_renewal(const struct standing_work *work, const struct standing_term *term,
+                                 wf_date paid_until)
 {
     wf_date next = standing_next_due(work, term->due);
+    if (work->event->gives_back &&
+        (standing_form_day(term) > term->due || paid_until > term->due) &&
+        standing_is_in_late_period(work, term->due, next))
+        next = standing_due_after(work->association, next);
     while (wf_fee_cycle_begins(standing_edition(work->association, next), next) <= term->back_until)
         next = standing_due_after(work->association, next);
     return next;
@@ -190,8 +196,8 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     one->is_last_redated =
         one->granted.category != 0 && one->granted.endorsed_on != one->endorsed_on;
     standing_settle_due(one);
-    one->term =
-        (struct standing_term){.due = due_after_renewal(work, &one->last), .hours_from = due + 1};
+    one->term = (struct standing_term){.due = due_after_renewal(work, &one->last, paid_until),
+                                       .hours_from = due + 1};
     if (one->reopened.due == due && one->reopened.next.due > due &&
         (one->last.back_until == 0 || one->reopened.next.due == one->term.due))
         one->term = one->reopened.next;
@@ -301,7 +307,7 @@ static bool renews_now(struct standing_work *work)
 void standing_miss(struct standing_work *work, struct standing_designation *one, wf_date since)
 {
     one->active_since = one->since;
-    one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = 0;
+    one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = one->lapsed_since = 0;
     one->status = STANDING_IS_LAPSED;
     one->since = since;
     one->overdue = true;

@@ -68,6 +68,11 @@ wf_date standing_last_day(const struct standing_work *work, wf_date due)
                           later(wf_policy_grace_end(edition, due), extended_until(work, due)));
 }
 
+bool standing_is_in_late_period(const struct standing_work *work, wf_date due, wf_date next)
+{
+    return next <= wf_policy_grace_end(standing_edition(work->association, due), due);
+}
+
 bool standing_is_late(const struct standing_work *work, wf_date due)
 {
     wf_date in_time_until = standing_in_time_until(work, due);
@@ -87,7 +92,10 @@ wf_date standing_next_due(const struct standing_work *work, wf_date due)
     const struct wf_association *association = work->association;
     bool is_extended = extended_until(work, due) != 0;
     wf_date next = standing_due_after(association, due);
-    while (is_extended && next < work->today)
+    /* The late period of an imported due date can reach beyond the association's own. */
+    wf_date late_until =
+        work->event == NULL || work->event->gives_back ? standing_last_day(work, due) : 0;
+    while ((is_extended || next <= late_until) && next < work->today)
         next = standing_due_after(association, next);
     return next;
 }

@@ -190,6 +190,12 @@ static void go_on(struct standing_work *work, wf_date from, unsigned back, bool 
             standing_cycle_open(work);
     }
     tell_back(work, back, was_silent);
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (after->designations[i].leave_until != work->before->designations[i].leave_until) {
+            standing_tell_leave(work);
+            break;
+        }
+    }
     standing_take_up_aside(work);
     standing_try(work);
 }

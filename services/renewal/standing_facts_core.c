@@ -217,6 +217,15 @@ static wf_date comes_after(const struct standing_work *work, wf_date on)
     return last;
 }
 
+/* The payment may replace one that was removed while the person was inactive or had moved. */
+static bool lacks_while_out(const struct standing_work *work)
+{
+    bool lacks = false;
+    for (int32_t i = 0; i < work->before->designation_count; i++)
+        lacks |= standing_has_lost_while_out(work->policy, work->before, i, work->today);
+    return lacks;
+}
+
 struct wf_verdict standing_pay(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -248,7 +257,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     standing_mind_payments(after);
     if (payment.kind != STANDING_FEE_REINSTATEMENT &&
         standing_payment_day(&payment) < after->cycle.paid_from && payment.after_due == 0 &&
-        !is_overdue_somewhere(after)) {
+        !is_overdue_somewhere(after) && !lacks_while_out(work)) {
         work->effects->told = STANDING_BECAUSE_PAID_ALREADY;
         work->effects->told_unchanged = true;
     }

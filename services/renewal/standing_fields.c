@@ -218,6 +218,7 @@ static const struct record_member designation[] = {
     RECORD(95, INT, standing_designation, last_done_on),
     RECORD(96, INT, standing_designation, due_at_result),
     RECORD(97, INT, standing_designation, renewed_before),
+    RECORD(98, INT, standing_designation, lapsed_since),
     RECORD(100, INT, standing_designation, released.due),
     RECORD(101, INT, standing_designation, released.until),
     RECORD(102, INT, standing_designation, released.extended_until),

@@ -56,16 +56,26 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
     if (event->kind == STANDING_ON_CHANGE_WITHDRAWN && is->status != STANDING_IS_ACTIVE &&
         is->active_since != 0 &&
         ((was->leave_on != 0 && is->leave_on == 0) ||
-         (was->retired_on != 0 && is->retired_on == 0)))
+         (was->retired_on != 0 && is->retired_on == 0) || (was->lapsed_since != 0 && is->overdue)))
         return points_beneath(is, found);
     if (place < before->designation_count && (was->status != is->status || was->since != is->since))
         found[count++] = standing_point_of(was);
-    /* A transfer brings its original dates, so only this step knows when it arrived. */
+    /* A transfer brings its original dates, so only this step knows when it arrived.  Both associations count it on one day. */
     if (event->is_transfer && was->status != STANDING_IS_ACTIVE &&
         is->status == STANDING_IS_ACTIVE && !standing_undoes_move(event, was, today))
-        found[count++] = (struct standing_point){
-            STANDING_IS_ACTIVE, is->since, STANDING_FIGURE_MOVED_IN, today, 0, 0};
+        found[count++] = (struct standing_point){STANDING_IS_ACTIVE,
+                                                 is->since,
+                                                 STANDING_FIGURE_MOVED_IN,
+                                                 event->moved_on != 0 ? event->moved_on : today,
+                                                 today,
+                                                 0};
     return count;
+}
+
+/* The time for undoing a transfer runs from this day.  Earlier releases kept only one. */
+static wf_date entered_on(const struct standing_point *arrival)
+{
+    return arrival->began > arrival->on ? arrival->began : arrival->on;
 }
 
 static size_t push(struct standing_point *history, size_t count, struct standing_point point)
@@ -84,15 +94,16 @@ size_t standing_history_add(struct standing_point *history, size_t count,
     if (point.status == STANDING_IS_NOTHING)
         return 0;
     if (point.figure == STANDING_FIGURE_MOVED_IN && !is_active(&point)) {
-        for (size_t i = count; i-- > 0 && point.on - history[i].on <= STANDING_UNDO_DAYS;) {
-            if (history[i].figure == STANDING_FIGURE_MOVED_IN)
+        for (size_t i = count; i-- > 0;) {
+            if (history[i].figure == STANDING_FIGURE_MOVED_IN &&
+                point.on - entered_on(&history[i]) <= STANDING_UNDO_DAYS)
                 return i;
         }
         point.figure = STANDING_FIGURE_LEFT;
     }
     /* A transfer that comes back soon was a mistake.  After longer, the person was really away. */
     if (point.figure == STANDING_FIGURE_MOVED_IN && count > 0 &&
-        point.on - history[count - 1].on > STANDING_UNDO_DAYS)
+        entered_on(&point) - history[count - 1].on > STANDING_UNDO_DAYS)
         return push(history, count, point);
     for (size_t i = count; i-- > 0;) {
         if (history[i].status == point.status && history[i].since == point.since)

@@ -27,7 +27,10 @@ static bool is_return(const struct standing_case *at, const struct standing *bef
     for (int32_t i = 0; i < before->designation_count; i++) {
         const struct standing_designation *one = &at->standing->designations[i];
         is |= before->designations[i].status != STANDING_IS_ACTIVE &&
-              one->status == STANDING_IS_ACTIVE && one->since == at->today;
+              one->status == STANDING_IS_ACTIVE &&
+              (one->since == at->today ||
+               (at->standing->before_return.on != before->before_return.on &&
+                one->since == at->standing->before_return.on));
     }
     return is;
 }

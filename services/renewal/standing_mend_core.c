@@ -290,10 +290,16 @@ static const unsigned needs[] = {[STANDING_LOST_HOURS] = WF_NEED_TRAINING | WF_N
 bool standing_has_lost_while_out(const struct standing_policy *policy,
                                  const struct standing *standing, int32_t place, wf_date today)
 {
-    const struct standing_designation *one = &standing->designations[place];
-    if (one->lost_while_out == 0 || one->last.due == 0)
+    if (standing->designations[place].lost_while_out == 0)
         return false;
     struct standing back = *standing;
+    struct standing_designation *one = &back.designations[place];
+    if (standing_has_moved(one)) {
+        one->term = one->left;
+        one->last = one->left_last;
+    }
+    if (one->last.due == 0)
+        return false;
     if (back.cycle.due == 0 && back.aside.due == back.last.due && back.last.due != one->last.due) {
         back.cycle = back.last;
         back.last = back.aside.last;
@@ -686,7 +692,10 @@ struct wf_verdict standing_extend(struct standing_work *work)
                       ? standing_last_day(work, due)
                       : standing_in_time_until(work, due)))
         return standing_refuse(STANDING_BECAUSE_EXTENSION_SHORT);
-    if (until >= standing_due_after(work->association, due))
+    wf_date next = standing_due_after(work->association, due);
+    if (work->event->gives_back && standing_is_in_late_period(work, due, next))
+        next = wf_policy_next_due(standing_edition(work->association, due), next);
+    if (until >= next)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_LONG);
     bool is_late = work->today > standing_in_time_until(work, due);
     take_up(work, due);

@@ -6,9 +6,6 @@
 
 #include <string.h>
 
-/* A check that arrives this long after a renewal's last day was probably still written for it. */
-enum { LATE_CHECK_DAYS = 60 };
-
 /* The previous renewal was missed, and facts that are dated in time can still complete it. */
 static bool is_missed(const struct standing_work *view)
 {
@@ -128,7 +125,7 @@ static wf_date earlier_until(const struct standing_case *at, wf_date due)
             continue;
         wf_date first = one->last.due != 0 ? one->last.due : one->term.due;
         wf_date before = standing_hours_begin(&view, first) - 1;
-        wf_date until = standing_last_day(&view, before) + LATE_CHECK_DAYS;
+        wf_date until = standing_last_day(&view, before) + STANDING_LATE_CHECK_DAYS;
         wf_date begins = wf_fee_cycle_begins(standing_edition(at->association, first), first);
         until = until < begins ? until : begins - 1;
         latest = until > latest ? until : latest;
@@ -210,7 +207,7 @@ struct standing_payables standing_payables(const struct standing_case *at)
     bool is_offered = is_missed(&view);
     bool is_next_far = cycle->due != 0 && at->today < standing_opens(&view, cycle->due);
     bool is_likeliest = is_offered && (standing_owed_for(at, last->due) > 0 || is_next_far) &&
-                        at->today <= standing_last_day(&view, last->due) + LATE_CHECK_DAYS;
+                        at->today <= standing_last_day(&view, last->due) + STANDING_LATE_CHECK_DAYS;
     if (is_likeliest)
         add_renewal(&rows, at, last);
     if (cycle->due != 0 && from <= at->today)

@@ -206,13 +206,18 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.endorsed_on = endorsed;
         message.edition = (char *)one->edition;
         message.renewed_until_on = until;
-        if (!is_joined && one->moved.on != 0)
+        char moved[WF_DATE_TEXT] = "", extended[WF_DATE_TEXT] = "";
+        if (!is_joined && one->moved.on != 0) {
             message.transferred_from = (char *)after->association;
+            wf_date_format(MAX(one->since, one->active_since), moved);
+            if (standing_held_until(before, i) > one->left.due)
+                wf_date_format(standing_held_until(before, i), extended);
+        }
+        message.transferred_on = moved;
         if (!is_joined && event->mover[0] != '\0') {
             message.transferred_by = (char *)event->mover;
             message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;
         }
-        char extended[WF_DATE_TEXT] = "";
         if (is_joined && before->cycle.due == due && before->cycle.extended_until != 0)
             wf_date_format(before->cycle.extended_until, extended);
         message.extended_until_on = extended;

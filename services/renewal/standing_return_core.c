@@ -210,7 +210,7 @@ void standing_settle_return(struct standing *standing)
 }
 
 /* A tick does not say which release it belongs to, so the request has said it. */
-static void keep_for_undo(struct standing_work *work, wf_date due)
+static void keep_for_undo(struct standing_work *work, wf_date on, wf_date due)
 {
     struct standing *after = work->after;
     struct standing_before_return *kept = &after->before_return;
@@ -218,7 +218,7 @@ static void keep_for_undo(struct standing_work *work, wf_date due)
         return;
     standing_settle_return(after);
     kept->is_kept = true;
-    kept->on = work->today;
+    kept->on = on;
     kept->due = due;
     kept->last_due = after->last.due;
     kept->ethics_on = after->cycle.ethics_on;
@@ -312,12 +312,13 @@ const struct wf_removed_entry *standing_return_fee_removed(const struct standing
 }
 
 /* A leave that is short, or over by the due date, must not be a way around a renewal. */
-static bool keeps_term(const struct standing_work *work, const struct standing_designation *one)
+static bool keeps_term(const struct standing_work *work, const struct standing_designation *one,
+                       wf_date on)
 {
     return work->after->before_return.is_kept && one->status == STANDING_IS_ON_LEAVE &&
            one->term.due != 0 &&
-           (work->today <= standing_in_time_until(work, one->term.due) ||
-            work->today - one->since < STANDING_FAIR_DAYS);
+           (on <= standing_in_time_until(work, one->term.due) ||
+            on - one->since < STANDING_FAIR_DAYS);
 }
 
 /* Only days that the leave took come back, or a leave of one day would buy more time.  The signature for the
@@ -336,6 +337,36 @@ static void resume_renewal(struct standing_work *work, wf_date left_on, wf_date 
         after->cycle.ethics_on = signed_on;
 }
 
+static wf_date later(wf_date a, wf_date b)
+{
+    return a > b ? a : b;
+}
+
+/* The date of the return's last fact, if it lacked nothing then; else today.  A membership does not say when it began,
+ * so one that completes the return does that today. */
+static wf_date completed_on(const struct standing_work *work)
+{
+    const struct standing *after = work->after;
+    enum standing_kind kind = work->event->kind;
+    if (!work->event->gives_back ||
+        (kind != STANDING_ON_REINSTATEMENT && kind != STANDING_ON_ETHICS &&
+         kind != STANDING_ON_NO_SANCTION && kind != STANDING_ON_FEE))
+        return work->today;
+    wf_date on = later(later(after->return_on, after->lifted_on),
+                       later(after->cycle.ethics_on, after->cycle.no_sanction_on));
+    for (int32_t i = 0; i < after->designation_count; i++)
+        on = later(on, can_return(&after->designations[i]) ? after->designations[i].since : 0);
+    for (int32_t i = 0; i < after->payment_count; i++)
+        on = later(on, after->payments[i].kind == STANDING_FEE_REINSTATEMENT
+                           ? after->payments[i].paid_on
+                           : 0);
+    for (int32_t i = 0; i < after->exception_count; i++)
+        on = later(on, after->exceptions[i].on);
+    return on < work->today && standing_return_needs(work->policy, after, on).missing == 0
+               ? on
+               : work->today;
+}
+
 void standing_return_try(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -343,16 +374,16 @@ void standing_return_try(struct standing_work *work)
     if (after->phase != STANDING_RETURNING)
         return;
     after->before_return.is_kept |= work->event->gives_back;
-    if (standing_return_needs(work->policy, after, work->today).missing != 0)
+    wf_date on = completed_on(work);
+    if (standing_return_needs(work->policy, after, on).missing != 0)
         return;
-    wf_date due = standing_return_due(work, work->today), left_on = 0,
-            signed_on = after->cycle.ethics_on;
-    keep_for_undo(work, due);
+    wf_date due = standing_return_due(work, on), left_on = 0, signed_on = after->cycle.ethics_on;
+    keep_for_undo(work, on, due);
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
         if (!can_return(one))
             continue;
-        if (!keeps_term(work, one)) {
+        if (!keeps_term(work, one, on)) {
             one->last = (struct standing_term){0};
             one->term =
                 (struct standing_term){.due = due, .hours_from = standing_hours_begin(work, due)};
@@ -360,7 +391,7 @@ void standing_return_try(struct standing_work *work)
             left_on = one->since;
         }
         one->status = STANDING_IS_ACTIVE;
-        one->since = work->today;
+        one->since = on;
         one->overdue = false;
         standing_report(work, one);
         back |= 1u << i;
@@ -371,8 +402,12 @@ void standing_return_try(struct standing_work *work)
     standing_cycle_settle(work);
     if (after->before_return.is_kept)
         due = after->before_return.due = after->cycle.due;
-    if (left_on != 0) {
+    if (left_on != 0)
         resume_renewal(work, left_on, signed_on);
+    /* Nobody could renew while the return waited to be entered. */
+    if (on < work->today && (left_on == 0 || work->today > standing_listed_until(work, due)))
+        standing_give_time(work, work->today);
+    if (left_on != 0 || on < work->today) {
         due = work->today <= standing_in_time_until(work, due) ? standing_in_time_until(work, due)
                                                                : standing_listed_until(work, due);
     }

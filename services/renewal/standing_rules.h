@@ -53,11 +53,14 @@ wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
 wf_date standing_listed_until(const struct standing_work *work, wf_date due);
 /* The last day whose facts count for the renewal, with the late fee where there is one. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due);
+/* Whether the next due date falls within the late period of this one, as it can after an import. */
+bool standing_is_in_late_period(const struct standing_work *work, wf_date due, wf_date next);
 /* Whether what is sent now is late.  It never is where every day that still counts is on time. */
 bool standing_is_late(const struct standing_work *work, wf_date due);
 /* The day that the letter after an undo names: the last on time, or for a late renewal the last on the registry. */
 wf_date standing_renew_by(const struct standing_work *work);
-/* The next due date.  Skips any that passed during an extension. */
+/* The next due date.  Skips any that passed during an extension or the late period, so it is never before a day
+ * that standing_last_day() allows. */
 wf_date standing_next_due(const struct standing_work *work, wf_date due);
 /* Switches to the cycle ending on `due` (0: none) and keeps the current one as `last`. */
 void standing_turn(struct standing *standing, wf_date due);

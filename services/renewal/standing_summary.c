@@ -85,13 +85,16 @@ static bool lacks_only_entries(unsigned missing)
     return missing != 0 && (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0;
 }
 
-/* Without money on it, a missed renewal would stay on Today for a whole cycle, with nothing to settle. */
+/* Without money on it, a missed renewal would stay on Today for a whole cycle, with nothing to settle.  One that
+ * lacks only its fee stays while a check for it may still come. */
 static bool is_missed_paid(const struct standing_case *at)
 {
     if (standing_missed_until(at) == 0)
         return false;
     struct standing_mail needs =
         standing_needs_by(at->policy, at->standing, at->standing->last.due, at->today);
+    if (needs.missing == WF_NEED_FEE && at->today <= needs.until + STANDING_LATE_CHECK_DAYS)
+        return true;
     return lacks_only_entries(needs.missing) &&
            standing_paid(at->policy, at->standing, __builtin_ctz(needs.designations)) > 0;
 }

@@ -24,7 +24,8 @@ static void note_way(struct standing_designation *one, enum standing_status to, 
 {
     if (one->status == STANDING_IS_ACTIVE) {
         one->active_since = one->since;
-        one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = 0;
+        one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on =
+            one->lapsed_since = 0;
     }
     if (to == STANDING_IS_ON_LEAVE) {
         one->leave_on = since;
@@ -36,16 +37,35 @@ static void note_way(struct standing_designation *one, enum standing_status to, 
     }
 }
 
-/* Gives a new status to every designation that has one of `statuses`.  Returns a bit for each
- * one changed. */
+/* Whether it was still active on the event's date, and has missed its renewal since. */
+static bool lapsed_after(const struct standing_work *work, const struct standing_designation *one)
+{
+    return work->event->gives_back && work->before->phase != STANDING_SANCTIONED && one->overdue &&
+           since_of(work) < one->since;
+}
+
+static bool has_lapsed_before(const struct standing_work *work)
+{
+    bool has = work->after->phase == STANDING_LAPSED;
+    for (int32_t i = 0; i < work->after->designation_count; i++)
+        has &= !lapsed_after(work, &work->after->designations[i]);
+    return has;
+}
+
+/* Gives a new status to every designation that has one of `statuses`, or would have had it in place of its lapse.
+ * Returns a bit for each one changed. */
 static uint16_t move(struct standing_work *work, unsigned statuses, enum standing_status to,
                      wf_date since)
 {
     unsigned moved = 0;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         struct standing_designation *one = &work->after->designations[i];
-        if ((statuses >> one->status & 1) == 0)
+        if (to != STANDING_IS_LAPSED && lapsed_after(work, one)) {
+            one->lapsed_since = one->since;
+            one->overdue = false;
+        } else if ((statuses >> one->status & 1) == 0) {
             continue;
+        }
         note_way(one, to, since, work->event->until);
         one->status = to;
         one->since = since;
@@ -260,10 +280,14 @@ static void note_move(const struct standing_work *work, struct standing_designat
     one->moved.on = work->today;
 }
 
+bool standing_has_moved(const struct standing_designation *one)
+{
+    return one->status == STANDING_IS_ARCHIVED && one->term.due == 0 && one->left.due != 0;
+}
+
 bool standing_was_sent_back(const struct standing_designation *one)
 {
-    return one->status == STANDING_IS_ARCHIVED && one->term.due == 0 && one->left.due != 0 &&
-           one->moved.on == 0;
+    return standing_has_moved(one) && one->moved.on == 0;
 }
 
 /* Only a transfer that is no Undo says where it comes from.  The sender's calendar may be a day behind. */
@@ -288,7 +312,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    /* More time does not go along, and only a standing that kept the due date would not skip one that has passed. */
+    /* Only a standing that kept the due date would not skip one that has passed. */
     if (work->today > standing_in_time_until(work, after->cycle.due) ||
         (work->event->gives_back && work->today > after->cycle.due && !all_go_back(work)))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
@@ -584,14 +608,19 @@ static struct wf_verdict undo_lift(struct standing_work *work)
 struct wf_verdict standing_take_leave(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
-    int32_t most = standing_cycle_edition(work)->leave_months_max;
+    if (has_lapsed_before(work))
+        return standing_refuse(STANDING_BECAUSE_LAPSED);
+    wf_date due = work->after->cycle.due != 0 ? work->after->cycle.due : work->after->last.due;
+    int32_t most = standing_edition(work->association, due)->leave_months_max;
     if (most == 0)
         return standing_refuse(STANDING_BECAUSE_LEAVE_NOT_OFFERED);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    if (work->today > standing_listed_until(work, work->after->cycle.due))
-        return standing_refuse(STANDING_BECAUSE_LAPSED);
     wf_date since = since_of(work);
+    if ((event->gives_back ? since : work->today) > standing_listed_until(work, due))
+        return standing_refuse(STANDING_BECAUSE_LAPSED);
+    if (event->gives_back && event->until > since && event->until <= work->today)
+        return standing_refuse(STANDING_BECAUSE_LEAVE_OVER);
     if (event->until <= work->today || event->until > wf_date_add_months(since, most))
         return standing_refuse(STANDING_BECAUSE_LEAVE_TOO_LONG);
     uint16_t moved = move(work, bit(STANDING_IS_ACTIVE), STANDING_IS_ON_LEAVE, since);
@@ -604,6 +633,8 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
 struct wf_verdict standing_retire(struct standing_work *work)
 {
     const struct wf_edition *edition = wf_policy_edition(work->association, work->today);
+    if (has_lapsed_before(work))
+        return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (!edition->emeritus)
         return standing_refuse(STANDING_BECAUSE_EMERITUS_NOT_OFFERED);
     if (standing_is_future(work))
@@ -720,7 +751,7 @@ static enum standing_status status_by_ways(const struct standing_designation *on
                                            wf_date *since)
 {
     bool is_leave_over = one->leave_on != 0 && one->leave_until < today;
-    *since = one->active_since;
+    *since = one->lapsed_since != 0 ? one->lapsed_since : one->active_since;
     if (one->sanctioned_on != 0)
         *since = one->sanctioned_on;
     else if (one->retired_on != 0)
@@ -728,7 +759,7 @@ static enum standing_status status_by_ways(const struct standing_designation *on
     else if (one->leave_on != 0)
         *since = is_leave_over ? one->leave_until + 1 : one->leave_on;
     else
-        return STANDING_IS_ACTIVE;
+        return one->lapsed_since != 0 ? STANDING_IS_LAPSED : STANDING_IS_ACTIVE;
     if (one->sanctioned_on != 0)
         return STANDING_IS_SANCTIONED;
     if (one->retired_on != 0)
@@ -763,6 +794,16 @@ static void restore(struct standing_work *work, struct standing_designation *one
 {
     wf_date since = 0;
     enum standing_status status = status_by_ways(one, work->today, &since);
+    if (one->status == STANDING_IS_ACTIVE && one->lapsed_since != 0)
+        return; /* the lapse needed that return too */
+    if (status == STANDING_IS_LAPSED && one->leave_on == 0) {
+        one->overdue = true;
+        one->lapsed_since = 0;
+        one->status = status;
+        one->since = since;
+        standing_report(work, one);
+        return;
+    }
     if (one->status == STANDING_IS_ACTIVE) {
         for (int32_t i = 0; status == STANDING_IS_ACTIVE && i < work->before->returned_count; i++) {
             const struct standing_designation *was = &work->before->returned[i];
@@ -1018,6 +1059,19 @@ static void tell_unretired(struct standing_work *work)
              holding(work->before, bit(STANDING_IS_EMERITUS)) & inactive, 0);
 }
 
+static void tell_lapsed_again(struct standing_work *work)
+{
+    unsigned again = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++)
+        again |=
+            work->after->designations[i].overdue && work->before->designations[i].lapsed_since != 0
+                ? 1u << i
+                : 0;
+    if (again != 0)
+        tell(work, STANDING_MAIL_LAPSED, (uint16_t)again,
+             work->after->designations[__builtin_ctz(again)].since);
+}
+
 /* What was waived during the mistake had no renewal to belong to.  A waiver for a request to return goes with that. */
 static void take_up_waivers(struct standing_work *work, wf_date from)
 {
@@ -1069,6 +1123,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     }
     take_up_waivers(work, from);
     tell_unretired(work);
+    if (work->event->change == STANDING_CHANGE_LEAVE)
+        tell_lapsed_again(work);
     tell_restored(work);
     standing_take_up_aside(work);
     standing_try(work);

@@ -410,7 +410,7 @@ static bool has_moved_away(const struct standing *standing)
     bool has_moved = false;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
-        if (one->status == STANDING_IS_ARCHIVED && one->term.due == 0 && one->left.due != 0)
+        if (standing_has_moved(one))
             has_moved = true;
         else if (one->status != STANDING_IS_NOTHING)
             return false;

@@ -158,6 +158,47 @@ START_TEST(order_and_delay_change_nothing)
 }
 END_TEST
 
+static void on_day(wf_date date, const char *words)
+{
+    char today[WF_DATE_TEXT], line[160];
+    wf_date_format(date, today);
+    (void)snprintf(line, sizeof line, "%s %s", today, words);
+    script_play(line);
+}
+
+/* Letters and pages take their last day from standing_needs_by().  An import can bring any due date. */
+static void renew_on_the_last_day(wf_date due)
+{
+    char text[WF_DATE_TEXT], words[120];
+    wf_date_format(due, text);
+    memset(&state, 0, sizeof state);
+    (void)snprintf(words, sizeof words, "import FA i1 endorsed 2015-05-20 until %s", text);
+    on_day(due - 31, words);
+    on_day(due - 31, "release i1");
+    on_day(due, "member 2040-12-31");
+    (void)snprintf(words, sizeof words, "hours h1 training 99 dei %s..%s", text, text);
+    on_day(due, words);
+    wf_date last = standing_needs_by(&policy, &state, due, due).until;
+    on_day(last, "ethics");
+    on_day(last, "attest");
+    (void)snprintf(
+        words, sizeof words, "fee renewal 500 in %s",
+        wf_policy_edition(wf_policy_association(policy.book, association), last)->currency);
+    on_day(last, words);
+    on_day(last, "submit FA");
+    ck_assert_msg(state.cycle.due > last, "%s, due %s: not renewed", association, text);
+}
+
+START_TEST(the_last_day_that_is_told_is_accepted)
+{
+    for (int32_t i = 0; i < policy.book->count; i++) {
+        association = policy.book->associations[i].id;
+        for (wf_date due = day("2028-01-01"); due <= day("2028-12-31"); due++)
+            renew_on_the_last_day(due);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing order");
@@ -165,6 +206,7 @@ int main(void)
     add_tests_of_standing(cases);
     tcase_set_timeout(cases, 60);
     tcase_add_loop_test(cases, order_and_delay_change_nothing, 0, sizeof lives / sizeof lives[0]);
+    tcase_add_test(cases, the_last_day_that_is_told_is_accepted);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -3,6 +3,7 @@
 #include "mem_store.h"
 #include "standing_history.h"
 #include "standing_roster.h"
+#include "standing_rules.h"
 #include "standing_script.h"
 #include "standing_service.h"
 #include "standing_summary.h"
@@ -62,6 +63,9 @@ static void say_figure(void *text, enum standing_figure figure, const struct sta
     "; 2026-12-20 leave 2027-01-15; 2027-01-08 member 2030-12-31; 2027-01-08 ethics; 2027-01-08 "  \
     "return"
 
+#define MOVED_IN_DECEMBER                                                                          \
+    "2027-01-15 grant FA endorsed 2022-06-01 transferred out-of VAIMH moved 2026-12-15"
+
 static const struct {
     const char *life, *until, *figures;
 } lives[] = {
@@ -107,6 +111,15 @@ static const struct {
     {OLD "; 2026-05-01 end death on 2026-04-01", "2027-03-01", "2026: start left 2027:"},
     {OLD "; 2027-03-01 end death on 2026-04-01; 2027-03-02 no-end death", "2027-03-03",
      "2026: start lapsed 2027:"},
+    {IN_VIRGINIA "; 2027-01-15 sanction on 2026-11-15", "2027-02-01", "2026: start left 2027:"},
+    {IN_VIRGINIA "; 2027-01-15 sanction on 2025-11-15; 2027-01-16 no-change sanction", "2027-02-01",
+     "2026: start lapsed 2027:"},
+    {IN_VIRGINIA
+     "; 2026-12-10 leave 2027-06-30; 2027-01-15 member 2030-12-31; 2027-01-15 return on "
+     "2026-12-20; 2027-01-15 ethics on 2026-12-20",
+     "2027-01-16", "2026: start left reinstated end 2027: start end"},
+    {MOVED_IN_DECEMBER, "2027-02-01", "2026: moved-in end 2027: start end"},
+    {MOVED_IN_DECEMBER "; 2027-02-10 transfer VAIMH", "2027-03-01", "2026: 2027:"},
     {OLD " transferred", "2026-04-01", "2026: moved-in end 2027: start end"},
     {OLD "; 2026-05-01 transfer VAIMH; 2026-05-02 grant FA endorsed 2022-06-01 transferred",
      "2026-06-01", "2026: start end 2027: start end"},
@@ -346,6 +359,7 @@ static const char *const missed[][2] = {
     {SENT "; 2026-11-01 fee renewal 40", "membership through December 31, 2026"},
     {SENT "; 2026-11-01 fee renewal 40 p1; 2027-02-20 refund p1 renewal 40", ""},
     {SENT, ""},
+    {SENT "; 2026-11-01 member 2030-06-30", "the $40 renewal fee"},
     {PAID, ""},
 };
 
@@ -355,6 +369,22 @@ START_TEST(a_missed_renewal_is_to_confirm_while_we_hold_its_money)
     struct standing_case at = standing_case_at(&policy, &state, noon("2027-03-01"));
     ck_assert_int_eq(standing_summarize(&at).is_to_confirm, missed[_i][1][0] != '\0');
     ck_assert_str_eq(wf_text_in(shown, "missing"), missed[_i][1]);
+}
+END_TEST
+
+START_TEST(a_payment_that_is_removed_after_a_transfer_is_shown_until_it_is_replaced)
+{
+    json_auto_t *shown =
+        shown_after(SENT "; 2026-11-01 member 2030-06-30; 2026-11-01 fee renewal 40 p1; 2026-12-01 "
+                         "transfer MI-AIMH; 2026-12-05 no-fee p1",
+                    "2027-03-01");
+    const json_t *unsettled =
+        json_object_get(json_array_get(json_object_get(shown, "endorsements"), 0), "unsettled");
+    ck_assert_int_eq(wf_number_in(unsettled, "amount"), 4000);
+    ck_assert_str_eq(wf_text_in(unsettled, "association"), "MI-AIMH");
+    script_play("2027-03-01 fee renewal 40 p2 on 2026-11-01");
+    ck_assert_int_eq(effects.told, 0);
+    ck_assert(!standing_has_lost_while_out(&policy, &state, 0, day("2027-03-01")));
 }
 END_TEST
 
@@ -482,6 +512,7 @@ int main(void)
                         G_N_ELEMENTS(lists));
     tcase_add_test(cases, money_that_two_renewals_show_says_so);
     tcase_add_test(cases, a_leave_beside_an_active_endorsement_shows_no_end);
+    tcase_add_test(cases, a_payment_that_is_removed_after_a_transfer_is_shown_until_it_is_replaced);
     tcase_add_loop_test(cases, a_missed_renewal_is_to_confirm_while_we_hold_its_money, 0,
                         G_N_ELEMENTS(missed));
     suite_add_tcase(suite, cases);

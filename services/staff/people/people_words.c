@@ -88,7 +88,7 @@ const char *people_status(const json_t *endorsement)
     if (people_ending(endorsement))
         return people_ending(endorsement);
     if (wf_flag_in(endorsement, "hasMoved"))
-        return TEXT_TRANSFERRED_AWAY;
+        return wf_flag_in(endorsement, "wasSentBack") ? TEXT_SENT_BACK : TEXT_TRANSFERRED_AWAY;
     if (wf_flag_in(endorsement, "isLifted"))
         return TEXT_INACTIVE;
     return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";

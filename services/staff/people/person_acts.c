@@ -341,6 +341,10 @@ static bool carry_out(struct staff_form *form)
     staff_form_record(form);
     if (!staff_form_send(form))
         return false;
+    if (wf_flag_in(form->facts, "has_moved") &&
+        (form->act->message == WF_MESSAGE_STANDING_FEE_WITHDRAWN ||
+         form->act->message == WF_MESSAGE_STANDING_EXCEPTION_WITHDRAWN))
+        form->done = TEXT_REMOVED_AFTER_MOVE;
     if (!form->has_changed)
         staff_record_result(form->page, form->done = TEXT_UNCHANGED);
     return !page_has_problems(form->page);

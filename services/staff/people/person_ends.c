@@ -123,15 +123,25 @@ static const char *association_name(const struct page *page, const char *id)
 }
 
 /* The endorsement is now the other association's, so only its staff can send it back. */
-static void add_moved_to(struct page *page, json_t *model, const char *id)
+static void add_contact(struct page *page, json_t *model, const char *name, const char *id)
 {
     const struct wf_association *association = wf_policy_association(page->book, id);
     struct wf_branding branding;
     if (association &&
         wf_branding_read(page->intake, association, &branding, &(struct wf_error){0}) == 0)
-        wf_put(model, "moved_to",
+        wf_put(model, name,
                json_pack("{s:s s:s s:s}", "association_name", branding.name, "their_email",
                          branding.contact.email, "their_phone", branding.contact.phone));
+}
+
+static void add_unsettled(struct page *page, json_t *model, const json_t *renewal)
+{
+    int64_t amount = wf_number_in(renewal, "amount");
+    if (!renewal)
+        return;
+    wf_put_text(model, "unsettled_due", people_day(page, renewal, "due"));
+    wf_put_text(model, "unsettled_amount", amount ? people_money(page, amount) : "");
+    add_contact(page, model, "unsettled_at", wf_text_in(renewal, "association"));
 }
 
 void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
@@ -140,6 +150,8 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
     wf_put_text(facts, "held", page_field(page, "held"));
     wf_put_text(facts, "held_from", page_field(page, "from"));
     wf_put_text(facts, "today_iso", people_iso(page, page->today));
+    wf_put_flag(facts, "has_moved",
+                files_find(held, "hasMoved", json_true()) && people_int(person, "due") == 0);
     wf_put_text(facts, "moved_from", moved_from(held));
     wf_put_text(facts, "moved_from_name", association_name(page, moved_from(held)));
     wf_put_flag(facts, "offers_emeritus", wf_policy_edition(page->policy, page->today)->emeritus);
@@ -200,7 +212,8 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
         const json_t *one = json_array_get(held, i);
         can_end |= people_int(one, "status") != PEOPLE_STATUS(ARCHIVED);
         has_ending |= people_ending(one) != NULL;
-        add_moved_to(page, model, wf_text_in(one, "movedTo"));
+        add_contact(page, model, "moved_to", wf_text_in(one, "movedTo"));
+        add_unsettled(page, model, json_object_get(one, "unsettled"));
         if (wf_flag_in(one, "isOverdue"))
             (void)json_array_append_new(overdue, link_model(page, one));
         if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE))

@@ -200,14 +200,14 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "is_stand_in", page->is_stand_in);
     wf_put_flag(model, "can_use_link",
                 people_int(person, "due") != 0 || wf_flag_in(person, "isReturn"));
-    wf_put_flag(model, "can_leave", is_active && edition->leave_months_max > 0);
+    wf_put_flag(model, "can_leave", (is_active || is_overdue) && edition->leave_months_max > 0);
     wf_put_flag(model, "has_leave", has_leave);
     wf_put_flag(model, "has_endless_leave",
                 is_active &&
                     files_find(endorsements, "status",
                                page_keep(page, json_integer(PEOPLE_STATUS(INACTIVE_VOLUNTARY)))));
     wf_put_text(model, "returned_on", people_day(page, person, "returnedOn"));
-    wf_put_flag(model, "can_retire", is_active && edition->emeritus);
+    wf_put_flag(model, "can_retire", (is_active || is_overdue) && edition->emeritus);
 }
 
 static void add_signature(struct page *page, json_t *model, const json_t *signature)

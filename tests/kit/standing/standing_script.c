@@ -1,6 +1,7 @@
 /* Words of an event (CAT is FA FS FRS ERS MHS MHM_C MHM_P MHM_RF, LINE is IMH ECMH; both may be left out: FS IMH):
  *   tick
  *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back] [asked] [transferred] [audited]    endorsed today, applied 40 days before
+ *     a transfer's grant can also have [out-of ASSOCIATION] [moved DATE] [extended DATE]
  *   submit CAT LINE [gives] [on DATE]
  *   fee renewal|late|reinstatement|registration AMOUNT [ID] [in CURRENCY]
  *   ethics [on DATE]      attest [on DATE]
@@ -139,6 +140,10 @@ static bool read_date(struct reading *reading, const char *word)
         event->bought = day(follow(reading)), event->on = 0;
     else if (strcmp(word, "until") == 0)
         event->until = day(follow(reading));
+    else if (strcmp(word, "extended") == 0)
+        event->extended_until = day(follow(reading));
+    else if (strcmp(word, "moved") == 0)
+        event->moved_on = day(follow(reading));
     else if (strcmp(word, "never") == 0)
         event->on = event->bought = 0;
     else
