@@ -4,6 +4,8 @@
 
 #include "wf_table.h"
 
+#include <glib.h>
+
 /* Counts bytes that are unpacked or kept.  Fails once they are out of proportion to the file. */
 int table_spend(struct wf_table *table, size_t bytes, struct wf_error *error) WF_MUST_CHECK;
 /* Adds a sheet without rows, and returns it for its flags.  It moves when the next is added. */
@@ -16,6 +18,9 @@ int table_row(struct wf_table *table, unsigned number, struct wf_error *error) W
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text,
                struct wf_error *error) WF_MUST_CHECK;
 void table_mark(struct wf_table *table, enum wf_table_mark mark);
+/* After the sheet's rows: repeats a cell of row `first` through row `last`, in the rows that have other cells. */
+int table_merge(struct wf_table *table, size_t column, size_t first, size_t last,
+                struct wf_error *error) WF_MUST_CHECK;
 /* After the sheet's last cell.  A sheet with a fault keeps no rows. */
 struct wf_table_sheet *table_end(struct wf_table *table, const char *fault);
 
@@ -26,6 +31,11 @@ int table_other_format(const char *name, struct wf_error *error) WF_MUST_CHECK;
 int table_text(struct wf_bytes file, struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 /* table_csv.c: parses the result of table_text. */
 int table_csv(struct wf_bytes text, struct wf_table *table, struct wf_error *error) WF_MUST_CHECK;
+/* table_format.c: sets `out` to what the format shows of `number`, or of `text` if that is NULL.  It never rounds.
+ * False: the format hides the value, which `out` has all the same. */
+enum { TABLE_FORMAT_MAX = 500 };
+bool table_format(const char *code, const char *text, const double *number, bool has_1904,
+                  GString *out);
 /* table_xlsx.c */
 int table_xlsx(struct wf_bytes file, struct wf_table *table, struct wf_error *error) WF_MUST_CHECK;
 

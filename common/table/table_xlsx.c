@@ -2,27 +2,19 @@
  * its element depth are limited, and a document type is refused. */
 #include "table_inner.h"
 
-#include "wf_time.h"
-
 #include <expat.h>
 #include <glib.h>
 #include <math.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <zip.h>
 
-enum {
-    DEPTH_MAX = 32,
-    PIECE = 64 * 1024,
-    SHEETS_MAX = 200,
-    DAY_OF_1970 = 25569, /* as spreadsheets count, from the last day of 1899 */
-    DAYS_TO_1904 = 1462,
-    SHOWN_MAX = 40
-};
+enum { DEPTH_MAX = 32, PIECE = 64 * 1024, SHEETS_MAX = 200 };
 
-/* What a style shows of a number, and whether it crosses the text out. */
-enum { SHOWS_DAY = 1, SHOWS_TIME = 2, IS_STRUCK = 4 };
+struct style {
+    const char *format;
+    bool is_struck;
+};
 
 struct book {
     struct wf_table *table;
@@ -37,11 +29,12 @@ struct book {
     char *folder;        /* that the relations start from */
     GHashTable *targets; /* the parts of relations, by their ID and by "/type" */
     GPtrArray *texts;    /* shared strings */
-    GByteArray *styles, *fonts;
+    GArray *styles;
+    GByteArray *fonts;   /* whether each crosses its text out */
     GHashTable *formats; /* the file's own number formats */
     bool in_styles, in_fonts, has_comments;
     /* The cell, or the shared string, that is being read. */
-    GString *text;
+    GString *text, *shown;
     bool takes_text, is_phonetic, has_string;
     char type[12];
     unsigned long style;
@@ -219,43 +212,21 @@ static const char *target_of(const struct book *book, const char *relation, cons
     return target ? target : usual;
 }
 
-/* ---- styles: which cells are dates, times, or crossed out ---- */
+/* ---- styles: number formats, and what is crossed out ---- */
 
-/* A format such as [$-409]m/d/yyyy;@ shows what its letters outside quotes and brackets say.  [h] is a duration. */
-static unsigned code_shows(const char *code)
+/* The built-in formats differ by locale in their order, but these show the same parts. */
+static const char *format_of(const struct book *book, unsigned long format)
 {
-    unsigned shows = 0;
-    for (; *code; code++) {
-        if (g_ascii_strncasecmp(code, "[h", 2) == 0)
-            shows |= SHOWS_TIME;
-        if (*code == '"' || *code == '[') {
-            code = strchr(code + 1, *code == '"' ? '"' : ']');
-            if (!code)
-                return 0;
-        } else if (*code == '\\' && code[1]) {
-            code++;
-        } else if (strchr("yYdDhH", *code)) {
-            shows |= g_ascii_tolower(*code) == 'h' ? SHOWS_TIME : SHOWS_DAY;
-        }
-    }
-    return shows;
-}
-
-static unsigned format_shows(const struct book *book, unsigned long format)
-{
-    void *own = NULL;
-    if (g_hash_table_lookup_extended(book->formats, GUINT_TO_POINTER(format), NULL, &own))
-        return GPOINTER_TO_UINT(own);
-    bool is_day = (format >= 14 && format <= 17) || format == 22 ||
-                  (format >= 27 && format <= 31) || (format >= 34 && format <= 36) ||
+    static const char *const built_in[] = {
+        [9] = "0%",    [10] = "0%", [14] = "ymd", [15] = "ymd", [16] = "md",
+        [17] = "ym",   [18] = "h",  [19] = "h",   [20] = "h",   [21] = "h",
+        [22] = "ymdh", [45] = "ms", [46] = "[h]", [47] = "ms"};
+    const char *own = g_hash_table_lookup(book->formats, GUINT_TO_POINTER(format));
+    if (own || (format < G_N_ELEMENTS(built_in) && built_in[format]))
+        return own ? own : built_in[format];
+    bool is_day = (format >= 27 && format <= 31) || (format >= 34 && format <= 36) ||
                   (format >= 50 && format <= 58);
-    bool is_time = (format >= 18 && format <= 22) || format == 46;
-    return (is_day ? SHOWS_DAY : 0) | (is_time ? SHOWS_TIME : 0);
-}
-
-static unsigned flags_at(const GByteArray *flags, unsigned long place)
-{
-    return place < flags->len ? flags->data[place] : 0;
+    return is_day ? "ymd" : "@";
 }
 
 static void begin_styles(void *context, const char *name, const char **attributes)
@@ -268,18 +239,21 @@ static void begin_styles(void *context, const char *name, const char **attribute
         book->in_styles = is(name, "cellXfs");
         book->in_fonts = is(name, "fonts");
     } else if (book->depth == 3 && is(name, "numFmt")) {
-        (void)g_hash_table_insert(
-            book->formats, GUINT_TO_POINTER(format),
-            GUINT_TO_POINTER(code_shows(attribute(attributes, "formatCode"))));
+        const char *code = attribute(attributes, "formatCode");
+        /* A style may point to a format already, so none is replaced. */
+        if (*code && strlen(code) <= TABLE_FORMAT_MAX &&
+            !g_hash_table_contains(book->formats, GUINT_TO_POINTER(format)))
+            (void)g_hash_table_insert(book->formats, GUINT_TO_POINTER(format), g_strdup(code));
     } else if (book->in_fonts && is(name, "font")) {
         (void)g_byte_array_append(book->fonts, &(guint8){0}, 1);
     } else if (book->in_fonts && book->fonts->len && is(name, "strike")) {
         if (!*attribute(attributes, "val") || is_set(attributes, "val"))
-            book->fonts->data[book->fonts->len - 1] = IS_STRUCK;
+            book->fonts->data[book->fonts->len - 1] = true;
     } else if (book->in_styles && is(name, "xf")) {
-        unsigned font = flags_at(book->fonts, strtoul(attribute(attributes, "fontId"), NULL, 10));
-        (void)g_byte_array_append(book->styles,
-                                  &(guint8){(guint8)(format_shows(book, format) | font)}, 1);
+        unsigned long font = strtoul(attribute(attributes, "fontId"), NULL, 10);
+        struct style style = {format_of(book, format),
+                              font < book->fonts->len && book->fonts->data[font]};
+        g_array_append_val(book->styles, style);
     }
 }
 
@@ -338,6 +312,19 @@ static bool read_place(const char *place, size_t *column)
     return true;
 }
 
+/* "A2:A5".  Merges follow the last row. */
+static void read_merge(struct book *book, const char *range)
+{
+    const char *first = strpbrk(range, "123456789"), *end = strchr(range, ':'),
+               *last = end ? strpbrk(end, "123456789") : NULL;
+    size_t column = 0;
+    book->row = 0;
+    if (last && read_place(range, &column) &&
+        table_merge(book->table, column, strtoul(first, NULL, 10), strtoul(last, NULL, 10),
+                    book->error))
+        stop(book);
+}
+
 static void begin_sheet(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
@@ -365,6 +352,8 @@ static void begin_sheet(void *context, const char *name, const char **attributes
     } else if (is(name, "is")) { /* some programs write the text as a value too */
         book->has_string = true;
         (void)g_string_truncate(book->text, 0);
+    } else if (is(name, "mergeCell")) {
+        read_merge(book, attribute(attributes, "ref"));
     } else if (book->depth == 2 && is(name, "legacyDrawing")) {
         book->has_comments = true;
     }
@@ -372,63 +361,41 @@ static void begin_sheet(void *context, const char *name, const char **attributes
     book->takes_text = is(name, book->has_string ? "t" : "v");
 }
 
-/* Leaves the text as it is for a number that is no day up to the end of 9999. */
-static void write_moment(const struct book *book, double days, char text[static SHOWN_MAX])
+/* Fills book->shown.  False: the format hides the value. */
+static bool show(const struct book *book, const char *format)
 {
-    unsigned shows = flags_at(book->styles, book->style);
-    char day[WF_DATE_TEXT];
-    if (days < 0 || days >= 2958466 - DAYS_TO_1904)
-        return;
-    long minutes = (long)(days * 86400 + 0.5) / 60;
-    if (!(shows & SHOWS_DAY)) {
-        (void)snprintf(text, SHOWN_MAX, "%ld:%02ld", minutes / 60, minutes % 60);
-    } else if (days >= 1) {
-        wf_date_format(
-            (wf_date)(minutes / 1440) - DAY_OF_1970 + (book->has_1904 ? DAYS_TO_1904 : 0), day);
-        (void)snprintf(text, SHOWN_MAX, "%s %ld:%02ld", day, minutes % 1440 / 60, minutes % 60);
-        if (!(shows & SHOWS_TIME) || minutes % 1440 == 0)
-            text[WF_DATE_TEXT - 1] = '\0';
-    }
-}
-
-/* The cell as displayed: its text, its date, or its number without floating-point noise. */
-static const char *shown(const struct book *book, char text[static SHOWN_MAX])
-{
-    const char *value = book->text->str;
+    const char *value = book->text->str, *type = book->has_string ? "str" : book->type;
     char *end = NULL;
-    if (book->has_string)
-        return value;
-    if (strcmp(book->type, "s") == 0) {
-        unsigned long place = strtoul(value, &end, 10);
-        return end != value && place < book->texts->len ? book->texts->pdata[place] : "";
-    }
-    if (strcmp(book->type, "b") == 0)
-        return strcmp(value, "1") == 0 ? "yes" : "no";
-    if (book->type[0] && strcmp(book->type, "n") != 0)
-        return value;
     double number = g_ascii_strtod(value, &end);
-    if (end == value || *end || !isfinite(number))
-        return value;
-    (void)snprintf(text, SHOWN_MAX, "%.15g", number);
-    if (flags_at(book->styles, book->style) & (SHOWS_DAY | SHOWS_TIME))
-        write_moment(book, number, text);
-    return text;
+    bool is_number =
+        (!*type || strcmp(type, "n") == 0) && end != value && !*end && isfinite(number);
+    if (strcmp(type, "s") == 0) {
+        unsigned long place = strtoul(value, &end, 10);
+        value = end != value && place < book->texts->len ? book->texts->pdata[place] : "";
+    } else if (strcmp(type, "b") == 0) {
+        value = strcmp(value, "1") == 0 ? "yes" : "no";
+    }
+    return table_format(*value ? format : "@", value, is_number ? &number : NULL, book->has_1904,
+                        book->shown);
 }
 
 static void end_sheet(void *context, const char *name)
 {
     struct book *book = context;
-    char number[SHOWN_MAX] = "";
     book->depth--;
     book->takes_text = false;
     if (is(name, "rPh"))
         book->is_phonetic = false;
     if (!is(name, "c") || !book->row || book->is_bad)
         return;
-    const char *text = shown(book, number);
-    if (table_cell(book->table, book->column, wf_bytes_of(text), book->error))
+    struct style style = book->style < book->styles->len
+                             ? g_array_index(book->styles, struct style, book->style)
+                             : (struct style){"@", false};
+    if (!show(book, style.format))
+        table_mark(book->table, WF_TABLE_HIDDEN);
+    if (table_cell(book->table, book->column, wf_bytes_of(book->shown->str), book->error))
         stop(book);
-    else if (*text && flags_at(book->styles, book->style) & IS_STRUCK)
+    else if (book->shown->len && style.is_struck)
         table_mark(book->table, WF_TABLE_STRUCK);
 }
 
@@ -512,16 +479,18 @@ int table_xlsx(struct wf_bytes file, struct wf_table *table, struct wf_error *er
                        "the spreadsheet is damaged or incomplete: save it again");
     book.parts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     book.targets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    book.formats = g_hash_table_new(NULL, NULL);
+    book.formats = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     book.sheets = g_ptr_array_new_with_free_func(g_free);
     book.texts = g_ptr_array_new_with_free_func(g_free);
-    book.styles = g_byte_array_new();
+    book.styles = g_array_new(FALSE, FALSE, sizeof(struct style));
     book.fonts = g_byte_array_new();
     book.text = g_string_new(NULL);
+    book.shown = g_string_new(NULL);
     int result = read_book(&book);
+    (void)g_string_free(book.shown, TRUE);
     (void)g_string_free(book.text, TRUE);
     g_byte_array_unref(book.fonts);
-    g_byte_array_unref(book.styles);
+    g_array_unref(book.styles);
     g_ptr_array_unref(book.texts);
     g_ptr_array_unref(book.sheets);
     g_hash_table_destroy(book.formats);

@@ -180,6 +180,36 @@ int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, stru
     return keep_text(table, text, error);
 }
 
+static int by_number(const void *number, const void *row)
+{
+    size_t wanted = *(const size_t *)number, found = ((const struct row *)row)->number;
+    return (wanted > found) - (wanted < found);
+}
+
+int table_merge(struct wf_table *table, size_t column, size_t first, size_t last,
+                struct wf_error *error)
+{
+    end_row(table);
+    size_t count = rows_so_far(table);
+    struct row *top =
+        count ? bsearch(&first, last_row(table) + 1 - count, count, sizeof *top, by_number) : NULL;
+    if (!top || column >= top->count)
+        return 0;
+    for (struct row *row = top + 1; row <= last_row(table) && row->number <= last; row++) {
+        size_t start = table->cells->len, width = MAX(row->count, column + 1);
+        char *text = table->cells->pdata[top->first + column];
+        if (table_spend(table, sizeof(char *) * width + strlen(text), error))
+            return -1;
+        for (size_t i = 0; i < width; i++)
+            g_ptr_array_add(table->cells, i == column      ? text
+                                          : i < row->count ? table->cells->pdata[row->first + i]
+                                                           : (gpointer)(uintptr_t) "");
+        *row = (struct row){row->number, row->marks | (top->marks & WF_TABLE_STRUCK), start, width,
+                            width};
+    }
+    return 0;
+}
+
 /* ---- reading ---- */
 
 static bool begins_with(struct wf_bytes file, const char *bytes)

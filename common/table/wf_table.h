@@ -3,8 +3,8 @@
  * the columns mean.
  *
  * A table shows one sheet at a time, at first the first visible one with at least two rows of several cells.  A
- * cell formatted as a date becomes YYYY-MM-DD, and a time or a duration H:MM.  Empty rows are left out; the others
- * keep their row numbers.
+ * cell is read as its number format shows it, but is not rounded.  A whole date becomes YYYY-MM-DD, and a time or a
+ * duration H:MM.  Empty rows are left out; the others keep their row numbers, and have the merged cells that cover them.
  *
  * What a file unpacks to is limited by its own size, so a small file cannot take much time or memory. */
 #ifndef WF_TABLE_H
@@ -59,7 +59,7 @@ void wf_table_choose(struct wf_table *table, size_t sheet);
 size_t wf_table_rows(const struct wf_table *table);
 /* The number that a spreadsheet shows, from 1. */
 unsigned wf_table_row_number(const struct wf_table *table, size_t row);
-/* How a spreadsheet sets a row apart.  STRUCK: the text of a cell is crossed out. */
+/* How a spreadsheet sets a row apart.  HIDDEN: also if a format hides a value.  STRUCK: the text of a cell is crossed out. */
 enum wf_table_mark { WF_TABLE_HIDDEN = 1, WF_TABLE_STRUCK = 2 };
 bool wf_table_has_mark(const struct wf_table *table, size_t row, enum wf_table_mark mark);
 /* How many cells the row has, up to the last that is not empty. */

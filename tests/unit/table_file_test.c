@@ -175,7 +175,7 @@ START_TEST(cells_are_what_the_person_sees)
             "<x:c><x:v>0.30000000000000004</x:v></x:c></x:row><x:row><x:c><x:v>1E3</x:v></x:c>"
             "<x:c t='s'><x:v>7</x:v></x:c><x:c><x:v>2</x:v></x:c></x:row></x:worksheet>",
             ""),
-        "1:2024-03-04|45355|yes|#REF!|0.3/2:1000||2");
+        "1:Mar 4|45355 days|yes|#REF!|0.3/2:1000||2");
     ck_assert_str_eq(
         read_book("<workbookPr date1904='1'/><extLst><ext><x15:workbookPr/></ext></extLst>", TWO,
                   ""),
@@ -188,6 +188,74 @@ START_TEST(cells_are_what_the_person_sees)
                         "<row><c s='6'><v>1</v></c></row>"),
                   ""),
         "1:1:30|2024-03-04 18:00/hidden 2:a|b/struck 3:1");
+}
+END_TEST
+
+/* 47088 is December 1, 2028.  A format of digits alone, other than zeros, is the number of a built-in one. */
+static const struct {
+    const char *format, *value, *row;
+} formats[] = {
+    {"17", "47088", "1:Dec 2028"},
+    {"[$-409]mmmm\\ yyyy;@", "47088", "1:Dec 2028"},
+    {"MM/YYYY", "47088", "1:Dec 2028"},
+    {"yyyy", "47088", "1:2028"},
+    {"mmmm", "47088", "1:Dec"},
+    {"16", "47088", "1:Dec 1"},
+    {"dddd, mmmm yyyy", "47088", "1:Dec 2028"},
+    {"m/d h:mm AM/PM", "47088.5", "1:Dec 1 12:00"},
+    {"[$-F800]dddd\\,\\ mmmm\\ dd\\,\\ yyyy", "47088", "1:2028-12-01"},
+    {"d \"de\" mmmm \"de\" yyyy", "47088", "1:2028-12-01"},
+    {"h:mm m/d/yy", "47088.5", "1:2028-12-01 12:00"},
+    {"m/d/yy\" (lapsed)\"", "47088", "1:2028-12-01 (lapsed)"},
+    {"46", "1.5", "1:36:00"},
+    {"20", "47088.5", "1:2028-12-01 12:00"},
+    {"9", "0.07", "1:7%"},
+    {"0.0%", "1", "1:100%"},
+    {"\"Lapsed\"", "47088", "1:Lapsed"},
+    {"\"Paid\";;\"pending\"", "0", "1:pending"},
+    {"[=1]\"Active\";[=2]\"Lapsed\";General", "2", "1:Lapsed"},
+    {"[=1]\"Active\";[=2]\"Lapsed\";General", "3", "1:3"},
+    {"#,##0.00\\ [$€-407]", "25", "1:25 €"},
+    {"\"€\"0.00", "25", "1:€25"},
+    {"General\" min\"", "90", "1:90 min"},
+    {"@\" (pending)\"", "Ada", "1:Ada (pending)"},
+    {"0\" min\"", "Ada", "1:Ada"},
+    {"_(\"$\"* #,##0.00_);[Red]_(\"$\"* \\(#,##0.00\\);_(\"$\"* \"-\"??_);_(@_)", "-25", "1:-25"},
+    {"00000", "2134", "1:02134"},
+    {"0", "1.5", "1:1.5"},
+    {"0;-0;;@", "0", "1:0"},
+    {";;;", "25", "hidden 1:25"},
+    {";;;", "Lapsed", "hidden 1:Lapsed"},
+    {"0\"open[", "1", "1:1open["},
+};
+
+START_TEST(a_cell_is_what_its_format_shows)
+{
+    const char *format = formats[_i].format, *value = formats[_i].value;
+    char styles[400], sheet[200];
+    (void)snprintf(styles, sizeof styles,
+                   "<s><numFmts><numFmt numFmtId='164' formatCode='%s'/></numFmts><cellXfs><xf "
+                   "numFmtId='%s'/></cellXfs></s>",
+                   format, strchr("123456789", *format) ? format : "164");
+    (void)snprintf(sheet, sizeof sheet, SHEET("<row><c t='%s'><v>%s</v></c></row>"),
+                   *value < 'A' ? "n" : "str", value);
+    ck_assert_str_eq(READ_PARTS("xl/workbook.xml", MAIN, "xl/_rels/workbook.xml.rels", RELATIONS,
+                                "xl/styles.xml", styles, "xl/two.xml", sheet),
+                     formats[_i].row);
+}
+END_TEST
+
+START_TEST(a_merged_cell_is_in_every_row_that_it_covers)
+{
+    ck_assert_str_eq(
+        read_book(
+            "",
+            "<w><d><row><c><v>1</v></c><c><v>2</v></c><c><v>3</v></c></row>"
+            "<row><c/><c><v>4</v></c></row><row><c/></row><row><c/><c><v>5</v></c></row><row/></d>"
+            "<mergeCell ref='A1:A3'/><mergeCell ref='C1:D9'/><mergeCell ref='Z1:Z2'/>"
+            "<mergeCell ref='A7:A8'/><mergeCell ref='A'/><c><v>6</v></c></w>",
+            ""),
+        "1:1|2|3/2:1|4|3/4:|5|3");
 }
 END_TEST
 
@@ -271,6 +339,9 @@ int main(void)
     tcase_add_loop_test(tables, every_way_of_saving_text_gives_the_rows, 0,
                         (int)(sizeof texts / sizeof texts[0]));
     tcase_add_test(tables, cells_are_what_the_person_sees);
+    tcase_add_loop_test(tables, a_cell_is_what_its_format_shows, 0,
+                        (int)(sizeof formats / sizeof formats[0]));
+    tcase_add_test(tables, a_merged_cell_is_in_every_row_that_it_covers);
     tcase_add_test(tables, what_is_made_to_hurt_is_refused);
     tcase_add_test(tables, parts_are_found_where_other_programs_put_them);
     tcase_add_loop_test(tables, a_small_file_cannot_unpack_to_much, 0, 3);
