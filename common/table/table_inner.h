@@ -18,7 +18,8 @@ int table_row(struct wf_table *table, unsigned number, struct wf_error *error) W
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text,
                struct wf_error *error) WF_MUST_CHECK;
 void table_mark(struct wf_table *table, enum wf_table_mark mark);
-/* After the sheet's rows: repeats a cell of row `first` through row `last`, in the rows that have other cells. */
+/* After the sheet's rows: repeats a cell of row `first` through row `last`, in the rows that have other cells.
+ * An amount is not repeated, since it would count twice. */
 int table_merge(struct wf_table *table, size_t column, size_t first, size_t last,
                 struct wf_error *error) WF_MUST_CHECK;
 /* After the sheet's last cell.  A sheet with a fault keeps no rows. */

@@ -186,6 +186,16 @@ static int by_number(const void *number, const void *row)
     return (wanted > found) - (wanted < found);
 }
 
+/* Such as "$50" or "90 minutes", but no date and no email address. */
+static bool is_quantity(const char *text)
+{
+    const char *digit = strpbrk(text, "0123456789");
+    size_t letters = 0;
+    for (; *text; text++)
+        letters += g_ascii_isalpha(*text);
+    return digit && letters <= strlen("minutes") && !strpbrk(digit, "-/@");
+}
+
 int table_merge(struct wf_table *table, size_t column, size_t first, size_t last,
                 struct wf_error *error)
 {
@@ -193,7 +203,7 @@ int table_merge(struct wf_table *table, size_t column, size_t first, size_t last
     size_t count = rows_so_far(table);
     struct row *top =
         count ? bsearch(&first, last_row(table) + 1 - count, count, sizeof *top, by_number) : NULL;
-    if (!top || column >= top->count)
+    if (!top || column >= top->count || is_quantity(table->cells->pdata[top->first + column]))
         return 0;
     for (struct row *row = top + 1; row <= last_row(table) && row->number <= last; row++) {
         size_t start = table->cells->len, width = MAX(row->count, column + 1);

@@ -247,15 +247,17 @@ END_TEST
 
 START_TEST(a_merged_cell_is_in_every_row_that_it_covers)
 {
+    /* The exception is the amount, which would count twice. */
     ck_assert_str_eq(
         read_book(
             "",
-            "<w><d><row><c><v>1</v></c><c><v>2</v></c><c><v>3</v></c></row>"
+            "<w><d><row><c><v>Ann</v></c><c><v>2</v></c><c><v>3/4/27</v></c><c><v>$50</v></c></row>"
             "<row><c/><c><v>4</v></c></row><row><c/></row><row><c/><c><v>5</v></c></row><row/></d>"
-            "<mergeCell ref='A1:A3'/><mergeCell ref='C1:D9'/><mergeCell ref='Z1:Z2'/>"
+            "<mergeCell ref='A1:A3'/><mergeCell ref='C1:C9'/><mergeCell ref='D1:E2'/><mergeCell "
+            "ref='Z1:Z2'/>"
             "<mergeCell ref='A7:A8'/><mergeCell ref='A'/><c><v>6</v></c></w>",
             ""),
-        "1:1|2|3/2:1|4|3/4:|5|3");
+        "1:Ann|2|3/4/27|$50/2:Ann|4|3/4/27/4:|5|3/4/27");
 }
 END_TEST
 
