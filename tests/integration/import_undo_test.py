@@ -406,7 +406,7 @@ def check_repeated_undo(office):
     sees(ada.get(f"{BASE}/import/{number}/undo").submit("Undo the import", reason="The wrong file."), "Some of it stays")
     office.system.wait_quiet()
     bring(office, False, "payments", [head, rows[1]])
-    assert f"{number}/undo" in sees(office.get("/import"), "undone only in part").html
+    assert f"{number}/undo" in sees(office.get("/import"), "left some or all of it on record").html
     sees(undo(office, number), f"undone for {NAMES[0]}.")
     office.system.wait_quiet()
     sees(office.trial(head, *rows, kind="payments"), "1 ready", f"{NAMES[1]}: This is already on record")

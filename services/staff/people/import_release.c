@@ -418,6 +418,13 @@ static void show_result(struct page *page, const struct taking *taking)
     }
     (void)json_object_update(stays, not_done);
     json_t *done = whom(page, taking, not_done);
+    /* To name the others would hide that something was taken from one of those for whom something stays. */
+    for (size_t i = 0; taking->is_undo && i < json_array_size(taking->work.results); i++) {
+        const json_t *item = json_array_get(taking->work.results, i);
+        if (wf_number_in(item, "changed") &&
+            json_object_get(not_done, import_whom(&taking->plan, wf_text_in(item, "id"))))
+            (void)json_object_clear(done);
+    }
     const char *said = json_object_size(stays) ? kept : TEXT_IS_ENDED;
     if (json_object_size(done))
         said = page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
