@@ -112,8 +112,8 @@ int64_t standing_owed_for(const struct standing_case *at, wf_date due)
     return most;
 }
 
-/* An import or a transfer brings a due date, and no record of the money that paid the renewal before it.  Returns
- * the end of that renewal's season, or 0. */
+/* An import or a transfer brings a due date, and no record of the money that paid the renewal before it.  Nor is
+ * there one from before a grant, which may have replaced an import.  Returns the end of that time, or 0. */
 static wf_date earlier_until(const struct standing_case *at, wf_date due)
 {
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
@@ -121,23 +121,37 @@ static wf_date earlier_until(const struct standing_case *at, wf_date due)
     for (int32_t i = 0; i < at->standing->designation_count; i++) {
         const struct standing_designation *one = &at->standing->designations[i];
         bool has_arrived = one->is_due_given || one->term.brought != 0 || one->last.brought != 0;
-        if (!has_arrived || (one->term.due != due && one->last.due != due))
+        if (due == 0 || (one->term.due != due && one->last.due != due))
             continue;
         wf_date first = one->last.due != 0 ? one->last.due : one->term.due;
         wf_date before = standing_hours_begin(&view, first) - 1;
         wf_date until = standing_last_day(&view, before) + STANDING_LATE_CHECK_DAYS;
         wf_date begins = wf_fee_cycle_begins(standing_edition(at->association, first), first);
         until = until < begins ? until : begins - 1;
+        if (!has_arrived && until >= one->active_since)
+            until = one->active_since - 1;
         latest = until > latest ? until : latest;
     }
     return latest;
 }
 
+/* The renewal that was next when the person left, or 0. */
+static wf_date left_due(const struct standing *standing)
+{
+    wf_date due = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->status != STANDING_IS_NOTHING && one->term.due > due)
+            due = one->term.due;
+    }
+    return due;
+}
+
 static struct standing_payable *add(struct standing_payables *rows, enum standing_fee kind,
                                     wf_date due, int64_t owed, wf_date from, wf_date until)
 {
-    rows->rows[rows->count] =
-        (struct standing_payable){kind, due, owed, from, until, false, false, 0};
+    rows->rows[rows->count] = (struct standing_payable){
+        .kind = kind, .due = due, .owed = owed, .from = from, .until = until};
     return &rows->rows[rows->count++];
 }
 
@@ -220,9 +234,8 @@ struct standing_payables standing_payables(const struct standing_case *at)
             true;
     wf_date left_on = standing_left_on(standing);
     if (!is_offered && left_on != 0)
-        (void)add(&rows, STANDING_FEE_RENEWAL, 0, 0, 0, left_on);
-    for (int32_t i = 0; i < rows.count; i++)
-        rows.rows[i].earlier_until =
-            rows.rows[i].due != 0 ? earlier_until(at, rows.rows[i].due) : 0;
+        add(&rows, STANDING_FEE_RENEWAL, 0, 0, 0, left_on)->left_due = left_due(standing);
+    for (struct standing_payable *row = rows.rows; row < rows.rows + rows.count; row++)
+        row->earlier_until = earlier_until(at, row->due != 0 ? row->due : row->left_due);
     return rows;
 }

@@ -6,7 +6,8 @@
 
 struct standing_payable {
     enum standing_fee kind;
-    wf_date due;            /* of the renewal; 0: a return */
+    wf_date due;            /* of the renewal; 0: a return, or a fee from before they left */
+    wf_date left_due;       /* for the latter: the renewal that was next then */
     int64_t owed;           /* today */
     wf_date from, until;    /* the dates between which a payment counts for it; 0: no limit */
     bool is_complete;       /* a renewal that needs no more */

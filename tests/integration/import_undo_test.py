@@ -148,8 +148,21 @@ def check_what_was_built_on_a_row(office):
     assert office.robin.get(path).text.count("Remove the hours") == 1
 
 
+def asks_about_an_old_payment(office, name, member=None, base=BASE):
+    member, day = member or office.robin, f"{office.year - 2}-11-19"
+    file = ("list.csv", as_csv(["Name", "Amount", "Paid on", "Purpose"], [name, "21", day, "Renewal"]))
+    sees(member.get(f"{base}/import").submit("Start the trial run", file=file, kind="payments"), "may be for an earlier renewal")
+    form = member.send(f"{base}/people", {"find": name}).follow(name).follow("Enter a payment")
+    return sees(form.submit("Save", amount="21", on=day), "may be for an earlier renewal", status=422)
+
+
 def check_payments_of_earlier_years(office):
-    """Last year's renewal was made elsewhere, for someone who was imported as for someone who moved here."""
+    """Last year's renewal was made elsewhere, whether someone was imported, moved here, or is inactive since."""
+    for name, act in ("Barry Bygone", "sanction"), ("Dora Bygone", "death"):
+        office.endorse(office.row(name))
+        office.robin.get(f"{office.person(name).path}/{act}").submit("Record", on=f"{office.year}-10-01", reason="A letter came.")
+        office.system.wait_quiet()
+        sees(asks_about_an_old_payment(office, name), f"Yes, count it for the renewal due December 31, {office.year}", status=422)
     name, year = "Tess Bygone", office.year
     office.endorse(office.row(name))
     head = ["Name", "Amount", "Paid on", "Purpose"]
@@ -479,6 +492,7 @@ def check_what_a_reinstatement_rests_on(office):
     form = sam.get(page.path).follow("Enter a payment")
     page = sees(form.submit("Save", fee="reinstatement", amount="26"), "$26")
     assert 'value="reinstatement"' not in page.follow("Enter a payment").html
+    asks_about_an_old_payment(office, name, sam, base)
 
     name = "Percival Anew"
     page = bring_back(office.robin, BASE, name).follow("Enter an application").submit("Open the file", category="FA-IMH", returning="yes")
@@ -508,6 +522,7 @@ def check_what_a_reinstatement_rests_on(office):
     sees(office.robin.get(f"{file}/exceptions"), "$66")
     sees(page.follow("Enter a payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="66"), "The fees differ", status=422)
     sees(office.robin.get(file).follow("Enter a payment").submit("Save", kind="FEE_PROCESSING", amountMinor="7"), "$7")
+    asks_about_an_old_payment(office, name)
 
 
 def check_renewal_on_a_wrong_membership(office):

@@ -520,6 +520,7 @@ START_TEST(a_payment_for_another_fee_is_named_as_that)
                         .row.purpose = _i ? IMPORT_FOR_RENEWAL : IMPORT_FOR_APPLICATION};
     g_free(judged(&test, entry));
     ck_assert_msg(!strstr(last_question, "The fees differ") == !_i, "%s", last_question);
+    ck_assert_str_eq(import_fee_name(_i ? 4 : 3), _i ? "Late fee" : "Renewal fee");
 }
 END_TEST
 

@@ -59,7 +59,8 @@ const char *import_fee_name(int64_t kind)
 {
     const ProtobufCEnumValue *value =
         protobuf_c_enum_descriptor_get_value(&endorse__v1__fee_kind__descriptor, (int)kind);
-    return wf_label("fee", value ? value->name : "", TEXT_FEE_RENEWAL);
+    return wf_label("fee", value ? value->name : "",
+                    kind == FEE(LATE) ? TEXT_FEE_LATE : TEXT_FEE_RENEWAL);
 }
 
 static bool is_confirmed(const struct comparing *at, struct import_row *row, const char *code,
@@ -900,9 +901,11 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
                           const json_t *standing)
 {
     const json_t *renewal = renewal_paid(row, standing);
-    if (!renewal)
+    const char *key = renewal ? "due" : "leftDue";
+    renewal = renewal ? renewal : payable(row, standing, false);
+    wf_date due = (wf_date)wf_number_in(renewal, key);
+    if (!due)
         return;
-    wf_date due = (wf_date)wf_number_in(renewal, "due");
     bool is_early = row->on <= wf_number_in(renewal, "earlierUntil");
     bool names_other = row->named_year && row->named_year != wf_date_to_civil(due).year;
     bool is_second = !is_early && !row->named_year && follows_complete(row, standing, due);

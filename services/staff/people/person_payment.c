@@ -209,10 +209,10 @@ static void ask_meant(struct staff_form *form, const json_t *row, wf_date on)
 {
     struct page *page = form->page;
     const char *answer = page_format(page, "%s-%s", value_of(page, row), people_iso(page, on));
+    const char *due = people_day(page, row, people_int(row, "due") != 0 ? "due" : "leftDue");
     bool is_answered = strcmp(page_field(page, "meant"), answer) == 0;
     wf_put(form->facts, "meant",
-           json_pack("{s:s s:s s:b}", "answer", answer, "due", people_day(page, row, "due"),
-                     "is_answered", is_answered));
+           json_pack("{s:s s:s s:b}", "answer", answer, "due", due, "is_answered", is_answered));
     if (!is_answered)
         page_problem(
             page, "meant",
