@@ -253,7 +253,9 @@ void standing_take_out(struct standing_work *work, struct standing_designation *
                        enum standing_status to)
 {
     take_out(work, one, to);
-    one->since = work->today;
+    /* What was given up before its missed renewal ends on the due date, in place of the lapse. */
+    bool is_entered_late = to == STANDING_IS_ARCHIVED && one->ended.was_overdue;
+    one->since = is_entered_late ? one->term.due : work->today;
     standing_rest_again(work);
     /* The wait for the release held up the other endorsements too. */
     if (standing_is_unreleased(work->before) && !standing_is_unreleased(work->after))

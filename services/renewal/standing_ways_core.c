@@ -192,7 +192,8 @@ struct wf_verdict standing_archive(struct standing_work *work)
 {
     struct standing_designation *designation =
         standing_find(work->after, work->event->category, work->event->age_line);
-    if (designation == NULL || designation->status != STANDING_IS_ACTIVE)
+    if (designation == NULL || (designation->status != STANDING_IS_ACTIVE &&
+                                !(work->event->is_checked && designation->overdue)))
         return standing_refuse(STANDING_BECAUSE_NOT_HELD);
     if (work->event->is_checked) {
         standing_take_out(work, designation, STANDING_IS_ARCHIVED);

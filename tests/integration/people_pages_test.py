@@ -485,7 +485,9 @@ def acts_are_about_the_endorsement_that_lapsed(office, path):
     back = sees(sees(page.follow("Bring back"), "The new last day can be").submit("Bring back", reason=WHY), "You brought")
     sees(back.follow("Undo the extra time").submit("Undo", reason=WHY))
     office.advance("1d")
-    page = sees(sam.get(path), "Partly lapsed")
+    out = sees(sam.get(path).follow("Record that they gave it up: Infant"), "before it lapsed").submit("End", reason=WHY)
+    assert "Partly lapsed" not in sees(out, "Given up", f"since December 31, {office.year}").text, out
+    page = sees(out.follow("Put back").submit("Put", reason=WHY), "Partly lapsed")
     renewed = sees(page.follow("Enter a renewal").submit("Save", on=on, ethics="yes", statement="yes"), "The renewal is saved")
     assert "Lapsed since" not in renewed.text, renewed
 

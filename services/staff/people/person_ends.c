@@ -162,6 +162,7 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
             continue;
         wf_put_text(facts, "held_title", people_title(page, one));
         wf_put_flag(facts, "is_removable", wf_flag_in(one, "isRemovable"));
+        wf_put_flag(facts, "is_held_overdue", wf_flag_in(one, "isOverdue"));
         wf_put_flag(facts, "has_others", json_array_size(held) > 1);
         wf_put_text(facts, "endorsed", people_day(page, one, "endorsedOn"));
         wf_put_text(facts, "held_due", people_day(page, one, "dueOn"));
@@ -235,6 +236,7 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "can_undo_result", wf_flag_in(person, "canUndoResult"));
     wf_put_flag(model, "has_several", json_array_size(held) > 1);
     wf_put_flag(model, "can_give_up", json_array_size(active) > 1);
+    wf_put_flag(model, "keeps_one", json_array_size(active) > 0);
     wf_put(model, "removable", removable);
     wf_put(model, "taken_out", taken_out);
     wf_put_text(model, "moved_from", association_name(page, moved_from(held)));
