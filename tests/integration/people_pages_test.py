@@ -478,6 +478,16 @@ def hold_two_endorsements(office):
     return page.path
 
 
+def a_return_names_nothing_that_was_given_up(office):
+    mia, name = office.workspace.add("coordinator", "MI-AIMH"), "Jo Twofold"
+    file = as_csv(HEADINGS, office.row(name), office.row(name, "ECFA"))
+    mia.get("/staff/MI-AIMH/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
+    page = mia.get("/staff/MI-AIMH/people").follow(name).follow("Record that they gave it up: Early").submit("End", reason=WHY)
+    sees(page.follow("Record a leave").submit("Save", until=f"{office.year + 1}-05-31"), "The leave is recorded")
+    link = sees(stranger(office).get(office.link(name, "leave")), "active again", "Infant Family Associate")
+    assert "Early Childhood Family" not in link.text, link
+
+
 def acts_are_about_the_endorsement_that_lapsed(office, path):
     sam, on = office.workspace.add("coordinator", "NAIMH"), f"{office.year}-12-22"
     page = sees(sam.get(path), "Partly lapsed", "lapsed because its renewal was not complete. Still missing:")
@@ -790,6 +800,7 @@ if __name__ == "__main__":
         run_checks(opened)
         endings_and_corrections(opened)  # it moves the clock too
         today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks
+        a_return_names_nothing_that_was_given_up(opened)
         twofold = hold_two_endorsements(opened)
         lapses_are_told_and_counted(opened)
         acts_are_about_the_endorsement_that_lapsed(opened, twofold)

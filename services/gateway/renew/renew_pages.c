@@ -161,7 +161,8 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
     json_t *titles = json_array(), *lapsed = json_array();
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
-        bool is_meant = wf_flag_in(one, "isDue") || wf_flag_in(renewal->standing, "isReturn");
+        bool is_meant = wf_flag_in(one, "isDue") || (wf_flag_in(renewal->standing, "isReturn") &&
+                                                     !wf_flag_in(one, "isArchived"));
         if (is_meant || wf_flag_in(one, "isMissed"))
             (void)json_array_append_new(
                 is_meant ? titles : lapsed,
