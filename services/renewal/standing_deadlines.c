@@ -42,7 +42,7 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
             note(summary, at->today, STANDING_DEADLINE_LATE,
                  standing_last_day(&view, one->term.due));
         if (one->status == STANDING_IS_ARCHIVED && one->term.due >= one->since &&
-            one->ended.by == STANDING_ENDED_BY_NOTHING)
+            one->ended.by == STANDING_ENDED_BY_NOTHING && !standing_is_taken_out(one))
             note(summary, at->today, STANDING_DEADLINE_ARCHIVE, one->term.due);
     }
     if (runs && standing->leave_until >= at->today)

@@ -89,6 +89,8 @@ const char *people_status(const json_t *endorsement)
         return people_ending(endorsement);
     if (wf_flag_in(endorsement, "hasMoved"))
         return wf_flag_in(endorsement, "wasSentBack") ? TEXT_SENT_BACK : TEXT_TRANSFERRED_AWAY;
+    if (wf_flag_in(endorsement, "isGivenUp"))
+        return TEXT_WAS_GIVEN_UP;
     if (wf_flag_in(endorsement, "isLifted"))
         return TEXT_INACTIVE;
     return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";
