@@ -113,7 +113,8 @@ int64_t standing_owed_for(const struct standing_case *at, wf_date due)
 }
 
 /* An import or a transfer brings a due date, and no record of the money that paid the renewal before it.  Nor is
- * there one from before a grant, which may have replaced an import.  Returns the end of that time, or 0. */
+ * there one from before a grant, which may have replaced an import.  A free renewal used up no money, so what was sent
+ * for it would count for the next.  Returns the end of that time, or 0. */
 static wf_date earlier_until(const struct standing_case *at, wf_date due)
 {
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
@@ -123,12 +124,14 @@ static wf_date earlier_until(const struct standing_case *at, wf_date due)
         bool has_arrived = one->is_due_given || one->term.brought != 0 || one->last.brought != 0;
         if (due == 0 || (one->term.due != due && one->last.due != due))
             continue;
-        wf_date first = one->last.due != 0 ? one->last.due : one->term.due;
+        bool was_free = one->last.due != 0 && one->last.due < due &&
+                        standing_cycle_of(at->standing, one->last.due)->paid_until == 0;
+        wf_date first = one->last.due != 0 && !was_free ? one->last.due : one->term.due;
         wf_date before = standing_hours_begin(&view, first) - 1;
         wf_date until = standing_last_day(&view, before) + STANDING_LATE_CHECK_DAYS;
         wf_date begins = wf_fee_cycle_begins(standing_edition(at->association, first), first);
         until = until < begins ? until : begins - 1;
-        if (!has_arrived && until >= one->active_since)
+        if (!has_arrived && !was_free && until >= one->active_since)
             until = one->active_since - 1;
         latest = until > latest ? until : latest;
     }

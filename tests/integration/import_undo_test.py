@@ -181,6 +181,19 @@ def check_payments_of_earlier_years(office):
     sees(asked.submit("Save", meant=[answer]), f"$5 Renewal due December 31, {year}")
 
 
+def check_payment_for_a_free_renewal(office):
+    """That renewal used up no money, so the payment would count for the next."""
+    morgan, base, name = office.workspace.add("coordinator", "MassAIMH", "Morgan Colleague"), "/staff/MassAIMH", "Freya Gratis"
+    file = ("list.csv", as_csv(HEADINGS, office.row(name)))
+    morgan.get(f"{base}/import").submit("Start", file=file).submit("Import").follow("Release").submit("Release")
+    page = morgan.get(f"{base}/people").follow(name).follow("Enter a renewal").submit("Save", ethics="yes", statement="yes")
+    for need in "Training", "Diversity training", "Membership":
+        sees(morgan.get(page.path).follow(f"Waive: {need}").submit("Waive", reason="The board's decision."))
+    file = ("list.csv", as_csv(["Name", "Amount", "Paid on"], [name, "25", f"{office.year}-10-02"]))
+    trial = morgan.get(f"{base}/import").submit("Start", file=file, kind="payments")
+    sees(trial, "0 ready", "may be for an earlier renewal", f"renewal due December 31, {office.year + 1}")
+
+
 def check_acts_before_the_undo(office):
     """Whoever was joined, moved, or sanctioned since, or has died, keeps all that their row brought, unreleased."""
     stays, ends, older, newer, moved, dead, barred, goes = names = [f"{first} Thistle{first[::-1].lower()}" for first in "Sabine Teo Ulla Vesna Wim Xenia Yusuf Zora".split()]
@@ -288,7 +301,7 @@ def check_open_question_holds_nothing(office):
     office.system.wait_quiet()
     sees(office.trial(head, both, asked, kind="payments"), "1 ready", "already on record")
     first = bring(office, True, "payments", [head, asked])
-    bring(office, False, "payments", [head, [*asked[:3], "778"], [name, "6.01", *new[2:3], "604"]])
+    bring(office, False, "payments", [head, [*asked[:3], "778"], [name, "7.50", *new[2:3], "604"]])
     assert "a later list had a row with an open question" in terminal(office, "undo", first, "--reason", "The wrong file.")
 
 
@@ -580,6 +593,7 @@ def main():
         check_later_changes_stay(office)
         check_payment_kept_on_file(office)
         check_payments_of_earlier_years(office)
+        check_payment_for_a_free_renewal(office)
         check_acts_before_the_undo(office)
         check_removed_entries(office)
         check_corrected_category(office)

@@ -497,6 +497,7 @@ def acts_are_about_the_endorsement_that_lapsed(office, path):
     office.advance("1d")
     out = sees(sam.get(path).follow("Record that they gave it up: Infant"), "before it lapsed").submit("End", reason=WHY)
     assert "Partly lapsed" not in sees(out, "Given up", f"since December 31, {office.year}").text, out
+    assert "Archived" not in out.text and "no longer restore" not in sam.get("/staff/NAIMH/today").text, out
     page = sees(out.follow("Put back").submit("Put", reason=WHY), "Partly lapsed")
     renewed = sees(page.follow("Enter a renewal").submit("Save", on=on, ethics="yes", statement="yes"), "The renewal is saved")
     assert "Lapsed since" not in renewed.text, renewed
@@ -720,7 +721,7 @@ def nobody_is_taken_for_someone_like_them(office):
     sees(office.trial(HEADINGS, [*office.row("Joann Leeds", "IMHM-C")[:3], "2018-01-02", office.due]), "with another status")
     file = office.get("/paper?person=g118").submit("Open the file", category="MHS-IMH").path.removesuffix("/enter")
     office.system.wait_quiet()
-    sees(office.trial(HEADINGS, [*office.row("Gus Betterpay", "IMHS", "gus@new.example")[:3], "2021-03-04", office.due]), "an open application here")
+    sees(office.trial(HEADINGS, [*office.row("Gus Betterpay", "IMHS", "gus@new.example")[:3], "2021-03-04", office.due]), "0 ready", "an open application here")
     asked = office.robin.get(file + "/do/rater").submit("Ask", name="Gus Betterpay", email="gus@work.example", role="RATER_COLLEAGUE")
     sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")
 

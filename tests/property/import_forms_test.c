@@ -601,6 +601,7 @@ static void check_correction(struct ledger *ledger, struct money paid)
     expect(ledger, money_line(paid, "Paid,,"), "", paid.dollars);
     expect(ledger, money_line(again, "Paid,,"), "", 0);
     again.reference = "R9";
+    again.dollars += again.dollars != paid.dollars ? 10 : 0; /* more than a card fee */
     if (fact != 1)
         expect(ledger, money_line(again, "Paid,,"), "", again.dollars);
 }

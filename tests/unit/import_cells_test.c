@@ -122,6 +122,8 @@ static const struct {
     const char *read; /* with * for any text */
 } cases[] = {
     /* The day of the last renewal: on time, late, and before the endorsement */
+    {IMPORT_ENDORSEMENTS, "Name,Endorsement,Since,Until\nB,IFS,1920-05-20,2027-12-31", NULL,
+     "2 ? day-implausible"},
     {IMPORT_ENDORSEMENTS, RENEWED, NULL, "2 ? last renewed; 3 ? last renewed; 4 ? day-missing"},
     {IMPORT_ENDORSEMENTS, RENEWED, "last renewed=rules",
      "2 B IFS 2019-05-20 2027-12-31; 3 C IFS" READ "; 4 ? day-missing"},

@@ -270,7 +270,8 @@ static bool read_until(const struct import_reading *reading, struct import_row *
     wf_date renewed = column == IMPORT_UNTIL && reading->answers->policy
                           ? read_renewed(reading, row, has_until)
                           : 0;
-    bool is_known = row->questions == before && !row->is_left_out && renewed > row->endorsed;
+    bool is_known =
+        row->questions == before && !row->is_left_out && renewed != 0 && renewed > row->endorsed;
     if (!has_until &&
         (row->questions != before || (is_known && work_out_until(reading, row, renewed))))
         return true;

@@ -406,10 +406,17 @@ json_t *import_parts_of(int64_t sum, const json_t *payments, int64_t on, const j
     return NULL;
 }
 
+/* One list has a card payment before the processor's fee, and another after it. */
+static bool differ_by_card_fee(int64_t one, int64_t other)
+{
+    enum { FEE_PERCENT = 5, FEE_FIXED = 50 };
+    return ABS(one - other) <= MAX(one, other) * FEE_PERCENT / 100 + FEE_FIXED;
+}
+
 /* A new array of the entries that the row may be.  The owners have compared the days of hours.  What a payment is said
  * to be for never matters, since two people name one check differently.  Nor does how it is divided: the row may be the
  * sum of one day's payments, or a part of one, whose other parts are on record or among `beside`.  Each
- * part of a sum has the others as `with`. */
+ * part of a sum has the others as `with`, and an amount that is only close has `isClose`. */
 static json_t *near_entries(enum import_kind kind, const struct import_row *row, json_t *entries,
                             json_t *beside)
 {
@@ -426,10 +433,12 @@ static json_t *near_entries(enum import_kind kind, const struct import_row *row,
             continue;
         json_auto_t *parts = rest > 0 ? import_parts_of(rest, entries, on, one)
                                       : import_parts_of(-rest, others, row->on, one);
-        if (rest != 0 && !parts)
+        if (!parts && !differ_by_card_fee(row->hundredths, row->hundredths - rest))
             continue;
         json_t *found = json_copy(one);
-        if (rest > 0)
+        if (rest != 0 && !parts)
+            wf_put_flag(found, "isClose", true);
+        else if (rest > 0)
             (void)json_object_set(found, "with", parts);
         (void)json_array_append_new(near, found);
     }
@@ -548,11 +557,12 @@ static const char *question_about(const struct comparing *at, const struct impor
     const char *application = wf_text_in(other, "application");
     const char *text = was_removed ? TEXT_HOURS_WERE_REMOVED : TEXT_MAY_BE_ENTERED;
     if (at->answers->kind == IMPORT_PAYMENTS)
-        text = was_removed             ? TEXT_PAYMENT_WAS_REMOVED
-               : more                  ? TEXT_MAY_BE_SUM
-               : its > row->hundredths ? TEXT_MAY_BE_PART
-               : application[0]        ? TEXT_MAY_BE_FEE
-                                       : TEXT_MAY_BE_PAID;
+        text = was_removed                    ? TEXT_PAYMENT_WAS_REMOVED
+               : more                         ? TEXT_MAY_BE_SUM
+               : wf_flag_in(other, "isClose") ? TEXT_MAY_BE_NET
+               : its > row->hundredths        ? TEXT_MAY_BE_PART
+               : application[0]               ? TEXT_MAY_BE_FEE
+                                              : TEXT_MAY_BE_PAID;
     return import_say(at->list, text, {"person", import_row_person(at->list, row)},
                       {"amount", amount(at, more ? row->hundredths : its)},
                       {"date", day(at, wf_number_in(other, "on"))},
@@ -1163,7 +1173,7 @@ static void note_renewal(const struct import_source *source, const struct import
     g_autoptr(GString) renewal = g_string_new(wf_day(import_locale(source), due));
     for (size_t i = 0, named = 0; i < json_array_size(all); i++) {
         const json_t *one = json_array_get(all, i);
-        if (wf_number_in(one, "heldUntil") == due)
+        if (wf_number_in(one, "heldUntil") == due && !wf_flag_in(one, "isGivenUp"))
             g_string_append_printf(renewal, "%s%s", named++ ? ", " : ": ",
                                    import_title(source, answers, one));
     }
@@ -1175,22 +1185,28 @@ static void note_renewal(const struct import_source *source, const struct import
 
 /* This comes after the dry runs, so that no row is asked about and then refused, and before the fees are tried, since
  * each of those counts for the next. */
-static void ask_renewals(const struct import_answers *answers, struct import_list *list)
+static void ask_last(const struct import_answers *answers, struct import_list *list)
 {
     g_autoptr(GPtrArray) ready = import_ready_rows(list);
     g_autoptr(GHashTable) meanings = import_answers_index(answers->readings);
+    const struct import_reading reading = {.list = list, .meanings = meanings};
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
         if (row->whose.renewal_doubt)
-            (void)import_confirm(&(struct import_reading){.list = list, .meanings = meanings}, row,
-                                 "which-renewal", row->whose.doubt_about, row->whose.renewal_doubt);
+            (void)import_confirm(&reading, row, "which-renewal", row->whose.doubt_about,
+                                 row->whose.renewal_doubt);
+        if (row->whose.is_applying && import_has_part(row, IMPORT_PART_FACT))
+            (void)import_confirm(
+                &reading, row, "is-applying",
+                import_say(list, "row {{row}} is applying", {"row", wf_number(row->number)}),
+                TEXT_IS_APPLYING);
     }
 }
 
 bool import_judge_fees(const struct import_source *source, const struct import_answers *answers,
                        struct import_list *list)
 {
-    ask_renewals(answers, list);
+    ask_last(answers, list);
     g_autoptr(GPtrArray) ready = import_ready_rows(list), paying = g_ptr_array_new();
     json_t *rows = json_array();
     g_ptr_array_sort(ready, by_person);

@@ -27,6 +27,8 @@ static const char *describe_payment(struct page *page, const struct import_row *
         page_say(page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
                  {"amount", people_money(page, amount)}, {"date", people_day(page, one, "on")},
                  {"fee", import_fee_name(kind)}, {"application", application});
+    if (wf_flag_in(one, "isClose"))
+        return page_format(page, "%s. %s", said, TEXT_ALIKE_CLOSE);
     if (amount != row->hundredths)
         return page_format(page, "%s. %s", said,
                            amount < row->hundredths ? TEXT_ALIKE_PART : TEXT_ALIKE_WHOLE);
