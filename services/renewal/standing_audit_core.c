@@ -120,12 +120,53 @@ static void open_audit(struct standing_work *work, unsigned designations, bool i
                     standing_edition(work->association, due)->audit_answer_days);
 }
 
+static unsigned active_designations(const struct standing *standing)
+{
+    unsigned active = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        active |= standing->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
+    return active;
+}
+
+static unsigned blocked_designations(const struct standing *standing)
+{
+    unsigned blocked = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        blocked |= one->overdue && standing_audit_blocks(standing, one) ? 1u << i : 0;
+    }
+    return blocked;
+}
+
+static void tell(struct standing_work *work, enum standing_template letter)
+{
+    unsigned active = active_designations(work->after);
+    standing_mail_add(work, letter)->designations =
+        (uint16_t)concerned(work->after, active != 0 ? active : blocked_designations(work->before));
+}
+
+static void take_up(struct standing_work *work, unsigned designations)
+{
+    struct standing *after = work->after;
+    int32_t days = after->aside.audit_days;
+    if (after->audit != STANDING_AUDIT_NEXT || after->aside.audit < STANDING_AUDIT_ASKED)
+        return;
+    after->audit = after->aside.audit;
+    work->effects->audit_changed = true;
+    if (after->audit == STANDING_AUDIT_ASKED)
+        ask_for_records(work, designations, days > STANDING_FAIR_DAYS ? days : STANDING_FAIR_DAYS);
+    else
+        tell(work, STANDING_MAIL_AUDIT_FAILED);
+}
+
 /* An association that draws no audits still has those for short hours, also when one was put off. */
 void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
                          unsigned renewed)
 {
     struct standing *after = work->after;
     bool draws = edition->audit_percent > 0;
+    if (after->aside.audit == STANDING_AUDIT_ASKED && after->ordered.is_so)
+        take_up(work, renewed);
     if (after->audit == STANDING_AUDIT_ASKED && !after->ordered.is_so)
         return;
     if (draws)
@@ -180,34 +221,9 @@ void standing_audit_recount(struct standing_work *work)
         open_audit(work, found, true);
 }
 
-static unsigned active_designations(const struct standing *standing)
-{
-    unsigned active = 0;
-    for (int32_t i = 0; i < standing->designation_count; i++)
-        active |= standing->designations[i].status == STANDING_IS_ACTIVE ? 1u << i : 0;
-    return active;
-}
-
-static unsigned blocked_designations(const struct standing *standing)
-{
-    unsigned blocked = 0;
-    for (int32_t i = 0; i < standing->designation_count; i++) {
-        const struct standing_designation *one = &standing->designations[i];
-        blocked |= one->overdue && standing_audit_blocks(standing, one) ? 1u << i : 0;
-    }
-    return blocked;
-}
-
 bool standing_audit_outlasts_lapse(const struct standing *standing)
 {
     return standing->phase == STANDING_LAPSED && blocked_designations(standing) != 0;
-}
-
-static void tell(struct standing_work *work, enum standing_template letter)
-{
-    unsigned active = active_designations(work->after);
-    standing_mail_add(work, letter)->designations =
-        (uint16_t)concerned(work->after, active != 0 ? active : blocked_designations(work->before));
 }
 
 void standing_audit_postpone(struct standing_work *work)
@@ -460,18 +476,19 @@ void standing_audit_keep(struct standing_work *work)
         before->audit_until != 0 ? before->audit_until - work->today : 0;
 }
 
-static void take_up(struct standing_work *work, unsigned designations)
+/* Staff may have asked about other hours than those of the next renewal, so that renewal's audit is no substitute. */
+void standing_audit_hold(struct standing_work *work)
 {
     struct standing *after = work->after;
-    int32_t days = after->aside.audit_days;
-    if (after->audit != STANDING_AUDIT_NEXT || after->aside.audit < STANDING_AUDIT_ASKED)
-        return;
-    after->audit = after->aside.audit;
-    work->effects->audit_changed = true;
-    if (after->audit == STANDING_AUDIT_ASKED)
-        ask_for_records(work, designations, days > STANDING_FAIR_DAYS ? days : STANDING_FAIR_DAYS);
-    else
-        tell(work, STANDING_MAIL_AUDIT_FAILED);
+    unsigned lapsed = 0;
+    for (int32_t i = 0; i < after->designation_count; i++)
+        lapsed |= after->designations[i].overdue ? 1u << i : 0;
+    lapsed &= active_designations(work->before);
+    if (lapsed != 0 && after->audit == STANDING_AUDIT_ASKED && after->ordered.is_so) {
+        standing_audit_keep(work);
+        standing_mail_add(work, STANDING_MAIL_AUDIT_POSTPONED)->designations = (uint16_t)lapsed;
+    }
+    standing_audit_put_off(after);
 }
 
 void standing_audit_resume(struct standing_work *work, unsigned designations)

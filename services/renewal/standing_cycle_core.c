@@ -84,7 +84,7 @@ void standing_cycle_settle(struct standing_work *work)
     if (!is_kept)
         mind_earlier_cycle(work);
     if (due == 0) {
-        standing_audit_put_off(after);
+        standing_audit_hold(work);
         standing_rest(work);
         return;
     }

@@ -195,6 +195,8 @@ bool standing_audit_outlasts_lapse(const struct standing *standing);
 void standing_audit_ask_again(struct standing_work *work);
 /* Postpones an audit to the next renewal.  Inactive people are not audited. */
 void standing_audit_put_off(struct standing *standing);
+/* The same once nothing is active.  One that staff started waits through a lapse, and the person is told. */
+void standing_audit_hold(struct standing_work *work);
 /* The same for an open audit when a renewal no longer stands, with a letter that says so. */
 void standing_audit_postpone(struct standing_work *work);
 /* Brings back the audit that was set aside, with its lost time. */

@@ -441,6 +441,12 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
     standing_items_say(&items, &missing, NULL);
     const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
+    struct standing_work view = standing_view(at->policy, standing, at->today);
+    wf_date missed = standing->phase == STANDING_LAPSED ? standing_owed_due(&view) : 0;
+    if (missed != 0) {
+        text = TEXT_IS_LATE;
+        late_until = standing_last_day(&view, missed);
+    }
     wf_say(out, is_complete ? TEXT_COMPLETE : text, {"since", day_at(at, state_since(standing))},
            {"due", day_at(at, cycle.due)}, {"opens", day_at(at, opens)},
            {"missing", wf_buffer_string(&missing)}, {"late-until", day_at(at, late_until)},
@@ -481,6 +487,8 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
     else if (standing_audit_outlasts_lapse(standing))
         wf_buffer_text(then(out), standing_owed_due(&view) != 0 ? TEXT_AUDIT_FAILED
                                                                 : TEXT_AUDIT_FAILED_LAPSED);
+    if (standing->aside.audit == STANDING_AUDIT_ASKED && !has_moved_away(standing))
+        wf_buffer_text(then(out), TEXT_AUDIT_WAITS);
     if (doubted != NULL)
         wf_say(then(out), TEXT_SIGNATURE_WAITS, {"version", doubted->doubted.version});
     if (is_unsent)

@@ -160,7 +160,7 @@ static const char *waiting_for(struct page *page, const json_t *person)
     if (wf_flag_in(person, "isUnreleased"))
         return TEXT_UNRELEASED;
     if (!wf_flag_in(person, "isOwing") || wf_flag_in(person, "isAudited") ||
-        wf_flag_in(person, "isPaused"))
+        wf_flag_in(person, "isAuditOnHold") || wf_flag_in(person, "isPaused"))
         return wf_text_in(person, "waiting");
     return page_say(
         page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE, {"due", staff_day(page, due)},
