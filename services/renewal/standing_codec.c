@@ -466,6 +466,9 @@ static void read_granted(struct wf_payload_reader *reader,
     READ_DAY(reader, event->moved_on, from, transferred_on);
     PAYLOAD_TEXT(reader, event->target, from, transferred_from);
     PAYLOAD_TEXT(reader, event->mover, from, transferred_by);
+    READ_DAY(reader, event->since, from, active_since_on);
+    event->began_earlier = from->began_earlier;
+    event->gives_rsc = from->gives_rsc;
     event->is_audited = from->is_audited;
     event->is_return = from->is_return;
     event->is_sure_return = from->is_sure_return;

@@ -81,13 +81,14 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     const struct standing_event *event = work->event;
     const struct standing_designation was = *one;
     bool is_sanctioned = work->after->phase == STANDING_SANCTIONED;
+    wf_date since = event->since != 0 ? event->since : event->on;
     *one = (struct standing_designation){.category = event->category,
                                          .age_line = event->age_line,
                                          .status = STANDING_IS_ACTIVE,
-                                         .since = event->on,
+                                         .since = since,
                                          .applied_on = event->applied_on,
                                          .endorsed_on = event->on,
-                                         .active_since = event->on,
+                                         .active_since = since,
                                          .status_over = was.status,
                                          .since_over = was.since};
     one->term.due = first_due(work->association, event->applied_on, event->on, work->today);
@@ -106,8 +107,8 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->last = was.left_last;
     }
     if (standing_is_moving_back(work, &was)) { /* its grant here can still be taken back */
-        if (was.active_since > event->on)
-            one->since = one->active_since = was.active_since;
+        one->active_since = was.active_since > event->on ? was.active_since : event->on;
+        one->since = since > one->active_since ? since : one->active_since;
         one->status_over = was.status_over;
         one->since_over = was.since_over;
     }
@@ -117,8 +118,9 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         come_back(work, one, one);
     else if (event->is_return && was.endorsed_on != 0)
         come_back(work, one, &was);
+    one->began_earlier |= event->began_earlier;
     if (is_sanctioned) {
-        one->sanctioned_on = event->on;
+        one->sanctioned_on = since;
         standing_arrive_sanctioned(work, one);
         if (was.status != STANDING_IS_SANCTIONED)
             standing_tell_sanctioned(work, one);
@@ -126,12 +128,12 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     application_note(one, event);
 }
 
-/* All is as it was here, also a due date that has passed since.  Only a renewal made meanwhile counts. */
+/* All is as it was here, also a due date that has passed since.  Only a renewal or a break meanwhile counts. */
 static void undo_move(struct standing_work *work, struct standing_designation *one)
 {
     wf_date renewed_until = work->event->until;
     one->status = STANDING_IS_ACTIVE;
-    one->since = one->active_since;
+    one->since = work->event->since > one->active_since ? work->event->since : one->active_since;
     one->term = one->left;
     one->last = one->left_last;
     one->left = one->left_last = (struct standing_term){0};
@@ -145,16 +147,17 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
     one->is_due_given = true;
 }
 
-/* True if the other standing had given more time for the renewal that is next here. */
-static bool take_extension(struct standing_work *work, const struct standing_designation *one)
+/* True if the other standing had given more time for this renewal.  If another is due first, that time waits, which it
+ * did not in the transfers of earlier releases. */
+static bool take_extension(struct standing_work *work, struct standing_designation *one)
 {
-    struct standing_cycle *cycle = &work->after->cycle;
-    wf_date due = work->event->is_transfer ? one->term.due : work->event->until;
-    if (work->event->extended_until == 0 || cycle->due != due ||
-        work->event->extended_until <= standing_in_time_until(work, cycle->due))
+    const struct standing_event *event = work->event;
+    if (work->after->cycle.due == (event->is_transfer ? one->term.due : event->until))
+        return standing_take_time(work, event->extended_until);
+    if (event->since == 0 || event->extended_until <= one->term.due)
         return false;
-    cycle->extended_until = work->event->extended_until;
-    cycle->extended_late = cycle->undo.is_possible = false;
+    one->time_brought = event->extended_until;
+    standing_report(work, one);
     return true;
 }
 
@@ -173,6 +176,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
+    after->gives_rsc |= event->gives_rsc;
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
         bool audits = take_audit(work);
         if (strcmp(one->application, event->reference) == 0)

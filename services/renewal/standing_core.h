@@ -173,6 +173,7 @@ struct standing_designation {
     wf_date last_done_on;   /* that renewal became complete; 0: not known */
     wf_date due_at_result;  /* its due date when an audit last got a result; 0: it was not held */
     int32_t lost_while_out; /* bits by enum standing_loss: withdrawn while it was inactive */
+    wf_date time_brought;   /* extra time from a transfer, until its cycle begins here; 0: none */
     struct {                /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
@@ -411,7 +412,7 @@ struct standing_event {
     int32_t fee_kind;
     int64_t amount_minor;
     char currency[4];
-    bool gives_rsc;  /* SUBMITTED */
+    bool gives_rsc;  /* SUBMITTED, GRANTED */
     bool satisfied;  /* AUDIT, SIGNATURE_DECIDED */
     bool is_checked; /* staff entered it.  ETHICS: any version counts; ARCHIVED: it can be undone */
     bool is_return;  /* GRANTED: a reinstatement */
@@ -420,6 +421,8 @@ struct standing_event {
     bool minds_held;        /* GRANTED: false in facts of earlier releases, and in a transfer */
     wf_date extended_until; /* GRANTED: the time that the other standing had given */
     wf_date moved_on;       /* GRANTED: the date of the transfer; 0 in earlier releases */
+    wf_date since;          /* GRANTED: a transfer's first day without a break; the same */
+    bool began_earlier;     /* GRANTED: as the designation that a transfer took */
     bool is_transfer;       /* GRANTED: by the standing at another association */
     uint32_t asked;         /* GRANTED: not 0 if the application waits for an answer */
     int32_t letter;         /* MAIL: enum standing_template */

@@ -90,6 +90,13 @@ void standing_cycle_settle(struct standing_work *work)
     }
     after->phase = STANDING_CURRENT;
     after->lifted_on = 0;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (one->status != STANDING_IS_ACTIVE || one->term.due != due)
+            continue;
+        (void)standing_take_time(work, one->time_brought);
+        one->time_brought = 0;
+    }
     wf_date since = waited_since(work, due);
     if (since != 0 && since < work->today) {
         if (since > standing_in_time_until(work, due))

@@ -174,6 +174,16 @@ void standing_give_time(struct standing_work *work, wf_date from)
     cycle->given = 0;
 }
 
+bool standing_take_time(struct standing_work *work, wf_date until)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    if (until == 0 || until <= standing_in_time_until(work, cycle->due))
+        return false;
+    cycle->extended_until = until;
+    cycle->extended_late = cycle->undo.is_possible = false;
+    return true;
+}
+
 void standing_give_late_time(struct standing_work *work, wf_date from)
 {
     struct standing_cycle *cycle = &work->after->cycle;

@@ -58,11 +58,15 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
         ((was->leave_on != 0 && is->leave_on == 0) ||
          (was->retired_on != 0 && is->retired_on == 0) || (was->lapsed_since != 0 && is->overdue)))
         return points_beneath(is, found);
-    if (place < before->designation_count && (was->status != is->status || was->since != is->since))
+    /* An earlier endorsement that a transfer brings does not make the one here a reinstatement. */
+    if (place < before->designation_count &&
+        (was->status != is->status || was->since != is->since ||
+         (event->since != 0 && was->endorsed_on != is->endorsed_on)))
         found[count++] = standing_point_of(was);
     /* A transfer brings its original dates, so only this step knows when it arrived.  Both associations count it on one day. */
     if (event->is_transfer && was->status != STANDING_IS_ACTIVE &&
-        is->status == STANDING_IS_ACTIVE && !standing_undoes_move(event, was, today))
+        is->status == STANDING_IS_ACTIVE &&
+        (!standing_undoes_move(event, was, today) || is->since != was->active_since))
         found[count++] = (struct standing_point){STANDING_IS_ACTIVE,
                                                  is->since,
                                                  STANDING_FIGURE_MOVED_IN,
@@ -108,6 +112,11 @@ size_t standing_history_add(struct standing_point *history, size_t count,
     for (size_t i = count; i-- > 0;) {
         if (history[i].status == point.status && history[i].since == point.since)
             return i + 1;
+    }
+    /* A move stays one when the date that it brought is corrected. */
+    if (count > 0 && history[count - 1].figure == STANDING_FIGURE_MOVED_IN && is_active(&point)) {
+        history[count - 1].since = point.since;
+        return count;
     }
     /* Nothing that has ended can lapse or go on leave, so the ending was undone. */
     if (count > 0 && history[count - 1].status == STANDING_IS_ARCHIVED && !is_active(&point) &&

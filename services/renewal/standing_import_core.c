@@ -303,9 +303,11 @@ struct wf_verdict standing_keep_older(struct standing_work *work, struct standin
     if (!is_older && !is_longer)
         return wf_ignored();
     if (is_older) {
-        one->since = one->active_since = one->endorsed_on = event->on;
+        if (event->since == 0) /* a transfer leaves the time that it was active here as it is */
+            one->since = one->active_since = event->on;
+        one->endorsed_on = event->on;
         one->applied_on = event->applied_on;
-        one->began_earlier = false;
+        one->began_earlier = event->began_earlier;
         memcpy(one->application, event->reference, sizeof one->application);
         memcpy(one->edition, event->edition, sizeof one->edition);
     }

@@ -214,6 +214,13 @@ static void move_away(const struct standing_case *at, const struct standing *bef
                 wf_date_format(standing_held_until(before, i), extended);
         }
         message.transferred_on = moved;
+        /* A record that was joined passes on what a transfer brought. */
+        char since[WF_DATE_TEXT] = "";
+        if (!is_joined || event->since != 0)
+            wf_date_format(is_joined ? event->since : before->designations[i].since, since);
+        message.active_since_on = since;
+        message.began_earlier = is_joined ? event->began_earlier : one->began_earlier;
+        message.gives_rsc = is_joined ? event->gives_rsc : before->gives_rsc;
         if (!is_joined && event->mover[0] != '\0') {
             message.transferred_by = (char *)event->mover;
             message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;

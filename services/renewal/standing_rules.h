@@ -70,7 +70,9 @@ bool standing_mind_days(struct standing_work *work);
 /* Resets a deadline lost through someone else's mistake.  The person gets the days that were
  * left on `from`, and at least STANDING_FAIR_DAYS.  SPEC 2.15. */
 void standing_give_time(struct standing_work *work, wf_date from);
-/* The same for a renewal that was late already.  It stays late. */
+/* Takes over the extra time that another standing gave for the running cycle.  False if it adds no day.  SPEC 2.14. */
+bool standing_take_time(struct standing_work *work, wf_date until);
+/* Like standing_give_time, for a renewal that was late already.  It stays late. */
 void standing_give_late_time(struct standing_work *work, wf_date from);
 /* The same for someone who was inactive by mistake, and so owes one renewal for all that time. */
 void standing_give_time_back(struct standing_work *work, wf_date from);

@@ -115,7 +115,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
     bool is_inactive = false, is_blocked = owed != 0 && standing_audit_outlasts_lapse(standing);
     bool has_lapsed = false;
-    wf_date reopened_on = 0;
+    wf_date reopened_on = 0, arrived_on = 0;
     unsigned unrenewed = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
@@ -126,6 +126,9 @@ struct standing_summary standing_summarize(const struct standing_case *at)
             one->status == STANDING_IS_LAPSED && !(owed != 0 && standing_is_open(one, owed));
         if (standing_is_reopened(one) && one->term.due == owed && one->reopened.on > reopened_on)
             reopened_on = one->reopened.on;
+        if (one->status == STANDING_IS_ACTIVE && standing_has_just_moved(one, at->today) &&
+            one->moved.on > arrived_on)
+            arrived_on = one->moved.on;
     }
     struct standing_summary summary = {
         .stage = stage_of(at, &needs),
@@ -147,6 +150,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_unindexed = standing_is_unindexed(standing),
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,
         .reopened_on = reopened_on,
+        .arrived_on = arrived_on,
         .reminded_on = standing->reminded_on,
         .audit_until = standing->audit_until,
         .form_on = form_on,

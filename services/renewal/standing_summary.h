@@ -50,6 +50,7 @@ struct standing_summary {
     bool is_inactive, is_unindexed; /* for the inactive registry */
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
     wf_date reopened_on;            /* the renewal that they owe had been complete; 0: it had not */
+    wf_date arrived_on;             /* by a transfer that can still be undone; 0: none can */
     wf_date completed_on;           /* their last renewal; 0: none is on record */
     uint16_t
         unrenewed; /* bits by place: the last renewal lost what it needed while they were inactive */

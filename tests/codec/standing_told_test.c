@@ -3,6 +3,8 @@
  * that all of a standing is stored.  services/renewal/SPEC.md 1, 2.11, 2.12, 2.14, 4. */
 #include "case_table.h"
 #include "plan_recorder.h"
+#include "standing_history.h"
+#include "standing_registry.h"
 #include "standing_script.h"
 #include "standing_service.h"
 
@@ -220,6 +222,166 @@ START_TEST(spec_2_14_a_transfer_is_granted_as_it_was_earned)
 }
 END_TEST
 
+/* ---- a transfer, with both standings ---- */
+
+static struct standing other; /* the standing that is not `state` */
+static enum standing_figure arrival;
+static struct history {
+    struct standing_point points[16];
+    size_t count;
+} histories[2]; /* of Massachusetts and Virginia */
+
+static void begin_with_other(const char *life)
+{
+    memset(histories, 0, sizeof histories);
+    if (life != NULL)
+        script_play(life);
+    other = state;
+    state = (struct standing){0};
+}
+
+/* The board's figure under which the step that led to `state` counts. */
+static enum standing_figure count_step(const struct standing_event *event,
+                                       const struct standing *before, const char *today)
+{
+    struct history *kept = &histories[strcmp(association, "VAIMH") == 0];
+    struct standing_point passed[2];
+    size_t found = standing_points_passed(event, before, &state, 0, day(today), passed);
+    for (size_t i = 0; i < found; i++)
+        kept->count = standing_history_add(kept->points, kept->count, passed[i]);
+    struct history all = *kept;
+    all.count =
+        standing_history_add(all.points, all.count, standing_point_of(&state.designations[0]));
+    return all.count == 0 ? STANDING_FIGURE_COUNT
+                          : (enum standing_figure)all.points[all.count - 1].figure;
+}
+
+/* Transfers through the real message.  The two standings change places, and the plan is that of the arrival. */
+static void transfer_to(const char *target, const char *today)
+{
+    static struct standing sender;
+    struct wf_error error = {.code = WF_OK};
+    char from[WF_ID_MAX + 1], to[WF_ID_MAX + 1];
+    (void)snprintf(from, sizeof from, "%s~p1", association);
+    (void)snprintf(to, sizeof to, "%s~p1", target);
+    ticks_until(today);
+    struct standing_event event = event_of(STANDING_ON_TRANSFERRED, today);
+    strcpy(event.target, target);
+    plan_it(&state, &event, noon(today));
+    sender = state;
+    ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
+    (void)count_step(&event, &sender, today);
+    sender = state;
+    state = other;
+    association = target;
+    event =
+        (struct standing_event){.meta = {.message = WF_MESSAGE_ENDORSEMENT_GRANTED,
+                                         .self = wf_address_make(WF_RENEWAL, "standing", to),
+                                         .from = wf_address_make(WF_RENEWAL, "standing", from)}};
+    ck_assert_int_eq(
+        standing_decode(&service, sent(WF_MESSAGE_ENDORSEMENT_GRANTED, to), &event, &error), 0);
+    plan_it(&state, &event, noon(today));
+    ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
+    arrival = count_step(&event, &other, today);
+    other = sender;
+}
+
+/* The person's record begins a provider's period on the day that is reported. */
+static void is_active_since(const char *since)
+{
+    char value[STANDING_VALUE_TEXT];
+    const Endorse__V1__StandingChanged *changed = sent(WF_MESSAGE_STANDING_CHANGED, "p1");
+    ck_assert(standing_registry_value(&state, 0, value));
+    ck_assert_msg(strncmp(value + strlen("active|"), since, strlen(since)) == 0, "%s", value);
+    ck_assert_str_eq(changed->since_on, since);
+}
+
+#define SINCE_2019 "at VAIMH; 2025-03-01 grant FS endorsed 2019-08-01"
+#define SHORT_LEAVE(FROM, BACK)                                                                    \
+    FROM " leave 2026-11-30; " BACK " member 2030-12-31; " BACK " ethics; " BACK " return"
+
+static const struct {
+    const char *life, *since;
+} movers[] = {
+    {"at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01", "2019-08-01"},
+    {SINCE_2019 "; 2026-06-15 grant FS back asked", "2026-06-15"},
+    {SINCE_2019
+     "; 2025-04-01 sanction; 2026-06-01 lift; 2026-06-02 attest; 2026-06-15 grant FS back asked",
+     "2026-06-15"},
+    {"at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01; " SHORT_LEAVE("2026-04-01", "2026-06-15"),
+     "2026-06-15"},
+    {"at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01; 2026-04-01 archive FS; 2026-06-15 "
+     "unarchive FS",
+     "2026-06-15"},
+    {"at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01; 2026-04-01 sanction; 2026-06-15 no-change "
+     "sanction",
+     "2019-08-01"},
+    {"at VAIMH; 2026-03-01 import FS i1 endorsed 2019-08-01 until 2024-12-31 lapsed; 2026-03-01 "
+     "release i1; "
+     "2026-06-15 grant FS back asked",
+     "2026-06-15"},
+    {"at VAIMH; 2026-06-15 grant FS back asked", "2026-06-15"}};
+
+/* There, back by the Undo, there again, and back after the time for an Undo. */
+START_TEST(spec_2_14_a_transfer_changes_nothing_of_the_past)
+{
+    static const char *const days[] = {"2026-07-01", "2026-07-02", "2026-07-03", "2026-09-01"};
+    begin_with_other(NULL);
+    script_play(movers[_i].life);
+    state.gives_rsc = true;
+    const struct standing_designation was = state.designations[0], *is = &state.designations[0];
+    for (int i = 0; i < 4; i++) {
+        transfer_to(i % 2 == 0 ? "MassAIMH" : "VAIMH", days[i]);
+        is_active_since(movers[_i].since);
+        ck_assert_int_eq(is->endorsed_on, was.endorsed_on);
+        ck_assert_int_eq(is->began_earlier, was.began_earlier);
+        ck_assert_int_eq(is->term.due, was.term.due);
+        ck_assert(state.gives_rsc);
+        ck_assert_int_eq(arrival,
+                         i == 1 ? standing_point_of(&was).figure : STANDING_FIGURE_MOVED_IN);
+    }
+}
+END_TEST
+
+START_TEST(spec_2_14_a_break_at_the_other_association_comes_back_too)
+{
+    begin_with_other(NULL);
+    script_play("at MassAIMH; 2026-03-01 grant FS endorsed 2019-08-01");
+    transfer_to("VAIMH", "2026-07-01");
+    script_play(SHORT_LEAVE("2026-07-05", "2026-07-20"));
+    transfer_to("MassAIMH", _i == 0 ? "2026-07-21" : "2026-09-01");
+    is_active_since("2026-07-20");
+    ck_assert_int_eq(arrival, STANDING_FIGURE_MOVED_IN);
+}
+END_TEST
+
+START_TEST(spec_2_14_one_that_is_held_there_already_keeps_its_start)
+{
+    begin_with_other("at MassAIMH; 2026-05-01 grant FS app app-2");
+    script_play(movers[1].life);
+    transfer_to("MassAIMH", "2026-07-01");
+    is_active_since("2026-05-01");
+    ck_assert_int_eq(state.designations[0].endorsed_on, day("2019-08-01"));
+    ck_assert_int_eq(arrival, STANDING_FIGURE_ENDORSED);
+}
+END_TEST
+
+START_TEST(spec_2_14_extra_time_waits_behind_an_earlier_renewal)
+{
+    begin_with_other("at MassAIMH; 2026-03-01 import FA i1 endorsed 2019-05-20 until 2026-11-30; "
+                     "2026-03-01 release i1");
+    script_play("at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01; 2026-10-15 extend 2027-04-30");
+    transfer_to("MassAIMH", "2026-11-01");
+    ck_assert_int_eq(standing_held_until(&state, 0), day("2026-11-30"));
+    ck_assert_int_eq(standing_held_until(&state, 1), day("2027-04-30"));
+    ticks_until("2027-04-30");
+    ck_assert_int_eq(state.phase, STANDING_OPEN);
+    ck_assert_int_eq(state.designations[1].status, STANDING_IS_ACTIVE);
+    ticks_until("2027-05-01");
+    ck_assert_int_ne(state.phase, STANDING_OPEN);
+}
+END_TEST
+
 /* Whoever has the journal's random bytes can make the draw again. */
 START_TEST(spec_2_12_the_draw_is_told_with_its_seed)
 {
@@ -269,6 +431,11 @@ int main(void)
     tcase_add_test(cases, spec_4_an_unmet_requirement_says_what_is_missing);
     tcase_add_test(cases, spec_4_every_reason_fits);
     tcase_add_test(cases, spec_2_14_a_transfer_is_granted_as_it_was_earned);
+    tcase_add_loop_test(cases, spec_2_14_a_transfer_changes_nothing_of_the_past, 0,
+                        sizeof movers / sizeof movers[0]);
+    tcase_add_loop_test(cases, spec_2_14_a_break_at_the_other_association_comes_back_too, 0, 2);
+    tcase_add_test(cases, spec_2_14_one_that_is_held_there_already_keeps_its_start);
+    tcase_add_test(cases, spec_2_14_extra_time_waits_behind_an_earlier_renewal);
     tcase_add_test(cases, spec_2_12_the_draw_is_told_with_its_seed);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

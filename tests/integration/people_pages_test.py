@@ -136,6 +136,7 @@ def check_renewal_by_hand(office):
         sees(payment.submit("Save"), "$25 paid")
     sees(old_tab.submit("Save", amount="10"), "Entered a payment", status=422)
     sees(office.person(AVERY).follow("Enter a payment").submit("Save", amount="25"), "may be on record already", "$25, paid on", status=422)
+    sees(office.get(f"/people/{id_of(office, AVERY)}/transfer"), "The $25 that they paid here", "Their membership stays here")
     sees(page.follow("Enter a membership").submit("Save", until=office.due), "Through December 31")
     sees(page.follow("Enter a renewal").submit("Save", ethics="yes", statement="yes"), "Something missing", "0 of 15 hours")
     assert "2 of 3" not in sees(office.get("/record"), "The form is saved, but it is short of hours.").text
@@ -423,6 +424,8 @@ def endings_and_corrections(office):
     sees(audited.follow("Undo the audit").submit("Undo", reason=WHY))
     sees(transfer(), "ask the coordinator there", "Moved to another association since")
     arrived = wait_until("the transfer", lambda: (there := sam.get(f"/staff/VAIMH/people/{ben_id}")) and "Undo the transfer" in there.text and there)
+    sees(sees(sam.get("/staff/VAIMH/today"), "1 person has been transferred here").follow("1 person has been transferred"), ben)
+    assert "been transferred" not in office.get("/today").text
     corrected = sees(arrived.follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY))
     assert figures_of(sam, "/staff/VAIMH/figures")["Moved here"] == 1, "a corrected category keeps its history"
     sees(corrected.follow("Undo the correction").submit("Undo", reason=WHY))
@@ -430,6 +433,7 @@ def endings_and_corrections(office):
     assert not figures_of(sam, "/staff/VAIMH/figures").get("Moved here"), "an undone transfer counts nowhere"
     wait_until("the way back", lambda: "Active since May 20, 2019" in office.get(f"/people/{ben_id}").text)
     assert "recently transferred" not in office.get(f"/people/{ben_id}").text
+    assert "been transferred" not in sam.get("/staff/VAIMH/today").text + office.get("/today").text
 
     portal.post(registration("e5", "SC-NEW", "only-applies", ASSOCIATION))
     wait_until("the applicant", lambda: office.get("/people/only-applies").status == 200)
@@ -460,8 +464,14 @@ def lapses_are_told_and_counted(office):
     early = office.get(file + "/do/payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="7", paidOn=f"{office.year}-02-03")
     sees(sees(early, "long before the application", status=422).submit("Save", early=f"{office.year}-02-03"))
     sees(office.get(file + "/do/membership").submit("Save", untilOn=office.due))
+    mia = office.workspace.add("coordinator", "MI-AIMH")
+    file = as_csv(HEADINGS, [*office.row("Lea Longgone")[:4], f"{office.year + 1}-12-31"])
+    mia.get("/staff/MI-AIMH/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
+    sees(mia.get("/staff/MI-AIMH/people").follow("Lea Longgone").follow("Record a leave").submit("Save", until=f"{office.year + 1}-02-20"))
     office.advance("35d")
     sees(office.workspace.add("coordinator", ASSOCIATION).get(BASE + "/today"), "7 people have lapsed")
+    sees(office.workspace.add("coordinator", "MI-AIMH").get(f"/staff/MI-AIMH/figures/lapsed?year={office.year + 1}"),
+         "Lea Longgone", "February 3", "lapsed when the leave ran out")
 
 
 def hold_two_endorsements(office):

@@ -118,6 +118,8 @@ static const struct {
      "; 2026-12-10 leave 2027-06-30; 2027-01-15 member 2030-12-31; 2027-01-15 return on "
      "2026-12-20; 2027-01-15 ethics on 2026-12-20",
      "2027-01-16", "2026: start left reinstated end 2027: start end"},
+    {MOVED_IN_DECEMBER "; 2027-01-16 correct FA 2021-06-01", "2027-02-01",
+     "2026: moved-in end 2027: start end"},
     {MOVED_IN_DECEMBER, "2027-02-01", "2026: moved-in end 2027: start end"},
     {MOVED_IN_DECEMBER "; 2027-02-10 transfer VAIMH", "2027-03-01", "2026: 2027:"},
     {OLD " transferred", "2026-04-01", "2026: moved-in end 2027: start end"},

@@ -308,7 +308,12 @@ static json_t *in_words(struct page *page, enum figure figure, const json_t *row
         wf_put_text(row, "what",
                     is_money(figure) ? people_money(page, wf_number_in(row, "detail"))
                                      : people_title(page, row));
-        wf_put_text(row, "how", figure == LEFT ? how_left(row, person) : "");
+        bool is_after_leave =
+            figure == LAPSED && people_int(row, "detail") == PEOPLE_STATUS(INACTIVE_VOLUNTARY);
+        wf_put_text(row, "how",
+                    figure == LEFT   ? how_left(row, person)
+                    : is_after_leave ? TEXT_AFTER_LEAVE
+                                     : "");
         wf_put_text(row, "date", people_day(page, row, "on"));
     }
     return people ? shown : NULL;
@@ -319,7 +324,8 @@ static void download(struct page *page, enum figure figure, const json_t *rows)
     struct wf_sheet *sheet = wf_sheet_create(TEXT_BOARD);
     people_sheet_row(sheet, page_format(page, "%s|%s|%s|%s", TEXT_NAME,
                                         is_money(figure) ? TEXT_AMOUNT : TEXT_ENDORSEMENT,
-                                        figures[figure].day, figure == LEFT ? TEXT_STATUS : ""));
+                                        figures[figure].day,
+                                        figure == LEFT || figure == LAPSED ? TEXT_STATUS : ""));
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         wf_sheet_text(sheet, wf_text_in(row, "name"));

@@ -143,6 +143,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"reopened", TEXT_REOPENED},
                                             {"return-fee", TEXT_RETURN_UNPAID},
                                             {"return-paid", TEXT_RETURN_PAID},
+                                            {"arrived", TEXT_ARRIVED},
                                             {"died", TEXT_DIED_ELSEWHERE},
                                             {"completed", TEXT_JUST_RENEWED},
                                             {NULL, NULL}};

@@ -243,6 +243,14 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
     if (due < page->today)
         due = 0; /* only people with more time are left, each with their own date */
     todo_deaths(page, died);
+    wf_date arrived_on = people_int(summary, "arrivedOn");
+    todo_list(
+        page, "arrived", people_count(summary, "arrived"),
+        (struct staff_todo){.key = page_format(page, "/%d", (int)arrived_on), /* each is news */
+                            .title = TEXT_TODO_ARRIVED,
+                            .detail = TEXT_TODO_ARRIVED_DETAIL,
+                            .button = TEXT_OPEN,
+                            .since = since_day(page, arrived_on)});
     todo_list(page, "reopened", people_count(summary, "reopened"),
               (struct staff_todo){.title = TEXT_TODO_REOPENED,
                                   .detail = TEXT_TODO_REOPENED_DETAIL,
