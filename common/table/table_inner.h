@@ -18,6 +18,10 @@ int table_row(struct wf_table *table, unsigned number, struct wf_error *error) W
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text,
                struct wf_error *error) WF_MUST_CHECK;
 void table_mark(struct wf_table *table, enum wf_table_mark mark);
+void table_color(struct wf_table *table, size_t column);
+/* After the sheet's rows and merges: adds to the comments of the row with that number. */
+int table_comment(struct wf_table *table, size_t number, const char *text,
+                  struct wf_error *error) WF_MUST_CHECK;
 /* After the sheet's rows: repeats a cell of row `first` through row `last`, in the rows that have other cells.
  * An amount is not repeated, since it would count twice. */
 int table_merge(struct wf_table *table, size_t column, size_t first, size_t last,

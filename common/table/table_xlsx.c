@@ -13,7 +13,7 @@ enum { DEPTH_MAX = 32, PIECE = 64 * 1024, SHEETS_MAX = 200 };
 
 struct style {
     const char *format;
-    bool is_struck;
+    bool is_struck, has_color;
 };
 
 struct book {
@@ -31,8 +31,9 @@ struct book {
     GPtrArray *texts;    /* shared strings */
     GArray *styles;
     GByteArray *fonts;   /* whether each crosses its text out */
+    GByteArray *fills;   /* whether each has a color */
     GHashTable *formats; /* the file's own number formats */
-    bool in_styles, in_fonts, has_comments;
+    bool in_styles, in_fonts, in_fills, has_comments;
     /* The cell, or the shared string, that is being read. */
     GString *text, *shown;
     bool takes_text, is_phonetic, has_string;
@@ -212,7 +213,7 @@ static const char *target_of(const struct book *book, const char *relation, cons
     return target ? target : usual;
 }
 
-/* ---- styles: number formats, and what is crossed out ---- */
+/* ---- styles: number formats, colors, and what is crossed out ---- */
 
 /* The built-in formats differ by locale in their order, but these show the same parts. */
 static const char *format_of(const struct book *book, unsigned long format)
@@ -229,6 +230,12 @@ static const char *format_of(const struct book *book, unsigned long format)
     return is_day ? "ymd" : "@";
 }
 
+static bool is_white(const char **attributes)
+{
+    return g_str_has_suffix(attribute(attributes, "rgb"), "FFFFFF") ||
+           (strcmp(attribute(attributes, "theme"), "0") == 0 && !*attribute(attributes, "tint"));
+}
+
 static void begin_styles(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
@@ -238,6 +245,7 @@ static void begin_styles(void *context, const char *name, const char **attribute
     if (book->depth == 2) {
         book->in_styles = is(name, "cellXfs");
         book->in_fonts = is(name, "fonts");
+        book->in_fills = is(name, "fills");
     } else if (book->depth == 3 && is(name, "numFmt")) {
         const char *code = attribute(attributes, "formatCode");
         /* A style may point to a format already, so none is replaced. */
@@ -249,10 +257,16 @@ static void begin_styles(void *context, const char *name, const char **attribute
     } else if (book->in_fonts && book->fonts->len && is(name, "strike")) {
         if (!*attribute(attributes, "val") || is_set(attributes, "val"))
             book->fonts->data[book->fonts->len - 1] = true;
+    } else if (book->in_fills && is(name, "fill")) {
+        (void)g_byte_array_append(book->fills, &(guint8){0}, 1);
+    } else if (book->in_fills && book->fills->len && is(name, "fgColor")) {
+        book->fills->data[book->fills->len - 1] = !is_white(attributes);
     } else if (book->in_styles && is(name, "xf")) {
-        unsigned long font = strtoul(attribute(attributes, "fontId"), NULL, 10);
+        unsigned long font = strtoul(attribute(attributes, "fontId"), NULL, 10),
+                      fill = strtoul(attribute(attributes, "fillId"), NULL, 10);
         struct style style = {format_of(book, format),
-                              font < book->fonts->len && book->fonts->data[font]};
+                              font < book->fonts->len && book->fonts->data[font],
+                              fill < book->fills->len && book->fills->data[fill]};
         g_array_append_val(book->styles, style);
     }
 }
@@ -390,13 +404,53 @@ static void end_sheet(void *context, const char *name)
         return;
     struct style style = book->style < book->styles->len
                              ? g_array_index(book->styles, struct style, book->style)
-                             : (struct style){"@", false};
+                             : (struct style){.format = "@"};
+    if (style.has_color)
+        table_color(book->table, book->column);
     if (!show(book, style.format))
         table_mark(book->table, WF_TABLE_HIDDEN);
     if (table_cell(book->table, book->column, wf_bytes_of(book->shown->str), book->error))
         stop(book);
     else if (book->shown->len && style.is_struck)
         table_mark(book->table, WF_TABLE_STRUCK);
+}
+
+/* ---- comments ---- */
+
+static void begin_comments(void *context, const char *name, const char **attributes)
+{
+    struct book *book = context;
+    begin_shared(book, name, attributes);
+    if (!is(name, "comment"))
+        return;
+    const char *number = strpbrk(attribute(attributes, "ref"), "123456789");
+    book->row = number ? (unsigned)strtoul(number, NULL, 10) : 0;
+    (void)g_string_truncate(book->text, 0);
+}
+
+/* Excel also writes a threaded comment as a plain one, after a notice that ends with a link and "Comment:". */
+static void end_comments(void *context, const char *name)
+{
+    struct book *book = context;
+    end_shared(book, name);
+    if (!is(name, "comment") || book->is_bad)
+        return;
+    char *link = strstr(book->text->str, "linkid=870924"), *colon = link ? strchr(link, ':') : NULL;
+    const char *text = g_strstrip(colon ? colon + 1 : book->text->str);
+    if (*text && table_comment(book->table, book->row, text, book->error))
+        stop(book);
+}
+
+/* A sheet's relations have the same IDs as the workbook's, so they are kept apart. */
+static int read_comments(struct book *book, const char *sheet)
+{
+    GHashTable *of_workbook = book->targets;
+    g_autoptr(GHashTable) own = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    book->targets = own;
+    bool fails = read_relations(book, sheet) || read_part(book, target_of(book, "/comments", ""),
+                                                          begin_comments, end_comments, take_text);
+    book->targets = of_workbook;
+    return fails ? -1 : 0;
 }
 
 /* ---- the whole ---- */
@@ -412,11 +466,10 @@ static void read_sheets(struct book *book, bool are_hidden)
         book->row = 0;
         book->has_comments = false;
         table_begin(book->table, i);
-        int result = read_part(book, target_of(book, book->sheets->pdata[i], ""), begin_sheet,
-                               end_sheet, take_text);
-        struct wf_table_sheet *ended = table_end(book->table, result ? fault.text : NULL);
-        ended->has_comments = book->has_comments;
-        ended->has_1904 = book->has_1904;
+        const char *part = target_of(book, book->sheets->pdata[i], "");
+        bool fails = read_part(book, part, begin_sheet, end_sheet, take_text) ||
+                     (book->has_comments && read_comments(book, part));
+        table_end(book->table, fails ? fault.text : NULL)->has_1904 = book->has_1904;
     }
     book->error = whole;
 }
@@ -484,11 +537,13 @@ int table_xlsx(struct wf_bytes file, struct wf_table *table, struct wf_error *er
     book.texts = g_ptr_array_new_with_free_func(g_free);
     book.styles = g_array_new(FALSE, FALSE, sizeof(struct style));
     book.fonts = g_byte_array_new();
+    book.fills = g_byte_array_new();
     book.text = g_string_new(NULL);
     book.shown = g_string_new(NULL);
     int result = read_book(&book);
     (void)g_string_free(book.shown, TRUE);
     (void)g_string_free(book.text, TRUE);
+    g_byte_array_unref(book.fills);
     g_byte_array_unref(book.fonts);
     g_array_unref(book.styles);
     g_ptr_array_unref(book.texts);

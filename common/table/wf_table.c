@@ -18,6 +18,8 @@ struct row {
     unsigned number, marks;
     size_t first, count; /* in `cells` */
     size_t written;      /* cells in the file, including empty ones at the end */
+    uint64_t colors;     /* a bit for each column */
+    const char *comment;
 };
 struct sheet {
     struct wf_table_sheet shown;
@@ -120,6 +122,11 @@ void table_mark(struct wf_table *table, enum wf_table_mark mark)
     last_row(table)->marks |= mark;
 }
 
+void table_color(struct wf_table *table, size_t column)
+{
+    last_row(table)->colors |= column < 64 ? UINT64_C(1) << column : 0;
+}
+
 /* Accents that are stored apart from their letters, and the parts of Korean syllables. */
 static size_t count_marks(const char *text)
 {
@@ -186,6 +193,28 @@ static int by_number(const void *number, const void *row)
     return (wanted > found) - (wanted < found);
 }
 
+/* Among the rows of the sheet that is being read, or NULL. */
+static struct row *find_row(struct wf_table *table, size_t number)
+{
+    end_row(table);
+    size_t count = rows_so_far(table);
+    return count
+               ? bsearch(&number, last_row(table) + 1 - count, count, sizeof(struct row), by_number)
+               : NULL;
+}
+
+int table_comment(struct wf_table *table, size_t number, const char *text, struct wf_error *error)
+{
+    struct row *row = find_row(table, number);
+    sheet_at(table, table->chosen)->shown.has_stray_comments |= !row;
+    if (!row)
+        return 0;
+    g_autofree char *all =
+        row->comment ? g_strjoin("; ", row->comment, text, NULL) : g_strdup(text);
+    row->comment = g_string_chunk_insert(table->texts, all);
+    return table_spend(table, strlen(all), error);
+}
+
 /* Such as "$50" or "90 minutes", but no date and no email address. */
 static bool is_quantity(const char *text)
 {
@@ -199,10 +228,7 @@ static bool is_quantity(const char *text)
 int table_merge(struct wf_table *table, size_t column, size_t first, size_t last,
                 struct wf_error *error)
 {
-    end_row(table);
-    size_t count = rows_so_far(table);
-    struct row *top =
-        count ? bsearch(&first, last_row(table) + 1 - count, count, sizeof *top, by_number) : NULL;
+    struct row *top = find_row(table, first);
     if (!top || column >= top->count || is_quantity(table->cells->pdata[top->first + column]))
         return 0;
     for (struct row *row = top + 1; row <= last_row(table) && row->number <= last; row++) {
@@ -214,8 +240,9 @@ int table_merge(struct wf_table *table, size_t column, size_t first, size_t last
             g_ptr_array_add(table->cells, i == column      ? text
                                           : i < row->count ? table->cells->pdata[row->first + i]
                                                            : (gpointer)(uintptr_t) "");
-        *row = (struct row){row->number, row->marks | (top->marks & WF_TABLE_STRUCK), start, width,
-                            width};
+        row->marks |= top->marks & WF_TABLE_STRUCK;
+        row->first = start;
+        row->count = row->written = width;
     }
     return 0;
 }
@@ -446,6 +473,16 @@ size_t wf_table_rows(const struct wf_table *table)
 bool wf_table_has_mark(const struct wf_table *table, size_t row, enum wf_table_mark mark)
 {
     return (row_at(table, row)->marks & mark) != 0;
+}
+
+const char *wf_table_comment(const struct wf_table *table, size_t row)
+{
+    return row_at(table, row)->comment ? row_at(table, row)->comment : "";
+}
+
+bool wf_table_has_color(const struct wf_table *table, size_t row, size_t column)
+{
+    return column < 64 && (row_at(table, row)->colors >> column & 1);
 }
 
 unsigned wf_table_row_number(const struct wf_table *table, size_t row)

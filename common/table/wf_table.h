@@ -46,7 +46,7 @@ struct wf_table_sheet {
     const char *name;  /* "" for a CSV file */
     const char *fault; /* why it cannot be read, or NULL */
     size_t rows;
-    bool is_hidden, has_comments;
+    bool is_hidden, has_stray_comments; /* outside its rows */
     bool
         has_1904; /* its workbook counts days from 1904, which only a cell that is formatted as a date shows */
 };
@@ -62,6 +62,10 @@ unsigned wf_table_row_number(const struct wf_table *table, size_t row);
 /* How a spreadsheet sets a row apart.  HIDDEN: also if a format hides a value.  STRUCK: the text of a cell is crossed out. */
 enum wf_table_mark { WF_TABLE_HIDDEN = 1, WF_TABLE_STRUCK = 2 };
 bool wf_table_has_mark(const struct wf_table *table, size_t row, enum wf_table_mark mark);
+/* The comments on the row's cells as one text, or "". */
+const char *wf_table_comment(const struct wf_table *table, size_t row);
+/* Whether the cell is filled with a color.  That is known for the first 64 columns. */
+bool wf_table_has_color(const struct wf_table *table, size_t row, size_t column);
 /* How many cells the row has, up to the last that is not empty. */
 size_t wf_table_cells(const struct wf_table *table, size_t row);
 /* Whether a CSV row ends before `cells` cells, counting empty ones.  Spreadsheet rows are never short. */

@@ -2,6 +2,7 @@
 """Every import can be undone, and a bulk act finishes by itself.  Random lists of each kind are imported on top of each
 other, in the workspace or the terminal, and each Undo must leave every page as it was before.  ENDORSE_SEED gives other
 lists."""
+import datetime
 import difflib
 import os
 import random
@@ -162,6 +163,7 @@ def check_payments_of_earlier_years(office):
         office.endorse(office.row(name))
         office.robin.get(f"{office.person(name).path}/{act}").submit("Record", on=f"{office.year}-10-01", reason="A letter came.")
         office.system.wait_quiet()
+        sees(office.trial(HEADINGS, office.row(name)), "with another status")
         sees(asks_about_an_old_payment(office, name), f"Yes, count it for the renewal due December 31, {office.year}", status=422)
     name, year = "Tess Bygone", office.year
     office.endorse(office.row(name))
@@ -266,6 +268,47 @@ def check_sheets(office):
     assert len({re.search(r"import/([^/]+)/undo", page.html)[1] for page in pages}) == 2, "each sheet has its own Undo"
     book = as_workbook('<workbookPr date1904="1"/>', Sheet1=[HEADINGS, [*office.row("Milo Nettle")[:3], 42143, office.due]])
     sees(office.get("/import").submit("Start the trial run", file=("list.xlsx", book)), "0 ready", "May 19, 2015 or May 20, 2019?")
+
+
+def check_comments_and_colors(office):
+    def trial(rows, kind="endorsed", **marks):
+        return office.get("/import").submit("Start the trial run", kind=kind, file=("list.xlsx", as_workbook(Sheet1=rows, **marks)))
+
+    rows = [HEADINGS, *(office.row(name, "IMHS") for name in NAMES[:3])]
+    page = trial(rows, comments={"A2": "Died March 2028", "C3": "moved to Oregon", "A4": "ask Robin"})
+    sees(page, "0 ready", "3 with a question", "Died March 2028", "moved to Oregon", "ask Robin", f"may say that {NAMES[0]}")
+    assert "Some comments" not in page.text
+    assert b"ask Robin" in page.submit("Download the leftovers", format="csv").body
+    rows = [HEADINGS, *(office.row(f"{first} Tinted") for first in FIRST), ["Total"]]
+    for cell in "A1", "A10", "A20":
+        sees(trial(rows, comments={cell: "As of May"}), "8 ready", "Some comments")
+    sees(trial(rows, colored=(1, 3, 4, 9)), "8 ready", "color in 3 rows", ": 3–4, 9.")
+    for colored in (1,), range(11), (3, 5, 7):
+        assert "Colors" not in trial(rows[:8], colored=colored).text
+    office.endorse(office.row("Pia Remitter"))
+    rows = [["Name", "Amount", "Paid on"], *(["Pia Remitter", "3", f"{office.year}-10-0{day}"] for day in (1, 5))]
+    sees(trial(rows, "payments"), "2 ready")
+    sees(trial(rows, "payments", comments={"B3": "bounced"}), "0 ready")
+
+
+def check_two_sittings(office):
+    """The days for the Undo count from the first."""
+    names, day = ["Ondine Prompt", "Quincy Tarry", "Rhoda Console"], f"{office.year}-10-01"
+    office.endorse(*map(office.row, names))
+    rows = [["Name", "Amount", "Paid on"], [names[0], "3", day], [names[1] + "s", "3", day]]
+    first = sees(office.trial(*rows, kind="payments").submit("Import what"), "1 row imported")
+    last = re.search(r"You can undo it through (.*?\d{4})\.", first.text)[1]
+    bring(office, True, "payments", [rows[0], [names[2], "3", day], rows[2]])
+    office.advance("2d")
+    trial = office.trial(*rows, kind="payments")
+    (field,) = [one for one in trial.all("select") if one.attributes["name"].startswith("answer-")]
+    person = office.person(names[1]).path.rpartition("/")[2]
+    for page in trial, sees(trial.submit("Import what", **{field.attributes["name"]: person}), "1 row imported"):
+        assert set(re.findall(r"undo it through (.*?\d{4})\.", page.text)) == {last}, page
+    sees(office.get("/import"), last)
+    said = terminal(office, "payments", os.path.join(office.system.state, "list.csv"), "--association", ASSOCIATION,
+                    "--person", f"3={person}", "--on-record", "3=take")
+    assert f"by {datetime.datetime.strptime(last, '%B %d, %Y').date()}." in said, said
 
 
 def check_overlapping_files(office):
@@ -598,6 +641,7 @@ def main():
         check_removed_entries(office)
         check_corrected_category(office)
         check_sheets(office)
+        check_comments_and_colors(office)
         check_file_names(office)
         check_overlapping_files(office)
         check_corrections_undone_in_order(office)
@@ -614,6 +658,7 @@ def main():
         check_open_question_holds_nothing(office)
         check_namesakes(office)
         check_crashes(office)
+        check_two_sittings(office)
 
 
 if __name__ == "__main__":

@@ -15,7 +15,8 @@ BASE = f"/staff/{ASSOCIATION}"
 HEADINGS = ["Name", "Email", "Endorsement", "Endorsed on", "Renewed through"]
 
 
-def as_workbook(before="", /, **sheets):
+def as_workbook(before="", /, comments=None, colored=(), **sheets):
+    """`comments` are by cell, such as "A2".  The rows with the numbers in `colored` are yellow, and the others white."""
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as book:
         book.writestr("xl/workbook.xml", f'<workbook xmlns:r="r">{before}<sheets>%s</sheets></workbook>' % "".join(
@@ -23,8 +24,14 @@ def as_workbook(before="", /, **sheets):
         book.writestr("xl/_rels/workbook.xml.rels", "<Relationships>%s</Relationships>" % "".join(
             f'<Relationship Id="{name}" Target="{name}.xml"/>' for name in sheets))
         for name, rows in sheets.items():
-            book.writestr(f"xl/{name}.xml", "<worksheet>%s</worksheet>" % "".join(
-                "<row>%s</row>" % "".join(f"<c><is><t>{cell}</t></is></c>" for cell in row) for row in rows))
+            book.writestr(f"xl/{name}.xml", "<worksheet>%s%s</worksheet>" % ("".join(
+                "<row>%s</row>" % "".join(f'<c s="{int(number in colored)}"><is><t>{cell}</t></is></c>' for cell in row)
+                for number, row in enumerate(rows, 1)), "<legacyDrawing/>" if comments else ""))
+            book.writestr(f"xl/_rels/{name}.xml.rels", '<R><Relationship Id="c" Type="a/comments" Target="notes.xml"/></R>')
+        book.writestr("xl/notes.xml", "<comments>%s</comments>" % "".join(
+            f'<comment ref="{cell}"><text><r><t>{text}</t></r></text></comment>' for cell, text in (comments or {}).items()))
+        book.writestr("xl/styles.xml", '<s><fills><fill><fgColor theme="0"/></fill><fill><fgColor rgb="FFFFFF00"/></fill></fills>'
+                      '<cellXfs><xf fillId="0"/><xf fillId="1"/></cellXfs></s>')
     return file.getvalue()
 
 

@@ -24,6 +24,9 @@ static const char *rows_of(struct wf_table *table)
         for (size_t c = 0; c < wf_table_cells(table, i); c++)
             length += (size_t)snprintf(said + length, sizeof said - length, "%s%s", c ? "|" : "",
                                        wf_table_cell(table, i, c));
+        if (*wf_table_comment(table, i))
+            length += (size_t)snprintf(said + length, sizeof said - length, " [%s]",
+                                       wf_table_comment(table, i));
         ck_assert_str_eq(wf_table_cell(table, i, 1000), "");
     }
     wf_table_free(&table);
@@ -261,6 +264,36 @@ START_TEST(a_merged_cell_is_in_every_row_that_it_covers)
 }
 END_TEST
 
+static const char *read_commented(const char *comments)
+{
+    return READ_PARTS(
+        "xl/workbook.xml", MAIN, "xl/_rels/workbook.xml.rels", RELATIONS, "xl/worksheets/one.xml",
+        "<w><row><c><v>1</v></c></row><row><c><v>2</v></c></row><legacyDrawing/></w>",
+        "xl/worksheets/_rels/one.xml.rels",
+        "<R><Relationship Id='r2' Type='a/comments' Target='../c.xml'/></R>", "xl/c.xml", comments);
+}
+
+START_TEST(comments_belong_to_their_rows)
+{
+    ck_assert_str_eq(
+        read_commented(
+            "<c><author>Robin</author><comment ref='A2'><r><t>Ask </t></r><r><t>first "
+            "</t></r></comment>"
+            "<comment ref='C2'><t>[Threaded comment] Learn more: "
+            "https://go.microsoft.com/fwlink/?linkid=870924\n\n"
+            "Comment:\n    Moved</t></comment><comment ref='A9'><t>x</t></comment><comment/></c>"),
+        "1:1/2:2 [Ask first; Moved]");
+    struct wf_buffer many = {0};
+    wf_buffer_text(&many, "<c>");
+    for (int i = 0; i < 2000; i++)
+        wf_buffer_text(&many, "<comment ref='A1'><t>word</t></comment>");
+    wf_buffer_text(&many, "</c>");
+    ck_assert_ptr_nonnull(
+        strstr(read_commented(wf_buffer_string(&many)), "! the file holds too much"));
+    wf_buffer_fini(&many);
+}
+END_TEST
+
 START_TEST(parts_are_found_where_other_programs_put_them)
 {
     ck_assert_str_eq(
@@ -347,6 +380,7 @@ int main(void)
     tcase_add_test(tables, what_is_made_to_hurt_is_refused);
     tcase_add_test(tables, parts_are_found_where_other_programs_put_them);
     tcase_add_loop_test(tables, a_small_file_cannot_unpack_to_much, 0, 3);
+    tcase_add_test(tables, comments_belong_to_their_rows);
     tcase_add_test(tables, limits_are_said);
     Suite *suite = suite_create("table_file");
     suite_add_tcase(suite, tables);

@@ -167,13 +167,31 @@ static bool is_number(const char *id)
     return id[0] && !id[strspn(id, "0123456789")];
 }
 
+static const char *after_title(const char *name)
+{
+    size_t length = strcspn(name, ". ");
+    g_autofree char *first = g_strndup(name, length), *words = import_words(first);
+    return import_rank(words, "dr|prof|professor|rev|mr|mrs|ms|miss|mx")
+               ? name + length + strspn(name + length, ". ")
+               : name;
+}
+
+/* A couple may share an address, and "Mrs." may come before the husband's name. */
+static bool differ_by_titles(const char *one, const char *other)
+{
+    g_autofree char *both = g_strjoin(" ", one, other, NULL), *words = import_words(both);
+    return !(import_has_any(words, "mr") && import_has_any(words, "mrs|ms")) &&
+           wf_names_are_same(after_title(after_title(one)), after_title(after_title(other)));
+}
+
 /* Intake does not know the letters after a name from a "Jr.", so the last word on a name is said here. */
 static bool has_name(const struct import_row *row, const json_t *person)
 {
     char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
     import_name_bare(if_clean(row->name, WF_NAME_MAX), listed, sizeof listed);
     import_name_bare(wf_text_in(person, "name"), kept, sizeof kept);
-    return wf_names_are_same(listed, kept) || wf_flag_in(person, "hadName");
+    return wf_names_are_same(listed, kept) || wf_flag_in(person, "hadName") ||
+           (wf_flag_in(person, "hasEmail") && differ_by_titles(listed, kept));
 }
 
 /* An endorsement needs both name and address, since a new person may share one of them.  Any other row is for someone
@@ -372,6 +390,8 @@ static void judge_endorsement(const struct import_source *source, struct import_
             continue;
         int64_t until = wf_number_in(one, "heldUntil");
         bool is_same = wf_number_in(one, "endorsedOn") == row->endorsed;
+        row->has_ended =
+            row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE);
         row->is_held = is_same && until == row->until && has_status(row, one);
         if (row->is_held)
             return;
@@ -379,8 +399,7 @@ static void judge_endorsement(const struct import_source *source, struct import_
             note_replaced(list, row, one);
         else if (has_status(row, one) && is_same && until > row->until)
             row->is_held = row->is_outdated = true;
-        else if (!has_status(row, one) ||
-                 (row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE)))
+        else if (!has_status(row, one) || row->has_ended)
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
         else
             import_leave_out(row, TEXT_OUT_KNOWN);
@@ -547,11 +566,15 @@ void import_add_notes(struct import_list *list)
                                             [IMPORT_EMERITUS] = TEXT_COMES_EMERITUS};
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
-        if (row->is_outdated && !import_brings_more(row))
-            import_leave_out(row, TEXT_OUT_HERE);
+        bool differs = row->is_held && row->has_ended;
+        if ((row->is_outdated || differs) && !import_brings_more(row))
+            import_leave_out(row, differs ? TEXT_OUT_OTHER_STATUS : TEXT_OUT_HERE);
         if (row->is_left_out && row->whose.takes_address && !row->whose.hint)
             row->whose.hint = import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
-        import_add_note(list, row, row->is_held ? TEXT_ENDORSEMENT_HERE : standings[row->standing]);
+        import_add_note(list, row,
+                        differs        ? TEXT_ENDORSEMENT_ENDED
+                        : row->is_held ? TEXT_ENDORSEMENT_HERE
+                                       : standings[row->standing]);
     }
     import_note_same_records(list);
 }

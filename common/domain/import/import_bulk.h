@@ -49,6 +49,12 @@ static inline int64_t import_waiting(const json_t *held, const json_t *history)
     return (wf_flag_in(history, "isPassedOn") ? 0 : wf_number_in(held, "unreleased")) +
            wf_number_in(history, "inherited");
 }
+/* When the days for the Undo begin, if more of its rows come in `now`. */
+static inline wf_time import_undo_from(const json_t *history, wf_time now)
+{
+    return json_array_size(json_object_get(history, "runs")) > 0 ? wf_number_in(history, "at")
+                                                                 : now;
+}
 static inline bool import_can_undo(const json_t *history)
 {
     return json_array_size(json_object_get(history, "runs")) > 0 ||

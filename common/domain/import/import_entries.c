@@ -919,13 +919,14 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
     bool is_early = row->on <= wf_number_in(renewal, "earlierUntil");
     bool names_other = row->named_year && row->named_year != wf_date_to_civil(due).year;
     bool is_second = !is_early && !row->named_year && follows_complete(row, standing, due);
-    if (!is_early && !is_second && !names_other)
+    bool has_other_doubt = is_early || is_second || names_other;
+    if (!has_other_doubt && (row->whose.fee_kind != FEE(LATE) || row->on > due))
         return;
     char on[WF_DATE_TEXT], until[WF_DATE_TEXT], year[12];
     wf_date_format(row->on, on);
     wf_date_format(due, until);
     (void)g_snprintf(year, sizeof year, "%d", (int)row->named_year);
-    g_autoptr(GString) about = g_string_new("paid");
+    g_autoptr(GString) about = g_string_new(has_other_doubt ? "paid" : "late fee");
     if (is_early || is_second)
         g_string_append_printf(about, " in %.7s", on);
     if (names_other)
@@ -934,9 +935,10 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
     row->whose.doubt_about = g_string_chunk_insert_const(at->list->texts, about->str);
     row->whose.renewal_doubt =
         import_say(at->list,
-                   is_early    ? TEXT_MAY_BE_EARLIER
-                   : is_second ? TEXT_MAY_BE_SECOND
-                               : TEXT_NAMES_OTHER_YEAR,
+                   is_early      ? TEXT_MAY_BE_EARLIER
+                   : is_second   ? TEXT_MAY_BE_SECOND
+                   : names_other ? TEXT_NAMES_OTHER_YEAR
+                                 : TEXT_NOT_LATE,
                    {"date", day(at, row->on)}, {"year", year}, {"due", day(at, due)});
 }
 

@@ -384,6 +384,7 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
         import_payments_survey(&reading);
     for (size_t row = list->header + 1; row < wf_table_rows(table); row++)
         read_row(&reading, row);
+    import_remark_comments_and_colors(&reading);
     if (answers->kind == IMPORT_PAYMENTS)
         import_paybacks_judge(&reading);
     if (answers->kind == IMPORT_ENDORSEMENTS)

@@ -208,6 +208,7 @@ struct import_row { /* texts live as long as the list and its table */
     bool is_endorsed; /* the person holds some endorsement here */
     bool is_held;     /* this endorsement is on record as the row has it */
     bool is_outdated; /* or with a later date, so only the rest of the row is sent */
+    bool has_ended;   /* the row calls it active, and the record does not */
     bool is_left_out; /* with the reason in `why` */
     const char *why;
     const char *note; /* about a row that comes in, or NULL */
@@ -215,6 +216,7 @@ struct import_row { /* texts live as long as the list and its table */
 };
 enum { IMPORT_CHOICES_MAX = 5 };
 #define IMPORT_LEAVE_OUT "leave-out"
+#define IMPORT_COMMENT "Cell comment" /* the heading under which those count as notes */
 struct import_question {
     unsigned row;
     int32_t category, age_line; /* which of the row's endorsements, if that was known */

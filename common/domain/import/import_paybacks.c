@@ -50,6 +50,7 @@ bool import_says_back(const struct import_reading *reading, const struct import_
 {
     return (reading->section && names_return(reading->section)) ||
            cells_that_say_back(reading, row->place) > 0 ||
+           names_return(wf_table_comment(reading->table, row->place)) ||
            is_strange(import_cell(reading, row->place, IMPORT_STATUS));
 }
 

@@ -92,6 +92,8 @@ void import_remark(struct import_list *list, unsigned row, const char *text);
 const char *import_column_title(const struct wf_table *table, struct import_list *list,
                                 size_t place);
 void import_remark_sheets_and_columns(const struct import_reading *reading);
+/* Once all rows are read: the comments outside them, and the rows that a color sets apart. */
+void import_remark_comments_and_colors(const struct import_reading *reading);
 
 /* ---- import_columns.c ---- */
 /* Whether the words have one of the keys, and otherwise only harmless ones. */

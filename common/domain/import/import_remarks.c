@@ -64,8 +64,6 @@ static void remark_sheets(const struct wf_table *table, struct import_list *list
 {
     for (size_t i = 0; i < wf_table_sheets(table); i++) {
         const struct wf_table_sheet *sheet = wf_table_sheet(table, i);
-        if (i == wf_table_chosen(table) && sheet->has_comments)
-            import_remark(list, 0, TEXT_UNUSED_COMMENTS);
         if (i != wf_table_chosen(table) && sheet->fault)
             import_remark(
                 list, 0,
@@ -107,4 +105,45 @@ void import_remark_sheets_and_columns(const struct import_reading *reading)
     for (size_t row = 0; row < list->header; row++)
         import_remark(list, wf_table_row_number(table, row),
                       list->is_of_meeting ? TEXT_ABOVE_PEOPLE : TEXT_ABOVE_HEADINGS);
+}
+
+/* Bands color every other row, and so set none apart. */
+static void remark_colors(const struct wf_table *table, struct import_list *list)
+{
+    enum { ROWS_NAMED = 8 };
+    int32_t name = list->columns[list->columns[IMPORT_NAME] < 0 ? IMPORT_LAST : IMPORT_NAME];
+    g_autoptr(GArray) rows = g_array_new(FALSE, FALSE, sizeof(unsigned));
+    guint all = 0, odd = 0;
+    for (guint i = 0; name >= 0 && i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        all += !row->sibling;
+        if (row->sibling || !wf_table_has_color(table, row->place, (size_t)name))
+            continue;
+        g_array_append_val(rows, row->number);
+        odd += row->number % 2;
+    }
+    guint count = rows->len;
+    if (!count || 2 * count >= all || (count > 1 && count == all / 2 && odd % count == 0))
+        return;
+    g_autofree char *named = import_rows_named(g_array_set_size(rows, MIN(count, ROWS_NAMED)));
+    import_remark(list, 0,
+                  import_say(list, TEXT_UNUSED_COLORS, {"count", wf_counted(count, "row", "rows")},
+                             {"rows", count > ROWS_NAMED
+                                          ? import_say(list, TEXT_AND_MORE_ROWS, {"rows", named})
+                                          : named}));
+}
+
+void import_remark_comments_and_colors(const struct import_reading *reading)
+{
+    const struct wf_table *table = reading->table;
+    struct import_list *list = reading->list;
+    size_t unread = wf_table_sheet(table, wf_table_chosen(table))->has_stray_comments;
+    for (size_t place = 0; place < wf_table_rows(table); place++)
+        unread += *wf_table_comment(table, place) != '\0';
+    for (guint i = 0; i < list->rows->len; i++)
+        unread -= !import_row_at(list, i)->sibling &&
+                  *wf_table_comment(table, import_row_at(list, i)->place);
+    if (unread)
+        import_remark(list, 0, TEXT_UNUSED_COMMENTS);
+    remark_colors(table, list);
 }

@@ -397,6 +397,17 @@ static void watch_cells(const struct import_reading *reading, struct import_row 
     }
 }
 
+static void read_comment(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = wf_table_comment(reading->table, row->place);
+    if (*text)
+        import_note_judge(reading, row, IMPORT_COMMENT, text);
+    if (!row->is_left_out &&
+        (is_alarming(row, reading->answers->kind, WORDS, text) || strstr(text, "†")))
+        ask(reading, row, import_form(reading, IMPORT_COMMENT, text),
+            import_column_says(reading, IMPORT_COMMENT, text));
+}
+
 /* A star or a dagger after a name is a mark, and may well be a status. */
 static bool is_note(const char *text, enum import_kind kind)
 {
@@ -427,7 +438,8 @@ static bool names_death(const char *text)
 static bool says_died(const struct import_reading *reading, const struct import_row *row)
 {
     const int32_t *at = reading->list->columns;
-    bool does = names_death(reading->addition) || names_death(reading->section);
+    bool does = names_death(reading->addition) || names_death(reading->section) ||
+                names_death(wf_table_comment(reading->table, row->place));
     for (int32_t place = 0; !does && (size_t)place < wf_table_cells(reading->table, row->place);
          place++) {
         const char *text = wf_table_cell(reading->table, row->place, (size_t)place);
@@ -465,4 +477,5 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
     ask_title(reading, row, reading->footnote, TEXT_UNDER_TITLE);
     watch_cells(reading, row);
     import_notes_read(reading, row);
+    read_comment(reading, row);
 }

@@ -265,6 +265,7 @@ struct job {
     struct import_run run;
     struct import_answers answers;
     bool is_sent;
+    char undo_until[WF_DATE_TEXT];
     struct wf_table *table;
     struct import_list list;
 };
@@ -336,7 +337,12 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
     struct counts counts = count(&job->list);
     job->is_sent = !ctl_flag(run->ctl, "--dry-run") && counts.ready &&
                    (!counts.unclear || ctl_flag(run->ctl, "--without-unclear"));
-    return job->is_sent ? send_rows(job) : 0;
+    if (!job->is_sent)
+        return 0;
+    wf_time from = import_begun_at(run, now);
+    wf_date on = book ? wf_policy_local_date(book, source.policy, from) : wf_time_to_utc_date(from);
+    wf_date_format(on + IMPORT_UNDO_DAYS, job->undo_until);
+    return run->is_unanswered ? -1 : send_rows(job);
 }
 
 static int tell_job(struct job *job)
@@ -365,8 +371,7 @@ static int tell_job(struct job *job)
                 ctl_say(TEXT_NEXT_RELEASE, {"id", job->run.id});
             else if (is_endorsed)
                 (void)puts(TEXT_NEXT_LIST);
-            ctl_say(TEXT_NEXT_UNDO, {"id", job->run.id},
-                    {"days", wf_counted(IMPORT_UNDO_DAYS, "day", "days")});
+            ctl_say(TEXT_NEXT_UNDO, {"id", job->run.id}, {"date", job->undo_until});
         } else if (counts.unclear || counts.ready) {
             (void)puts(counts.unclear ? TEXT_NEXT_ANSWER : TEXT_NEXT_IMPORT);
         }

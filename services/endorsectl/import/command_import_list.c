@@ -72,6 +72,12 @@ bool import_is_held(struct import_run *run)
     return wf_number_in(ask_import(run), "endorsements") > 0;
 }
 
+wf_time import_begun_at(struct import_run *run, wf_time now)
+{
+    json_auto_t *histories = ask_histories(run);
+    return import_undo_from(json_object_get(histories, run->id), now);
+}
+
 /* Calls `visit` for each association, with the run set to it. */
 static int visit_associations(struct import_run *run, void (*visit)(struct import_run *, json_t *),
                               json_t *found)

@@ -177,7 +177,8 @@ static json_t *row_model(struct trial *trial, const struct import_row *row)
                      "is_leftover", strcmp(row->why, TEXT_OUT_HERE) != 0);
 }
 
-static void show_trial(struct page *page, struct trial *trial, json_t *model)
+static void show_trial(struct page *page, struct trial *trial, json_t *model,
+                       const char *undo_until)
 {
     bool is_imported = wf_flag_in(model, "is_imported");
     const char *const labels[] = {is_imported ? TEXT_SHARE_IN : TEXT_SHARE_READY,
@@ -196,6 +197,7 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model)
         if (share != UNCLEAR && shown[is_here ? HERE : share]++ < ROWS_SHOWN)
             (void)json_array_append_new(share == OUT ? out : ready, row_model(trial, row));
     }
+    wf_put_text(model, "undo_until", undo_until);
     wf_put_text(model, "shares", people_shares(page, shares, labels));
     wf_put_text(model, "ready_rows", rows_counted(page, (size_t)shares[READY]));
     wf_put_text(model, "unclear_rows", rows_counted(page, (size_t)shares[UNCLEAR]));
@@ -216,7 +218,7 @@ static void lead_to_first(struct page *page)
     page_done(page, staff_progress_url(page, page->web.form_id), TEXT_IMPORT_SENT_BEFORE);
 }
 
-static void show_imported(struct page *page, struct trial *trial)
+static void show_imported(struct page *page, struct trial *trial, const char *undo_until)
 {
     size_t imported = 0;
     if (!staff_work_settle(page, &trial->work))
@@ -233,7 +235,7 @@ static void show_imported(struct page *page, struct trial *trial)
     json_t *model = form_model(page, trial);
     wf_put_flag(model, "is_imported", !page_has_problems(page));
     wf_put_text(model, "import", trial->import_id);
-    show_trial(page, trial, model);
+    show_trial(page, trial, model, undo_until);
 }
 
 void import_page(struct page *page)
@@ -247,6 +249,9 @@ void import_page(struct page *page)
         return;
     if (page->web.is_post && !(trial = trial_run(page, kind_of(page), sent == STAFF_FINISHED)))
         return;
+    const char *undo_until = trial && trial->table ? people_undo_until(page, trial->import_id) : "";
+    if (page_is_waiting(page))
+        return;
     if (trial && !trial->table)
         page_problem(page, "file", page_say(page, TEXT_UNREADABLE, {"why", trial->error.text}));
     if (!trial || !trial->table)
@@ -254,9 +259,9 @@ void import_page(struct page *page)
     else if (!trial->list.rows || trial->step == TRIAL_COLUMNS)
         show_columns(page, trial);
     else if (trial->step == TRIAL_IMPORT)
-        show_imported(page, trial);
+        show_imported(page, trial, undo_until);
     else if (trial->step == TRIAL_TRY)
-        show_trial(page, trial, form_model(page, trial));
+        show_trial(page, trial, form_model(page, trial), undo_until);
     else
         people_download_file(page, trial->step == TRIAL_REPORT ? "trial" : "leftovers",
                              wf_buffer_bytes(&trial->download));

@@ -17,11 +17,16 @@ static json_t *ask(void *page, enum wf_message owner, const char *view, json_t *
     return page_ask(page, owner, wf_service_name(wf_message_row(owner)->to), arguments);
 }
 
-static json_t *histories_of(struct page *page)
+static json_t *plain_histories(struct page *page)
 {
     const json_t *bulks = staff_bulks(page);
     wf_time since = wf_policy_midnight(page->book, page->policy, page->today - IMPORT_UNDO_DAYS);
-    json_t *histories = bulks ? page_keep(page, import_histories(bulks, since)) : NULL;
+    return bulks ? page_keep(page, import_histories(bulks, since)) : NULL;
+}
+
+static json_t *histories_of(struct page *page)
+{
+    json_t *histories = plain_histories(page);
     const struct wf_bulk_port port = {.ask = ask, .context = page};
     if (!histories || page->is_stand_in) /* A stand-in sees only their own bulk acts. */
         return histories;
@@ -59,6 +64,12 @@ json_t *people_import_offers(struct page *page, const char *id)
 {
     const json_t *held = json_object_get(people_summary(page), "imports");
     return offers_of(page, id, json_object_get(held, id), json_object_get(histories_of(page), id));
+}
+
+const char *people_undo_until(struct page *page, const char *id)
+{
+    wf_time from = import_undo_from(json_object_get(plain_histories(page), id), 0);
+    return staff_day(page, (from ? staff_date_of(page, from) : page->today) + IMPORT_UNDO_DAYS);
 }
 
 json_t *people_imports(struct page *page)

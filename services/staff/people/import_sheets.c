@@ -29,10 +29,15 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
     return import_say(&trial->list, TEXT_READ_TITLED, {"reading", reading}, {"title", row->title});
 }
 
-static void copy_cells(struct wf_sheet *sheet, const struct trial *trial, size_t place)
+/* Comments become a column, so that the leftovers ask about them again. */
+static void copy_cells(struct wf_sheet *sheet, const struct trial *trial, size_t place,
+                       bool has_comments)
 {
     for (size_t i = 0; i < wf_table_cells(trial->table, trial->list.header); i++)
         wf_sheet_date(sheet, wf_table_cell(trial->table, place, i));
+    if (has_comments)
+        wf_sheet_text(sheet, place == trial->list.header ? IMPORT_COMMENT
+                                                         : wf_table_comment(trial->table, place));
 }
 
 /* A new table from a row's number to its first question. */
@@ -76,14 +81,17 @@ void trial_write_sheet(struct trial *trial)
     bool is_report = trial->step == TRIAL_REPORT;
     struct wf_sheet *sheet = wf_sheet_create(is_report ? TEXT_TRIAL_TITLE : TEXT_LEFTOVERS);
     g_autoptr(GHashTable) questions = first_questions(&trial->list);
-    copy_cells(sheet, trial, trial->list.header);
+    bool has_comments = false;
+    for (size_t i = 0; i < trial->list.rows->len; i++)
+        has_comments |= *wf_table_comment(trial->table, trial_row(trial, i)->place) != '\0';
+    copy_cells(sheet, trial, trial->list.header, has_comments);
     people_sheet_row(sheet, is_report ? TEXT_REPORT_HEADINGS : TEXT_LEFTOVER_HEADING);
     for (size_t i = 0, copied = 0; i < trial->list.rows->len; i++) {
         const struct import_row *row = trial_row(trial, i);
         const char *why = why_not(trial, row, questions);
         if (!is_report && (!why || strcmp(row->why, TEXT_OUT_HERE) == 0 || row->number == copied))
             continue;
-        copy_cells(sheet, trial, row->place);
+        copy_cells(sheet, trial, row->place, has_comments);
         if (is_report)
             add_report(sheet, trial, row, why);
         else

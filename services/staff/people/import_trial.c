@@ -242,8 +242,9 @@ static bool judge(struct trial *trial, const struct wf_bulk_port *port)
         !import_judge_entries(&source, answers, list))
         return false;
     for (size_t i = 0; i < list->rows->len; i++) {
-        if (trial_row(trial, i)->is_held && !import_brings_more(trial_row(trial, i)))
-            import_leave_out(trial_row(trial, i), TEXT_OUT_HERE);
+        struct import_row *row = trial_row(trial, i);
+        if (row->is_held && !row->has_ended && !import_brings_more(row))
+            import_leave_out(row, TEXT_OUT_HERE);
     }
     import_add_notes(list);
     if (!judge_in_page(trial, rows_to_try(trial), judge_dry_runs))

@@ -101,6 +101,8 @@ const char *people_list_label(const char *name);
 json_t *people_imports(struct page *page);
 /* The same for one; NULL if it offers nothing. */
 json_t *people_import_offers(struct page *page, const char *id);
+/* The last day to undo the rows that come in with that import today. */
+const char *people_undo_until(struct page *page, const char *id);
 /* A line on Today for each that waits for its release.  `held` is the summary's "imports". */
 void people_imports_today(struct page *page, json_t *held);
 
