@@ -182,6 +182,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
         return;
     if (after->audit != STANDING_AUDIT_ASKED) {
         open_audit(work, renewed, is_short);
+        after->ordered.was_owed = is_short && (is_drawn || is_owed);
         return;
     }
     /* The audit that staff started serves for this one, so undoing it must not end it. */
@@ -217,8 +218,11 @@ void standing_audit_recount(struct standing_work *work)
             unaudited |= 1u << i;
     }
     unsigned found = after->audit < STANDING_AUDIT_ASKED ? short_of_hours(work, unaudited) : 0;
-    if (found != 0)
-        open_audit(work, found, true);
+    if (found == 0)
+        return;
+    bool is_owed = after->audit == STANDING_AUDIT_NEXT;
+    open_audit(work, found, true);
+    after->ordered.was_owed = is_owed;
 }
 
 bool standing_audit_outlasts_lapse(const struct standing *standing)
@@ -406,9 +410,20 @@ struct wf_verdict standing_audit_order(struct standing_work *work)
     return wf_applied();
 }
 
-bool standing_audit_can_withdraw(const struct standing *standing)
+/* It opened only because the hours fell short, and those entries were removed or made up since. */
+static bool has_lost_its_cause(const struct standing_work *work)
 {
+    const struct standing *standing = work->after;
+    return standing->is_audit_short && !standing->ordered.is_so && !standing->ordered.was_owed &&
+           short_of_hours(work, UINT16_MAX) == 0;
+}
+
+bool standing_audit_can_withdraw(const struct standing_work *work)
+{
+    const struct standing *standing = work->after;
     bool serves_draw = false;
+    if (has_lost_its_cause(work))
+        return true;
     for (int32_t i = 0; standing->audited_due != 0 && i < standing->designation_count; i++)
         serves_draw |= standing->designations[i].last.due == standing->audited_due;
     return standing->ordered.is_so && !(standing->ordered.was_owed && serves_draw);
@@ -419,9 +434,11 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
     struct standing *after = work->after;
     if (after->phase == STANDING_LAPSED && !take_up_failed(work))
         return standing_refuse(STANDING_BECAUSE_NO_ACTIVE);
-    if (after->audit < STANDING_AUDIT_ASKED || !standing_audit_can_withdraw(after))
+    if (after->audit < STANDING_AUDIT_ASKED || !standing_audit_can_withdraw(work))
         return standing_refuse(STANDING_BECAUSE_AUDIT_DRAWN);
     tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
+    if (!after->ordered.is_so)
+        after->audited_due = 0; /* other short hours still open one */
     after->audit = after->ordered.was_owed ? STANDING_AUDIT_NEXT : STANDING_AUDIT_NONE;
     after->is_audit_short = after->ordered.was_short;
     after->audit_until = 0;
@@ -431,6 +448,13 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
     work->effects->audit_changed = true;
     standing_cycle_try(work);
     return wf_applied();
+}
+
+void standing_audit_mind_undo(struct standing_work *work)
+{
+    if (work->event->undoes_import && work->after->audit >= STANDING_AUDIT_ASKED &&
+        has_lost_its_cause(work))
+        (void)standing_audit_withdraw(work);
 }
 
 wf_time standing_audit_ends(const struct standing_work *work)

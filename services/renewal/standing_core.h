@@ -363,7 +363,8 @@ struct standing {
     wf_date withdrawn_until;  /* extra time that was undone, until a letter says so; 0: none */
     struct standing_ordered { /* of an audit that staff started, until it is over */
         bool is_so;
-        bool was_owed, was_short; /* the next renewal was to be audited anyway, and why */
+        bool was_owed,
+            was_short; /* an audit was due anyway, and why; the first also of one for short hours */
     } ordered;
     struct {        /* the last result of an audit, with what it found.  SPEC 2.12 */
         wf_date on; /* it was entered; 0: there is none to undo */

@@ -99,6 +99,7 @@ struct wf_verdict standing_activity_drop(struct standing_work *work)
     if (work->association != NULL) {
         standing_audit_mind(work, &work->before->activities[place]);
         standing_judge_last(work, STANDING_LOST_HOURS);
+        standing_audit_mind_undo(work);
     }
     return wf_applied();
 }
@@ -272,14 +273,26 @@ bool standing_gives_rsc(const struct standing *standing, const struct standing_e
     return gives;
 }
 
+/* A renewal that was due within a longer cycle took the hours up to then.  Each year that is left counts, also in part. */
+static struct wf_renewal_hours required(const struct counting *counting, bool gives_rsc)
+{
+    const struct standing_designation *one = counting->designation;
+    wf_date last = one->term.hours_from - 1, from = wf_date_add_months(last, -12) + 2;
+    if (from > one->endorsed_on &&
+        wf_policy_edition(counting->association, last)->renewal == WF_RENEWAL_FIXED)
+        return wf_policy_renewal_share(counting->edition, one->category, gives_rsc,
+                                       one->endorsed_on, from, one->term.due);
+    return wf_policy_renewal_hours(counting->edition, one->category, gives_rsc, one->endorsed_on,
+                                   one->term.due);
+}
+
 /* Sets the required hours.  They are zero if waived, or if a first renewal is exempt. */
 static void owe(struct counting *counting, bool gives_rsc)
 {
     const struct standing_designation *one = counting->designation;
     struct standing_hours *hours = counting->hours;
     unsigned free = standing_first_free(one, counting->edition);
-    hours->needed = wf_policy_renewal_hours(counting->edition, one->category, gives_rsc,
-                                            one->endorsed_on, one->term.due);
+    hours->needed = required(counting, gives_rsc);
     if ((free & (WF_NEED_TRAINING | WF_NEED_SUBMISSION)) != 0)
         hours->needed.training = hours->needed.dei = hours->needed.rsc_training = 0;
     if ((free & (WF_NEED_RSC | WF_NEED_SUBMISSION)) != 0)

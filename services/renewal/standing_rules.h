@@ -185,8 +185,10 @@ struct wf_verdict standing_audit_answer(struct standing_work *work);
 bool standing_audit_can_undo_result(const struct standing *standing);
 struct wf_verdict standing_audit_undo_result(struct standing_work *work);
 struct wf_verdict standing_audit_order(struct standing_work *work);
-/* Whether staff started the audit, and no renewal was drawn for one since. */
-bool standing_audit_can_withdraw(const struct standing *standing);
+/* Whether no renewal was drawn for the audit, and staff started it or the hours that opened it are no longer short. */
+bool standing_audit_can_withdraw(const struct standing_work *work);
+/* Ends the audit that the hours of an import opened, with that import's Undo. */
+void standing_audit_mind_undo(struct standing_work *work);
 struct wf_verdict standing_audit_withdraw(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 bool standing_audit_is_over(const struct standing_work *work);

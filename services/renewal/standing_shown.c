@@ -112,7 +112,7 @@ static json_t *missing_words(const SHOWING *at)
         return missed_words(at);
     if (at->summary.is_owing)
         items = standing_renewal_items(at->of, &at->needs, NULL);
-    else if (at->standing->phase == STANDING_RETURNING)
+    else if (at->standing->phase == STANDING_RETURNING || at->summary.paid_return_on != 0)
         items = standing_return_items(at->of, NULL);
     standing_items_say(&items, &words, NULL);
     return said(&words);

@@ -73,11 +73,22 @@ static wf_date completed_on(const struct standing *standing, unsigned unrenewed)
     return latest;
 }
 
-static bool is_paid_and_waiting(const struct standing_case *at)
+/* Since when someone has waited who paid for a return, or 0.  Without a request, no letter tells them what is missing,
+ * so staff hear of it at once. */
+static wf_date paid_and_waiting_since(const struct standing_case *at)
 {
     enum { WAIT_DAYS = 14 };
-    return at->standing->phase == STANDING_RETURNING && standing_return_paid(at->standing) > 0 &&
-           at->today - at->standing->return_on >= WAIT_DAYS;
+    const struct standing *standing = at->standing;
+    wf_date paid_on = 0;
+    if (standing_out_since(standing) == 0 || standing_return_paid(standing) == 0)
+        return 0;
+    if (standing->phase == STANDING_RETURNING)
+        return at->today - standing->return_on >= WAIT_DAYS ? standing->return_on : 0;
+    for (int32_t i = 0; standing->cycle.due == 0 && i < standing->payment_count; i++) {
+        if (standing->payments[i].kind == STANDING_FEE_REINSTATEMENT)
+            paid_on = standing->payments[i].paid_on;
+    }
+    return paid_on;
 }
 
 static bool lacks_only_entries(unsigned missing)
@@ -159,8 +170,9 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
     summary.is_to_confirm |= summary.is_missed_paid;
-    if (is_paid_and_waiting(at) && !summary.is_to_confirm && doubted == NULL)
-        summary.paid_return_on = standing->return_on; /* those two have lists of their own */
+    summary.can_undo_audit = summary.is_audited && standing_audit_can_withdraw(&view);
+    if (!summary.is_to_confirm && doubted == NULL) /* those two have lists of their own */
+        summary.paid_return_on = paid_and_waiting_since(at);
     standing_note_deadlines(at, &summary);
     return summary;
 }

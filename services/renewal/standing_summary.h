@@ -43,9 +43,9 @@ struct standing_summary {
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
     bool
         is_missed_paid; /* the same for a missed renewal with no late day left, whose money we hold */
-    bool is_audited, is_audit_short, is_audit_failed;
+    bool is_audited, can_undo_audit, is_audit_short, is_audit_failed;
     bool lacks_return_fee;  /* standing_return_fee_removed */
-    wf_date paid_return_on; /* of a request that is paid for and has waited; 0: there is none */
+    wf_date paid_return_on; /* of a return that is paid for and has waited; 0: there is none */
     bool has_lapsed;        /* one is beyond a late renewal, whatever the others do */
     bool is_inactive, is_unindexed; /* for the inactive registry */
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */

@@ -778,6 +778,7 @@ def a_reinstatement_takes_one_way_and_one_fee(office):
     sees(sam.get(application + "/do/withdraw").submit("Withdraw", reason=WHY))
     sees(sam.get(page.path).follow("Enter a reinstatement"), "They paid $25 on an application for reinstatement")
     sees(page.follow("Enter a payment").submit("Save", fee="reinstatement", amount="10"))
+    assert name in sees(sam.get(base + "/renewals?list=return-paid"), "Needs a request for reinstatement").text
     sees(sam.get(paper).submit("Open the file", category="FS-IMH", returning="yes"), "would ask for the fee again", status=422)
     requested = sees(page.follow("Enter a reinstatement").submit("Save", ethics="yes"), "They paid $25")
     sees(requested.follow("Waive: Fee").submit("Waive", reason=WHY))

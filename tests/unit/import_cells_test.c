@@ -46,7 +46,8 @@ static void add_row(GString *said, const struct import_row *row, enum import_kin
 }
 
 /* "2 Blake IFS 2019-05-20 2026-12-31; 3 ? what the question is about; 4 - why it is left out # a remark" */
-static GString *read_list(enum import_kind kind, const char *csv, const char *reading)
+static GString *read_list(const char *association, enum import_kind kind, const char *csv,
+                          const char *reading)
 {
     g_autoptr(GPtrArray) readings = g_ptr_array_new();
     g_auto(GStrv) each = g_strsplit(reading ? reading : "", "|", 0);
@@ -54,7 +55,7 @@ static GString *read_list(enum import_kind kind, const char *csv, const char *re
                                      .today = TODAY,
                                      .book = &book,
                                      .readings = readings,
-                                     .policy = wf_policy_association(&book, "MassAIMH")};
+                                     .policy = wf_policy_association(&book, association)};
     struct wf_table *table = NULL;
     struct import_list list;
     struct wf_error error = {0};
@@ -646,8 +647,20 @@ static const struct {
 
 START_TEST(a_list_is_read_or_asks)
 {
-    g_autoptr(GString) said = read_list(cases[_i].kind, cases[_i].csv, cases[_i].reading);
+    g_autoptr(GString) said =
+        read_list("MassAIMH", cases[_i].kind, cases[_i].csv, cases[_i].reading);
     ck_assert_msg(g_pattern_match_simple(cases[_i].read, said->str), "%s", said->str);
+}
+END_TEST
+
+START_TEST(a_date_within_a_longer_cycle_is_asked_about)
+{
+    g_autoptr(GString) said = read_list(
+        "NAIMH", IMPORT_ENDORSEMENTS,
+        "Name,Endorsement,Since,Until\nB,IFS,2019-05-20,2026-12-31\nC,IFS,2019-05-20,2027-12-31",
+        NULL);
+    ck_assert_str_eq(said->str,
+                     "2 ? due within a cycle, 2026-12-31; 3 C IFS 2019-05-20 2027-12-31");
 }
 END_TEST
 
@@ -657,6 +670,7 @@ int main(void)
         return EXIT_FAILURE;
     TCase *lists = tcase_create("lists");
     tcase_add_loop_test(lists, a_list_is_read_or_asks, 0, G_N_ELEMENTS(cases));
+    tcase_add_test(lists, a_date_within_a_longer_cycle_is_asked_about);
     Suite *suite = suite_create("import_cells");
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);

@@ -330,6 +330,24 @@ static void judge_days(const struct import_reading *reading, struct import_row *
                         import_say(reading->list, TEXT_PASSED, {"date", until}));
 }
 
+/* Where everyone renews together after several years, another date is often that of a membership. */
+static void judge_cycle(const struct import_reading *reading, struct import_row *row)
+{
+    const struct wf_association *policy = reading->answers->policy;
+    if (!policy || row->questions || row->is_left_out || row->standing != IMPORT_ACTIVE)
+        return;
+    const struct wf_edition *edition = wf_policy_edition(policy, row->until);
+    wf_date due = wf_policy_next_due(edition, row->until - 1);
+    char until[WF_DATE_TEXT];
+    wf_date_format(row->until, until);
+    if (edition->renewal == WF_RENEWAL_FIXED && due != row->until)
+        (void)import_confirm(
+            reading, row, "day-implausible",
+            import_say(reading->list, "due within a cycle, {{date}}", {"date", until}),
+            import_say(reading->list, TEXT_WITHIN_CYCLE, {"date", wf_day("en-US", row->until)},
+                       {"due", wf_day("en-US", due)}));
+}
+
 /* It can be held and renewed here, but nobody can apply for it, which a reinstatement may take. */
 static void judge_offered(const struct import_reading *reading, struct import_row *row)
 {
@@ -353,6 +371,7 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
     import_day_cell(reading, &row, source.endorsed, &row.endorsed);
     bool has_until = read_until(reading, &row, source.until);
     judge_days(reading, &row, &source, has_until);
+    judge_cycle(reading, &row);
     if (named.count > 1)
         import_remark(reading->list, row.number, TEXT_SAME_DATES);
     for (size_t i = 0; i < (row.is_left_out ? 1 : MAX(named.count, 1)); i++) {

@@ -230,6 +230,13 @@ static int32_t full_years(const struct wf_edition *edition, wf_date endorsed, wf
 struct wf_renewal_hours wf_policy_renewal_hours(const struct wf_edition *edition, int category,
                                                 bool gives_rsc, wf_date endorsed, wf_date due)
 {
+    return wf_policy_renewal_share(edition, category, gives_rsc, endorsed, endorsed, due);
+}
+
+struct wf_renewal_hours wf_policy_renewal_share(const struct wf_edition *edition, int category,
+                                                bool gives_rsc, wf_date endorsed, wf_date from,
+                                                wf_date due)
+{
     const struct wf_category_policy *policy = &edition->categories[category];
     struct wf_renewal_hours hours = {.training = policy->renewal_training_hundredths,
                                      .dei = policy->renewal_dei_hundredths,
@@ -243,7 +250,7 @@ struct wf_renewal_hours wf_policy_renewal_hours(const struct wf_edition *edition
     }
     if (edition->renewal != WF_RENEWAL_FIXED || !edition->renewal_prorated)
         return hours;
-    int32_t years = full_years(edition, endorsed, due);
+    int32_t years = full_years(edition, from, due);
     int32_t cycle = edition->cycle_years;
     hours.training = hours.training * years / cycle;
     hours.dei = hours.dei * years / cycle;

@@ -337,6 +337,10 @@ struct wf_renewal_hours {
 };
 struct wf_renewal_hours wf_policy_renewal_hours(const struct wf_edition *edition, int category,
                                                 bool gives_rsc, wf_date endorsed, wf_date due);
+/* The same if a prorated cycle counts only the full years since `from`. */
+struct wf_renewal_hours wf_policy_renewal_share(const struct wf_edition *edition, int category,
+                                                bool gives_rsc, wf_date endorsed, wf_date from,
+                                                wf_date due);
 
 /* Who may have given hours of RSC: `started` is the applicant's registration, `given` the first day of
  * the hours. */

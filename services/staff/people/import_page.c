@@ -198,6 +198,9 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model,
             (void)json_array_append_new(share == OUT ? out : ready, row_model(trial, row));
     }
     wf_put_text(model, "undo_until", undo_until);
+    wf_put_flag(model, "audits_short",
+                trial->answers.kind == IMPORT_HOURS &&
+                    wf_policy_edition(page->policy, page->today)->renewal_attested);
     wf_put_text(model, "shares", people_shares(page, shares, labels));
     wf_put_text(model, "ready_rows", rows_counted(page, (size_t)shares[READY]));
     wf_put_text(model, "unclear_rows", rows_counted(page, (size_t)shares[UNCLEAR]));
