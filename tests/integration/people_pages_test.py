@@ -731,7 +731,7 @@ def nobody_is_taken_for_someone_like_them(office):
     sees(office.trial(HEADINGS, [*office.row("Joann Leeds", "IMHM-C")[:3], "2018-01-02", office.due]), "with another status")
     file = office.get("/paper?person=g118").submit("Open the file", category="MHS-IMH").path.removesuffix("/enter")
     office.system.wait_quiet()
-    sees(office.trial(HEADINGS, [*office.row("Gus Betterpay", "IMHS", "gus@new.example")[:3], "2021-03-04", office.due]), "0 ready", "an open application here")
+    sees(office.trial(HEADINGS, [*office.row("Gus Betterpay", "IMHS", "gus@new.example")[:3], "2021-03-04", office.due]), "an open application here")
     asked = office.robin.get(file + "/do/rater").submit("Ask", name="Gus Betterpay", email="gus@work.example", role="RATER_COLLEAGUE")
     sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")
 

@@ -99,8 +99,6 @@ static const struct test {
      .person = "2=p1"},
     {"unless someone says so", ENDORSED("new@home.example"),
      "p1 person.address.changed standing.imported", .standing = "{}", .person = "2=p1+address"},
-    {"an applicant in a list of people", ENDORSED("ana@home.example"), "? is-applying",
-     .matches = "'p1':{'name':'Ana Sample','hasEmail':true,'isApplying':true}", .standing = "{}"},
     {"a similar name in a list of people", ENDORSED(""), "? person-known p2 new", .matches = DANA},
     {"lapsed, with a membership", ENDORSED("ana@home.example"),
      "p1 membership.verified standing.imported 1", .matches = ANA_AT, .standing = "{}",

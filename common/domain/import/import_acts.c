@@ -223,7 +223,8 @@ static void note_record(struct import_list *list, struct import_row *row, const 
     row->whose.email = keep(list, wf_text_in(person, "email"));
     if (wf_flag_in(person, "hasDied"))
         import_add_note(list, row, TEXT_HAS_DIED);
-    row->whose.is_applying = wf_flag_in(person, "isApplying");
+    if (wf_flag_in(person, "isApplying"))
+        import_add_note(list, row, TEXT_IS_APPLYING);
 }
 
 void import_person_decide(struct import_list *list, struct import_row *row,

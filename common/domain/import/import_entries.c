@@ -1187,7 +1187,7 @@ static void note_renewal(const struct import_source *source, const struct import
 
 /* This comes after the dry runs, so that no row is asked about and then refused, and before the fees are tried, since
  * each of those counts for the next. */
-static void ask_last(const struct import_answers *answers, struct import_list *list)
+static void ask_renewals(const struct import_answers *answers, struct import_list *list)
 {
     g_autoptr(GPtrArray) ready = import_ready_rows(list);
     g_autoptr(GHashTable) meanings = import_answers_index(answers->readings);
@@ -1197,18 +1197,13 @@ static void ask_last(const struct import_answers *answers, struct import_list *l
         if (row->whose.renewal_doubt)
             (void)import_confirm(&reading, row, "which-renewal", row->whose.doubt_about,
                                  row->whose.renewal_doubt);
-        if (row->whose.is_applying && import_has_part(row, IMPORT_PART_FACT))
-            (void)import_confirm(
-                &reading, row, "is-applying",
-                import_say(list, "row {{row}} is applying", {"row", wf_number(row->number)}),
-                TEXT_IS_APPLYING);
     }
 }
 
 bool import_judge_fees(const struct import_source *source, const struct import_answers *answers,
                        struct import_list *list)
 {
-    ask_last(answers, list);
+    ask_renewals(answers, list);
     g_autoptr(GPtrArray) ready = import_ready_rows(list), paying = g_ptr_array_new();
     json_t *rows = json_array();
     g_ptr_array_sort(ready, by_person);

@@ -141,7 +141,6 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     bool takes_membership;     /* of a row in a list of endorsed people */
     bool takes_contact;        /* its phone number and mailing address */
     bool shortens_membership;
-    bool is_applying;   /* of a row in a list of endorsed people */
     wf_date bought;     /* of a membership that began too late for a missed renewal; otherwise 0 */
     wf_date hours_from; /* earlier hours count for no open renewal; 0: not known */
     struct import_missed missed;
