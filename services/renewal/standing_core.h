@@ -589,8 +589,8 @@ bool standing_owes_statement(const struct standing_policy *policy, const struct 
 /* The day of a return by request that can still be taken back; 0: there is none.  SPEC 2.15. */
 wf_date standing_returned_on(const struct standing *standing);
 
-/* The edition in force on a due date.  If the renewal model changed and that edition has no such
- * deadline, the latest earlier one that does.  SPEC 2.9. */
+/* The edition in force on a due date, unless it has no such deadline and the renewal is the last one that an
+ * earlier edition set.  SPEC 2.9. */
 const struct wf_edition *standing_edition(const struct wf_association *association, wf_date due);
 
 /* The hours that one designation needs for its cycle, and the hours it has.  SPEC 2.11. */

@@ -253,13 +253,46 @@ bool standing_returns_by_application(const struct standing_case *at)
            standing_return_needs(at->policy, at->standing, at->today).is_by_application;
 }
 
+static bool is_returning(const struct standing_designation *one)
+{
+    return one->status == STANDING_IS_LAPSED || one->status == STANDING_IS_SANCTIONED;
+}
+
 static size_t count_returning(const struct standing *standing)
 {
     size_t count = 0;
     for (int32_t i = 0; i < standing->designation_count; i++)
-        count += standing->designations[i].status == STANDING_IS_LAPSED ||
-                 standing->designations[i].status == STANDING_IS_SANCTIONED;
+        count += is_returning(&standing->designations[i]);
     return count;
+}
+
+/* Each application has the fee of its own category.  What was paid here is not for one of them in particular. */
+static void list_application_fees(struct standing_items *items, const struct standing_case *at,
+                                  const struct wf_edition *edition)
+{
+    const char *locale = at->association->locale;
+    struct wf_buffer each = {0};
+    struct standing alone = *at->standing;
+    int64_t paid = standing_return_paid(at->standing), sum = 0;
+    alone.designation_count = 1;
+    alone.payment_count = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if (!is_returning(one))
+            continue;
+        alone.designations[0] = *one;
+        int64_t fee = standing_return_needs(at->policy, &alone, at->today).fee_missing_minor;
+        wf_buffer_format(&each, "%s%s: %s", *wf_buffer_string(&each) != 0 ? "; " : "",
+                         wf_category_title(edition, one->category, one->age_line),
+                         wf_money(locale, edition->currency, fee));
+        sum += fee;
+    }
+    items->has_fee |= sum > paid;
+    if (sum > paid)
+        wf_say(item(items), in(items, paid > 0 ? TEXT_FEE_REST : TEXT_RETURN_FEES),
+               {"amount", wf_money(locale, edition->currency, sum - paid)},
+               {"fees", wf_buffer_string(&each)});
+    wf_buffer_fini(&each);
 }
 
 /* An application has hours and waivers of its own, but the standing decides about the statement on sanctions.  A fee
@@ -297,9 +330,9 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
     struct standing_return needs = return_needs_on(at, at->today);
     const struct wf_edition *edition = needs.edition;
     struct standing_items items = {.language = language};
+    bool are_several = needs.is_by_application && count_returning(at->standing) > 1;
     if (at->standing->return_on == 0) {
-        const char *application =
-            count_returning(at->standing) > 1 ? TEXT_RETURN_APPLICATIONS : TEXT_RETURN_APPLICATION;
+        const char *application = are_several ? TEXT_RETURN_APPLICATIONS : TEXT_RETURN_APPLICATION;
         list_text(&items, true, needs.is_by_application ? application : TEXT_RETURN_REQUEST);
     }
     if (needs.is_by_application) {
@@ -319,7 +352,10 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
         list_ethics(&items, at, judgement, 0);
     }
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
-    list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
+    if (are_several)
+        list_application_fees(&items, at, edition);
+    else
+        list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
     list_return_membership(&items, at, &needs);
     wf_judgement_free(judgement);
     return items;

@@ -264,6 +264,13 @@ static const struct {
      "*una cuota de $25"},
     {VIRGINIAN "; 2026-11-01 except x waive renewal-fee; 2026-11-01 except y waive membership",
      "2027-01-02", true, APPLIES "a fee of $25, and current membership", "*membresía vigente"},
+    {VIRGINIAN "; 2026-05-01 grant MHS endorsed 2022-06-01; 2026-05-01 member 2027-12-31",
+     "2027-01-02", true,
+     "*Agreement, and a fee for each category (Infant Family Associate: $25; *: $300)",
+     "*categoría (Infant Family Associate: $25; *: $300)"},
+    {VIRGINIAN "; 2026-05-01 grant MHS endorsed 2022-06-01; 2026-05-01 member 2027-12-31; "
+               "2027-01-02 fee reinstatement 100",
+     "2027-01-02", true, "*Agreement, and the remaining $225 in fees", "*$225*"},
     {"at NAIMH; 2024-12-26 import FS i1 endorsed 2019-05-20 until 2027-12-31; 2024-12-26 release "
      "i1; 2024-12-26 grant FA endorsed 2020-03-01 until 2024-12-31; 2024-12-27 hours h1 training "
      "15 imh 2024-11-01..2024-11-02",

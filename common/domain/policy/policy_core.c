@@ -194,15 +194,23 @@ static bool can_give(const struct wf_edition *edition, wf_date last, wf_date due
     return wf_date_add_months(due, -cycle - skipped) < last;
 }
 
-wf_date wf_policy_due_now(const struct wf_association *association, wf_date due)
+const struct wf_edition *wf_policy_edition_of_due(const struct wf_association *association,
+                                                  wf_date due)
 {
-    for (int32_t i = 0; i < association->edition_count; i++) {
+    for (int32_t i = association->edition_count - 1; i >= 0; i--) {
         bool is_last = i + 1 == association->edition_count;
         wf_date last = is_last ? due : association->editions[i + 1].from - 1;
         if (can_give(&association->editions[i], last, due))
-            return due;
+            return &association->editions[i];
     }
-    return cycle_end(wf_policy_edition(association, due), due);
+    return NULL;
+}
+
+wf_date wf_policy_due_now(const struct wf_association *association, wf_date due)
+{
+    return wf_policy_edition_of_due(association, due) != NULL
+               ? due
+               : cycle_end(wf_policy_edition(association, due), due);
 }
 
 wf_date wf_policy_membership_end(const struct wf_edition *edition, wf_date bought)

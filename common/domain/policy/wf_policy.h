@@ -325,6 +325,9 @@ wf_date wf_policy_window_opens(const struct wf_edition *edition, wf_date due);
 wf_date wf_policy_grace_end(const struct wf_edition *edition, wf_date due);
 /* The last day on which the name stands on the registry without a renewal. */
 wf_date wf_policy_listed_until(const struct wf_edition *edition, wf_date due);
+/* The latest edition that could have produced this due date while it was in force; NULL if none could. */
+const struct wf_edition *wf_policy_edition_of_due(const struct wf_association *association,
+                                                  wf_date due);
 /* Checks a stored due date against today's files.  It stays if some edition could have produced it; otherwise
  * it moves to the next valid due date.  So correcting a file also corrects the deadlines it caused. */
 wf_date wf_policy_due_now(const struct wf_association *association, wf_date due);
