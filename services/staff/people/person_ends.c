@@ -154,7 +154,9 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
                 files_find(held, "hasMoved", json_true()) && people_int(person, "due") == 0);
     wf_put_text(facts, "moved_from", moved_from(held));
     wf_put_text(facts, "moved_from_name", association_name(page, moved_from(held)));
-    wf_put_flag(facts, "offers_emeritus", wf_policy_edition(page->policy, page->today)->emeritus);
+    const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
+    wf_put_flag(facts, "offers_emeritus", edition->emeritus);
+    wf_put_flag(facts, "audit_lapses", edition->audit_lapses);
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
         if (strcmp(people_kind(page, people_int(one, "category"), people_int(one, "ageLine")),
