@@ -439,7 +439,7 @@ def check_release_of_overlapping_files(office):
         assert (states[first], states[second]) == ("undone", "waits for its release"), states
         assert f"({shared}): what the later import" in told, told
         if is_late:
-            sees(office.get(f"/import/{second}/release").submit("Release the import"), f"started for {shared}.")
+            sees(office.get(f"/import/{second}/release").submit("Release the import"), f"is released for {shared}.")
         else:
             terminal(office, "release", second)
         assert not is_on_hold(office, shared) and f"{second}/release" not in office.get("/import").html

@@ -53,7 +53,7 @@ def check_import(office):
     sees(office.get("/renewals"), "8 people are endorsed")
     assert "First steps" not in sees(office.get("/today"), "An import waits to be released", "Last day to undo an import").text
     assert not office.letters(AVERY, "")
-    sees(imported.follow("Release").submit("Release the import"), "started for 8 people")
+    sees(imported.follow("Release").submit("Release the import"), "is released for 8 people")
     office.advance("1d")
 
 
@@ -74,7 +74,7 @@ def check_sheets_and_shared_questions(office):
     book = as_workbook(Note=[["Updated", "December"], ["By", "Robin"]], Infant=[HEADINGS + ["Status", "Shirt"], *people],
                        Preschool=[HEADINGS[::-1], office.row("Cy Sheet", "ECFA, ECFS")[::-1]])
     trial = office.get("/import").submit("Start the trial run", file=("list.xlsx", book))
-    sees(trial, 'We read the sheet "Infant"', '"Preschool" has 2 rows', 'these columns: "Shirt"', "2 with a question")
+    sees(trial, 'We read the sheet "Infant"', '"Preschool" has 1 row below', 'these columns: "Shirt"', "2 with a question")
     assert len(trial.all("select")) == 1
     other = sees(answer(trial, "Try again", {2: "active"}), "2 ready").submit('Try "Preschool"')
     sees(other, "0 ready", 'This row is on the sheet "Preschool"', 'We read only "Preschool"')
@@ -273,7 +273,7 @@ def check_joining_and_undoing_an_import(office):
     office.person("Kai Sample").follow("Enter a payment").submit("Save")
     sees(imported.follow("Undo").submit("Undo the import", reason=WHY), "undone for Lane Sample", "Kai Sample: This entry was changed")
     sees(joined.follow("Undo").submit("Undo the import", reason=WHY), f"{MENTOR}: This record was joined")
-    sees(joined.follow("Release").submit("Release the import"), f"have started for {MENTOR}")
+    sees(joined.follow("Release").submit("Release the import"), f"is released for {MENTOR}")
 
 
 def check_more_time(office):

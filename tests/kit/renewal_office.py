@@ -100,7 +100,7 @@ class Office:
 
     def endorse(self, *rows):
         released = self.trial(HEADINGS, *rows).submit("Import").follow("Release").submit("Release the import")
-        sees(released, "Emails and deadlines have started")
+        sees(released, "The import is released for", "deadlines have started")
 
     def finished(self, progress):
         """The page of a bulk act, once that is done."""

@@ -336,6 +336,7 @@ static const struct test {
 
 static json_t *lent;
 static char last_question[400];
+static char first_note[1024];
 
 static json_t *parsed(const char *text)
 {
@@ -468,6 +469,7 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
             g_string_append_printf(said, " (%d)", (int)row->hundredths);
         memcpy(entry, import_row_at(&list, i)->whose.entry, WF_ID_MAX + 1);
     }
+    (void)g_strlcpy(first_note, first->note ? first->note : "", sizeof first_note);
     if (first->note && strstr(first->note, "death is on record"))
         g_string_append(said, " (died)");
     if (first->note && strstr(first->note, "This ends their lapse"))
@@ -541,6 +543,26 @@ START_TEST(a_payment_for_another_fee_is_named_as_that)
     g_free(judged(&test, entry));
     ck_assert_msg(!strstr(last_question, "The fees differ") == !_i, "%s", last_question);
     ck_assert_str_eq(import_fee_name(_i ? 4 : 3), _i ? "Late fee" : "Renewal fee");
+}
+END_TEST
+
+START_TEST(more_than_is_owed_is_measured_against_all_that_a_payment_serves)
+{
+#define FORTY PAYMENTS("Ana Sample,,40,2026-12-10")
+    static const struct test payments[] = {
+        {"an application's fee", FORTY, "$15 more", .entries = OWES,
+         .row.purpose = IMPORT_FOR_PROCESSING},
+        {"a reinstatement and its processing", FORTY, "$5 more",
+         .entries = "{'fees':[{'application':'A1','kind':5,'owed':1000},{'application':'A1','kind':"
+                    "2,'owed':2500}]}",
+         .row.purpose = IMPORT_FOR_REINSTATEMENT, .fee = "2=A1:reinstatement"},
+        {"a late renewal", FORTY, "$10 more",
+         .payments = "{'payable':[{'kind':4,'due':20818,'until':20849,'owed':500},{'kind':3,'due':"
+                     "20818,'until':20849,'owed':3000}]}"}};
+    char entry[WF_ID_MAX + 1];
+    g_free(judged(&payments[_i], entry));
+    ck_assert_msg(strstr(first_note, payments[_i].outcome), "%s: %s", payments[_i].what,
+                  first_note);
 }
 END_TEST
 
@@ -848,6 +870,8 @@ int main(void)
     tcase_add_loop_test(tcase, a_row_that_a_join_counted_once_is_asked_about, 0, 5);
     tcase_add_loop_test(tcase, corrected_hours_name_the_entry_on_record, 0, 2);
     tcase_add_loop_test(tcase, a_payment_for_another_fee_is_named_as_that, 0, 2);
+    tcase_add_loop_test(tcase, more_than_is_owed_is_measured_against_all_that_a_payment_serves, 0,
+                        3);
     tcase_add_loop_test(tcase, an_entry_with_other_details_is_not_surely_this_row, 0, 9);
     tcase_add_test(tcase, a_refund_names_the_payment_that_still_counts);
     tcase_add_loop_test(tcase, a_refund_finds_parts_and_does_not_miss_what_its_own_file_has, 0, 7);

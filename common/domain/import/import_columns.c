@@ -316,6 +316,17 @@ static int choose_sheet(struct wf_table *table, const struct import_answers *ans
     return answers->sheet && *answers->sheet ? wf_fail(error, WF_CONFIG, "%s", TEXT_NO_SHEET) : 0;
 }
 
+size_t import_sheet_headings(struct wf_table *table, const struct import_answers *answers,
+                             size_t sheet)
+{
+    struct import_list tried = {0};
+    size_t chosen = wf_table_chosen(table);
+    wf_table_choose(table, sheet);
+    bool has_headings = sheet < LOOKED_AT && find_header(table, answers, &tried) > 0;
+    wf_table_choose(table, chosen);
+    return has_headings ? tried.header + 1 : 0;
+}
+
 static int check_answers(const struct import_answers *answers, struct wf_error *error)
 {
     for (guint i = 0; answers->columns && i < answers->columns->len; i++) {

@@ -330,11 +330,13 @@ static void judge_days(const struct import_reading *reading, struct import_row *
                         import_say(reading->list, TEXT_PASSED, {"date", until}));
 }
 
-/* Where everyone renews together after several years, another date is often that of a membership. */
+/* Where everyone renews together after several years, another date is often that of a membership.  A date that
+ * has passed waits for the row's other questions, since it may come in as lapsed. */
 static void judge_cycle(const struct import_reading *reading, struct import_row *row)
 {
     const struct wf_association *policy = reading->answers->policy;
-    if (!policy || row->questions || row->is_left_out || row->standing != IMPORT_ACTIVE)
+    if (!policy || (row->questions && row->until < reading->answers->today) || row->is_left_out ||
+        row->standing != IMPORT_ACTIVE)
         return;
     const struct wf_edition *edition = wf_policy_edition(policy, row->until);
     wf_date due = wf_policy_next_due(edition, row->until - 1);
@@ -369,9 +371,11 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
     struct import_named named;
     read_endorsements(reading, &row, source.category, &named);
     import_day_cell(reading, &row, source.endorsed, &row.endorsed);
+    unsigned asked = row.questions;
     bool has_until = read_until(reading, &row, source.until);
     judge_days(reading, &row, &source, has_until);
-    judge_cycle(reading, &row);
+    if (row.questions == asked)
+        judge_cycle(reading, &row);
     if (named.count > 1)
         import_remark(reading->list, row.number, TEXT_SAME_DATES);
     for (size_t i = 0; i < (row.is_left_out ? 1 : MAX(named.count, 1)); i++) {

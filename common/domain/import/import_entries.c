@@ -733,6 +733,11 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
         row->whose.has = import_say(at->list, TEXT_HAS_HOURS,
                                     {"entries", wf_counted(count, TEXT_ENTRY, TEXT_ENTRIES)},
                                     {"date", day(at, wf_number_in(found, "last"))});
+    if (json_object_get(found, "refusal")) { /* so that no row is asked about and then refused */
+        import_leave_out(
+            row, g_string_chunk_insert_const(at->list->texts, wf_text_in(found, "refusal")));
+        return;
+    }
     if (!compare_entry(at, row, found, NULL))
         return;
     if (wf_text_in(found, "providerName")[0])
@@ -741,13 +746,22 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
             import_say(at->list, TEXT_SUPERVISED_BY, {"name", wf_text_in(found, "providerName")}));
     if (row->until < row->whose.hours_from)
         import_add_note(at->list, row, TEXT_HOURS_TOO_OLD);
-    if (json_object_get(found, "refusal"))
-        import_leave_out(
-            row, g_string_chunk_insert_const(at->list->texts, wf_text_in(found, "refusal")));
-    else if (wf_flag_in(found, "isApplying") &&
-             (row->is_endorsed || is_confirmed(at, row, "hours-of-applicant", "hours of applicants",
-                                               TEXT_ONLY_APPLICANT)))
+    if (wf_flag_in(found, "isApplying") &&
+        (row->is_endorsed ||
+         is_confirmed(at, row, "hours-of-applicant", "hours of applicants", TEXT_ONLY_APPLICANT)))
         import_add_note(at->list, row, TEXT_NOT_FOR_APPLICATION);
+}
+
+/* Intake is asked only about rows without a question, and an answer can still change a row's hours or days. */
+static void remark_long_hours(struct import_list *list)
+{
+    enum { HUNDREDTHS_OF_A_DAY = 2400 };
+    for (guint i = 0; i < list->rows->len; i++) {
+        const struct import_row *row = import_row_at(list, i);
+        if (row->questions && !row->is_left_out && row->on > 0 && row->until >= row->on &&
+            row->hundredths > (int64_t)HUNDREDTHS_OF_A_DAY * (row->until - row->on + 1))
+            import_remark(list, row->number, TEXT_HOURS_TOO_MANY);
+    }
 }
 
 /* ---- which fee a payment is for ---- */
@@ -1015,6 +1029,42 @@ static void judge_amount(const struct comparing *at, struct import_row *row, con
     wf_put_number(at->paid, key, wf_number_in(at->paid, key) + row->hundredths);
 }
 
+/* A late fee is a debt of its own, so the largest of one renewal is the whole.  The rest of a reinstatement fee counts for
+ * the other fees of its application. */
+static int64_t owed_in_all(const struct import_row *row, const json_t *debt, const json_t *debts)
+{
+    int64_t owed = wf_number_in(debt, "owed");
+    for (size_t i = 0; i < json_array_size(debts); i++) {
+        const json_t *one = json_array_get(debts, i);
+        if (!row->whose.application && wf_number_in(one, "due") == wf_number_in(debt, "due"))
+            owed = MAX(owed, wf_number_in(one, "owed"));
+        else if (one != debt && row->whose.fee_kind == FEE(REINSTATEMENT) &&
+                 g_strcmp0(wf_text_in(one, "application"), row->whose.application) == 0)
+            owed += wf_number_in(one, "owed");
+    }
+    return owed;
+}
+
+/* Earlier rows of the list count too.  Nothing says what was owed for a renewal before an endorsement ended. */
+static void note_excess(const struct comparing *at, struct import_row *row, const json_t *debt,
+                        const json_t *debts)
+{
+    if (!json_object_get(debt, "owed") || json_object_get(debt, "leftDue") ||
+        !import_has_part(row, IMPORT_PART_FACT))
+        return;
+    g_autofree char *key =
+        row->whose.application
+            ? g_strconcat("sum ", fee_value(at, debt), NULL)
+            : g_strdup_printf("sum %s %lld", row->id, (long long)wf_number_in(debt, "due"));
+    int64_t sum = wf_number_in(at->paid, key) + row->hundredths,
+            excess = MIN(sum - owed_in_all(row, debt, debts), row->hundredths);
+    if (!row->whose.renewal_doubt) /* it may still be left out */
+        wf_put_number(at->paid, key, sum);
+    if (excess > 0 && !(row->note && strstr(row->note, TEXT_NOTHING_OWED)))
+        import_add_note(at->list, row,
+                        import_say(at->list, TEXT_PAYS_TOO_MUCH, {"amount", amount(at, excess)}));
+}
+
 /* Sets *owes if any of the debts is open.  True if the amount is 100 times one of them, or their sum. */
 static bool is_hundredfold(const struct import_row *row, const json_t *debts, bool *owes)
 {
@@ -1083,7 +1133,10 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
         else
             judge_renewal(at, row, standing);
         judge_day(at, row, fee);
-        judge_amount(at, row, debt_of(row, fee, standing), json_object_get(standing, "last"));
+        const json_t *debt = debt_of(row, fee, standing);
+        judge_amount(at, row, debt, json_object_get(standing, "last"));
+        note_excess(at, row, debt,
+                    row->whose.application ? open : json_object_get(standing, "payable"));
     }
 }
 
@@ -1149,6 +1202,8 @@ bool import_judge_entries(const struct import_source *source, const struct impor
         return false;
     if (is_payments)
         ask_cents(&at, standings);
+    else
+        remark_long_hours(list);
     for (guint i = 0; i < rows->len; i++) {
         if (is_hours)
             compare_hours(&at, rows->pdata[i], json_array_get(people, i));

@@ -371,7 +371,8 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
                                      .sharings = sharings,
                                      .harmless = harmless};
     import_unused_survey(&reading);
-    import_remark_sheets_and_columns(&reading);
+    import_remark_sheets(table, answers, list);
+    import_remark_columns(&reading);
     reading.meeting_day = find_above(&reading, IMPORT_DATE, "Start Time");
     reading.meeting_title = find_above(&reading, IMPORT_TITLE, "Topic");
     import_days_survey(&reading);

@@ -91,13 +91,18 @@ void import_remark(struct import_list *list, unsigned row, const char *text);
 /* The heading, or words for a column without one. */
 const char *import_column_title(const struct wf_table *table, struct import_list *list,
                                 size_t place);
-void import_remark_sheets_and_columns(const struct import_reading *reading);
+void import_remark_sheets(struct wf_table *table, const struct import_answers *answers,
+                          struct import_list *list);
+void import_remark_columns(const struct import_reading *reading);
 /* Once all rows are read: the comments outside them, and the rows that a color sets apart. */
 void import_remark_comments_and_colors(const struct import_reading *reading);
 
 /* ---- import_columns.c ---- */
 /* Whether the words have one of the keys, and otherwise only harmless ones. */
 bool import_has_only(const char *words, const char *keys, const char *harmless);
+/* How many rows of a sheet are its headings or stand above them.  0: none were found. */
+size_t import_sheet_headings(struct wf_table *table, const struct import_answers *answers,
+                             size_t sheet);
 /* Chooses the sheet, and finds the header and what its columns hold. */
 int import_columns_find(struct wf_table *table, const struct import_answers *answers,
                         struct import_list *list, struct wf_error *error) WF_MUST_CHECK;

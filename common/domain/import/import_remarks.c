@@ -60,7 +60,17 @@ const char *import_column_title(const struct wf_table *table, struct import_list
                     : import_say(list, TEXT_NO_HEADING, {"letter", letters + (place < 26)});
 }
 
-static void remark_sheets(const struct wf_table *table, struct import_list *list)
+static const char *rows_of_sheet(struct wf_table *table, const struct import_answers *answers,
+                                 struct import_list *list, size_t sheet)
+{
+    size_t headings = import_sheet_headings(table, answers, sheet);
+    return import_say(
+        list, headings ? TEXT_ROWS_BELOW : TEXT_ROWS_IN_ALL,
+        {"rows", wf_counted(wf_table_sheet(table, sheet)->rows - headings, "row", "rows")});
+}
+
+void import_remark_sheets(struct wf_table *table, const struct import_answers *answers,
+                          struct import_list *list)
 {
     for (size_t i = 0; i < wf_table_sheets(table); i++) {
         const struct wf_table_sheet *sheet = wf_table_sheet(table, i);
@@ -74,17 +84,16 @@ static void remark_sheets(const struct wf_table *table, struct import_list *list
                 import_say(list, sheet->is_hidden ? TEXT_UNUSED_HIDDEN_SHEET : TEXT_UNUSED_SHEET,
                            {"sheet", sheet->name},
                            {"read", wf_table_sheet(table, wf_table_chosen(table))->name},
-                           {"rows", wf_counted(sheet->rows, "row", "rows")}));
+                           {"rows", rows_of_sheet(table, answers, list, i)}));
     }
 }
 
-void import_remark_sheets_and_columns(const struct import_reading *reading)
+void import_remark_columns(const struct import_reading *reading)
 {
     const struct wf_table *table = reading->table;
     struct import_list *list = reading->list;
     bool is_unused[WF_TABLE_COLUMNS_MAX + 1] = {false};
     g_autoptr(GString) titles = g_string_new(NULL);
-    remark_sheets(table, list);
     for (size_t row = list->header; row < wf_table_rows(table); row++) {
         for (size_t place = 0; place < wf_table_cells(table, row); place++)
             is_unused[place] |= *wf_table_cell(table, row, place) != '\0';

@@ -35,9 +35,14 @@ static enum import_kind kind_of(struct page *page)
     return people_list_kind(page_field(page, "kind"));
 }
 
+static const char *said_of(struct page *page, int64_t count, const char *one, const char *many)
+{
+    return count > 0 ? page_format(page, "%s", wf_counted(count, one, many)) : "";
+}
+
 static const char *rows_counted(struct page *page, size_t count)
 {
-    return count > 0 ? page_format(page, "%s", wf_counted(count, TEXT_ROW, TEXT_ROWS)) : "";
+    return said_of(page, (int64_t)count, TEXT_ROW, TEXT_ROWS);
 }
 
 /* ---- choosing a file ---- */
@@ -205,6 +210,11 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model,
     wf_put_text(model, "ready_rows", rows_counted(page, (size_t)shares[READY]));
     wf_put_text(model, "unclear_rows", rows_counted(page, (size_t)shares[UNCLEAR]));
     wf_put_text(model, "out_rows", rows_counted(page, (size_t)shares[OUT]));
+    wf_put_text(model, "held_back",
+                said_of(page, shares[UNCLEAR], TEXT_ROW_HELD_BACK, TEXT_ROWS_HELD_BACK));
+    wf_put_text(model, "kept_out",
+                said_of(page, shown[OUT], TEXT_ROW_KEPT_OUT, TEXT_ROWS_KEPT_OUT));
+    wf_put_flag(model, "is_partial", is_imported && shares[UNCLEAR] + shown[OUT] > 0);
     wf_put_text(model, "without_email", rows_counted(page, without_email));
     wf_put_flag(model, "has_more_ready", shares[READY] > ROWS_SHOWN);
     wf_put_flag(model, "has_more_out", shares[OUT] > (int64_t)json_array_size(out));

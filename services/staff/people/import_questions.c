@@ -120,6 +120,44 @@ static const char *ask(const struct asking *asking)
     return page_format(asking->page, "out %u", MAX(asking->row->number, asking->row->same_as));
 }
 
+/* What the file itself has in the cell that the question is about. */
+static const char *listed_cell(const struct asking *asking)
+{
+    int32_t place = asking->trial->list.columns[asking->question->column];
+    return place < 0 ? "" : wf_table_cell(asking->trial->table, asking->row->place, (size_t)place);
+}
+
+/* Why a question that has an answer is still open, or "".  A question about a cell says itself what is wrong with the
+ * new text. */
+static const char *why_not_taken(const struct asking *asking, const char *about, const char *answer)
+{
+    bool is_cell = g_str_has_prefix(about, "cell ");
+    const char *code = asking->question->code;
+    wf_date day = 0, other = 0;
+    if (!answer[0] || (is_cell && strcmp(answer, listed_cell(asking)) == 0))
+        return "";
+    if (json_array_size(asking->options) > 0)
+        return TEXT_ANSWER_UNFIT;
+    if (strchr(answer, '='))
+        return TEXT_ANSWER_EQUALS;
+    if (is_cell || (strcmp(code, "day-missing") != 0 && strcmp(code, "no-such-day") != 0))
+        return TEXT_ANSWER_REFUSED;
+    if (import_day_read(answer, IMPORT_DATES_UNKNOWN, &day, &other) != IMPORT_DAY_EITHER)
+        return TEXT_ANSWER_NO_DAY;
+    return page_say(asking->page, TEXT_ANSWER_TWO_DAYS, {"first", staff_day(asking->page, day)},
+                    {"second", staff_day(asking->page, other)});
+}
+
+static bool was_asked(struct page *page, const char *about)
+{
+    const json_t *asked = page_fields(page, "asked");
+    for (size_t i = 0; i < json_array_size(asked); i++) {
+        if (strcmp(json_string_value(json_array_get(asked, i)), about) == 0)
+            return true;
+    }
+    return false;
+}
+
 static void add_question(struct asking *asking, json_t *questions)
 {
     struct page *page = asking->page;
@@ -130,13 +168,17 @@ static void add_question(struct asking *asking, json_t *questions)
         wf_put_flag(known, "is_shared", true);
     if (known || json_object_size(questions) == QUESTIONS_MAX)
         return;
+    bool is_choice = json_array_size(asking->options) > 0;
+    const char *answer = wf_text_in(asking->trial->given, about), *typed = is_choice ? "" : answer;
     wf_put(questions, about,
-           json_pack("{s:s s:s s:i s:s s:s s:s s:O s:b}", "about", about, "field",
+           json_pack("{s:s s:s s:i s:s s:s s:s s:O s:b s:s s:b}", "about", about, "field",
                      trial_field(page, about), "row", (int)asking->row->number, "name",
                      asking->row->name[0] ? asking->row->name : asking->row->email, "text",
-                     asking->question->text, "value", g_str_has_prefix(about, "cell ") ? cell : "",
-                     "options", asking->options, "is_choice",
-                     json_array_size(asking->options) > 0));
+                     asking->question->text, "value",
+                     g_str_has_prefix(about, "cell ") && !typed[0] ? cell : typed, "options",
+                     asking->options, "is_choice", is_choice, "not_taken",
+                     why_not_taken(asking, about, answer), "is_new",
+                     asking->trial->step == TRIAL_IMPORT && !was_asked(page, about)));
 }
 
 void trial_add_questions(struct page *page, const struct trial *trial, json_t *model)
@@ -158,6 +200,8 @@ void trial_add_questions(struct page *page, const struct trial *trial, json_t *m
     json_object_foreach(open, about, value)
     {
         (void)json_array_append(questions, value);
+        if (wf_flag_in(value, "is_new"))
+            wf_put_flag(model, "has_new_questions", true);
     }
     json_object_foreach(trial->given, about, value)
     {

@@ -1,0 +1,89 @@
+#!/usr/bin/python3
+"""A trial run says what it did with each answer, and what a coordinator should know about a row before it comes in."""
+from people_pages_test import answer
+from renewal_office import HEADINGS, as_csv, as_workbook, open_office, sees
+
+HOURS = ["Name", "Kind", "Hours", "Date"]
+NOT_TAKEN = "We did not take your answer"
+
+
+def check_answers_that_are_not_taken(office):
+    """The reason stands at the question, and what was typed stays in its field."""
+    head = office.row("Di Date")[:3]
+    for days, typed, why in ((["2019-05-20", ""], "2023", "a day, a month, and a year"),
+                             (["2019-05-20", ""], "5/3/2029", "May 3, 2029 or March 5, 2029"),
+                             (["2019-05-20", "Lifetime"], "2023", "a day, a month, and a year"),
+                             (["", office.due], "soon", '"soon" is not a valid date'),
+                             (["", office.due], "=A1", "an equals sign")):
+        trial = office.trial(HEADINGS, head + days)
+        assert NOT_TAKEN not in trial.submit("Try again").text
+        for button in "Try again", "Import what":
+            page = sees(answer(trial, button, {2: typed}), NOT_TAKEN, why)
+            (field,) = [one for one in page.all("input") if one.attributes.get("aria-invalid")]
+            assert field.attributes["value"] == typed
+        assert NOT_TAKEN not in sees(answer(page, "Try again", {2: office.due if days[0] else "2019-05-20"}), "1 ready").text
+
+
+def check_later_questions(office):
+    day = f"{office.year}-10-02"
+    trial = office.trial(HEADINGS, [*office.row("Ed Later")[:3], "", f"{office.year - 1}-06-30"], office.row("Flo Open", "IMHM"))
+    page = sees(answer(trial, "Import what", {2: "2019-05-20"}), "2 rows with a question were not imported", "marked as new")
+    assert page.text.count("New question") == 1 and "New question. The renewal date" in page.text, page
+    trial = sees(office.trial(HOURS, ["Cy Hours", "Stuff", "30", day], kind="hours"), "Row 2: This seems to have more hours than fit")
+    sees(answer(trial, "Import what", {2: "Training"}), "1 row was left out", "more hours than fit between its dates")
+    sees(office.trial(HOURS, ["Cy Hours", "Training", "1", day], ["Cy Hours", "Training", "30", day], kind="hours"),
+         "1 ready", "0 with a question", "more hours than fit between its dates")
+    member = office.workspace.add("coordinator", "NAIMH")  # it has a cycle of three years
+    rows = as_csv(HEADINGS, ["Gil Cycle", "no address", "IFA", "2019-05-20", f"{office.year + 1}-06-17"])
+    sees(member.get("/staff/NAIMH/import").submit("Start the trial run", file=("list.csv", rows)), "is not valid", "but your cycle ends")
+
+
+def check_a_death_is_named(office):
+    day = f"{office.year}-09-01"
+    page = office.person("Ada Gone")
+    page.follow("Record a death").submit("Record", on=f"{office.year}-10-01", reason="An obituary.")
+    for kind, head, cells in (("memberships", ["Member through"], [office.due]), ("hours", HOURS[1:], ["Training", "2", day])):
+        known = office.trial(["Name", *head], ["Ada Gone", *cells], kind=kind)
+        asked = answer(office.trial(["Name", *head], ["Ada Gones", *cells], kind=kind), "Try again", {2: page.path.rpartition("/")[2]})
+        for trial in known, asked:
+            sees(trial, "1 ready", "This person's death is on record")
+
+
+def check_more_than_is_owed(office):
+    def trial(*amounts):
+        rows = (["Ben Pays", amount, f"{office.year}-10-0{day}"] for day, amount in enumerate(amounts, 1))
+        return sees(office.trial(["Name", "Amount", "Date"], *rows, kind="payments"), f"{len(amounts)} ready")
+
+    sees(trial("40"), "$15 more than they owe")
+    assert sees(trial("10", "20"), "$5 more than they owe").text.count("more than they owe") == 1
+    assert "more than they owe" not in trial("10", "15").text
+
+
+def check_rows_of_other_sheets(office):
+    rows = [HEADINGS, office.row("Hal Sheet")]
+    book = as_workbook(Sheet1=rows, Titled=[["Our list"], *rows, office.row("Ida Sheet")], Note=[["Updated"], ["December"]])
+    sees(office.get("/import").submit("Start the trial run", file=("list.xlsx", book)),
+         '"Titled" has 2 rows below its headings', '"Note" has 2 rows in all', "1 ready", "Hal Sheet")
+
+
+def check_release_of_lapsed_people(office):
+    """It sends nothing, and only ends the hold on their emails."""
+    name = "Jo Former"
+    done = office.trial([*HEADINGS, "Status"], [*office.row(name)[:4], f"{office.year - 2}-12-31", "Lapsed"]).submit("Import")
+    for page in office.get("/today"), done.follow("Release"):
+        sees(page, "lapsed, inactive, or emeritus, the release sends no email and sets no deadline")
+    sees(page.submit("Release the import"), f"released for {name}.", "for those who are active")
+    office.advance("1d")
+    assert not office.letters(name, "")
+
+
+def main():
+    with open_office() as office:
+        office.endorse(*map(office.row, ["Ada Gone", "Ben Pays", "Cy Hours"]))
+        for name, check in list(globals().items()):
+            if name.startswith("check_"):
+                check(office)
+
+
+if __name__ == "__main__":
+    main()
