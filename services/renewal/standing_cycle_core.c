@@ -281,6 +281,19 @@ static void try_cycle(struct standing_work *work, wf_date due)
         tell_renewed(work, complete, due);
 }
 
+/* Nobody could begin this renewal while they had lapsed by the one before. */
+static bool was_lapsed_meanwhile(const struct standing_work *work)
+{
+    for (int32_t i = 0; i < work->before->designation_count; i++) {
+        const struct standing_designation *was = &work->before->designations[i],
+                                          *one = &work->after->designations[i];
+        if (was->overdue && !one->overdue && one->last.due == was->term.due &&
+            standing_is_open(one, work->after->cycle.due))
+            return true;
+    }
+    return false;
+}
+
 void standing_cycle_try(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -295,6 +308,8 @@ void standing_cycle_try(struct standing_work *work)
     if (due != 0)
         try_cycle(work, due);
     standing_cycle_settle(work);
+    if (work->event->gives_back && was_lapsed_meanwhile(work))
+        standing_give_time(work, work->today);
     if (after->phase == STANDING_CURRENT && after->cycle.due == last &&
         standing_is_paused(work->policy, after))
         standing_cycle_open(work);

@@ -83,14 +83,16 @@ wf_date standing_renew_by(const struct standing_work *work)
 
 wf_date standing_next_due(const struct standing_work *work, wf_date due)
 {
-    const struct wf_association *association = work->association;
-    bool is_extended = extended_until(work, due) != 0;
-    wf_date next = standing_due_after(association, due);
-    /* The late period of an imported due date can reach beyond the association's own. */
-    wf_date late_until =
-        work->event == NULL || work->event->gives_back ? standing_last_day(work, due) : 0;
-    while ((is_extended || next <= late_until) && next < work->today)
-        next = standing_due_after(association, next);
+    const struct standing_event *event = work->event;
+    wf_date next = standing_due_after(work->association, due);
+    /* More time, or the late period of an imported due date, can reach beyond the association's own. */
+    wf_date until = standing_last_day(work, due);
+    /* In earlier releases, any extension had that effect for good, and no late period had it. */
+    if (event != NULL && !event->gives_back && event->kind != STANDING_ON_TICK &&
+        event->kind != STANDING_ON_GRANTED)
+        until = extended_until(work, due) != 0 ? work->today : 0;
+    while (next <= until && next < work->today)
+        next = standing_due_after(work->association, next);
     return next;
 }
 

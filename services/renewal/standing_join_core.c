@@ -473,6 +473,8 @@ struct wf_verdict standing_take_over(struct standing_work *work)
         standing_ask_again(work, after->phase == STANDING_GRACE);
         standing_ask_later(work);
     }
+    if (after->phase == STANDING_OPEN) /* the other record's reminders were for its own deadline */
+        standing_cycle_open(work);
     tell_leave_over(work);
     standing_try(work);
     return wf_applied();

@@ -19,6 +19,14 @@ static bool is_missed(const struct standing_work *view)
            view->today <= standing_next_due(view, standing->last.due);
 }
 
+bool standing_is_past_renewing(const struct standing_case *at,
+                               const struct standing_designation *one)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    return one->overdue && view.association != NULL &&
+           at->today > standing_next_due(&view, one->term.due);
+}
+
 wf_date standing_missed_due(const struct standing_case *at)
 {
     struct standing_work view = standing_view(at->policy, at->standing, at->today);

@@ -33,6 +33,9 @@ struct standing_spent {
 struct standing_spent standing_payment_spent(const struct standing_case *at,
                                              const struct standing_payment *payment);
 
+/* Whether it lapsed by a missed renewal, and the next one would have been due too. */
+bool standing_is_past_renewing(const struct standing_case *at,
+                               const struct standing_designation *one);
 /* The due date of a missed renewal that facts dated in time can still complete; or 0. */
 wf_date standing_missed_due(const struct standing_case *at);
 /* The last day of a missed renewal, once it has passed, while facts dated by then can still complete it; or 0. */

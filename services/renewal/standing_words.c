@@ -509,11 +509,10 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
         missed = standing->designations[i].overdue ? standing->designations[i].term.due : 0;
     for (int i = 0; i < STANDING_END_COUNT; i++)
         is_unsent |= standing->late[i].letter[0] != '\0';
-    if (standing->phase == STANDING_LAPSED && missed != 0) {
-        wf_date next = standing_due_after(at->association, missed);
+    if (standing->phase == STANDING_LAPSED && missed != 0 &&
+        at->today <= standing_next_due(&view, missed))
         wf_say(then(out), TEXT_STILL_COUNTS, {"due", day_at(at, missed)},
-               {"until", day_at(at, next)});
-    }
+               {"until", day_at(at, standing_next_due(&view, missed))});
     if (standing->audit == STANDING_AUDIT_ASKED)
         wf_say(then(out), TEXT_AUDIT_ASKED, {"until", day_at(at, standing->audit_until)});
     if (standing->audit == STANDING_AUDIT_ASKED && standing->is_audit_short)

@@ -162,6 +162,16 @@ START_TEST(a_renewal_that_a_join_opens_has_its_letter_and_its_time)
 }
 END_TEST
 
+START_TEST(reminders_follow_the_deadline_that_goes_on)
+{
+    struct standing both[] = {live(VA FA "; 2026-12-20 extend 2027-04-05", "2027-01-10"),
+                              live(VA FA, "2027-01-10")};
+    (void)join(&both[_i], &both[1 - _i], "2027-01-10", false);
+    ticks_until("2027-04-04");
+    ck_assert_int_gt(state.reminded_on, day("2027-03-01"));
+}
+END_TEST
+
 START_TEST(a_letter_about_missing_items_outlasts_a_join)
 {
     struct standing stays = live(VA FA, "2026-11-02"), ends = stays;
@@ -264,6 +274,7 @@ int main(void)
     tcase_add_loop_test(tests, an_approval_from_before_the_join_can_be_taken_back, 0, 3);
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
                         STANDING_STATE_COUNT * STANDING_STATE_COUNT);
+    tcase_add_loop_test(tests, reminders_follow_the_deadline_that_goes_on, 0, 2);
     tcase_add_test(tests, a_letter_about_missing_items_outlasts_a_join);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     suite_add_tcase(suite, tests);

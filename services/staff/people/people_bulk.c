@@ -23,7 +23,8 @@ bool people_is_overdue(const json_t *person)
 {
     const json_t *endorsements = json_object_get(person, "endorsements");
     for (size_t i = 0; i < json_array_size(endorsements); i++) {
-        if (wf_flag_in(json_array_get(endorsements, i), "isOverdue"))
+        const json_t *one = json_array_get(endorsements, i);
+        if (wf_flag_in(one, "isOverdue") && !wf_flag_in(one, "isPastRenewing"))
             return true;
     }
     return false;

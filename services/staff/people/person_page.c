@@ -183,8 +183,8 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "has_standing", json_array_size(endorsements) > 0);
     wf_put_flag(model, "is_owing", wf_flag_in(person, "isOwing"));
     wf_put_flag(model, "is_audited", wf_flag_in(person, "isAudited"));
-    wf_put_flag(model, "is_overdue", is_overdue);
-    wf_put_flag(model, "has_due", is_overdue || people_int(person, "due") != 0);
+    wf_put_flag(model, "is_overdue", people_is_overdue(person));
+    wf_put_flag(model, "has_due", people_is_overdue(person) || people_int(person, "due") != 0);
     bool lacks_request = wf_flag_in(person, "isReturn") && wf_flag_in(person, "lacksForm");
     wf_put_flag(model, "lacks_request", lacks_request);
     wf_put_flag(model, "has_needs",
@@ -195,7 +195,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "can_waive",
                 people_int(person, "due") != 0 ||
                     (payment_request_of(person).is_open && wf_text_in(person, "missing")[0]));
-    wf_put_flag(model, "can_renew", is_open || is_overdue);
+    wf_put_flag(model, "can_renew", is_open || people_is_overdue(person));
     wf_put_flag(model, "can_return", wf_flag_in(person, "isReturn"));
     wf_put_flag(model, "is_stand_in", page->is_stand_in);
     wf_put_flag(model, "can_use_link",
