@@ -502,6 +502,7 @@ def a_return_names_nothing_that_was_given_up(office):
 def acts_are_about_the_endorsement_that_lapsed(office, path):
     sam, on = office.workspace.add("coordinator", "NAIMH"), f"{office.year}-12-22"
     page = sees(sam.get(path), "Partly lapsed", "lapsed because its renewal was not complete. Still missing:")
+    assert sam.get("/staff/NAIMH/lists/lapsed?format=csv").html.count("Abe Twofold") == 1
     sees(stranger(office).get(office.link("Abe Twofold")), "Not all of your endorsements", "on this page: Infant Family Associate")
     back = sees(sees(page.follow("Bring back"), "The new last day can be").submit("Bring back", reason=WHY), "You brought")
     sees(back.follow("Undo the extra time").submit("Undo", reason=WHY))

@@ -21,9 +21,11 @@ static void write_label(struct wf_sheet *sheet, const json_t *person)
 static void write_endorsements(struct page *page, struct wf_sheet *sheet, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
+    bool has_email = wf_text_in(person, "email")[0] != '\0';
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
-        if (strcmp(page->id, "endorsed") == 0 && people_int(one, "status") != PEOPLE_STATUS(ACTIVE))
+        bool is_active = people_int(one, "status") == PEOPLE_STATUS(ACTIVE);
+        if (strcmp(page->id, is_active ? "lapsed" : "endorsed") == 0)
             continue;
         wf_sheet_text(sheet, wf_text_in(person, "name"));
         wf_sheet_text(sheet, wf_text_in(person, "email"));
@@ -33,7 +35,7 @@ static void write_endorsements(struct page *page, struct wf_sheet *sheet, const 
         wf_sheet_text(sheet, people_status(one));
         wf_sheet_text(sheet, people_list_title(page, wf_text_in(person, "stage")));
         wf_sheet_text(sheet, wf_text_in(person, "missing"));
-        wf_sheet_date(sheet, people_iso(page, people_int(person, "remindedOn")));
+        wf_sheet_date(sheet, people_iso(page, has_email ? people_int(person, "remindedOn") : 0));
         wf_sheet_text(sheet, wf_text_in(person, "id"));
         wf_sheet_date(
             sheet,
