@@ -347,7 +347,7 @@ def endings_and_corrections(office):
     page = page.follow("Undo the audit").submit("Undo", reason=WHY)
     wait_until("the audit's letters", lambda: len(office.letters(ben, "send records")) == 2)
     page = page.follow("Start an audit").submit("Start", reason=WHY).follow("Enter the result")
-    page = sees(page, "They stay on the registry, but cannot renew").submit("Save", result="satisfied")
+    page = sees(page, "No endorsement ends because of this").submit("Save", result="satisfied")
     page = sees(page.follow("Undo the result").submit("Undo", reason=WHY), "An audit is open")
     wait_until("the correction", lambda: any("by mistake" in letter.text for letter in office.letters(ben, "send records")))
     page = page.follow("Undo the audit").submit("Undo", reason=WHY)

@@ -117,7 +117,7 @@ def check_decisions(office):
 
 def check_new_installation_lists_at_once(office, robin):
     lapsed = words_of(office, DEVON, "has lapsed")
-    assert "no longer on the active registry" in lapsed and "your name is on our public inactive registry" in lapsed, lapsed
+    assert "no longer on the active registry" in lapsed and "their name on our public inactive registry" in lapsed, lapsed
     assert [entry["name"] for entry in fetch(office.system.http + "/v1/registry/MassAIMH?status=inactive").json["entries"]] == [DEVON]
     robin.sign_in()
     assert "inactive registry" not in robin.get("/staff/MassAIMH/today").text

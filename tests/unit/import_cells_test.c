@@ -582,6 +582,16 @@ static const struct {
      "MSW\",2027-12-31\nIv,Sample,2027-12-31",
      NULL,
      "2 Blake Sample Jr. 2027-12-31; 3 Ada Sample, III, MSW 2027-12-31; 4 Iv Sample 2027-12-31"},
+    {IMPORT_MEMBERSHIPS,
+     "First name,Last name,Until\n\"Rita, LICSW, IMH-E\",Sample,2027-12-31\nAna "
+     "PhD,Sample,2027-12-31\n"
+     "\"Mary, Beth\",Sample,2027-12-31\nSue,\"Sample, formerly Mock\",2027-12-31\nJo "
+     "MA,Sample,2027-12-31",
+     NULL,
+     "2 Rita Sample, LICSW, IMH-E 2027-12-31; 3 Ana Sample PhD 2027-12-31; 4 ? Mary, Beth Sample; "
+     "5 ? Sue Sample, formerly Mock; 6 Jo MA Sample 2027-12-31"},
+    {IMPORT_MEMBERSHIPS, "First name,Last name,Until\nRita - ask Robin,Sample,2027-12-31",
+     "Name: ask Robin=import", "2 Rita Sample 2027-12-31"},
     {IMPORT_ENDORSEMENTS,
      "Name,Endorsement,Endorsed on,Renewed through,Status,Renewal,Still missing,Last reminder,Last "
      "day to renew\n"

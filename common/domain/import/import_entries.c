@@ -124,7 +124,8 @@ static const char *was_member(const struct comparing *at, struct import_row *row
 {
     if (row->joined.first > by)
         return "no";
-    if (row->joined.is_of_term && row->joined.last <= by)
+    if (row->joined.is_of_term && row->joined.last <= by &&
+        row->joined.last > wf_date_add_months(row->whose.missed.through, -12))
         return "yes";
     char iso[WF_DATE_TEXT];
     wf_date_format(by, iso);

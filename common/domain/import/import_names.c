@@ -268,23 +268,47 @@ static char *turn(const char *name, const char *comma)
                            (int)(comma - name), name, name + end);
 }
 
-static char *join_name(const struct import_reading *reading, size_t row)
+/* How many bytes of a first name's cell are the name.  The rest, such as "Jr.", "LICSW", or a note after a dash,
+ * belongs after the last name.  Two capitals without a comma may be initials. */
+static size_t given_length(const char *first)
+{
+    const char *sign = find_break(first);
+    size_t end = sign && sign > first && *sign != '/' ? (size_t)(sign - first) : strlen(first);
+    while (end <= NAME_MAX_READ) {
+        struct word word = last_word(first, end),
+                    before = last_word(first, (size_t)(word.start - first));
+        const char *gap = before.start + before.length;
+        bool has_comma = memchr(gap, ',', (size_t)(word.start - gap)) != NULL;
+        bool are_letters = is_known(&word) && word.capitals > 1 &&
+                           (has_comma || (word.length > 2 && g_ascii_islower(first[1])));
+        if (before.length == 0 || !(are_letters || is_generation(&word)))
+            break;
+        end = (size_t)(gap - first);
+    }
+    return end;
+}
+
+/* The first name, if it and the last name have a cell each; else "". */
+static const char *separate_first(const struct import_reading *reading, size_t row)
 {
     const char *name = import_cell(reading, row, IMPORT_NAME),
                *first = import_cell(reading, row, IMPORT_FIRST),
                *last = import_cell(reading, row, IMPORT_LAST);
-    if (*last && !*first && *name && !strchr(name, ' ') && strcmp(name, last) != 0)
+    if (!*first && !strchr(name, ' ') && strcmp(name, last) != 0)
         first = name; /* "Name" beside "Surname" */
-    if (*name && !(*first && *last))
-        return g_strdup(name);
-    struct word added = last_word(first, strlen(first));
-    size_t given = (size_t)(added.start - first), family = bare_length(last);
-    while (given > 0 && strchr(", ", first[given - 1]))
-        given--;
-    if (*last && given > 0 && is_generation(&added)) /* "Blake Jr." beside "Sample" */
-        return g_strdup_printf("%.*s %.*s%s%s", (int)given, first, (int)family, last, first + given,
-                               last + family);
-    return g_strdup_printf("%s%s%s", first, *first && *last ? " " : "", last);
+    return *last ? first : "";
+}
+
+static char *join_name(const struct import_reading *reading, size_t row)
+{
+    const char *name = import_cell(reading, row, IMPORT_NAME),
+               *first = separate_first(reading, row),
+               *last = import_cell(reading, row, IMPORT_LAST);
+    if (!*first)
+        return g_strdup(*name ? name : *last ? last : import_cell(reading, row, IMPORT_FIRST));
+    size_t given = given_length(first), family = bare_length(last);
+    return g_strdup_printf("%.*s %.*s%s%s", (int)given, first, (int)family, last, first + given,
+                           last + family);
 }
 
 const char *import_name_read(const struct import_reading *reading, struct import_row *row)
@@ -304,8 +328,9 @@ const char *import_name_read(const struct import_reading *reading, struct import
         (void)g_strchomp(name);
     }
     const char *comma = find_comma(name);
-    bool turns = comma && (reading->is_last_first || has_one_word_before(name, comma) ||
-                           g_strcmp0(import_meant(reading, name), "last-first") == 0);
+    bool turns = comma && !*separate_first(reading, row->place) &&
+                 (reading->is_last_first || has_one_word_before(name, comma) ||
+                  g_strcmp0(import_meant(reading, name), "last-first") == 0);
     g_autofree char *turned = turns ? turn(name, comma) : NULL;
     row->name = g_string_chunk_insert_const(reading->list->texts, turns ? turned : name);
     return addition->len ? import_short(reading->list, addition->str + 1, 200) : NULL;
@@ -386,6 +411,11 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
         judge_published(reading, row);
     if (!comma || strchr(row->name, '\n'))
         return;
+    if (*separate_first(reading, row->place)) { /* the columns say which name is which */
+        (void)import_confirm(reading, row, "name-invalid", row->name,
+                             import_say(reading->list, TEXT_MORE_THAN_NAME, {"name", row->name}));
+        return;
+    }
     g_autofree char *turned = turn(row->name, comma);
     (void)import_choose(
         reading, row,

@@ -172,7 +172,7 @@ static void survey_joining(enum import_kind kind, const char *words, struct impo
         return;
     column->is_of_term =
         import_has_only(words, "paid|payment|renewed|bought|purchase|purchased|start|started",
-                        WHEN "|member|membership|dues|last");
+                        WHEN "|member|membership|dues");
     column->is_joining = column->is_of_term ||
                          import_has_only(words, "since|join|joined", WHEN "|member|membership");
 }
