@@ -313,6 +313,7 @@ struct standing_before_return {
     wf_date last_due; /* of the cycle before */
     wf_date ethics_on, lifted_on, no_sanction_on;
     enum standing_audit audit;
+    wf_date cut_off_on; /* the date of a request that was open when its leave ran out */
 };
 
 /* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */

@@ -130,6 +130,7 @@ static const struct record_member head[] = {
     RECORD(190, INT, standing, return_told),
     RECORD(191, INT, standing, audit_from),
     RECORD(192, INT, standing, result.from),
+    RECORD(193, INT, standing, before_return.cut_off_on),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

@@ -193,8 +193,12 @@ static void add_return(struct standing_payables *rows, const struct standing_cas
         return;
     struct standing_return needs = standing_return_needs(at->policy, standing, at->today);
     int64_t owed = (needs.missing & WF_NEED_FEE) != 0 ? needs.fee_missing_minor : 0;
-    add(rows, STANDING_FEE_REINSTATEMENT, 0, owed, since, 0)->is_by_application =
-        needs.is_by_application;
+    struct standing_payable *row = add(rows, STANDING_FEE_REINSTATEMENT, 0, owed, since, 0);
+    row->is_by_application = needs.is_by_application;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        if (standing_leave_ran_out(standing, &standing->designations[i]))
+            row->leave_ended_on = standing->designations[i].leave_until;
+    }
 }
 
 struct standing_removal standing_removal(const struct standing_case *at, enum standing_kind kind,

@@ -12,6 +12,7 @@ struct standing_payable {
     wf_date from, until;    /* the dates between which a payment counts for it; 0: no limit */
     bool is_complete;       /* a renewal that needs no more */
     bool is_by_application; /* a return that is paid for on its application */
+    wf_date leave_ended_on; /* for a return: the last day of a leave that has run out; or 0 */
     wf_date earlier_until;  /* a payment through this day may be for an earlier renewal; 0: none */
 };
 struct standing_payables {

@@ -691,7 +691,16 @@ bool standing_resume_leave(struct standing_work *work)
         return false;
     after->phase = STANDING_LEAVE;
     standing_end_leave_on(after, work->event->until);
-    standing_tell_leave(work);
+    if (after->before_return.cut_off_on == 0) {
+        standing_tell_leave(work);
+        return true;
+    }
+    after->phase = STANDING_RETURNING;
+    after->return_on = after->before_return.cut_off_on;
+    after->before_return.cut_off_on = 0;
+    standing_return_try(work);
+    if (after->phase == STANDING_RETURNING)
+        standing_ask_later(work);
     return true;
 }
 
@@ -738,6 +747,8 @@ struct wf_verdict standing_leave_time(struct standing_work *work)
         return wf_applied();
     if (work->now < leave_ends(work))
         return remind_of_leave(work);
+    if (work->after->before_return.is_kept)
+        work->after->before_return.cut_off_on = work->after->return_on;
     wf_date since = work->after->leave_until + 1;
     uint16_t moved = move(work, bit(STANDING_IS_ON_LEAVE), STANDING_IS_LAPSED, since);
     rest_in(work, STANDING_LAPSED);

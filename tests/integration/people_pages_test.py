@@ -802,6 +802,11 @@ def a_reinstatement_takes_one_way_and_one_fee(office):
     sees(successor.get(base + "/today"), f"Emails still tell people to contact {sam.name}")
 
 
+def a_check_from_a_leave_that_ran_out_has_a_way(office):
+    lea = sees(office.workspace.add("coordinator", "MI-AIMH").get("/staff/MI-AIMH/people").follow("Lea Longgone"), "Their leave ran out on February 20")
+    sees(lea.follow("Enter a payment").submit("Save", amount="20", on=f"{office.year}-02-15"), "This is dated within their leave", status=422)
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -829,3 +834,4 @@ if __name__ == "__main__":
         a_join_keeps_a_lapse_whichever_record_stays(opened)
         a_first_due_date_without_a_form_does_not_lower_the_rate(opened)
         a_reinstatement_takes_one_way_and_one_fee(opened)  # it moves the clock
+        a_check_from_a_leave_that_ran_out_has_a_way(opened)

@@ -288,6 +288,14 @@ static const struct test {
      "- not active, and a reinstatement takes an application, so please enter one first, marked as "
      "a reinstatement",
      .payments = RETURNS(",'isByApplication':true")},
+    {"unless it is dated within a leave that ran out", PAYMENT,
+     "- dated within a leave that has run out, so please choose \"Make the leave longer\" on their "
+     "page first",
+     .payments = RETURNS(",'isByApplication':true,'leaveEndedOn':30000")},
+    {"which a request cannot count either", PAYMENT,
+     "- dated within a leave that has run out, so please choose \"Make the leave longer\" on their "
+     "page first",
+     .payments = RETURNS(",'leaveEndedOn':30000"), .row.purpose = IMPORT_FOR_REINSTATEMENT},
     {"for a reinstatement", PAYMENT, "p1 renewal.fee.paid 5", .payments = RETURNS(""),
      .row.purpose = IMPORT_FOR_REINSTATEMENT},
 

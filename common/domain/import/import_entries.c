@@ -1113,7 +1113,12 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
     bool lacks_application = false;
     json_auto_t *fees = fees_of(row, open, standing, &lacks_application);
     const json_t *fee = fee_meant(at, row, fees, answer);
-    if (json_array_size(fees) == 0 && lacks_application) {
+    bool is_for_return = fee ? wf_number_in(fee, "kind") == FEE(REINSTATEMENT) &&
+                                   !json_object_get(fee, "application")
+                             : json_array_size(fees) == 0 && lacks_application;
+    if (is_for_return && row->on <= wf_number_in(payable(row, standing, true), "leaveEndedOn")) {
+        import_leave_out(row, TEXT_OUT_LEAVE_FIRST);
+    } else if (json_array_size(fees) == 0 && lacks_application) {
         import_leave_out(row, TEXT_OUT_RETURN_APPLICATION);
     } else if (json_array_size(fees) == 0) {
         import_leave_out(row, row->purpose >= IMPORT_FOR_APPLICATION ? TEXT_OUT_NO_APPLICATION

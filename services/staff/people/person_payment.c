@@ -93,6 +93,7 @@ void payment_add_return_files(struct page *page, const json_t *person, json_t *m
                 paid, json_pack("{s:s s:s}", "file", wf_text_in(file, "id"), "amount",
                                 people_money(page, wf_number_in(file, "paid"))));
     }
+    wf_put_text(model, "leave_ended", people_day(page, return_of(person), "leaveEndedOn"));
     wf_put_text(model, "return_file", open);
     wf_put(model, "paid_on_files", paid);
 }
@@ -260,13 +261,19 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
     const json_t *row = find(page, person, page_field(page, field->field));
     wf_date on = WF_NO_DATE;
     wf_put_number(form->data, field->name, row ? people_int(row, "kind") : FEE(RENEWAL));
+    bool is_dated = wf_date_parse(wf_text_in(form->data, "paidOn"), &on);
+    if ((!row || row == return_of(person)) && is_dated &&
+        on <= people_int(return_of(person), "leaveEndedOn")) {
+        page_problem(page, field->field, TEXT_LEAVE_FIRST);
+        return;
+    }
     if (!row && (page_field(page, field->field)[0] || return_of(person)))
         page_problem(page, field->field,
                      return_of(person) && !find(page, person, "") ? TEXT_ONLY_RETURN
                                                                   : TEXT_NO_PURPOSE);
     if (people_int(row, "kind") == FEE(REINSTATEMENT) && payment_return_file(person)[0])
         page_problem(page, field->field, TEXT_PAY_ON_FILE);
-    if (!row || !wf_date_parse(wf_text_in(form->data, "paidOn"), &on))
+    if (!row || !is_dated)
         return;
     ask_amount(form, row);
     wf_put_number(form->facts, "excess", excess(form, person, row));
