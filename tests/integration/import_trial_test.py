@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """A trial run says what it did with each answer, and what a coordinator should know about a row before it comes in."""
 from people_pages_test import answer
-from renewal_office import HEADINGS, as_csv, as_workbook, open_office, sees
+from renewal_office import ASSOCIATION, HEADINGS, as_csv, as_workbook, open_office, sees
+from system import wait_until
 
 HOURS = ["Name", "Kind", "Hours", "Date"]
 NOT_TAKEN = "We did not take your answer"
@@ -47,6 +48,8 @@ def check_a_death_is_named(office):
         asked = answer(office.trial(["Name", *head], ["Ada Gones", *cells], kind=kind), "Try again", {2: page.path.rpartition("/")[2]})
         for trial in known, asked:
             sees(trial, "1 ready", "This person's death is on record")
+    sees(office.trial(["Name", "Member through"], ["Ada Gones", office.due], kind="memberships"), "adagone@home.example, deceased")
+    sees(office.trial(HEADINGS, office.row("Ada Gone", "IFS")), "they hold both", "This person's death is on record")
 
 
 def check_more_than_is_owed(office):
@@ -75,6 +78,66 @@ def check_release_of_lapsed_people(office):
     sees(page.submit("Release the import"), f"released for {name}.", "for those who are active")
     office.advance("1d")
     assert not office.letters(name, "")
+
+
+def check_counts_and_due_dates(office):
+    rows = [[*office.row(name)[:4], f"{office.year + 1}-06-30"] for name in ("Kit June", "Lee June")]
+    trial = office.trial(HEADINGS, *rows, office.row("Max Usual"), office.row("Cy Hours"), ["", *office.row("No Name")[1:]])
+    assert sees(trial, "3 ready", "Rows 2–3: The renewal date is not your yearly due date").text.count("yearly due date") == 1
+    sees(trial.submit("Import"), "2 left out", "2 rows were left out. Already on record: 1 of them.")
+
+
+def check_supervision_that_may_not_count(office):
+    office.endorse(office.row("Nia Needs", "IFS"), office.row("Oz Fit", "IMHS"), office.row("Pat Past", "IMHS"))
+    office.person("Pat Past").follow("Record a death").submit("Record", on=f"{office.year}-09-15", reason="An obituary.")
+    office.system.wait_quiet()
+    for name, supervisor, day, counts in (("Nia Needs", "Oz Fit", "10-01", True), ("Nia Needs", "Cy Hours", "10-01", False),
+                                          ("Nia Needs", "Pat Past", "09-01", True), ("Nia Needs", "Pat Past", "10-01", False),
+                                          ("Ben Pays", "Pat Past", "10-01", True)):  # his renewal needs no supervision
+        trial = office.trial([*HOURS, "Supervisor"], [name, "Reflective supervision", "2", f"{office.year}-{day}", supervisor], kind="hours")
+        assert ("may not count" not in sees(trial, "1 ready").text) == counts, trial
+
+
+def check_a_sanction_is_named(office):
+    name = "Quin Barred"
+    office.endorse(office.row(name))
+    path, row = office.person(name).path, [*office.row(name, "IFS")[:3], "2021-03-15", office.due]
+    office.robin.get(f"{path}/sanction").submit("Record", on=f"{office.year}-09-01", reason="A letter came.")
+    office.system.wait_quiet()
+    sees(office.trial(HEADINGS, row), "1 ready", "A sanction is in force")
+    office.robin.get(f"{path}/lift").submit("Record", on=f"{office.year}-10-01", reason="A letter came.")
+    office.system.wait_quiet()
+    sees(office.trial(HEADINGS, [*row[:3], f"{office.year}-10-02", office.due]), "1 ready")
+    trial = sees(office.trial(HEADINGS, row), "0 ready", "had a sanction", "without a reinstatement")
+    assert "as lapsed" not in sees(answer(trial, "Try again", {2: "active"}), "1 ready").text
+    sees(answer(trial, "Import what", {2: "lapsed"}), "1 row imported", "comes in as lapsed")
+    office.system.wait_quiet()
+    assert "Active since" not in sees(office.robin.get(path), "Lapsed").text
+    office.trial(HEADINGS, office.row("Vi Witness")).submit("Import")  # once the registry has her, it has caught up
+    wait_until("the registry", lambda: "Vi Witness" in office.system.doors.registry_names(ASSOCIATION))
+    assert name not in office.system.doors.registry_names(ASSOCIATION)
+
+
+def check_payments_after_a_lapse(office):
+    """This one moves the clock into the next year, so it comes last."""
+    both, late, year, head = "Rae Both", "Sol Late", office.year, ["Name", "Amount", "Date", "Purpose"]
+    office.endorse(office.row(both), office.row(both, "IFS"), office.row(late))
+    office.trial(HOURS, *([name, "Diversity training", "15", f"{year}-06-15"] for name in (both, late)), kind="hours").submit("Import")
+    office.trial(head, [both, "25", f"{year}-10-02", "Renewal"], kind="payments").submit("Import")
+    for name in both, late:  # one lacks the supervision for her second endorsement, and the other lacks the fee
+        path = office.person(name).path
+        office.robin.get(f"{path}/membership").submit("Save", until=f"{year + 2}-06-30")
+        office.robin.get(f"{path}/renewal").submit("Save", ethics="yes", statement="yes")
+    office.go_to(year + 1, 2, 5)
+    office.robin = office.workspace.add("coordinator", ASSOCIATION, "Sam Colleague")
+    sees(office.trial(head, [both, "25", f"{year + 1}-02-04", "Renewal"], kind="payments"), "0 ready", "the renewal that they missed")
+    sees(office.trial(head, [both, "25", f"{year + 1}-02-04", f"Renewal {year + 1}"], kind="payments"), "1 ready")
+    done = office.trial(head, *([name, "25", f"{year}-12-20", "Renewal"] for name in (late, "Ben Pays")), kind="payments").submit("Import")
+    office.system.wait_quiet()
+    undo = sees(done.follow("Undo"), f"Lapses again {late}")
+    sees(undo.submit("Undo the import", reason="The wrong file."), "undone for 2 people", f"Lapsed again: {late}.")
+    office.system.wait_quiet()
+    sees(office.robin.get(path), "Lapsed")
 
 
 def main():

@@ -132,6 +132,8 @@ static const char *offer_person(struct import_list *list, struct import_row *row
                             ? email
                             : import_say(list, TEXT_NO_ADDRESS_BUT,
                                          {"detail", import_short(list, detail, 80)});
+    if (wf_flag_in(person, "hasDied"))
+        shown = import_say(list, TEXT_AND_DEAD, {"email", shown[0] ? shown : TEXT_NO_ADDRESS});
     import_offer(
         list, row, id,
         say_person(list,
@@ -221,7 +223,8 @@ static void note_record(struct import_list *list, struct import_row *row, const 
         return;
     row->whose.name = keep(list, name_of(row->id, person));
     row->whose.email = keep(list, wf_text_in(person, "email"));
-    if (wf_flag_in(person, "hasDied"))
+    row->whose.has_died = wf_flag_in(person, "hasDied");
+    if (row->whose.has_died)
         import_add_note(list, row, TEXT_HAS_DIED);
     if (wf_flag_in(person, "isApplying"))
         import_add_note(list, row, TEXT_IS_APPLYING);

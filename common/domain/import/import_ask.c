@@ -470,6 +470,21 @@ static void judge_addition(const struct import_source *source, const struct impo
         import_add_note(list, row, TEXT_COMES_BESIDE);
 }
 
+/* As renewal judges the hours, but by the day of the endorsement, since a list has no day of the application. */
+static uint32_t unfit_supervisors(const struct wf_association *policy, const json_t *held,
+                                  wf_date on)
+{
+    enum { VETTED = 1 };
+    struct wf_rsc_rule rule =
+        wf_policy_rsc_rule(policy, (wf_date)wf_number_in(held, "endorsedOn"), on);
+    int64_t category = wf_number_in(held, "category");
+    uint32_t fit = rule.edition->categories[category].rsc_provider_categories;
+    if (rule.anybody || rule.edition->categories[category].renewal_rsc_hundredths == 0)
+        return 0;
+    /* The highest bit is no category, so the result is not 0 even where every category fits. */
+    return ~((fit ? fit : UINT16_MAX - VETTED) | (rule.vetted ? VETTED : 0));
+}
+
 static void note_standing(const struct import_source *source, const struct import_answers *answers,
                           struct import_list *list, struct import_row *row, const json_t *standing)
 {
@@ -482,6 +497,9 @@ static void note_standing(const struct import_source *source, const struct impor
         wf_date from = (wf_date)wf_number_in(one, "hoursFrom");
         row->whose.hours_from = i ? MIN(row->whose.hours_from, from) : from;
         bool is_active = wf_number_in(one, "status") == STATUS(ACTIVE);
+        row->whose.has_active |= is_active;
+        if (source->policy && row->topic == IMPORT_SUPERVISION && !wf_flag_in(one, "isGivenUp"))
+            row->whose.unfit |= unfit_supervisors(source->policy, one, row->on);
         g_string_append_printf(
             titles, "%s%s", i ? ", " : "",
             is_active ? title : import_say(list, TEXT_HAS_ENDED, {"endorsement", title}));

@@ -69,9 +69,10 @@ struct import_undo {
         kept; /* by later import: the IDs of those for whom something stays, because that has it too */
     json_t
         *asked; /* as keys, those who lose something that a later list has an open question about */
-    json_t *losing; /* as keys, those for whom something goes, whatever else stays */
-    json_t *spared; /* as keys, those for whom everything stays, because they were joined since */
-    json_t *joined; /* for import_whom() */
+    json_t *losing;  /* as keys, those for whom something goes, whatever else stays */
+    json_t *lapsing; /* as keys, those who lapse again without a payment that goes */
+    json_t *spared;  /* as keys, those for whom everything stays, because they were joined since */
+    json_t *joined;  /* for import_whom() */
     json_t *applications; /* as keys, those of all these IDs that are no person's */
     json_t *applicants;   /* by application: the person's ID */
     json_t *

@@ -342,7 +342,13 @@ static void judge_cycle(const struct import_reading *reading, struct import_row 
     wf_date due = wf_policy_next_due(edition, row->until - 1);
     char until[WF_DATE_TEXT];
     wf_date_format(row->until, until);
-    if (edition->renewal == WF_RENEWAL_FIXED && due != row->until)
+    if (due == row->until)
+        return;
+    if (edition->renewal == WF_RENEWAL_ANNUAL && row->questions)
+        return; /* its date may not be known yet */
+    if (edition->renewal == WF_RENEWAL_ANNUAL)
+        import_remark(reading->list, row->number, TEXT_OFF_DUE_DATE);
+    else
         (void)import_confirm(
             reading, row, "day-implausible",
             import_say(reading->list, "due within a cycle, {{date}}", {"date", until}),

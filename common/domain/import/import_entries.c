@@ -225,6 +225,38 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
     }
 }
 
+/* ---- a sanction ---- */
+
+static bool may_skip_return(const struct import_row *row)
+{
+    return row->category && row->standing == IMPORT_ACTIVE && row->is_endorsed && !row->is_held &&
+           !row->whose.has_active;
+}
+
+/* Renewal holds back what arrives under a sanction, but not what arrives after it was lifted. */
+static void judge_sanctions(const struct comparing *at)
+{
+    for (guint i = 0; i < at->rows->len; i++) {
+        struct import_row *row = at->rows->pdata[i];
+        const json_t *found = json_array_get(at->people, i);
+        if (!may_skip_return(row))
+            continue;
+        const struct import_question question = {
+            .code = "status-unclear",
+            .about = import_say(at->list, "row {{row}} after a sanction",
+                                {"row", wf_number(row->number)}),
+            .text = import_say(at->list, TEXT_WAS_SANCTIONED,
+                               {"person", import_row_person(at->list, row)}),
+            .choices = {{"lapsed", TEXT_AWAITS_RETURN}, {"active", TEXT_SKIPS_RETURN}}};
+        const struct import_reading reading = {.list = at->list, .meanings = at->meanings};
+        if (wf_flag_in(found, "isSanctioned"))
+            import_add_note(at->list, row, TEXT_UNDER_SANCTION);
+        else if (row->endorsed <= wf_number_in(found, "sanctionEnded") &&
+                 g_strcmp0(import_choose(&reading, row, &question), "lapsed") == 0)
+            row->standing = IMPORT_LAPSED;
+    }
+}
+
 /* ---- phone numbers and mailing addresses ---- */
 
 /* Returns the text if it is to be sent, or else "", which keeps what is on record. */
@@ -747,6 +779,10 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
             import_say(at->list, TEXT_SUPERVISED_BY, {"name", wf_text_in(found, "providerName")}));
     if (row->until < row->whose.hours_from)
         import_add_note(at->list, row, TEXT_HOURS_TOO_OLD);
+    else if (row->whose.unfit && json_object_get(found, "providerHeld") &&
+             !(wf_number_in(found, "providerHeld") & ~row->whose.unfit))
+        import_add_note(at->list, row,
+                        import_say(at->list, TEXT_SUPERVISOR_UNFIT, {"date", day(at, row->on)}));
     if (wf_flag_in(found, "isApplying") &&
         (row->is_endorsed ||
          is_confirmed(at, row, "hours-of-applicant", "hours of applicants", TEXT_ONLY_APPLICANT)))
@@ -921,6 +957,20 @@ static bool follows_complete(const struct import_row *row, const json_t *standin
     return false;
 }
 
+/* So was one that comes soon after the last day of a renewal that was missed. */
+static bool follows_missed(const struct import_row *row, const json_t *standing, wf_date due)
+{
+    const json_t *all = json_object_get(standing, "payable");
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        int64_t last = wf_number_in(one, "due"), until = wf_number_in(one, "until");
+        if (!wf_flag_in(one, "isComplete") && last && last < due && row->on > until &&
+            row->on <= until + LATE_CHECK_DAYS)
+            return true;
+    }
+    return false;
+}
+
 /* Rows of one month share the question, as do rows that name one year. */
 static void judge_renewal(const struct comparing *at, struct import_row *row,
                           const json_t *standing)
@@ -934,7 +984,9 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
     bool is_early = row->on <= wf_number_in(renewal, "earlierUntil");
     bool names_other = row->named_year && row->named_year != wf_date_to_civil(due).year;
     bool is_second = !is_early && !row->named_year && follows_complete(row, standing, due);
-    bool has_other_doubt = is_early || is_second || names_other;
+    bool is_missed = !row->named_year && row->whose.fee_kind == FEE(RENEWAL) &&
+                     follows_missed(row, standing, due);
+    bool has_other_doubt = is_early || is_second || is_missed || names_other;
     if (!has_other_doubt && (row->whose.fee_kind != FEE(LATE) || row->on > due))
         return;
     char on[WF_DATE_TEXT], until[WF_DATE_TEXT], year[12];
@@ -942,7 +994,7 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
     wf_date_format(due, until);
     (void)g_snprintf(year, sizeof year, "%d", (int)row->named_year);
     g_autoptr(GString) about = g_string_new(has_other_doubt ? "paid" : "late fee");
-    if (is_early || is_second)
+    if (is_early || is_second || is_missed)
         g_string_append_printf(about, " in %.7s", on);
     if (names_other)
         g_string_append_printf(about, " for %s", year);
@@ -952,6 +1004,7 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
         import_say(at->list,
                    is_early      ? TEXT_MAY_BE_EARLIER
                    : is_second   ? TEXT_MAY_BE_SECOND
+                   : is_missed   ? TEXT_MAY_BE_MISSED
                    : names_other ? TEXT_NAMES_OTHER_YEAR
                                  : TEXT_NOT_LATE,
                    {"date", day(at, row->on)}, {"year", year}, {"due", day(at, due)});
@@ -1171,7 +1224,7 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
         if (answers->kind == IMPORT_ENDORSEMENTS && !row->member_until && !row->phone[0] &&
-            !row->postal[0])
+            !row->postal[0] && !may_skip_return(row))
             continue;
         g_ptr_array_add(rows, row);
         (void)json_array_append_new(asked, entry_asked(answers->kind, row));
@@ -1199,6 +1252,7 @@ bool import_judge_entries(const struct import_source *source, const struct impor
                            skips_all(answers->on_record)};
     if (!is_payments && !is_hours) {
         note_replaced_days(&at, ready);
+        judge_sanctions(&at);
         compare_memberships(&at);
         compare_contacts(&at);
         return true;

@@ -45,6 +45,8 @@ struct import_question *import_last_question(const struct import_list *list)
 void import_list_ask(struct import_list *list, struct import_row *row, const char *code,
                      const char *option, const char *text)
 {
+    if (row->whose.has_died)
+        text = import_say(list, TEXT_ABOUT_DEAD, {"question", text});
     struct import_question question = {.row = row->number,
                                        .category = row->category,
                                        .age_line = row->age_line,

@@ -143,6 +143,8 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     bool shortens_membership;
     wf_date bought;     /* of a membership that began too late for a missed renewal; otherwise 0 */
     wf_date hours_from; /* earlier hours count for no open renewal; 0: not known */
+    uint32_t unfit;     /* as bits by Category, supervisors whose hours a renewal does not count */
+    bool has_died, has_active;
     struct import_missed missed;
     struct { /* the endorsement of an earlier list that is not released yet */
         const char *import;

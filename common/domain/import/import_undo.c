@@ -75,6 +75,7 @@ struct planning {
     json_t *heirs;    /* by ID: the import that a person's endorsements are left to */
     json_t *joins;    /* by ID: when another record last ended in theirs */
     json_t *built_on; /* by "<ID> <entry>": a payment or hours that will stay */
+    json_t *lapses;   /* the same keys: a payment that has ended a lapse */
     json_t *withdrawal, *removal; /* its steps for an endorsement, and for someone whom it added */
     struct import_undo *undo;
 };
@@ -371,16 +372,19 @@ static bool find_built_on(const struct planning *plan)
         const char *entry = wf_text_in(row, "entry");
         json_auto_t *all = import_both_alike(json_array_get(files, i), standing);
         bool is_built_on = wf_flag_in(json_object_get(standing, "inFull"), entry);
+        g_autofree char *key = g_strconcat(wf_text_in(row, "id"), " ", entry, NULL);
         for (size_t k = 0; k < json_array_size(all); k++) {
             const json_t *one = json_array_get(all, k);
             const char *why = why_kept(one, json_object_get(held, wf_text_in(row, "person")));
-            if (strcmp(wf_text_in(one, "id"), entry) != 0 || !why)
+            if (strcmp(wf_text_in(one, "id"), entry) != 0)
+                continue;
+            wf_put_flag(plan->lapses, key, !why && wf_flag_in(one, "reopensLapsed"));
+            if (!why)
                 continue;
             is_built_on = true;
             wf_put_flag(row, why, true);
             wf_put_number(row, "amount", wf_number_in(one, "amount"));
         }
-        g_autofree char *key = g_strconcat(wf_text_in(row, "id"), " ", entry, NULL);
         if (is_built_on)
             (void)json_object_set(plan->built_on, key, row);
     }
@@ -457,11 +461,16 @@ static bool shares(const struct planning *plan, const char *import, const json_t
     return names_step(plan, import, words_of(plan, import, record), record, step);
 }
 
-/* Notes that the step takes something away, and whether a later list has an open question about that. */
+/* Notes that the step takes something away, whether they lapse by it, and whether a later list has an open question about that. */
 static void note_loss(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    char entry[WF_ID_MAX + 1];
+    name_step(step, entry);
+    g_autofree char *key = g_strconcat(id, " ", entry, NULL);
     wf_put_flag(plan->undo->losing, id, true);
+    if (wf_flag_in(plan->lapses, key))
+        wf_put_flag(plan->undo->lapsing, id, true);
     for (void *at = json_object_iter(plan->shared); at;
          at = json_object_iter_next(plan->shared, at)) {
         const char *import = json_object_iter_key(at);
@@ -773,6 +782,7 @@ static struct import_undo new_undo(void)
                                 json_object(),
                                 .asked = json_object(),
                                 .losing = json_object(),
+                                .lapsing = json_object(),
                                 .spared = json_object(),
                                 .joined = json_object(),
                                 .applications = json_object(),
@@ -792,7 +802,7 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     added.part = ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
     json_auto_t *records = json_object(), *handed = json_object(), *shared = json_object(),
                 *named = json_object(), *heirs = json_object(), *joins = json_object(),
-                *built_on = json_object(),
+                *built_on = json_object(), *lapses = json_object(),
                 *removal = step_of(WF_MESSAGE_IMPORT_UNDONE, &added.base),
                 *withdrawal = step_of(WF_MESSAGE_IMPORT_WITHDRAWN, &withdrawn.base);
     const json_t *history = json_object_get(histories, import),
@@ -802,14 +812,14 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     const json_t *known = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
                                     json_pack("{s:s}", "import", import));
     const struct planning plan = {
-        port,       association,
-        import,     wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
-        histories,  records,
-        handed,     shared,
-        named,      heirs,
-        joins,      built_on,
-        withdrawal, removal,
-        undo};
+        port,      association,
+        import,    wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
+        histories, records,
+        handed,    shared,
+        named,     heirs,
+        joins,     built_on,
+        lapses,    withdrawal,
+        removal,   undo};
     bool have_come =
         known && add_joined(&plan) &&
         (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
@@ -948,6 +958,7 @@ void import_undo_free(struct import_undo *undo)
     json_decref(undo->kept);
     json_decref(undo->asked);
     json_decref(undo->losing);
+    json_decref(undo->lapsing);
     json_decref(undo->spared);
     json_decref(undo->joined);
     json_decref(undo->applications);

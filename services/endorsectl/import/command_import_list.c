@@ -280,6 +280,10 @@ static void say_kept(const struct import_run *run, const struct import_undo *und
     for (void *at = json_object_iter(undo->asked); at; at = json_object_iter_next(undo->asked, at))
         ctl_prose(run->ctl->json ? stderr : stdout, 0,
                   ctl_fill(TEXT_LATER_ASKED, {"id", named(run, json_object_iter_key(at))}));
+    for (void *at = json_object_iter(undo->lapsing); at;
+         at = json_object_iter_next(undo->lapsing, at))
+        ctl_prose(run->ctl->json ? stderr : stdout, 0,
+                  ctl_fill(TEXT_LAPSED_AGAIN, {"id", named(run, json_object_iter_key(at))}));
     for (size_t i = 0; i < json_array_size(undo->built_on); i++) {
         const json_t *one = json_array_get(undo->built_on, i);
         if (wf_flag_in(one, "isHours")) /* a payment is among the refusals */

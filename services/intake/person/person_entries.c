@@ -90,6 +90,20 @@ static void put_hours(const struct looking *at, json_t *answer)
     }
 }
 
+/* The provider's record replaces at->person. */
+static int put_provider_held(struct looking *at, json_t *answer, struct wf_error *error)
+{
+    const char *provider = wf_text_in(answer, "provider");
+    if (!provider[0])
+        return 0;
+    if (person_check_read(at->intake, provider, &at->person, error))
+        return -1;
+    wf_put_number(answer, "providerHeld",
+                  person_endorsed_as(at->person.spans, at->person.span_count,
+                                     (wf_date)wf_number_in(at->row, "on")));
+    return 0;
+}
+
 static void put_filed_hours(const struct looking *at, json_t *answer)
 {
     int kind = wf_flag_in(at->row, "isSupervision") ? ENTRY_RSC : ENTRY_TRAINING;
@@ -230,8 +244,13 @@ static int answer_row(struct looking *at, const struct own *own, const char *of,
         return put_applications(at, is_hours, answer, error);
     if (is_hours) {
         put_hours(at, answer);
-        return 0;
+        return put_provider_held(at, answer, error);
     }
+    struct person_sanction sanction = person_sanction_at(&at->person, at->association);
+    if (sanction.state == SANCTION_IN_FORCE)
+        wf_put_flag(answer, "isSanctioned", true);
+    else if (sanction.ended_on != WF_NO_DATE)
+        wf_put_number(answer, "sanctionEnded", sanction.ended_on);
     const struct person_membership *membership = person_membership_at(&at->person, at->association);
     if (membership && membership->until != WF_NO_DATE)
         wf_put_number(answer, "memberUntil", membership->until);

@@ -275,7 +275,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 
 /* ---- what a provider was endorsed as (SPEC 3.6) ---- */
 
-static uint32_t endorsed_as(const struct person_span *spans, int32_t count, wf_date on)
+uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date on)
 {
     uint32_t categories = 0;
     for (int32_t i = 0; i < count; i++) {
@@ -319,8 +319,8 @@ struct wf_verdict person_rule_provider_told(struct person_work *work)
         return hear_once(work);
     for (int32_t i = 0; i < after->activity_count; i++) {
         struct person_activity *activity = &after->activities[i];
-        uint32_t categories = endorsed_as(work->event->is.told.spans,
-                                          work->event->is.told.span_count, activity->from);
+        uint32_t categories = person_endorsed_as(work->event->is.told.spans,
+                                                 work->event->is.told.span_count, activity->from);
         if (activity->rsc == 0 || strcmp(activity->provider, provider) != 0 ||
             (!activity->is_asked && activity->categories == categories))
             continue;

@@ -213,7 +213,8 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model,
     wf_put_text(model, "held_back",
                 said_of(page, shares[UNCLEAR], TEXT_ROW_HELD_BACK, TEXT_ROWS_HELD_BACK));
     wf_put_text(model, "kept_out",
-                said_of(page, shown[OUT], TEXT_ROW_KEPT_OUT, TEXT_ROWS_KEPT_OUT));
+                said_of(page, shown[OUT] ? shares[OUT] : 0, TEXT_ROW_KEPT_OUT, TEXT_ROWS_KEPT_OUT));
+    wf_put_text(model, "on_record", shown[HERE] ? wf_number(shown[HERE]) : "");
     wf_put_flag(model, "is_partial", is_imported && shares[UNCLEAR] + shown[OUT] > 0);
     wf_put_text(model, "without_email", rows_counted(page, without_email));
     wf_put_flag(model, "has_more_ready", shares[READY] > ROWS_SHOWN);

@@ -227,6 +227,9 @@ static void take(struct page_work *thread, void *context)
             json_object_get(taking->barred, wf_text_in(item, "id")))
             (void)json_array_append(taking->left_out, json_object_get(item, "id"));
     }
+    for (size_t i = 0; i < json_array_size(taking->left_out); i++)
+        (void)json_object_del(taking->plan.lapsing,
+                              json_string_value(json_array_get(taking->left_out, i)));
     /* Among others, the asker's own record is refused by intake, and so stands in the result. */
     if (is_planned && taking->is_sent &&
         json_array_size(taking->left_out) < MAX(json_array_size(taking->plan.items), 1))
@@ -403,6 +406,7 @@ static void show_check(struct page *page, const struct taking *taking)
     wf_put(model, "out", out);
     wf_put(model, "kept", kept_of(page, taking));
     wf_put(model, "asked", named_in(page, taking, taking->plan.asked));
+    wf_put(model, "lapsing", named_in(page, taking, taking->plan.lapsing));
     wf_put(model, "spared", named_in(page, taking, taking->plan.spared));
     wf_put(model, "returned", named_in(page, taking, taking->plan.returned));
     wf_put(model, "built_on", built_on_of(page, taking));
@@ -415,6 +419,24 @@ static void show_check(struct page *page, const struct taking *taking)
                 json_array_size(taking->plan.items) > 0 || taking->plan.ends_import);
     page_show(page, "people_import_act.html",
               taking->is_undo ? TEXT_UNDO_TITLE : TEXT_RELEASE_TITLE, model);
+}
+
+/* `said`, and who has lapsed by the Undo.  It must fit a message, so it names only the first few. */
+static const char *with_lapses(struct page *page, const struct taking *taking, const char *said)
+{
+    enum { NAMED = 5 };
+    g_autoptr(GString) names = g_string_new(NULL);
+    json_t *ids = taking->plan.lapsing;
+    size_t count = 0;
+    for (void *at = json_object_iter(ids); at; at = json_object_iter_next(ids, at)) {
+        if (count++ < NAMED)
+            g_string_append_printf(names, "%s%s", names->len ? "; " : "",
+                                   name_of(page, taking, json_object_iter_key(at)));
+    }
+    return count == 0
+               ? said
+               : page_say(page, count > NAMED ? TEXT_MANY_LAPSED : TEXT_SOME_LAPSED, {"said", said},
+                          {"names", names->str}, {"count", wf_number(count)});
 }
 
 static void show_result(struct page *page, const struct taking *taking)
@@ -450,7 +472,7 @@ static void show_result(struct page *page, const struct taking *taking)
     page_done(page,
               json_object_size(stays) ? staff_progress_url(page, taking->work.id)
                                       : staff_url(page, "/import"),
-              said);
+              with_lapses(page, taking, said));
 }
 
 void import_act_page(struct page *page)
