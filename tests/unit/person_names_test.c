@@ -80,6 +80,8 @@ START_TEST(the_last_name_leads_the_sort_key)
     static const char *const keys[][2] = {{"Al Sample Jr.", "sample "},
                                           {"Kim D. Sample, IMH-E", "sample "},
                                           {"Sample, Kim", "sample "},
+                                          {"Dr Kim Sample IMH-E®", "sample "},
+                                          {"Kim Sample MSW IMHM-C ECMH-E", "sample "},
                                           {"Kim de la Sample (she, her)", "delasample "},
                                           {"Kim Example-Sample", "examplesample "}};
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {

@@ -7,6 +7,10 @@ static const char particles[] =
     "al bin d da das de del della den der di dos du el la las le los mac mc o st ten ter van von";
 static const char titles[] =
     "dr mr mrs ms mx jr sr ii iii iv edd lcsw licsw lmft lmsw lpc md msw phd psyd rn";
+/* The network's own letters, which people add without a comma too. */
+static const char endorsements[] = "imh ecmh imhe ecmhe iecmhe fimhe imhs imhm imhmc imhmp imhmrf "
+                                   "ifrs ecfa ecfs ecfrs ecmhs ecmhm "
+                                   "ecmhmc ecmhmp ecmhmrf";
 static const char *const nicknames[] = {
 #define NICKNAMES(row) row,
 #include "nicknames.def"
@@ -138,7 +142,7 @@ char *wf_name_last_first(const char *name)
                 append_letter(word, g_utf8_get_char(at));
         }
         struct name_span letters = {word->str, word->len};
-        if (word->len && !is_among(letters, titles)) {
+        if (word->len && !is_among(letters, titles) && !is_among(letters, endorsements)) {
             bool is_given_name = !key->len; /* "Al", "Van" */
             if (!after_particle)
                 g_string_truncate(key, 0);

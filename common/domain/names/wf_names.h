@@ -26,7 +26,7 @@ bool wf_names_are_same(const char *one, const char *other);
 /* Keys for strcmp; release them with free().  Invalid UTF-8 counts as "". */
 char *wf_name_folded(const char *name);
 /* A name is one text, so its last name is a guess: the last word before any comma, with its particles
- * ("Van der Berg" is under V) and without "Jr." or a remark in parentheses. */
+ * ("Van der Berg" is under V) and without "Jr.", "IMH-E", or a remark in parentheses. */
 char *wf_name_last_first(const char *name);
 
 /* An index gives the answers of wf_name_compare, but reads only names that resemble the search.  A search
