@@ -13,6 +13,11 @@
 #define LOG "steps"
 enum { LOG_STEPS = 300, SLICE_ROWS = 40 };
 
+static const struct wf_edition *edition_of(const struct standing_case *at)
+{
+    return wf_policy_edition(at->association, at->today);
+}
+
 static void add_sentence(json_t *sentences, struct wf_buffer *text)
 {
     if (text->length > 0)
@@ -64,10 +69,11 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
         break;
     case STANDING_ON_GRANTED:
         if (event->is_transfer)
-            wf_say(out, is_moving_back(at, before, event) ? TEXT_LOG_MOVED_BACK : TEXT_LOG_MOVED_IN,
-                   {"category", wf_category_name(event->category, event->age_line)});
+            wf_say(
+                out, is_moving_back(at, before, event) ? TEXT_LOG_MOVED_BACK : TEXT_LOG_MOVED_IN,
+                {"category", wf_category_title(edition_of(at), event->category, event->age_line)});
         else
-            standing_say_event(event, locale, out);
+            standing_say_event_in(edition_of(at), event, locale, out);
         break;
     case STANDING_ON_MEMBER:
     case STANDING_ON_MEMBER_ENDED:
@@ -80,7 +86,7 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
                     wf_hundredths(hours->training_hundredths + hours->rsc_hundredths, "", "")});
         break;
     default:
-        standing_say_event(event, locale, out);
+        standing_say_event_in(edition_of(at), event, locale, out);
     }
 }
 
@@ -95,7 +101,8 @@ void standing_say_reopened(const struct standing_case *at, const struct standing
                                          [STANDING_LOST_AUDIT] = TEXT_LOST_AUDIT,
                                          [STANDING_LOST_DATE] = TEXT_LOST_DATE,
                                          [STANDING_LOST_MEMBERSHIP] = TEXT_LOST_MEMBERSHIP};
-    wf_say(out, TEXT_REOPENED, {"category", wf_category_name(one->category, one->age_line)},
+    wf_say(out, TEXT_REOPENED,
+           {"category", wf_category_title(edition_of(at), one->category, one->age_line)},
            {"date", wf_day(at->association->locale, one->reopened.on)},
            {"loss", losses[one->reopened.lost]});
 }
@@ -117,7 +124,8 @@ static void say_change(const struct standing_case *at, const struct standing_des
         standing_say_reopened(at, is, out);
     wf_date until = standing_held_until(at->standing, (int32_t)(is - at->standing->designations));
     if (text[0])
-        wf_say(out, text, {"category", wf_category_name(is->category, is->age_line)},
+        wf_say(out, text,
+               {"category", wf_category_title(edition_of(at), is->category, is->age_line)},
                {"until", wf_day(at->association->locale, until)});
 }
 

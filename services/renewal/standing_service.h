@@ -82,6 +82,9 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
 
 const char *standing_locale(const void *policy, const void *state);
 void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
+/* The same, with the association's own names for the categories.  `edition` may be NULL. */
+void standing_say_event_in(const struct wf_edition *edition, const struct standing_event *what,
+                           const char *locale, struct wf_buffer *out);
 void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
 void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out);
 /* Appends the versions of the Code of Ethics that count, as many as fit STANDING_SENTENCE_MAX. */

@@ -371,6 +371,12 @@ const char *standing_locale(const void *policy, const void *state)
 
 void standing_say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
+    standing_say_event_in(NULL, event, locale, out);
+}
+
+void standing_say_event_in(const struct wf_edition *edition, const struct standing_event *what,
+                           const char *locale, struct wf_buffer *out)
+{
     static const char *const texts[STANDING_EVENT_COUNT] = {
 #define WF_CELLS(name, ...) TEXT_ON_##name,
 #include "standing_cells.def"
@@ -378,7 +384,6 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
     };
     static const char *const endings[] = {TEXT_RESIGNATION, TEXT_DEATH, TEXT_RESIGNATION,
                                           TEXT_RETIREMENT, TEXT_MOVE};
-    const struct standing_event *what = event;
     wf_say(out,
            what->change == STANDING_CHANGE_LIFT                        ? TEXT_LIFT_WITHDRAWN
            : what->change == STANDING_CHANGE_LEAVE                     ? TEXT_LEAVE_WITHDRAWN
@@ -388,7 +393,7 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
            : what->kind == STANDING_ON_MISTAKEN && what->is_undone     ? TEXT_PUT_BACK
            : what->kind == STANDING_ON_FEE_REFUNDED && what->is_undone ? TEXT_REFUND_WITHDRAWN
                                                                        : texts[what->kind],
-           {"category", wf_category_name(what->category, what->age_line)},
+           {"category", wf_category_title(edition, what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
            {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},
            {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});

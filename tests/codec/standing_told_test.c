@@ -4,6 +4,7 @@
 #include "case_table.h"
 #include "plan_recorder.h"
 #include "standing_history.h"
+#include "standing_log.h"
 #include "standing_registry.h"
 #include "standing_script.h"
 #include "standing_service.h"
@@ -416,6 +417,28 @@ START_TEST(spec_2_12_the_draw_is_told_with_its_seed)
 }
 END_TEST
 
+START_TEST(the_history_has_the_associations_own_names)
+{
+    script_play("at AAIMH-WA; 2024-08-01 grant FA endorsed 2022-06-01");
+    const struct standing_designation *one = &state.designations[0];
+    const struct standing_case at = {.association = wf_policy_association(policy.book, "AAIMH-WA"),
+                                     .standing = &state,
+                                     .today = one->since};
+    const struct standing_event event = {
+        .kind = STANDING_ON_GRANTED, .category = one->category, .age_line = one->age_line};
+    struct wf_buffer said = {0};
+    standing_log_plan(&at, &state, &event, &(struct standing_effects){0}, &plan);
+    for (size_t i = 0; i < 3; i++)
+        wf_buffer_text(&said, wf_buffer_string(&plan.memory[0][i]));
+    ck_assert_ptr_nonnull(strstr(wf_buffer_string(&said), "Endorsed as an Infant Family Worker."));
+    struct standing_designation reopened = *one;
+    reopened.reopened.lost = STANDING_LOST_HOURS;
+    standing_say_reopened(&at, &reopened, &said);
+    ck_assert_ptr_nonnull(strstr(wf_buffer_string(&said), "renewal as an Infant Family Worker"));
+    wf_buffer_fini(&said);
+}
+END_TEST
+
 int main(void)
 {
     case_table_read(&waits, WF_SOURCE_DIR "/tests/table/standing_waiting.cases");
@@ -437,6 +460,7 @@ int main(void)
     tcase_add_test(cases, spec_2_14_one_that_is_held_there_already_keeps_its_start);
     tcase_add_test(cases, spec_2_14_extra_time_waits_behind_an_earlier_renewal);
     tcase_add_test(cases, spec_2_12_the_draw_is_told_with_its_seed);
+    tcase_add_test(cases, the_history_has_the_associations_own_names);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

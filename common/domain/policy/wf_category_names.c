@@ -63,7 +63,9 @@ const char *wf_category_short(int category, int age_line)
 const char *wf_category_title(const struct wf_edition *edition, int category, int age_line)
 {
     const char *name = wf_category_name(category, age_line);
-    const char *label = edition ? edition->categories[in_range(category, WF_CATEGORIES)].label : "";
+    bool has_line = edition && (!*name || (edition->age_lines >> age_line & 1));
+    const char *label =
+        has_line ? edition->categories[in_range(category, WF_CATEGORIES)].label : "";
     g_autoptr(GString) spelled = g_string_new(label);
     (void)g_string_replace(spelled, " - ", ", ", 0); /* both are in use for the mentors */
     return g_str_has_suffix(name, spelled->str) ? name : label;

@@ -18,7 +18,7 @@ int wf_category_find(const char *text);
 int wf_age_line_find(const char *text);
 
 /* The name for letters and pages: the association's own label, unless that is only the network's name
- * without its age line ("Family Specialist").  `edition` may be NULL. */
+ * without its age line ("Family Specialist"), or the association does not have that age line.  `edition` may be NULL. */
 struct wf_edition;
 const char *wf_category_title(const struct wf_edition *edition, int category, int age_line);
 /* "IFS".  Empty if the association has its own name for the category, which the abbreviation would not fit. */

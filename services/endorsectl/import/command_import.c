@@ -125,8 +125,11 @@ static void put_facts(json_t *object, const struct import_row *row, enum import_
     wf_put_optional(object, "application", row->whose.application ? row->whose.application : "");
 }
 
-static json_t *rows_of(struct import_list *list, enum import_kind kind, bool left_out)
+static json_t *rows_of(struct import_list *list, const struct import_answers *answers,
+                       bool left_out)
 {
+    const struct wf_edition *edition =
+        answers->policy ? wf_policy_edition(answers->policy, answers->today) : NULL;
     json_t *all = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
@@ -140,7 +143,10 @@ static json_t *rows_of(struct import_list *list, enum import_kind kind, bool lef
             wf_put_text(object, "person", row->id);
             wf_put_optional(object, "note", import_row_note(list, row));
             wf_put_optional(object, "record", row->is_there ? import_row_record(list, row) : "");
-            put_facts(object, row, kind);
+            put_facts(object, row, answers->kind);
+            wf_put_optional(
+                object, "endorsementName",
+                row->category > 0 ? wf_category_title(edition, row->category, row->age_line) : "");
         }
         (void)json_array_append_new(all, object);
     }
@@ -234,8 +240,7 @@ static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t
     const json_t *ready = json_object_get(whole, "people");
     for (size_t i = 0; kind == IMPORT_ENDORSEMENTS && i < json_array_size(ready); i++) {
         json_t *row = json_array_get(ready, i);
-        wf_put_text(row, "endorsement",
-                    ctl_category_name(wf_text_in(row, "endorsement"), wf_text_in(row, "ageLine")));
+        wf_put_text(row, "endorsement", wf_text_in(row, "endorsementName"));
     }
     print_columns(json_object_get(whole, "columns"));
     print_unused(whole);
@@ -352,8 +357,8 @@ static int tell_job(struct job *job)
     json_auto_t *whole = json_pack(
         "{s:s,s:s,s:b,s:o,s:o,s:o,s:o}", "import", job->run.id, "association", job->run.association,
         "imported", job->is_sent, "columns", columns_of(job->table, &job->list), "people",
-        rows_of(&job->list, job->answers.kind, false), "questions", questions_of(&job->list),
-        "leftOut", rows_of(&job->list, job->answers.kind, true));
+        rows_of(&job->list, &job->answers, false), "questions", questions_of(&job->list), "leftOut",
+        rows_of(&job->list, &job->answers, true));
     wf_put(whole, "unused", unused_of(&job->list));
     if (wf_table_sheets(job->table) > 1)
         wf_put_text(whole, "sheet", wf_table_sheet(job->table, wf_table_chosen(job->table))->name);

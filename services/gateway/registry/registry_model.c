@@ -124,6 +124,7 @@ static void add_near(json_t *model, const struct registry_page *page)
 static void add_categories(json_t *model, const struct registry_page *page)
 {
     json_t *array = json_array();
+    int line = page->edition && !(page->edition->age_lines >> 1 & 1) ? 2 : 1; /* its first */
     for (int i = 1; i < WF_CATEGORIES; i++) {
         char label[160];
         json_t *row = json_object();
@@ -136,9 +137,9 @@ static void add_categories(json_t *model, const struct registry_page *page)
                            : wf_category_name(i, 1));
         wf_put_text(row, "code", wf_category_code(i));
         wf_put_text(row, "label",
-                    *wf_category_abbreviation(page->edition, i, 1)
+                    *wf_category_abbreviation(page->edition, i, line)
                         ? label
-                        : wf_category_title(page->edition, i, 1));
+                        : wf_category_title(page->edition, i, line));
         wf_put_flag(row, "chosen", i == page->query->category);
         (void)json_array_append_new(array, row);
     }

@@ -74,9 +74,10 @@ static json_t *offered(const struct staff_form *form, const struct staff_row *ro
 
 static const char *title_of(struct page *page, int32_t category, int32_t age_line)
 {
-    const char *name = wf_category_name(category, age_line);
-    if (strcmp(wf_category_name(category, ENDORSE__V1__AGE_LINE__IMH),
-               wf_category_name(category, ENDORSE__V1__AGE_LINE__ECMH)) != 0)
+    const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
+    const char *name = wf_category_title(edition, category, age_line);
+    if (strcmp(wf_category_title(edition, category, ENDORSE__V1__AGE_LINE__IMH),
+               wf_category_title(edition, category, ENDORSE__V1__AGE_LINE__ECMH)) != 0)
         return name;
     return page_format(page, "%s, %s", name, files_name("ages", wf_age_line_code(age_line)));
 }
