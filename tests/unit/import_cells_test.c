@@ -135,6 +135,19 @@ static const struct {
      "*; 3 C IFS 2019-05-20 2027-12-31; *"},
     {IMPORT_ENDORSEMENTS, RENEWED_BESIDE, "renewed until 2026-12-31 or 2027-12-31=listed",
      "*; 3 C IFS" READ "; *"},
+    {IMPORT_ENDORSEMENTS, "Name,Endorsement,Since,Renewed to\nB,IFS" DAYS, NULL, "2 B IFS" READ},
+    {IMPORT_MEMBERSHIPS, "Name,Renewed to\nB,2026-12-31", NULL, "2 B 2026-12-31"},
+    /* A refund is a namesake's only if a payment has its email address */
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Email\nSam Lowe" PAID ",a@x.example\nSam Lowe" PAID
+              ",b@x.example\nSam Lowe,2026-12-02,-25,A@x.example",
+     NULL, "2 ? row 2 returned; 3 Sam Lowe b@x.example" TAKEN "; 4 - *"},
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Email\nSam Lowe" PAID ",b@x.example\nSam Lowe,2026-12-02,-25,a@x.example", NULL,
+     "2 ? row 2 returned; 3 - *"},
+    /* The answer about a note leaves open whether the row is a total */
+    {IMPORT_PAYMENTS, PAYMENTS ",Notes\nB" PAID ",total so far",
+     "note-unclear/Notes: total so far=import", "2 ? Notes: total so far*"},
     /* This association has no emeritus status */
     {IMPORT_ENDORSEMENTS, HEAD ",Status\nB,IFS" DAYS ",Retired", "Status: Retired=emeritus",
      "2 ? Status: Retired"},
@@ -674,6 +687,181 @@ START_TEST(a_date_within_a_longer_cycle_is_asked_about)
 }
 END_TEST
 
+/* ---- an answer reaches only the question that it was given to ---- */
+
+#define WORKERS                                                                                    \
+    HEAD "\nAda,Infant Family Worker" DAYS "\nPia,Early Childhood Family Associate" DAYS           \
+         "\nRo,Endorsed Reflective Supervisor ECMH-E" DAYS
+
+START_TEST(an_own_name_is_only_for_the_age_lines_of_the_association)
+{
+    g_autoptr(GString) said = read_list("AAIMH-WA", IMPORT_ENDORSEMENTS, WORKERS, NULL);
+    ck_assert_msg(g_pattern_match_simple("2 Ada IFA*; 3 ? Early Childhood Family Associate; 4 ? "
+                                         "Endorsed Reflective Supervisor (ECMH-E) #*",
+                                         said->str),
+                  "%s", said->str);
+}
+END_TEST
+
+struct trial {
+    struct wf_table *table;
+    struct import_list list;
+};
+
+static bool try_list(struct trial *trial, const char *association, enum import_kind kind,
+                     const char *csv, const char *cell, const char *reading)
+{
+    g_autoptr(GPtrArray) cells = g_ptr_array_new_with_free_func(g_free),
+                         readings = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(cells, g_strdup(cell));
+    g_ptr_array_add(readings, g_strdup(reading));
+    struct import_answers answers = {.kind = kind,
+                                     .today = TODAY,
+                                     .book = &book,
+                                     .cells = cells,
+                                     .readings = readings,
+                                     .policy = wf_policy_association(&book, association)};
+    struct wf_error error = {0};
+    *trial = (struct trial){0};
+    return !wf_table_read(wf_bytes_of(csv), &trial->table, &error) &&
+           !import_list_read(trial->table, &answers, &trial->list, &error);
+}
+
+static void end_trial(struct trial *trial)
+{
+    import_list_free(&trial->list);
+    wf_table_free(&trial->table);
+}
+
+static const struct import_question *question_at(const struct trial *trial, guint i)
+{
+    return &g_array_index(trial->list.questions, struct import_question, i);
+}
+
+static const char *key_at(const struct trial *trial, guint i)
+{
+    return question_at(trial, i)->about ? import_question_key(&trial->list, question_at(trial, i))
+                                        : "";
+}
+
+/* A new text with all that became of a row. */
+static char *fate_of(const struct trial *trial, unsigned number)
+{
+    GString *said = g_string_new(NULL);
+    for (guint i = 0; i < trial->list.rows->len; i++) {
+        const struct import_row *row = import_row_at(&trial->list, i);
+        if (row->number == number)
+            add_row(g_string_append(said, row->why), row, IMPORT_HOURS);
+    }
+    for (guint i = 0; i < trial->list.questions->len; i++) {
+        if (question_at(trial, i)->row == number)
+            g_string_append_printf(said, " ? %s", question_at(trial, i)->text);
+    }
+    return g_string_free(said, FALSE);
+}
+
+START_TEST(a_question_writes_dates_as_the_association_does)
+{
+    struct trial trial;
+    ck_assert(
+        try_list(&trial, "AAIMH-WA", IMPORT_ENDORSEMENTS, RENEWED "\nE,IFS,03/04/2019,", "", ""));
+    for (guint i = 0; i < trial.list.questions->len; i++)
+        ck_assert_msg(!g_regex_match_simple("[a-z] [0-9]+, 20", question_at(&trial, i)->text, 0, 0),
+                      "%s", question_at(&trial, i)->text);
+    ck_assert_ptr_nonnull(strstr(question_at(&trial, 0)->text, "15 November 2026"));
+    end_trial(&trial);
+}
+END_TEST
+
+/* In each of these, all questions differ, though their texts are alike. */
+static const struct {
+    enum import_kind kind;
+    const char *csv;
+    unsigned questions;
+} alike[] = {
+    {IMPORT_ENDORSEMENTS, WORKERS "\nBo,Infant Family Associate" DAYS, 2},
+    {IMPORT_ENDORSEMENTS, HEAD "\nAda & Ben Mock,IFS" DAYS "\nC,Ada & Ben Mock" DAYS, 2},
+    {IMPORT_ENDORSEMENTS, HEAD ",Second endorsement\nB,Yes" DAYS ",\nC,IFS" DAYS ",Yes", 2},
+    {IMPORT_ENDORSEMENTS, HEAD "\nB,\"IMHM, ECMHM\"" DAYS, 2},
+    {IMPORT_ENDORSEMENTS, HEAD "\nB,IFS,2019-05-20,2027\nC,IFS,2019-05-20,Year", 2},
+    {IMPORT_ENDORSEMENTS, HEAD ",Status\nB,IFS" DAYS ",Active\nC,IFS" DAYS ",\nD,IFS" DAYS ",Empty",
+     2},
+    {IMPORT_ENDORSEMENTS, HEAD ",Notes,Notes\nB,IFS" DAYS ",call,\nC,IFS" DAYS ",,call", 2},
+    {IMPORT_ENDORSEMENTS, HEAD ",Notes,Notes: old\nB,IFS" DAYS ",call,\nC,IFS" DAYS ",,write", 2},
+    {IMPORT_ENDORSEMENTS, HEAD ",Misc,Misc\nB,IFS" DAYS ",2026-01-05,\nC,IFS" DAYS ",,2026-01-06",
+     2},
+    {IMPORT_PAYMENTS, PAYMENTS ",Misc\nB" PAID ",2026-01-05\nC" PAID ",date", 2},
+    {IMPORT_HOURS,
+     "Name,Kind,Title,Date,Hours\nB,,Training,2026-12-01,1\nC,Training,,2026-12-01,1\nD,Play,,2026-"
+     "12-01,1\nE,,Play,2026-12-01,1",
+     3},
+};
+
+START_TEST(each_answer_changes_only_the_row_that_was_asked_about)
+{
+    struct trial open, answered;
+    ck_assert(try_list(&open, "AAIMH-WA", alike[_i].kind, alike[_i].csv, "", ""));
+    ck_assert_uint_eq(open.list.questions->len, alike[_i].questions);
+    for (guint i = 0; i < open.list.questions->len; i++) {
+        const struct import_question *question = question_at(&open, i);
+        for (guint k = 0; k < i; k++)
+            ck_assert_str_ne(key_at(&open, k), key_at(&open, i));
+        for (size_t c = 0; c <= IMPORT_CHOICES_MAX; c++) {
+            const char *answer = c ? question->choices[c - 1].name : IMPORT_LEAVE_OUT;
+            if (!answer)
+                break;
+            g_autofree char *reading = g_strconcat(key_at(&open, i), "=", answer, NULL);
+            ck_assert(try_list(&answered, "AAIMH-WA", alike[_i].kind, alike[_i].csv, "", reading));
+            for (guint k = 0; k < open.list.rows->len; k++) {
+                unsigned number = import_row_at(&open.list, k)->number;
+                g_autofree char *before = fate_of(&open, number),
+                                *after = fate_of(&answered, number);
+                ck_assert_msg((strcmp(before, after) != 0) == (number == question->row),
+                              "%s: row %u: %s", reading, number, after);
+            }
+            end_trial(&answered);
+        }
+    }
+    end_trial(&open);
+}
+END_TEST
+
+/* With the text of a question in a cell of the last row, only a question of that kind may have its key. */
+static void plant(enum import_kind kind, const char *csv, const struct trial *open, guint asked,
+                  enum import_column column)
+{
+    const struct import_question *question = question_at(open, asked);
+    unsigned last = import_row_at(&open->list, open->list.rows->len - 1)->number;
+    g_autofree char *cell =
+        g_strdup_printf("%u %s=%s", last, import_column_meaning(column), question->about);
+    struct trial planted;
+    ck_assert(try_list(&planted, "MassAIMH", kind, csv, cell, ""));
+    for (guint i = 0; i < planted.list.questions->len; i++) {
+        const struct import_question *other = question_at(&planted, i);
+        if (g_ascii_strcasecmp(key_at(&planted, i), key_at(open, asked)) == 0)
+            ck_assert_msg(strcmp(other->code, question->code) == 0 &&
+                              other->column == question->column,
+                          "%s: %s and %s", cell, question->code, other->code);
+    }
+    end_trial(&planted);
+}
+
+START_TEST(no_cell_takes_the_key_of_another_question)
+{
+    static const enum import_column columns[] = {IMPORT_NAME, IMPORT_CATEGORY, IMPORT_CATEGORY_2,
+                                                 IMPORT_TOPIC, IMPORT_TITLE};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        struct trial open;
+        bool is_read = try_list(&open, "MassAIMH", cases[i].kind, cases[i].csv, "", "");
+        for (guint q = 0; is_read && q < open.list.questions->len; q++) {
+            if (question_at(&open, q)->about)
+                plant(cases[i].kind, cases[i].csv, &open, q, columns[_i]);
+        }
+        end_trial(&open);
+    }
+}
+END_TEST
+
 int main(void)
 {
     if (wf_policy_read(WF_SOURCE_DIR "/deploy/policy", &book, NULL))
@@ -681,6 +869,11 @@ int main(void)
     TCase *lists = tcase_create("lists");
     tcase_add_loop_test(lists, a_list_is_read_or_asks, 0, G_N_ELEMENTS(cases));
     tcase_add_test(lists, a_date_within_a_longer_cycle_is_asked_about);
+    tcase_add_test(lists, an_own_name_is_only_for_the_age_lines_of_the_association);
+    tcase_add_loop_test(lists, each_answer_changes_only_the_row_that_was_asked_about, 0,
+                        G_N_ELEMENTS(alike));
+    tcase_add_loop_test(lists, no_cell_takes_the_key_of_another_question, 0, 5);
+    tcase_add_test(lists, a_question_writes_dates_as_the_association_does);
     Suite *suite = suite_create("import_cells");
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);

@@ -324,15 +324,15 @@ static void take_epoch(const struct import_reading *reading, struct import_row *
     if (text[strspn(text, "0123456789")] ||
         !wf_table_sheet(reading->table, wf_table_chosen(reading->table))->has_1904)
         return;
-    const char *answer =
-        import_choose(reading, row,
-                      &(struct import_question){
-                          .code = "no-such-day",
-                          .about = "dates as numbers",
-                          .text = import_say(reading->list, TEXT_WHICH_DATE, {"column", what},
-                                             {"text", text}, {"first", wf_day("en-US", *day)},
-                                             {"second", wf_day("en-US", *day + DAYS_TO_1904)}),
-                          .choices = {{"earlier", TEXT_EARLIER_DAY}, {"later", TEXT_LATER_DAY}}});
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "no-such-day",
+            .about = "dates as numbers",
+            .text = import_say(reading->list, TEXT_WHICH_DATE, {"column", what}, {"text", text},
+                               {"first", wf_day(import_locale_of(reading), *day)},
+                               {"second", wf_day(import_locale_of(reading), *day + DAYS_TO_1904)}),
+            .choices = {{"earlier", TEXT_EARLIER_DAY}, {"later", TEXT_LATER_DAY}}});
     if (g_strcmp0(answer, "later") == 0)
         *day += DAYS_TO_1904;
 }
@@ -349,8 +349,8 @@ static bool read_part_of_day(const struct import_reading *reading, struct import
         reading, row,
         &(struct import_question){
             .code = "no-such-day",
-            .about = import_form(reading, import_heading(reading, column),
-                                 months > 1 ? "year" : "month"),
+            .about = import_shape(reading, import_heading(reading, column),
+                                  months > 1 ? "year" : "month"),
             .text = import_say(reading->list, months > 1 ? TEXT_ONLY_YEAR : TEXT_ONLY_MONTH,
                                {"column", date_name(reading, column)}, {"text", text}),
             .choices = {{"first-day", TEXT_FIRST_DAY}, {"last-day", TEXT_LAST_DAY}}});
@@ -374,7 +374,7 @@ static const char *read_cell(const struct import_reading *reading, struct import
     bool is_for_all = column == IMPORT_DATE && reading->list->columns[column] < 0 && !*text;
     if (is_for_all)
         about = "day of the meeting";
-    const char *meant = about ? import_meant(reading, about) : NULL;
+    const char *meant = about ? import_meant(reading, "no-such-day", about) : NULL;
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
     enum import_day read = import_day_read(meant ? meant : text, reading->dates, day, &other);
@@ -387,8 +387,9 @@ static const char *read_cell(const struct import_reading *reading, struct import
         import_list_ask(reading->list, row, "month-or-day-first",
                         "--dates month-first (or day-first)",
                         import_say(reading->list, TEXT_WHICH_DATE, {"column", what},
-                                   {"text", meant ? meant : text}, {"first", wf_day("en-US", *day)},
-                                   {"second", wf_day("en-US", other)}));
+                                   {"text", meant ? meant : text},
+                                   {"first", wf_day(import_locale_of(reading), *day)},
+                                   {"second", wf_day(import_locale_of(reading), other)}));
         break;
     case IMPORT_DAY_NONE:
         *day = is_end ? reading->answers->until : 0;
@@ -401,14 +402,12 @@ static const char *read_cell(const struct import_reading *reading, struct import
     case IMPORT_DAY_WRONG:
         if (read_part_of_day(reading, row, column, day))
             break;
-        import_ask_cell(
-            reading, row, column, "no-such-day",
-            about ? import_say(reading->list, "--read \"{{about}}=YYYY-MM-DD\"", {"about", about})
-                  : import_correct_or_skip(reading, row),
-            is_for_all
-                ? TEXT_WHICH_MEETING_DAY
-                : import_say(reading->list, TEXT_BAD_DATE, {"column", what}, {"text", text}));
-        import_last_question(reading->list)->about = about;
+        import_ask_cell(reading, row, column, "no-such-day", import_correct_or_skip(reading, row),
+                        is_for_all ? TEXT_WHICH_MEETING_DAY
+                                   : import_say(reading->list, TEXT_BAD_DATE, {"column", what},
+                                                {"text", text}));
+        if (about)
+            import_ask_for_all(reading, NULL, about, "YYYY-MM-DD\"");
         break;
     }
     return about;
@@ -436,17 +435,18 @@ void import_day_cell(const struct import_reading *reading, struct import_row *ro
     if (row->questions != before || row->is_left_out)
         return;
     if (*day < FIRST_DAY || (is_due && *day > latest_due(answers))) {
-        import_ask_cell(
-            reading, row, column, "day-implausible", import_correct_or_skip(reading, row),
-            import_say(reading->list, *day < FIRST_DAY ? TEXT_TOO_EARLY : TEXT_TOO_FAR,
-                       {"column", date_name(reading, column)}, {"date", wf_day("en-US", *day)}));
+        import_ask_cell(reading, row, column, "day-implausible",
+                        import_correct_or_skip(reading, row),
+                        import_say(reading->list, *day < FIRST_DAY ? TEXT_TOO_EARLY : TEXT_TOO_FAR,
+                                   {"column", date_name(reading, column)},
+                                   {"date", wf_day(import_locale_of(reading), *day)}));
     } else if (is_membership && !about &&
                *day > wf_date_add_months(answers->today, 12 * IMPORT_YEARS_AHEAD)) {
         char until[WF_DATE_TEXT];
         wf_date_format(*day, until);
-        (void)import_confirm(
-            reading, row, "day-implausible",
-            import_say(reading->list, "member through {{date}}", {"date", until}),
-            import_say(reading->list, TEXT_LONG_MEMBERSHIP, {"date", wf_day("en-US", *day)}));
+        (void)import_confirm(reading, row, "day-implausible",
+                             import_say(reading->list, "member through {{date}}", {"date", until}),
+                             import_say(reading->list, TEXT_LONG_MEMBERSHIP,
+                                        {"date", wf_day(import_locale_of(reading), *day)}));
     }
 }

@@ -62,13 +62,6 @@ struct source {
     enum import_column category, endorsed, until;
 };
 
-static const char *read_option(const struct import_reading *reading, const char *text,
-                               const char *example)
-{
-    return import_say(reading->list, "--read \"{{text}}={{example}}", {"text", text},
-                      {"example", example});
-}
-
 /* If the cell seems to name several endorsements, all of them together are one of the choices. */
 static void ask_endorsement(const struct import_reading *reading, struct import_row *row,
                             enum import_column column, const struct import_named *named)
@@ -77,7 +70,7 @@ static void ask_endorsement(const struct import_reading *reading, struct import_
     g_autoptr(GString) all = g_string_new(NULL);
     size_t count = 0;
     import_ask_cell(reading, row, column, "endorsement-unknown",
-                    read_option(reading, text, "IFA\" (or IFS, IMHS, ...)"),
+                    import_correct_or_skip(reading, row),
                     *text ? import_say(reading->list, TEXT_WHICH_ENDORSEMENT, {"text", text})
                           : TEXT_NO_ENDORSEMENT);
     for (size_t i = 0; i < named->count; i++) {
@@ -89,7 +82,9 @@ static void ask_endorsement(const struct import_reading *reading, struct import_
     }
     struct import_question *question = import_last_question(reading->list);
     const char *both = g_string_chunk_insert_const(reading->list->texts, all->str);
-    question->about = *text ? text : NULL;
+    if (*text)
+        import_ask_for_all(reading, import_column_meaning(column), text,
+                           "IFA\" (or IFS, IMHS, ...)");
     if (count > 1)
         question->choices[0] =
             (struct wf_value){both, import_say(reading->list, TEXT_ALL_OF, {"endorsements", both})};
@@ -101,7 +96,8 @@ static void read_endorsements(const struct import_reading *reading, struct impor
 {
     const char *text = import_cell(reading, row->place, column),
                *heading = import_heading(reading, column);
-    const char *meant = import_meant(reading, import_short(reading->list, text, 200));
+    const char *meant = import_meant(reading, import_column_meaning(column),
+                                     import_short(reading->list, text, 200));
     import_endorsements_read(text, named);
     int32_t written = import_ages_read(text);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
@@ -159,12 +155,18 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
     const char *said = import_say(reading->list, TEXT_WHICH_MENTOR, {"text", text});
     if (is_alone) {
         import_ask_cell(reading, row, column, "which-mentor",
-                        read_option(reading, text, "IMHM-C\" (or -P, -RF)"), said);
+                        import_say(reading->list,
+                                   "--read \"{{column}}/{{text}}=IMHM-C\" (or -P, -RF)",
+                                   {"column", import_column_meaning(column)}, {"text", text}),
+                        said);
         return;
     }
     const char *answer = import_choose(
         reading, row,
         &(struct import_question){.code = "which-mentor",
+                                  .scope = import_say(reading->list, "{{column}} {{ages}}",
+                                                      {"column", import_column_meaning(column)},
+                                                      {"ages", wf_age_line_code(row->age_line)}),
                                   .about = import_say(reading->list, "row {{row}} mentor",
                                                       {"row", wf_number(row->number)}),
                                   .text = said,
@@ -225,8 +227,9 @@ static bool work_out_until(const struct import_reading *reading, struct import_r
         &(struct import_question){
             .code = "day-missing",
             .about = "last renewed",
-            .text = import_say(reading->list, TEXT_ONLY_RENEWED, {"date", wf_day("en-US", renewed)},
-                               {"until", wf_day("en-US", row->until)}),
+            .text = import_say(reading->list, TEXT_ONLY_RENEWED,
+                               {"date", wf_day(import_locale_of(reading), renewed)},
+                               {"until", wf_day(import_locale_of(reading), row->until)}),
             .choices = {{"rules", TEXT_BY_RULES}, {"no", TEXT_NOT_BY_RULES}}});
     return g_strcmp0(answer, "no") != 0;
 }
@@ -248,13 +251,15 @@ static void check_until(const struct import_reading *reading, struct import_row 
             .code = "column-unclear",
             .about = import_say(list, "renewed until {{listed}} or {{ruled}}", {"listed", listed},
                                 {"ruled", ruled}),
-            .text = import_say(list, TEXT_RENEWED_DIFFERS, {"listed", wf_day("en-US", row->until)},
-                               {"date", wf_day("en-US", renewed)},
-                               {"until", wf_day("en-US", lasts.least)}),
-            .choices = {{"listed", import_say(list, TEXT_RENEWED_THROUGH,
-                                              {"date", wf_day("en-US", row->until)})},
-                        {"rules", import_say(list, TEXT_RENEWED_THROUGH,
-                                             {"date", wf_day("en-US", lasts.least)})}}});
+            .text = import_say(list, TEXT_RENEWED_DIFFERS,
+                               {"listed", wf_day(import_locale_of(reading), row->until)},
+                               {"date", wf_day(import_locale_of(reading), renewed)},
+                               {"until", wf_day(import_locale_of(reading), lasts.least)}),
+            .choices = {
+                {"listed", import_say(list, TEXT_RENEWED_THROUGH,
+                                      {"date", wf_day(import_locale_of(reading), row->until)})},
+                {"rules", import_say(list, TEXT_RENEWED_THROUGH,
+                                     {"date", wf_day(import_locale_of(reading), lasts.least)})}}});
     if (g_strcmp0(answer, "rules") == 0)
         row->until = lasts.least;
 }
@@ -289,7 +294,7 @@ static bool ask_if_over(const struct import_reading *reading, struct import_row 
 {
     const struct import_answers *answers = reading->answers;
     const char *about = "too late to renew";
-    if (!answers->policy || (answers->passed && !import_meant(reading, about)) ||
+    if (!answers->policy || (answers->passed && !import_meant(reading, "day-passed", about)) ||
         wf_policy_grace_end(wf_policy_edition(answers->policy, row->until), row->until) >=
             answers->today)
         return false;
@@ -352,8 +357,9 @@ static void judge_cycle(const struct import_reading *reading, struct import_row 
         (void)import_confirm(
             reading, row, "day-implausible",
             import_say(reading->list, "due within a cycle, {{date}}", {"date", until}),
-            import_say(reading->list, TEXT_WITHIN_CYCLE, {"date", wf_day("en-US", row->until)},
-                       {"due", wf_day("en-US", due)}));
+            import_say(reading->list, TEXT_WITHIN_CYCLE,
+                       {"date", wf_day(import_locale_of(reading), row->until)},
+                       {"due", wf_day(import_locale_of(reading), due)}));
 }
 
 /* It can be held and renewed here, but nobody can apply for it, which a reinstatement may take. */
@@ -366,6 +372,11 @@ static void judge_offered(const struct import_reading *reading, struct import_ro
         (edition->categories[row->category].offered && (edition->age_lines >> row->age_line & 1)))
         return;
     const char *title = wf_category_title(edition, row->category, row->age_line);
+    /* One name may serve both age lines, and the other may be offered. */
+    if (strcmp(wf_category_title(edition, row->category, ENDORSE__V1__AGE_LINE__IMH),
+               wf_category_title(edition, row->category, ENDORSE__V1__AGE_LINE__ECMH)) == 0)
+        title = import_say(reading->list, "{{title}} ({{ages}}-E)", {"title", title},
+                           {"ages", wf_age_line_code(row->age_line)});
     (void)import_confirm(reading, row, "category-not-offered", title,
                          import_say(reading->list, TEXT_NOT_OFFERED, {"endorsement", title}));
 }

@@ -1047,9 +1047,8 @@ static void judge_day(const struct comparing *at, struct import_row *row, const 
 
 /* The answer stands for one amount against one debt. */
 static void judge_amount(const struct comparing *at, struct import_row *row, const json_t *debt,
-                         const json_t *last)
+                         const json_t *last, int64_t owed)
 {
-    int64_t owed = wf_number_in(debt, "owed");
     g_autofree char *key =
         g_strdup_printf("%s %lld", row->id, (long long)wf_number_in(debt, "due"));
     if (import_is_far_above(row->hundredths, owed))
@@ -1193,7 +1192,9 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
             judge_renewal(at, row, standing);
         judge_day(at, row, fee);
         const json_t *debt = debt_of(row, fee, standing);
-        judge_amount(at, row, debt, json_object_get(standing, "last"));
+        judge_amount(at, row, debt, json_object_get(standing, "last"),
+                     row->whose.application ? owed_in_all(row, debt, open)
+                                            : wf_number_in(debt, "owed"));
         note_excess(at, row, debt,
                     row->whose.application ? open : json_object_get(standing, "payable"));
     }

@@ -36,14 +36,10 @@ static bool names_other_topic(const char *title, enum import_topic topic)
 }
 
 static void ask_topic(const struct import_reading *reading, struct import_row *row,
-                      const char *code, const char *about, const char *text)
+                      const char *code, const char *scope, const char *about, const char *text)
 {
-    import_ask_cell(reading, row, IMPORT_TOPIC, code,
-                    import_say(reading->list,
-                               "--read \"{{about}}=Training\" (or RSC, DEI, leave-out, ...)",
-                               {"about", about}),
-                    text);
-    import_last_question(reading->list)->about = about;
+    import_ask_cell(reading, row, IMPORT_TOPIC, code, "", text);
+    import_ask_for_all(reading, scope, about, "Training\" (or RSC, DEI, leave-out, ...)");
 }
 
 /* A title is no proof of the kind, so it is one question for all rows of that kind and title. */
@@ -55,14 +51,14 @@ static void judge_title(const struct import_reading *reading, struct import_row 
                *title = import_short(reading->list, row->title, 200),
                *about = import_say(reading->list, "{{kind}} titled {{title}}", {"kind", kind},
                                    {"title", title}),
-               *meant = import_meant(reading, about);
+               *meant = import_meant(reading, "topic-unclear", about);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
     else if (meant && import_topic_read(meant))
         row->topic = import_topic_read(meant);
     else
         ask_topic(
-            reading, row, "topic-unclear", about,
+            reading, row, "topic-unclear", NULL, about,
             import_say(reading->list, TEXT_TITLE_NAMES_KIND, {"kind", kind}, {"title", title}));
 }
 
@@ -73,17 +69,19 @@ static void read_topic(const struct import_reading *reading, struct import_row *
     const char *text =
         import_short(reading->list, import_cell(reading, row->place, IMPORT_TOPIC), 200);
     const char *shown = *text ? text : import_short(reading->list, row->title, 200);
-    const char *about = *shown ? shown : "kind of hours", *meant = import_meant(reading, about),
-               *for_all = *text ? NULL : import_meant(reading, "kind of hours");
+    const char *scope = *text ? "kind" : *shown ? "title" : "list";
+    const char *about = *shown ? shown : "kind of hours",
+               *meant = import_meant(reading, scope, about),
+               *for_all = *text ? NULL : import_meant(reading, "list", "kind of hours");
     if (!meant && for_all && import_topic_read(for_all) < IMPORT_SUPERVISION)
         meant = for_all;
     row->topic = import_topic_read(meant ? meant : text);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
     if (!row->topic)
-        ask_topic(reading, row, "topic-unknown", about,
+        ask_topic(reading, row, "topic-unknown", scope, about,
                   import_say(reading->list, TEXT_BAD_TOPIC, {"text", shown}));
-    else if (*text || !import_meant(reading, about))
+    else if (*text || !import_meant(reading, scope, about))
         judge_title(reading, row);
     if (row->topic >= IMPORT_SUPERVISION)
         row->provider = import_cell(reading, row->place, IMPORT_PROVIDER);
@@ -100,7 +98,8 @@ static void read_point(const struct import_reading *reading, struct import_row *
     const char *point = text + strspn(text, "0123456789"), *about = "hours with a point";
     int32_t part = row->hundredths % 100;
     if ((*point != '.' && *point != ',') || strspn(point + 1, "0123456789") != 2 || part == 0 ||
-        part >= 60 || (!import_meant(reading, about) && (part % 5 != 0 || part % 25 == 0)))
+        part >= 60 ||
+        (!import_meant(reading, "unit-unclear", about) && (part % 5 != 0 || part % 25 == 0)))
         return;
     const char *answer =
         import_choose(reading, row,

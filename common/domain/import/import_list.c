@@ -91,12 +91,31 @@ const struct import_row *import_question_row(const struct import_list *list,
     return found;
 }
 
-const char *import_meant(const struct import_reading *reading, const char *about)
+static const char *scope_of(const struct import_question *question)
+{
+    return question->scope ? question->scope : question->code;
+}
+
+const char *import_question_key(const struct import_list *list,
+                                const struct import_question *question)
+{
+    g_autofree char *key = g_strconcat(scope_of(question), "/", question->about, NULL);
+    return g_string_chunk_insert_const(list->texts, key);
+}
+
+const char *import_meant(const struct import_reading *reading, const char *scope, const char *about)
 {
     if (g_hash_table_size(reading->meanings) == 0)
         return NULL;
-    g_autofree char *key = g_ascii_strdown(about, -1);
-    return g_hash_table_lookup(reading->meanings, key);
+    g_autofree char *written = g_strconcat(scope, "/", about, NULL),
+                    *key = g_ascii_strdown(written, -1);
+    const char *answer = g_hash_table_lookup(reading->meanings, key);
+    return answer ? answer : g_hash_table_lookup(reading->meanings, key + strlen(scope) + 1);
+}
+
+const char *import_locale_of(const struct import_reading *reading)
+{
+    return reading->answers->policy ? reading->answers->policy->locale : "en-US";
 }
 
 bool import_is_left_out(const struct import_reading *reading, unsigned row)
@@ -104,9 +123,22 @@ bool import_is_left_out(const struct import_reading *reading, unsigned row)
     return g_hash_table_contains(reading->left_out, GUINT_TO_POINTER(row));
 }
 
-/* A short number by itself is a code, and keeps its meaning. */
+const char *import_shape(const struct import_reading *reading, const char *heading,
+                         const char *shape)
+{
+    return import_say(reading->list, "{{heading}}: {{shape}}", {"heading", heading},
+                      {"shape", shape});
+}
+
+/* A short number by itself is a code, and keeps its meaning.  A cell that has the name of a shape is quoted. */
 const char *import_form(const struct import_reading *reading, const char *heading, const char *cell)
 {
+    static const char *const shapes[] = {"empty", "words", "date", "email", "year", "month"};
+    for (size_t i = 0; i < G_N_ELEMENTS(shapes); i++) {
+        if (g_ascii_strcasecmp(cell, shapes[i]) == 0)
+            return import_shape(reading, heading,
+                                import_say(reading->list, "'{{cell}}'", {"cell", cell}));
+    }
     g_autoptr(GString) form = g_string_new(heading);
     (void)g_string_append(form, *cell ? ": " : ": empty");
     for (const char *at = import_short(reading->list, cell, 200); *at; at++) {
@@ -118,10 +150,21 @@ const char *import_form(const struct import_reading *reading, const char *headin
     return g_string_chunk_insert_const(reading->list->texts, form->str);
 }
 
+void import_ask_for_all(const struct import_reading *reading, const char *scope, const char *about,
+                        const char *answers)
+{
+    struct import_question *question = import_last_question(reading->list);
+    question->scope = scope;
+    question->about = about;
+    question->option =
+        import_say(reading->list, "--read \"{{key}}={{answers}}",
+                   {"key", import_question_key(reading->list, question)}, {"answers", answers});
+}
+
 const char *import_choose(const struct import_reading *reading, struct import_row *row,
                           const struct import_question *question)
 {
-    const char *answer = import_meant(reading, question->about);
+    const char *answer = import_meant(reading, scope_of(question), question->about);
     if (g_strcmp0(answer, IMPORT_LEAVE_OUT) == 0) {
         import_leave_out(row, TEXT_OUT_ASKED);
         return NULL;
@@ -131,12 +174,12 @@ const char *import_choose(const struct import_reading *reading, struct import_ro
             return answer;
     }
     g_autoptr(GString) option = g_string_new(NULL);
-    g_string_printf(option, "--read \"%s=%s\" (or ", question->about, question->choices[0].name);
+    g_string_printf(option, "%s\" (or ", question->choices[0].name);
     for (size_t i = 1; i < IMPORT_CHOICES_MAX && question->choices[i].name; i++)
         g_string_append_printf(option, "%s, ", question->choices[i].name);
-    import_list_ask(reading->list, row, question->code,
-                    g_string_append(option, IMPORT_LEAVE_OUT ")")->str, question->text);
-    import_last_question(reading->list)->about = question->about;
+    import_list_ask(reading->list, row, question->code, "", question->text);
+    import_ask_for_all(reading, question->scope, question->about,
+                       g_string_append(option, IMPORT_LEAVE_OUT ")")->str);
     memcpy(import_last_question(reading->list)->choices, question->choices,
            sizeof question->choices);
     return NULL;
@@ -356,8 +399,8 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
                           corrections = import_answers_index(answers->cells),
                           left_out = index_rows(answers->left_out), persons = new_table(NULL),
                           emails = new_table(NULL), ids = new_table(g_free),
-                          returns = new_table(NULL), paybacks = new_table(g_free),
-                          harmless = new_table(NULL),
+                          returns = new_table(NULL), payers = new_table(NULL),
+                          paybacks = new_table(g_free), harmless = new_table(NULL),
                           sharings = import_answers_index(answers->sharings);
     struct import_reading reading = {table,
                                      answers,
@@ -369,6 +412,7 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
                                      emails,
                                      ids,
                                      .returns = returns,
+                                     .payers = payers,
                                      .paybacks = paybacks,
                                      .sharings = sharings,
                                      .harmless = harmless};

@@ -226,9 +226,10 @@ struct import_question {
     const char *option;         /* what settles it in a terminal */
     enum import_column column;
     const char *cell; /* what that column says; NULL if the question is about no one cell */
-    /* A question for all cells of one form is answered by "<about>=<answer>" in `readings`.  The answer is one of the
+    /* A question for all cells of one form is answered by "<key>=<answer>" in `readings`.  The answer is one of the
      * choices, if it has any, or IMPORT_LEAVE_OUT. */
     const char *about;
+    const char *scope; /* for the key, where one code has several kinds of question; else NULL */
     struct wf_value choices[IMPORT_CHOICES_MAX]; /* the answer, and its label */
 };
 /* Something in the file that the import does not use. */
@@ -265,6 +266,9 @@ void import_list_about(struct import_list *list, enum import_column column, cons
 /* NULL if the row has been left out since. */
 const struct import_row *import_question_row(const struct import_list *list,
                                              const struct import_question *question);
+/* "<scope or code>/<about>".  Two kinds of question can be about one text, so the text alone would answer both. */
+const char *import_question_key(const struct import_list *list,
+                                const struct import_question *question);
 /* The first reason stays. */
 void import_leave_out(struct import_row *row, const char *why);
 /* A text with its values (wf_say.h), which lives as long as the list. */

@@ -330,7 +330,7 @@ const char *import_name_read(const struct import_reading *reading, struct import
     const char *comma = find_comma(name);
     bool turns = comma && !*separate_first(reading, row->place) &&
                  (reading->is_last_first || has_one_word_before(name, comma) ||
-                  g_strcmp0(import_meant(reading, name), "last-first") == 0);
+                  g_strcmp0(import_meant(reading, "name-order", name), "last-first") == 0);
     g_autofree char *turned = turns ? turn(name, comma) : NULL;
     row->name = g_string_chunk_insert_const(reading->list->texts, turns ? turned : name);
     return addition->len ? import_short(reading->list, addition->str + 1, 200) : NULL;

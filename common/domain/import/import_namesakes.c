@@ -161,8 +161,9 @@ static struct person *find_said(const struct sorting *at, const struct line *lin
 {
     bool has_id = line->rows->given_id[0];
     struct person *const *others = has_id ? same->without_id : same->first;
-    const char *answer =
-        others[0] ? import_meant(at->reading, about_row(at->reading->list, line->rows)) : NULL;
+    const char *answer = others[0] ? import_meant(at->reading, "name-shared",
+                                                  about_row(at->reading->list, line->rows))
+                                   : NULL;
     unsigned numbers[IMPORT_NAMESAKES_MAX] = {0};
     for (size_t i = 0, count = 0; i < IMPORT_NAMESAKES_MAX && others[i]; i++) {
         if (has_id && others[i]->id[0])

@@ -12,8 +12,23 @@
 #include "import_reading_texts.def"
 
 #define WHOLE_COLUMN "import-all"
+#define NOTE "note-unclear"
 
-/* An answer is about "Notes: call first", or about "Notes" alone.  A heading can have a colon too. */
+/* The length of the heading in "Notes: call first", or in "Notes" alone.  A heading can have a colon too. */
+static size_t heading_length(const struct import_reading *reading, const char *about)
+{
+    const char *colon = strstr(about, ": ");
+    size_t most = colon ? (size_t)(colon - about) : strlen(about);
+    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
+        const char *heading = import_column_title(reading->table, reading->list, place);
+        size_t length = strlen(heading);
+        if (g_ascii_strncasecmp(about, heading, length) == 0 &&
+            (!about[length] || about[length] == ':'))
+            most = MAX(most, length);
+    }
+    return most;
+}
+
 static void survey_answers(struct import_reading *reading)
 {
     GHashTableIter each;
@@ -22,9 +37,8 @@ static void survey_answers(struct import_reading *reading)
          g_hash_table_iter_next(&each, (void **)&about, (void **)&answer);) {
         if (strcmp(answer, WHOLE_COLUMN) != 0)
             continue;
-        (void)g_hash_table_add(reading->harmless, g_strdup(about));
-        for (const char *colon = about; (colon = strstr(colon, ": ")); colon++)
-            (void)g_hash_table_add(reading->harmless, g_strndup(about, (size_t)(colon - about)));
+        const char *form = about + (g_str_has_prefix(about, NOTE "/") ? strlen(NOTE "/") : 0);
+        (void)g_hash_table_add(reading->harmless, g_strndup(form, heading_length(reading, form)));
     }
 }
 
@@ -157,13 +171,13 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
 {
     g_autofree char *column = g_ascii_strdown(heading, -1);
     if (row->is_left_out ||
-        (!import_meant(reading, about) && g_hash_table_contains(reading->harmless, column)))
+        (!import_meant(reading, NOTE, about) && g_hash_table_contains(reading->harmless, column)))
         return;
     static const struct wf_value standings[] = {[IMPORT_LAPSED] = {"lapsed", TEXT_AS_LAPSED},
                                                 [IMPORT_INACTIVE] = {"inactive", TEXT_AS_INACTIVE},
                                                 [IMPORT_EMERITUS] = {"emeritus", TEXT_AS_EMERITUS}};
     struct import_question question = {
-        .code = "note-unclear",
+        .code = NOTE,
         .about = about,
         .text = import_say(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {WHOLE_COLUMN, TEXT_NOTES_HARMLESS}}};
@@ -305,11 +319,11 @@ static bool is_asked_singly(const struct import_reading *reading, struct import_
     if (reading->answers->kind >= IMPORT_PAYMENTS || row->is_left_out || is_number(text) ||
         says_nothing(text) || import_is_status(text, reading->answers->kind) ||
         g_hash_table_contains(reading->harmless, column) ||
-        import_meant(reading, import_form(reading, heading, text)))
+        import_meant(reading, NOTE, import_form(reading, heading, text)))
         return true;
     const struct import_question question = {
         .code = "column-unclear",
-        .about = import_form(reading, heading, "words"),
+        .about = import_shape(reading, heading, "words"),
         .text = import_say(reading->list, TEXT_UNKNOWN_COLUMN,
                            {"seen", import_column_says(reading, heading, text)}),
         .choices = {
@@ -344,7 +358,9 @@ static bool judge_second(const struct import_reading *reading, struct import_row
 {
     bool is_hours = reading->answers->kind == IMPORT_HOURS;
     const char *heading = import_column_title(reading->table, reading->list, place);
-    g_autofree char *words = import_words(text), *column = import_words(heading);
+    g_autofree char *words = import_words(text),
+                    *column =
+                        import_words(wf_table_cell(reading->table, reading->list->header, place));
     bool is_marked =
         import_rank(words, "yes|y|x|paid|true") && import_has_any(column, "late|exam|penalty");
     if (is_number(text) && !strpbrk(text, "123456789") &&
@@ -414,7 +430,7 @@ static bool names_topic(const char *note)
 static bool says_more_than_kind(const struct import_reading *reading, const char *text)
 {
     g_autofree char *words = import_words(text);
-    return *text && !import_meant(reading, import_short(reading->list, text, 200)) &&
+    return *text && !import_meant(reading, "kind", import_short(reading->list, text, 200)) &&
            !import_has_only(
                words,
                "training|trainings|workshop|webinar|conference|course|diversity|dei|"

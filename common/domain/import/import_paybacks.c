@@ -234,10 +234,17 @@ static void judge_row(const struct import_reading *reading, GHashTable *index,
         if (alike)
             g_ptr_array_extend(theirs, alike, NULL, NULL);
     }
+    g_autofree char *email = g_ascii_strdown(back->email, -1),
+                    *address = g_strconcat("email ", email, NULL);
+    bool has_payer = g_hash_table_contains(index, address);
     for (guint i = 0; i < theirs->len; i++) {
         struct import_row *paid = theirs->pdata[i];
+        bool is_namesake = has_payer && *paid->email &&
+                           g_ascii_strcasecmp(paid->email, email) != 0 && !paid->meant_for &&
+                           !back->meant_for &&
+                           (!*paid->given_id || strcmp(paid->given_id, back->given_id) != 0);
         bool replaces = *paid->title && *back->title && back->on && paid->on > back->on;
-        if (!replaces)
+        if (!replaces && !is_namesake)
             ask(reading, paid, back);
     }
 }

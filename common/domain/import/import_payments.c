@@ -62,7 +62,7 @@ static int32_t amount_of(const struct import_reading *reading, const char *text)
     g_autoptr(GString) rest = g_string_new(text);
     (void)g_string_replace(rest, currency, "", 1);
     (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
-    if (g_strcmp0(import_meant(reading, IMPORT_AMOUNTS_UNIT), "cents") == 0)
+    if (g_strcmp0(import_meant(reading, "unit-unclear", IMPORT_AMOUNTS_UNIT), "cents") == 0)
         return whole_cents(g_strstrip(rest->str));
     return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
 }
@@ -166,8 +166,12 @@ void import_payments_survey(struct import_reading *reading)
             reading->reference = (int32_t)place;
     }
     for (size_t row = header + 1; row < wf_table_rows(table); row++) {
-        if (!is_negative(import_cell(reading, row, IMPORT_AMOUNT)) && debit_place(reading, row) < 0)
+        if (!is_negative(import_cell(reading, row, IMPORT_AMOUNT)) &&
+            debit_place(reading, row) < 0) {
+            (void)g_hash_table_add(reading->payers,
+                                   g_ascii_strdown(import_cell(reading, row, IMPORT_EMAIL), -1));
             continue;
+        }
         if (*reference_of(reading, row)) {
             add_payback(reading, row);
             continue;
@@ -175,13 +179,22 @@ void import_payments_survey(struct import_reading *reading)
         for (size_t place = 0; place < wf_table_cells(table, row); place++)
             (void)g_hash_table_insert(reading->returns,
                                       return_key(wf_table_cell(table, row, place)),
-                                      GUINT_TO_POINTER(wf_table_row_number(table, row)));
+                                      GSIZE_TO_POINTER(row));
     }
     for (size_t row = header + 1; row < wf_table_rows(table); row++) {
         struct import_payback *back = payback_of(reading, import_cell(reading, row, IMPORT_TITLE));
         if (back)
             back->is_listed = true;
     }
+}
+
+/* One person can have two addresses, so only a payment with the refund's own shows that it is a namesake's. */
+static bool is_for_namesake(const struct import_reading *reading, const struct import_row *row,
+                            size_t back)
+{
+    g_autofree char *email = g_ascii_strdown(import_cell(reading, back, IMPORT_EMAIL), -1);
+    return *email && *row->email && g_ascii_strcasecmp(email, row->email) != 0 &&
+           g_hash_table_contains(reading->payers, email);
 }
 
 /* True if a row takes money back from this very payment. */
@@ -193,7 +206,9 @@ static bool judge_returns(const struct import_reading *reading, struct import_ro
     unsigned back = own ? own->row : 0;
     for (size_t i = 0; !back && i < G_N_ELEMENTS(columns); i++) {
         g_autofree char *text = return_key(import_cell(reading, row->place, columns[i]));
-        back = *text ? GPOINTER_TO_UINT(g_hash_table_lookup(reading->returns, text)) : 0;
+        size_t place = *text ? GPOINTER_TO_SIZE(g_hash_table_lookup(reading->returns, text)) : 0;
+        if (place && (columns[i] == IMPORT_TITLE || !is_for_namesake(reading, row, place)))
+            back = wf_table_row_number(reading->table, place);
     }
     if (!own && debit_place(reading, row->place) >= 0)
         return false; /* it has a question of its own */
@@ -285,9 +300,15 @@ static void judge_debit(const struct import_reading *reading, struct import_row 
         return;
     const char *heading = import_column_title(reading->table, reading->list, (size_t)place),
                *text = wf_table_cell(reading->table, row->place, (size_t)place);
-    (void)import_confirm(reading, row, "status-unclear", import_form(reading, heading, text),
-                         import_say(reading->list, TEXT_MAY_BE_DEBIT,
-                                    {"seen", import_column_says(reading, heading, text)}));
+    (void)import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "status-unclear",
+            .scope = "debit",
+            .about = import_form(reading, heading, text),
+            .text = import_say(reading->list, TEXT_MAY_BE_DEBIT,
+                               {"seen", import_column_says(reading, heading, text)}),
+            .choices = {{"import", TEXT_DO_IMPORT}}});
 }
 
 void import_payment_read(struct import_reading *reading, struct import_row *row)

@@ -210,7 +210,7 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
     }
     import_year_read(reading, row, words);
     const char *about = import_form(reading, heading, text);
-    const char *meant = import_meant(reading, about);
+    const char *meant = import_meant(reading, "purpose-unclear", about);
     bool is_other = import_has_any(words, others),
          is_answered = meant && !g_str_has_prefix(meant, "import"); /* that is about a note */
     unsigned named = fees_in(words, &row->purpose);

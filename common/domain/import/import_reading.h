@@ -28,7 +28,8 @@ struct import_reading {
     GHashTable *persons;       /* the cells of each membership, payment, or entry of hours so far */
     GHashTable *emails;        /* -> the place + 1 of the first row with it */
     GHashTable *ids;           /* -> struct import_holders */
-    GHashTable *returns;       /* a text in a row with a negative amount -> that row's number */
+    GHashTable *returns;       /* a text in a row with a negative amount -> that row's place */
+    GHashTable *payers;        /* the email addresses of the other rows, in lower case */
     GHashTable *paybacks;      /* the ID of a payment -> struct import_payback */
     int32_t reference;         /* the column in which a refund has that ID, or -1 */
     int32_t time_in, time_out; /* the columns with times of day, or -1; one column may have both */
@@ -65,12 +66,20 @@ struct import_holders {
 const char *import_cell(const struct import_reading *reading, size_t row,
                         enum import_column column);
 const char *import_heading(const struct import_reading *reading, enum import_column column);
-/* The answer about a text, or NULL. */
-const char *import_meant(const struct import_reading *reading, const char *about);
+/* The answer under that import_question_key(), or else one that was typed without a scope, or NULL. */
+const char *import_meant(const struct import_reading *reading, const char *scope,
+                         const char *about);
+const char *import_locale_of(const struct import_reading *reading);
 bool import_is_left_out(const struct import_reading *reading, unsigned row);
 /* "Memo: Invoice #" for "Invoice 1204": cells that differ only in numbers share a question. */
 const char *import_form(const struct import_reading *reading, const char *heading,
                         const char *cell);
+/* "Memo: words", for all cells of a column that have that shape. */
+const char *import_shape(const struct import_reading *reading, const char *heading,
+                         const char *shape);
+/* Makes the last question one for all rows with this text.  `answers` is what the terminal suggests. */
+void import_ask_for_all(const struct import_reading *reading, const char *scope, const char *about,
+                        const char *answers);
 /* Returns the answer if it is one of the choices.  Otherwise it asks, or leaves the row out if that is the answer,
  * and returns NULL. */
 const char *import_choose(const struct import_reading *reading, struct import_row *row,
@@ -88,7 +97,7 @@ const char *import_correct_or_skip(const struct import_reading *reading,
 const char *import_short(struct import_list *list, const char *text, size_t most);
 /* Notes what was not used in a row.  Rows with the same text share a remark; 0 is the whole list. */
 void import_remark(struct import_list *list, unsigned row, const char *text);
-/* The heading, or words for a column without one. */
+/* The heading, with the column's letter if it has none or repeats an earlier one. */
 const char *import_column_title(const struct wf_table *table, struct import_list *list,
                                 size_t place);
 void import_remark_sheets(struct wf_table *table, const struct import_answers *answers,

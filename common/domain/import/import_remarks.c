@@ -56,8 +56,14 @@ const char *import_column_title(const struct wf_table *table, struct import_list
 {
     const char *heading = wf_table_cell(table, list->header, place);
     const char letters[] = {(char)('A' + place / 26 - 1), (char)('A' + place % 26), '\0'};
-    return *heading ? import_short(list, heading, 80)
-                    : import_say(list, TEXT_NO_HEADING, {"letter", letters + (place < 26)});
+    bool is_repeated = false;
+    for (size_t before = 0; *heading && before < place && !is_repeated; before++)
+        is_repeated = g_ascii_strcasecmp(heading, wf_table_cell(table, list->header, before)) == 0;
+    if (*heading && !is_repeated)
+        return import_short(list, heading, 80);
+    return import_say(list, *heading ? TEXT_HEADING_AGAIN : TEXT_NO_HEADING,
+                      {"heading", import_short(list, heading, 80)},
+                      {"letter", letters + (place < 26)});
 }
 
 static const char *rows_of_sheet(struct wf_table *table, const struct import_answers *answers,

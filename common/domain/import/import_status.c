@@ -230,9 +230,10 @@ static void offer_truth(const struct import_reading *reading, const struct impor
 
 /* `unchanged` is the label of the answer that leaves the row's standing as it is. */
 static void ask_with(const struct import_reading *reading, struct import_row *row,
-                     const char *about, const char *text, const char *unchanged)
+                     const char *scope, const char *about, const char *text, const char *unchanged)
 {
     struct import_question question = {.code = "status-unclear",
+                                       .scope = scope,
                                        .about = about,
                                        .text = text,
                                        .choices = {{"active", unchanged},
@@ -240,7 +241,12 @@ static void ask_with(const struct import_reading *reading, struct import_row *ro
                                                    {"inactive", TEXT_AS_INACTIVE}}};
     const struct wf_association *policy = reading->answers->policy;
     if (reading->answers->kind != IMPORT_ENDORSEMENTS) {
-        (void)import_confirm(reading, row, question.code, about, text);
+        (void)import_choose(reading, row,
+                            &(struct import_question){.code = question.code,
+                                                      .scope = scope,
+                                                      .about = about,
+                                                      .text = text,
+                                                      .choices = {{"import", TEXT_DO_IMPORT}}});
         return;
     }
     if (!policy || wf_policy_edition(policy, reading->answers->today)->emeritus)
@@ -258,17 +264,18 @@ static void ask_with(const struct import_reading *reading, struct import_row *ro
 static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
                 const char *text)
 {
-    ask_with(reading, row, about, text, TEXT_AS_ACTIVE);
+    ask_with(reading, row, NULL, about, text, TEXT_AS_ACTIVE);
 }
 
 /* Even a title such as "Lapsed, 2025" is only a question, since it may be about some rows only. */
 static void ask_title(const struct import_reading *reading, struct import_row *row,
-                      const char *title, const char *text)
+                      const char *scope, const char *title, const char *text)
 {
     if (!title)
         return;
     title = import_short(reading->list, title, 200);
-    ask_with(reading, row, import_say(reading->list, "under {{heading}}", {"heading", title}),
+    ask_with(reading, row, scope,
+             import_say(reading->list, "under {{heading}}", {"heading", title}),
              import_say(reading->list, text, {"text", title}), TEXT_AS_LISTED);
 }
 
@@ -277,9 +284,10 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
                   const char *about, const char *seen)
 {
     enum import_kind kind = reading->answers->kind;
-    enum verdict verdict = import_meant(reading, about) && !strpbrk(text, "0123456789")
-                               ? UNSURE
-                               : verdict_of(text, kind);
+    enum verdict verdict =
+        import_meant(reading, "status-unclear", about) && !strpbrk(text, "0123456789")
+            ? UNSURE
+            : verdict_of(text, kind);
     bool contradicts =
         reading->is_said_active || (row->standing && (int)row->standing != (int)verdict);
     if (verdict == FINE ||
@@ -471,10 +479,10 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
               import_say(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
     }
     if (reading->sheet != reading->section)
-        ask_title(reading, row, reading->sheet, TEXT_ON_SHEET);
-    ask_title(reading, row, reading->title, TEXT_HAS_TITLE);
-    ask_title(reading, row, reading->file_name, TEXT_IN_FILE);
-    ask_title(reading, row, reading->footnote, TEXT_UNDER_TITLE);
+        ask_title(reading, row, "whole-list", reading->sheet, TEXT_ON_SHEET);
+    ask_title(reading, row, "whole-list", reading->title, TEXT_HAS_TITLE);
+    ask_title(reading, row, "whole-list", reading->file_name, TEXT_IN_FILE);
+    ask_title(reading, row, "footnote", reading->footnote, TEXT_UNDER_TITLE);
     watch_cells(reading, row);
     import_notes_read(reading, row);
     read_comment(reading, row);

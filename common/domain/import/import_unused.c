@@ -132,7 +132,7 @@ static enum form form_of(const char *text)
 static const char *about_of(const struct import_reading *reading, const char *heading,
                             enum form form)
 {
-    return import_form(reading, heading, form == DAY ? "date" : "email");
+    return import_shape(reading, heading, form == DAY ? "date" : "email");
 }
 
 /* ---- the list as a whole ---- */
@@ -181,7 +181,8 @@ static void take_answer(struct import_reading *reading, size_t place, const char
                         enum form form, enum import_column rival)
 {
     if (rival != IMPORT_COLUMN_COUNT &&
-        g_strcmp0(import_meant(reading, about_of(reading, heading, form)), "use") == 0)
+        g_strcmp0(import_meant(reading, "column-unclear", about_of(reading, heading, form)),
+                  "use") == 0)
         reading->preferred[rival] = place + 1;
 }
 
@@ -299,8 +300,9 @@ bool import_unused_read(const struct import_reading *reading, struct import_row 
     }
     if (form == ADDRESS) {
         /* Choosing one column settles the others, unless they were chosen too. */
-        bool is_settled = reading->preferred[IMPORT_EMAIL] &&
-                          !import_meant(reading, about_of(reading, heading, form));
+        bool is_settled =
+            reading->preferred[IMPORT_EMAIL] &&
+            !import_meant(reading, "column-unclear", about_of(reading, heading, form));
         if (column->may_have_email && !is_settled && g_ascii_strcasecmp(text, row->email) != 0)
             ask_which(reading, row, place, form, IMPORT_EMAIL);
     } else if (form == DAY && column->rival != IMPORT_COLUMN_COUNT) {

@@ -72,7 +72,8 @@ static const char *ask_cell(const struct asking *asking)
     if (question->about && json_array_size(asking->options) > 0)
         offer(asking, IMPORT_LEAVE_OUT, TEXT_LEAVE_OUT);
     if (question->about)
-        return page_format(asking->page, "read %s", question->about);
+        return page_format(asking->page, "read %s",
+                           import_question_key(&asking->trial->list, question));
     if (strcmp(question->code, "day-missing") == 0 &&
         (question->column == IMPORT_UNTIL || question->column == IMPORT_UNTIL_2))
         return "until";
