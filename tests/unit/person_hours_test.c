@@ -249,8 +249,8 @@ START_TEST(spec_3_6_the_provider_is_asked_before_the_hours_go_on)
 }
 END_TEST
 
-/* Somebody who had an hour of her on that day asks, and hears: what the provider was endorsed as for her. */
-static uint32_t asked_on(wf_date on)
+/* Somebody who had an hour of her on those days asks, and hears: what the provider was endorsed as for her. */
+static uint32_t asked_about(wf_date from, wf_date until, bool is_for_periods)
 {
     static struct person_state asker, heard;
     static struct person_effects passed;
@@ -262,15 +262,21 @@ static uint32_t asked_on(wf_date on)
     ck_assert_int_eq(count(PERSON_FACTS), 1);
     asker = (struct person_state){.state = PERSON_KNOWN, .activity_count = 1};
     asker.activities[0] = (struct person_activity){
-        .id = "h1", .rsc = 100, .from = on, .until = on, .provider = "p1", .is_asked = true};
+        .id = "h1", .rsc = 100, .from = from, .until = until, .provider = "p1", .is_asked = true};
     told = (struct person_event){.kind = PERSON_EVENT_PROVIDER_TOLD};
     strcpy(told.is.told.provider, "p1");
+    told.is.told.is_for_periods = is_for_periods;
     told.is.told.span_count = state->span_count;
     memcpy(told.is.told.spans, state->spans, sizeof told.is.told.spans);
     memset(&passed, 0, sizeof passed);
     ck_assert_int_eq(person_step(&rules.policy, &asker, &told, rules.now, &heard, &passed).step,
                      WF_APPLIED);
     return heard.activities[0].categories;
+}
+
+static uint32_t asked_on(wf_date on)
+{
+    return asked_about(on, on, true);
 }
 
 START_TEST(spec_3_6_a_provider_answers_for_the_day)
@@ -285,6 +291,11 @@ START_TEST(spec_3_6_a_provider_answers_for_the_day)
     say_standing("One", 1, today - 20);
     ck_assert_uint_eq(asked_on(today), 1u << 6);
     ck_assert_int_eq(state->span_count, 2);
+    ck_assert_uint_eq(asked_about(today - 100, today - 51, true), 1u << 6);
+    ck_assert_uint_eq(asked_about(today - 100, today - 50, true), 0);
+    ck_assert_uint_eq(asked_about(today - 100, today, true), 0);
+    ck_assert_uint_eq(asked_about(today - 101, today - 51, true), 0);
+    ck_assert_uint_eq(asked_about(today - 100, today, false), 1u << 6); /* an earlier release */
 }
 END_TEST
 

@@ -781,8 +781,7 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
         import_add_note(at->list, row, TEXT_HOURS_TOO_OLD);
     else if (row->whose.unfit && json_object_get(found, "providerHeld") &&
              !(wf_number_in(found, "providerHeld") & ~row->whose.unfit))
-        import_add_note(at->list, row,
-                        import_say(at->list, TEXT_SUPERVISOR_UNFIT, {"date", day(at, row->on)}));
+        import_add_note(at->list, row, TEXT_SUPERVISOR_UNFIT);
     if (wf_flag_in(found, "isApplying") &&
         (row->is_endorsed ||
          is_confirmed(at, row, "hours-of-applicant", "hours of applicants", TEXT_ONLY_APPLICANT)))

@@ -594,6 +594,7 @@ static void decode_provider_told(struct wf_payload_reader *reader, const Protobu
     const Endorse__V1__ProviderTold *from = (const Endorse__V1__ProviderTold *)payload;
     PAYLOAD_TEXT(reader, event->is.told.activity, from, activity_id);
     event->is.told.categories = from->categories;
+    event->is.told.is_for_periods = from->is_for_periods;
     PAYLOAD_TEXT(reader, event->is.told.provider, from, provider_id);
     for (size_t i = 0; i < from->n_endorsed && i < PERSON_SPANS; i++) {
         struct person_span *span = &event->is.told.spans[event->is.told.span_count++];

@@ -399,6 +399,7 @@ struct person_event {
             struct person_span spans[PERSON_SPANS];
             char activity[WF_ID_MAX + 1]; /* an earlier release answers for one entry */
             uint32_t categories;
+            bool is_for_periods; /* earlier releases judged an entry by its first day */
         } told;
     } is;
 };

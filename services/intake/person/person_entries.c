@@ -100,7 +100,8 @@ static int put_provider_held(struct looking *at, json_t *answer, struct wf_error
         return -1;
     wf_put_number(answer, "providerHeld",
                   person_endorsed_as(at->person.spans, at->person.span_count,
-                                     (wf_date)wf_number_in(at->row, "on")));
+                                     (wf_date)wf_number_in(at->row, "on"),
+                                     (wf_date)wf_number_in(at->row, "until")));
     return 0;
 }
 

@@ -275,12 +275,24 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 
 /* ---- what a provider was endorsed as (SPEC 3.6) ---- */
 
-uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date on)
+static uint32_t endorsed_on(const struct person_span *spans, int32_t count, wf_date on)
 {
     uint32_t categories = 0;
     for (int32_t i = 0; i < count; i++) {
         if (spans[i].from <= on && (spans[i].until == WF_NO_DATE || on <= spans[i].until))
             categories |= 1u << spans[i].category;
+    }
+    return categories;
+}
+
+/* A gap can only begin on the day after a span. */
+uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date from,
+                            wf_date until)
+{
+    uint32_t categories = endorsed_on(spans, count, from);
+    for (int32_t i = 0; i < count; i++) {
+        if (spans[i].until != WF_NO_DATE && spans[i].until >= from && spans[i].until < until)
+            categories &= endorsed_on(spans, count, spans[i].until + 1);
     }
     return categories;
 }
@@ -319,8 +331,9 @@ struct wf_verdict person_rule_provider_told(struct person_work *work)
         return hear_once(work);
     for (int32_t i = 0; i < after->activity_count; i++) {
         struct person_activity *activity = &after->activities[i];
-        uint32_t categories = person_endorsed_as(work->event->is.told.spans,
-                                                 work->event->is.told.span_count, activity->from);
+        uint32_t categories = person_endorsed_as(
+            work->event->is.told.spans, work->event->is.told.span_count, activity->from,
+            work->event->is.told.is_for_periods ? activity->until : activity->from);
         if (activity->rsc == 0 || strcmp(activity->provider, provider) != 0 ||
             (!activity->is_asked && activity->categories == categories))
             continue;

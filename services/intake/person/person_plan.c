@@ -121,6 +121,7 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
         break;
     case LINKED_SUPERVISED:
         told.provider_id = facts->person_id;
+        told.is_for_periods = true;
         told.endorsed = facts->endorsed;
         told.n_endorsed = facts->n_endorsed;
         wf_plan_send(plan, WF_MESSAGE_PROVIDER_TOLD, link->application, &told.base);

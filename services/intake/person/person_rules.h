@@ -150,8 +150,9 @@ person_rule person_rule_activity;
 /* Adds hours from a joined record, skipping duplicates.  `activity` points into the event. */
 void person_take_activity(struct person_work *work, const struct person_activity *activity);
 person_rule person_rule_activity_withdrawn;
-/* As bits by Category, where bit 0 means vetted. */
-uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date on);
+/* What was held on all of those days, as bits by Category, where bit 0 means vetted. */
+uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date from,
+                            wf_date until);
 person_rule person_rule_provider_asked;
 person_rule person_rule_provider_told;
 
