@@ -98,6 +98,34 @@ static wf_date renewed_before(const struct standing_designation *one)
     return one->term.due == 0 || one->term.due > one->renewed_before ? one->renewed_before : 0;
 }
 
+static void keep_renewal(struct wf_plan *plan, const struct standing *standing,
+                         const struct standing_designation *one, wf_date due)
+{
+    g_autofree char *index = yearly_index("year", standing->association, year_of(due));
+    KEEP(plan, index, standing->person, 0, one->category, one->age_line, due);
+}
+
+/* The record that goes on has room for two renewals of a designation, and the two that were joined may show more. */
+static void plan_joined_renewals(struct wf_plan *plan, const struct standing *record,
+                                 const struct standing *after)
+{
+    for (int32_t i = 0; i < record->designation_count; i++) {
+        const struct standing_designation *was = &record->designations[i];
+        const wf_date dues[] = {standing_renewed_for(record, i), renewed_before(was)};
+        for (int32_t k = 0; was->status != STANDING_IS_NOTHING && k < after->designation_count;
+             k++) {
+            const struct standing_designation *one = &after->designations[k];
+            for (size_t n = 0; one->category == was->category && one->age_line == was->age_line &&
+                               n < G_N_ELEMENTS(dues);
+                 n++) {
+                if (dues[n] != 0 && one->term.due > dues[n] &&
+                    dues[n] != standing_renewed_for(after, k) && dues[n] != one->renewed_before)
+                    keep_renewal(plan, after, one, dues[n]);
+            }
+        }
+    }
+}
+
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,
                   const struct standing *before, const struct standing_case *at)
 {
@@ -122,10 +150,13 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), 0, i,
                  STANDING_IS_NOTHING, 0, STANDING_FIGURE_LEFT, 0, 0);
         for (size_t n = 0; n < G_N_ELEMENTS(dues); n++) {
-            g_autofree char *index = yearly_index("year", after->association, year_of(dues[n]));
             if (dues[n] != 0)
-                KEEP(plan, index, after->person, 0, one->category, one->age_line, dues[n]);
+                keep_renewal(plan, after, one, dues[n]);
         }
+    }
+    if (event->kind == STANDING_ON_JOINED && event->handed.all != NULL && !after->joined_to[0]) {
+        plan_joined_renewals(plan, before, after);
+        plan_joined_renewals(plan, event->handed.all, after);
     }
     if (event->kind == STANDING_ON_CORRECTED)
         plan_renaming(plan, history, before, after);
@@ -328,6 +359,25 @@ static void add_point(GArray *history, struct standing_point point)
     (void)g_array_set_size(history, (guint)standing_history_add(points_of(history), count, point));
 }
 
+/* A first point that is the last of a joined history came with the join, so that history goes on here.  Alone, the
+ * point would claim an unbroken time since the endorsement. */
+static void add_or_take_up(GArray *history, struct standing_point point, GPtrArray *joined)
+{
+    for (guint i = joined->len; history->len == 0 && i-- > 0;) {
+        const GArray *other = joined->pdata[i];
+        const struct standing_point *last =
+            other->len > 0 ? &points_of(other)[other->len - 1] : NULL;
+        if (last == NULL || last->status != point.status || last->since != point.since)
+            continue;
+        /* The join may have shown that an endorsement which counted as new was a return. */
+        if (last->figure == STANDING_FIGURE_ENDORSED)
+            points_of(other)[other->len - 1].figure = point.figure;
+        (void)g_array_append_vals(history, other->data, other->len);
+        (void)g_ptr_array_remove_index(joined, i);
+    }
+    add_point(history, point);
+}
+
 /* Returns the history that the entry kept at a place.  What a join ended goes to `joined`. */
 static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint place,
                             GPtrArray *joined)
@@ -343,9 +393,11 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
             add_point(history, old_lapse(walk, held, (wf_date)is[DATE]));
         if (!is_point_of(one, kept + count, place))
             continue;
-        add_point(history, (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
-                                                   (int32_t)is[FIGURE], (wf_date)is[ON],
-                                                   (wf_date)is[BEGAN], 0});
+        add_or_take_up(history,
+                       (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
+                                               (int32_t)is[FIGURE], (wf_date)is[ON],
+                                               (wf_date)is[BEGAN], 0},
+                       joined);
         /* An active one goes on, and only its dates may change. */
         if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
             g_ptr_array_add(joined, history);
@@ -377,13 +429,13 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
     const struct roster_held *held = &g_array_index(entry->held, struct roster_held, place);
     const GPtrArray *ended = g_hash_table_lookup(walk->ended, entry);
     g_autoptr(GPtrArray) joined = g_ptr_array_new_with_free_func(free_array);
-    GArray *history = kept_history(walk, entry, place, joined);
-    add_point(history, held->point);
     for (guint i = 0; ended && i < ended->len; i++) {
         int theirs = place_at(ended->pdata[i], held);
         if (theirs >= 0)
             g_ptr_array_add(joined, kept_history(walk, ended->pdata[i], (guint)theirs, joined));
     }
+    GArray *history = kept_history(walk, entry, place, joined);
+    add_or_take_up(history, held->point, joined);
     for (guint i = 0; history->len > 0 && i < joined->len; i++) {
         const GArray *other = joined->pdata[i];
         GArray *both = g_array_set_size(new_history(), history->len + other->len);
@@ -410,9 +462,9 @@ static void walk_history(struct walk *walk, const struct roster_entry *entry, gu
 
 /* The record that goes on, after any number of joins. */
 static const struct roster_entry *continued(const struct walk *walk,
-                                            const struct roster_entry *entry)
+                                            const struct roster_entry *entry, int *joins)
 {
-    for (int joins = 0; joins < STANDING_DESIGNATIONS_MAX && entry->joined_to; joins++) {
+    for (*joins = 0; *joins < STANDING_DESIGNATIONS_MAX && entry->joined_to; ++*joins) {
         const struct roster_entry *next =
             g_hash_table_lookup(walk->roster->entries, entry->joined_to);
         if (next == NULL)
@@ -420,6 +472,15 @@ static const struct roster_entry *continued(const struct walk *walk,
         entry = next;
     }
     return entry;
+}
+
+/* A record comes before the one that it was joined into, which may take up its history. */
+static int by_joins(const void *left, const void *right, void *walk)
+{
+    int one = 0, other = 0;
+    (void)continued(walk, *(const struct roster_entry *const *)left, &one);
+    (void)continued(walk, *(const struct roster_entry *const *)right, &other);
+    return other - one;
 }
 
 static bool holds_too(const struct roster_entry *entry, const struct roster_held *held)
@@ -432,7 +493,8 @@ static bool holds_too(const struct roster_entry *entry, const struct roster_held
 static void prepare_entry(void *person, void *item, void *context)
 {
     struct walk *walk = context;
-    const struct roster_entry *owner = continued(walk, item);
+    int joins = 0;
+    const struct roster_entry *owner = continued(walk, item, &joins);
     GArray *all = g_hash_table_lookup(walk->kept, person);
     if (all)
         g_array_sort(all, by_step);
@@ -441,6 +503,7 @@ static void prepare_entry(void *person, void *item, void *context)
     if (!g_hash_table_contains(walk->ended, owner))
         (void)g_hash_table_insert(walk->ended, (void *)owner, g_ptr_array_new());
     g_ptr_array_add(g_hash_table_lookup(walk->ended, owner), item);
+    g_ptr_array_sort_with_data(g_hash_table_lookup(walk->ended, owner), by_joins, walk);
 }
 
 static void report_payment(struct walk *walk, struct roster_payment payment)
@@ -455,7 +518,8 @@ static void report_payment(struct walk *walk, struct roster_payment payment)
 static void walk_entry(void *person, void *item, void *context)
 {
     struct walk *walk = context;
-    const struct roster_entry *entry = item, *owner = continued(walk, entry);
+    int joins = 0;
+    const struct roster_entry *entry = item, *owner = continued(walk, entry, &joins);
     guint kept_count = 0;
     const struct kept *kept = kept_of(walk, entry, &kept_count);
     (void)person;

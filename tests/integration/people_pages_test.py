@@ -753,6 +753,32 @@ def a_join_keeps_a_lapse_whichever_record_stays(office):
         sees(office.get(f"/people/{both[place]}"), f"Joined with another record of the same person. {office.robin.name}")
 
 
+def a_join_keeps_the_past_of_both_records(office):
+    val, base = office.workspace.add("coordinator", "VAIMH"), "/staff/VAIMH"
+
+    def endorse(*rows):
+        val.get(base + "/import").submit("Start", file=("list.csv", as_csv(HEADINGS, *rows))).submit("Import").follow("Release").submit("Release")
+        return [val.get(base + "/people").follow(row[0]).path.rpartition("/")[2] for row in rows]
+
+    def join(both, stays):
+        sees(val.get(f"{base}/people/{both[0]}/join?other={both[1]}").submit("Join", stays=both[stays], active="yes", reason=WHY))
+        office.system.wait_quiet()
+
+    for stays, names in enumerate((("Una Early", "Vic Later"), ("Wes Sooner", "Xia Latest"))):
+        join(endorse(*([*office.row(name)[:4], f"{office.year + ahead}-12-31"] for ahead, name in enumerate(names, 1))), stays)
+        sees(val.get(f"{base}/figures/renewed?year={office.year}"), names[stays])
+    three = endorse(office.row("Ida Gone"), office.row("Kim Between", "IFS"), office.row("Zoe Remains", "IMHS"))
+    ida = f"{base}/people/{three[0]}"
+    sees(val.get(ida + "/membership").submit("Save", until=office.due))
+    sees(val.get(ida + "/leave").submit("Save", on=f"{office.year}-09-01", until=office.due))
+    sees(val.get(ida + "/return").submit("Save", on=f"{office.year}-09-20", ethics="yes"), "Active since September 20")
+    sees(val.get(ida + "/end").submit("End", cause="ENDING_RESIGNATION", on=f"{office.year}-10-01", reason=WHY))
+    before = figures_of(val, f"{base}/figures?year={office.year}")
+    for both in three[:2], three[1:]:
+        join(both, 1)
+        assert figures_of(val, f"{base}/figures?year={office.year}") == before, before
+
+
 def a_first_due_date_without_a_form_does_not_lower_the_rate(office):
     sam, base = office.workspace.add("coordinator", "VAIMH"), "/staff/VAIMH"
     rows = office.row("Lorna Longheld"), [*office.row("Nell Newcomer")[:3], f"{office.year}-02-05", office.due]
@@ -833,5 +859,6 @@ if __name__ == "__main__":
         nobody_is_taken_for_someone_like_them(opened)
         a_join_keeps_a_lapse_whichever_record_stays(opened)
         a_first_due_date_without_a_form_does_not_lower_the_rate(opened)
+        a_join_keeps_the_past_of_both_records(opened)
         a_reinstatement_takes_one_way_and_one_fee(opened)  # it moves the clock
         a_check_from_a_leave_that_ran_out_has_a_way(opened)
