@@ -324,6 +324,21 @@ static void list_return_membership(struct standing_items *items, const struct st
         list_day(items, at, TEXT_MEMBERSHIP_FOR_RETURN, at->standing->member_until);
 }
 
+/* A return costs what it did on the day it began, and people keep these letters for months. */
+static void list_fee_change(struct standing_items *items, const struct standing_case *at,
+                            int64_t owed)
+{
+    const struct wf_fees *fees = &at->association->fees;
+    for (int32_t i = 0; at->standing->return_on == 0 && i < fees->count; i++) {
+        wf_date from = fees->changes[i].from, until = at->standing->leave_until;
+        if (from > at->today && (until == 0 || from <= until) &&
+            return_needs_on(at, from).fee_missing_minor != owed) {
+            list_day(items, at, TEXT_FEES_CHANGE, from);
+            return;
+        }
+    }
+}
+
 /* An application has signatures of its own, whatever the standing has on record. */
 struct standing_items standing_return_items(const struct standing_case *at, const char *language)
 {
@@ -356,6 +371,7 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
         list_application_fees(&items, at, edition);
     else
         list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
+    list_fee_change(&items, at, needs.fee_missing_minor);
     list_return_membership(&items, at, &needs);
     wf_judgement_free(judgement);
     return items;

@@ -271,6 +271,10 @@ static const struct {
     {VIRGINIAN "; 2026-05-01 grant MHS endorsed 2022-06-01; 2026-05-01 member 2027-12-31; "
                "2027-01-02 fee reinstatement 100",
      "2027-01-02", true, "*Agreement, and the remaining $225 in fees", "*$225*"},
+    {VIRGINIAN "; 2026-05-01 member 2027-12-31; fees 2027-07-01 2026-12-01 - 5/0=3500",
+     "2027-01-02", true,
+     "*a fee of $25, and the changed fees if you begin on or after July 1, 2027",
+     "*1 de julio de 2027*"},
     {"at NAIMH; 2024-12-26 import FS i1 endorsed 2019-05-20 until 2027-12-31; 2024-12-26 release "
      "i1; 2024-12-26 grant FA endorsed 2020-03-01 until 2024-12-31; 2024-12-27 hours h1 training "
      "15 imh 2024-11-01..2024-11-02",
