@@ -85,6 +85,9 @@ def check_counts_and_due_dates(office):
     trial = office.trial(HEADINGS, *rows, office.row("Max Usual"), office.row("Cy Hours"), ["", *office.row("No Name")[1:]])
     assert sees(trial, "3 ready", "Rows 2–3: The renewal date is not your yearly due date").text.count("yearly due date") == 1
     sees(trial.submit("Import"), "2 left out", "2 rows were left out. Already on record: 1 of them.")
+    sam = office.workspace.add("coordinator", "NAIMH")
+    far = [*office.row("Hy Farahead")[:4], f"{office.year + 3 + (2027 - office.year) % 3 + 3}-12-31"]
+    sees(sam.get("/staff/NAIMH/import").submit("Start", file=("list.csv", as_csv(HEADINGS, far))), "1 ready", "beyond the end of your current cycle")
 
 
 def check_supervision_that_may_not_count(office):

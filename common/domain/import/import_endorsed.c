@@ -347,6 +347,10 @@ static void judge_cycle(const struct import_reading *reading, struct import_row 
     wf_date due = wf_policy_next_due(edition, row->until - 1);
     char until[WF_DATE_TEXT];
     wf_date_format(row->until, until);
+    if (edition->renewal == WF_RENEWAL_FIXED && due == row->until &&
+        due > wf_policy_next_due(edition, wf_date_add_months(reading->answers->today, 12)) &&
+        !row->questions)
+        import_remark(reading->list, row->number, TEXT_SKIPS_CYCLE);
     if (due == row->until)
         return;
     if (edition->renewal == WF_RENEWAL_ANNUAL && row->questions)

@@ -200,6 +200,9 @@ static void put_dates(const struct renewal *renewal, json_t *model)
     put_day(renewal, model, "due", due);
     put_day(renewal, model, "late_until",
             due < renewal->today ? wf_number_in(renewal->standing, "lastDay") : 0);
+    /* A renewal can stay open past its last day, as while an import waits for its release. */
+    int64_t last_day = wf_number_in(renewal->standing, "lastDay");
+    wf_put_flag(model, "has_no_deadline", last_day != 0 && last_day < renewal->today);
     put_day(renewal, model, "missed_until", wf_number_in(renewal->standing, "missedUntil"));
     put_day(renewal, model, "opens", opens > renewal->today ? opens : 0);
     put_day(renewal, model, "hours_from", wf_number_in(renewal->standing, "hoursFrom"));
