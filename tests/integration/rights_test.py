@@ -251,6 +251,12 @@ def what_is_due_goes_by_itself(house, robin, case):
     assert house.read(draft)["entries"] and "removedOn" not in house.read(draft)
 
 
+def its_fees_count(robin, case, year):
+    """The fees may be dated in the year before."""
+    lists = [robin.get(f"/staff/{MASS}/applications?event=paid&year={one}") for one in (year - 1, year)]
+    assert any(case.url in page.html for page in lists), lists
+
+
 def in_the_workspace():
     with files_house(others=()) as house:
         virginia = Association(house.system, VIRGINIA, "second")
@@ -260,13 +266,16 @@ def in_the_workspace():
                                                  read="yes").submit("Record it")
         house.pass_time()
         endorse(virginia, case.person, VIRGINIA, case.name, case.email)
+        its_fees_count(robin, case, year := house.office.today().year)
         a_copy_has_all_that_is_theirs_and_nothing_else(house, robin, vera, case)
         a_copy_has_the_reasons_for_exceptions(house, robin)
         an_erasure_waits_and_can_be_undone(house, robin, case)
         one_association_erases_and_the_other_loses_nothing(house, robin, vera, virginia, case)
+        its_fees_count(robin, case, year)
         a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, other)
         an_erased_rater_can_no_longer_be_asked(house, robin)
         what_is_due_goes_by_itself(house, robin, other)
+        its_fees_count(robin, other, year)
         a_reason_for_declining_is_the_raters(house, robin)
 
 

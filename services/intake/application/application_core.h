@@ -316,6 +316,7 @@ union application_content {
     struct application_removal {
         wf_time ended; /* `since` when its time was found to be over; 0: the applicant is erased */
         bool ratings_only;
+        bool keeps_amounts; /* false in the messages of earlier releases */
     } removal;
     struct application_facts facts;
     struct application_grant_answer {

@@ -411,7 +411,8 @@ static void decode_facts_and_mistaken(struct wf_payload_reader *reader,
 DECODING(removal, ApplicationRemoval)
 {
     (void)reader;
-    is->removal = (struct application_removal){from->ended_ms, from->ratings_only};
+    is->removal =
+        (struct application_removal){from->ended_ms, from->ratings_only, from->keeps_amounts};
 }
 
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

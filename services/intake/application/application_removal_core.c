@@ -2,6 +2,8 @@
  * SPEC 2.23. */
 #include "application_rules.h"
 
+#include "wf_id_numbered.h"
+
 #include <string.h>
 
 wf_date application_removal_day(const struct wf_association *association, wf_date ended_on,
@@ -47,6 +49,12 @@ static void remove_contents(struct application_work *work)
     after->deferred_on = before->deferred_on;
     after->form.on = WF_NO_DATE;
     after->removed_on = today;
+    for (int32_t i = 0; work->event->is.removal.keeps_amounts && i < before->fee_count; i++) {
+        struct application_fee *fee = &after->fees[after->fee_count++];
+        *fee = before->fees[i];
+        memset(fee->payment, 0, sizeof fee->payment); /* it may be the reference of a bank */
+        wf_id_numbered("payment", (unsigned)i + 1, fee->payment);
+    }
 }
 
 /* The application may have been reopened, or a correction begun, since its time was found to be over. */

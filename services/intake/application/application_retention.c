@@ -160,6 +160,7 @@ static void submit(struct wf_worker *worker, const struct due *due)
     struct wf_buffer packed = {0};
     message.ended_ms = due->removal.ended;
     message.ratings_only = due->removal.ratings_only;
+    message.keeps_amounts = true;
     wf_pack(&message.base, &packed);
     (void)wf_worker_submit(worker, &(struct wf_act){.message = WF_MESSAGE_APPLICATION_REMOVAL,
                                                     .to = due->to,
@@ -225,6 +226,7 @@ void application_removal_plan(struct wf_plan *plan, const char *id,
 {
     Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
     Endorse__V1__ApplicationRemoval again = ENDORSE__V1__APPLICATION_REMOVAL__INIT;
+    again.keeps_amounts = true;
     if (after->removed_on && before->exam.paper[0])
         application_end_paper(plan, before);
     if (after->removed_on)
