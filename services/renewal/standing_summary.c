@@ -26,6 +26,14 @@ static bool is_begun(const struct standing_case *at, const struct standing_mail 
     return begun;
 }
 
+/* A renewal that lacks nothing is still not made while it waits for staff. */
+static bool is_held_up(const struct standing_case *at)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    return standing_is_paused(at->policy, at->standing) ||
+           (standing_is_unreleased(at->standing) && standing_owed_due(&view) != 0);
+}
+
 static enum standing_stage stage_of(const struct standing_case *at,
                                     const struct standing_mail *needs)
 {
@@ -38,8 +46,7 @@ static enum standing_stage stage_of(const struct standing_case *at,
     if (needs->missing != 0)
         return is_begun(at, needs) ? STANDING_STAGE_MISSING : STANDING_STAGE_NOT_BEGUN;
     if (standing->cycle.due != 0)
-        return standing_is_paused(at->policy, standing) ? STANDING_STAGE_MISSING
-                                                        : STANDING_STAGE_COMPLETE;
+        return is_held_up(at) ? STANDING_STAGE_MISSING : STANDING_STAGE_COMPLETE;
     if (standing->phase == STANDING_NONE || standing->phase == STANDING_ERASED)
         return STANDING_STAGE_NONE;
     for (int32_t i = 0; i < standing->designation_count; i++) {
@@ -148,7 +155,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .listed_until = has_deadline ? needs.listed_until : 0,
         .last_day = has_deadline ? needs.until : 0,
         .is_endorsed = standing->cycle.due != 0,
-        .is_owing = needs.missing != 0 || (owed != 0 && standing_is_paused(at->policy, standing)),
+        .is_owing = needs.missing != 0 || (owed != 0 && is_held_up(at)),
         .can_remind = standing_remind_refusal(&view) == STANDING_BECAUSE_NONE,
         .is_to_confirm = form_on != 0 && lacks_only_entries(missing),
         .is_missed_paid = is_missed_paid(at),

@@ -189,7 +189,7 @@ def check_late_check(office):
     page = sees(page.follow("Enter a payment").submit("Save", on=f"{office.year + 1}-01-21"), "$25, paid on January 20", status=422)
     page = page.submit("Save", another=[box.attributes["value"] for box in page.all("input") if box.attributes["name"] == "another"])
     sees(page, f"$25 Late fee for the renewal due December 31, {office.year} That renewal was not completed")
-    sees(page, "its renewal was not complete. Still missing:", f"Anything dated by January 31, {office.year + 1} still counts")
+    sees(page, "its renewal was not complete. Still missing:", f"payment dated by January 31, {office.year + 1} still counts, and so do hours from before")
 
 
 def check_reinstatement_fee_pays_for_the_return(office):

@@ -450,6 +450,16 @@ START_TEST(a_missed_renewal_is_shown_beside_a_complete_one)
 }
 END_TEST
 
+START_TEST(a_renewal_that_waits_for_a_release_is_still_owed)
+{
+    live(OLD "; 2026-10-20 import FS i1 endorsed 2026-05-20 until 2027-12-31" RENEWS, "2026-11-02");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2026-11-02"));
+    struct standing_summary summary = standing_summarize(&at);
+    ck_assert_int_eq(state.cycle.due, day("2026-12-31"));
+    ck_assert(summary.is_owing && summary.stage == STANDING_STAGE_MISSING);
+}
+END_TEST
+
 #define LISTED " import FA i1 endorsed 2019-05-20 until "
 
 /* Michigan takes a late renewal through January. */
@@ -512,6 +522,7 @@ int main(void)
         cases, a_missed_renewal_lacks_a_membership_only_if_it_ended_before_the_due_date, 0, 2);
     tcase_add_loop_test(cases, a_list_counts_for_the_rate_only_in_its_season, 0,
                         G_N_ELEMENTS(lists));
+    tcase_add_test(cases, a_renewal_that_waits_for_a_release_is_still_owed);
     tcase_add_test(cases, money_that_two_renewals_show_says_so);
     tcase_add_test(cases, a_leave_beside_an_active_endorsement_shows_no_end);
     tcase_add_test(cases, a_payment_that_is_removed_after_a_transfer_is_shown_until_it_is_replaced);

@@ -184,8 +184,10 @@ static const char *stage_caveat(const json_t *person, const char *stage)
     if (strcmp(stage, "complete") == 0 &&
         files_find(json_object_get(person, "endorsements"), "isMissed", json_true()))
         return TEXT_PARTLY_LAPSED;
-    return strcmp(stage, "late") == 0 && wf_flag_in(person, "isUnreleased") ? TEXT_NOT_RELEASED
-                                                                            : NULL;
+    bool lacks_only_release = strcmp(stage, "missing") == 0 && !wf_text_in(person, "missing")[0];
+    return (strcmp(stage, "late") == 0 || lacks_only_release) && wf_flag_in(person, "isUnreleased")
+               ? TEXT_NOT_RELEASED
+               : NULL;
 }
 
 json_t *people_row_model(struct page *page, const json_t *person)
