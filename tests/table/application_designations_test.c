@@ -98,6 +98,21 @@ START_TEST(without_any_one_part_it_is_incomplete)
 }
 END_TEST
 
+START_TEST(an_add_on_comes_back_only_beside_what_it_adds_to)
+{
+    trial_make("AzAIMH", ERS, 1, "2026-03-10");
+    application_script_play(&trial.script, "checked return ERS AzAIMH p1 2026-03-01");
+    application_script_play(&trial.script, _i ? "was applicant p1 FS 2020-01-01 - AzAIMH"
+                                              : "was applicant p1 FS 2020-01-01 2025-12-31 AzAIMH");
+    application_script_play(&trial.script, "checked ethics 2026-03-02");
+    struct requirement_list list = trial_judge();
+    int met = -1;
+    for (int32_t i = 0; i < list.count; i++)
+        met = list.results[i].id == REQUIREMENT_HOLDS ? list.results[i].met : met;
+    ck_assert_int_eq(met, _i);
+}
+END_TEST
+
 int main(void)
 {
     trial_read_policies();
@@ -108,6 +123,7 @@ int main(void)
     tcase_add_loop_test(tests, every_designation_can_be_earned_on_both_age_lines, 0,
                         trial.book->count);
     tcase_add_loop_test(tests, without_any_one_part_it_is_incomplete, 0, trial.book->count);
+    tcase_add_loop_test(tests, an_add_on_comes_back_only_beside_what_it_adds_to, 0, 2);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -152,8 +152,11 @@ static void judge_applicant(struct judging *judging)
     uint16_t base = judging_category(judging)->holds_one_of;
     if (rules->edition->membership_required)
         judging_add(judging, REQUIREMENT_MEMBERSHIP, 1, state->member_known && member);
+    /* An add-on needs its base again, which earlier releases did not ask.  The rest was checked when they were first endorsed. */
+    if (state->registration.returning && base && state->is_checked)
+        judging_add(judging, REQUIREMENT_HOLDS, 1, holds(judging, NULL, base));
     if (state->registration.returning)
-        return; /* the rest was checked when they were first endorsed */
+        return;
     if (rules->edition->residents_only)
         judge_residence(judging);
     if (from[0])
