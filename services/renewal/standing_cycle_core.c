@@ -187,7 +187,7 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     if (paid_until > cycle->paid_until)
         cycle->paid_until = paid_until;
     /* The next cycle may have begun without this one, and must not use its late fee again. */
-    if (work->event->gives_back && due < work->after->cycle.due &&
+    if ((work->event->gives_back || work->event->minds_held) && due < work->after->cycle.due &&
         paid_until >= work->after->cycle.paid_from && paid_until != 0)
         work->after->cycle.paid_from = paid_until + 1;
     wf_date held_until =

@@ -56,12 +56,14 @@ int64_t standing_late_fee(const struct standing_work *work, wf_date due)
     return wf_fee_of(&at, WF_FEE_LATE, 0).minor;
 }
 
-/* Designations that renew together pay one fee, the highest. */
+/* The same money counts for each designation, so those that renew together pay one fee, the highest.  Earlier releases
+ * asked that of each, also for one that renewed alone. */
 static int64_t fee_owed(const struct standing_work *work, const struct standing_designation *one)
 {
     struct wf_fee_case at = fee_case(work, one->term.due);
     int64_t most = wf_fee_of(&at, WF_FEE_RENEWAL, one->category).minor;
-    for (int32_t i = 0; i < work->after->designation_count; i++) {
+    bool is_earlier = work->event != NULL && !work->event->gives_back && !work->event->minds_held;
+    for (int32_t i = 0; is_earlier && i < work->after->designation_count; i++) {
         const struct standing_designation *other = &work->after->designations[i];
         int64_t owed = wf_fee_of(&at, WF_FEE_RENEWAL, other->category).minor;
         if (standing_is_open(other, one->term.due) && owed > most)
