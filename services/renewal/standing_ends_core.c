@@ -296,8 +296,7 @@ enum { DUE_DATES_AHEAD = 3 }; /* a later one is a slip of the pen */
 static bool is_offered(const struct standing_work *work, wf_date on, int32_t category,
                        int32_t age_line)
 {
-    const struct wf_edition *edition = wf_policy_edition(work->association, on);
-    return edition->categories[category].offered && (edition->age_lines >> age_line & 1) != 0;
+    return wf_policy_offers(wf_policy_edition(work->association, on), category, age_line);
 }
 
 /* The registry and the person's record know an endorsement by its category, so the wrong one is reported as never

@@ -298,10 +298,11 @@ static void put_way_back(struct letter *letter)
 {
     if (put_missed(letter))
         return;
-    put_text(letter, "way-back", TEXT_CAN_RETURN);
+    put_text(letter, "way-back",
+             standing_cannot_apply(letter->at) ? TEXT_MAY_RETURN : TEXT_CAN_RETURN);
     put_items(letter, standing_return_items(letter->at, NULL));
     put_spanish_items(letter, standing_return_items(letter->at, "es"));
-    if (standing_returns_by_application(letter->at))
+    if (standing_returns_by_application(letter->at) && !standing_cannot_apply(letter->at))
         put_text(letter, "by-application", "yes");
 }
 

@@ -78,6 +78,8 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
                                              const char *language);
 /* Whether what is lapsed or inactive comes back only by an application. */
 bool standing_returns_by_application(const struct standing_case *at);
+/* It takes an application, and the association takes none for any endorsement that is out. */
+bool standing_cannot_apply(const struct standing_case *at);
 struct standing_items standing_return_items(const struct standing_case *at, const char *language);
 
 const char *standing_locale(const void *policy, const void *state);

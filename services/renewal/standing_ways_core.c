@@ -229,14 +229,6 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
     return wf_applied();
 }
 
-static bool is_offered(const struct wf_association *association, wf_date on,
-                       const struct standing_designation *designation)
-{
-    const struct wf_edition *edition = wf_policy_edition(association, on);
-    return edition->categories[designation->category].offered &&
-           (edition->age_lines >> designation->age_line & 1) != 0;
-}
-
 /* A first renewal with exemptions is the new association's to set.  Time that came only from arriving here stays
  * here, or a trip to an association with a longer cycle and back would skip renewals. */
 wf_date standing_due_taken_along(const struct wf_association *association,
@@ -324,7 +316,8 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     unsigned moves = 0;
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
-        if (one->status != STANDING_IS_ACTIVE || !is_offered(target, since, one))
+        if (one->status != STANDING_IS_ACTIVE ||
+            !wf_policy_offers(wf_policy_edition(target, since), one->category, one->age_line))
             continue;
         if (work->event->gives_back) {
             one->active_since = one->since;

@@ -253,17 +253,41 @@ bool standing_returns_by_application(const struct standing_case *at)
            standing_return_needs(at->policy, at->standing, at->today).is_by_application;
 }
 
-static bool is_returning(const struct standing_designation *one)
+/* Bits of the designations that need a reinstatement, and for which one can or cannot apply today. */
+static unsigned returning(const struct standing_case *at, bool is_offered)
 {
-    return one->status == STANDING_IS_LAPSED || one->status == STANDING_IS_SANCTIONED;
+    const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
+    unsigned bits = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if ((one->status == STANDING_IS_LAPSED || one->status == STANDING_IS_SANCTIONED) &&
+            wf_policy_offers(edition, one->category, one->age_line) == is_offered)
+            bits |= 1u << i;
+    }
+    return bits;
 }
 
-static size_t count_returning(const struct standing *standing)
+bool standing_cannot_apply(const struct standing_case *at)
 {
-    size_t count = 0;
-    for (int32_t i = 0; i < standing->designation_count; i++)
-        count += is_returning(&standing->designations[i]);
-    return count;
+    return standing_returns_by_application(at) && returning(at, false) != 0 &&
+           returning(at, true) == 0;
+}
+
+static void list_not_offered(struct standing_items *items, const struct standing_case *at,
+                             unsigned designations)
+{
+    const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
+    struct wf_buffer names = {0};
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if ((designations >> i & 1) != 0)
+            wf_buffer_format(&names, "%s%s", *wf_buffer_string(&names) != 0 ? "; " : "",
+                             wf_category_title(edition, one->category, one->age_line));
+    }
+    if (designations != 0)
+        wf_say(item(items), in(items, TEXT_RETURN_NOT_OFFERED),
+               {"categories", wf_buffer_string(&names)});
+    wf_buffer_fini(&names);
 }
 
 /* Each application has the fee of its own category.  What was paid here is not for one of them in particular. */
@@ -278,7 +302,7 @@ static void list_application_fees(struct standing_items *items, const struct sta
     alone.payment_count = 0;
     for (int32_t i = 0; i < at->standing->designation_count; i++) {
         const struct standing_designation *one = &at->standing->designations[i];
-        if (!is_returning(one))
+        if ((returning(at, true) >> i & 1) == 0)
             continue;
         alone.designations[0] = *one;
         int64_t fee = standing_return_needs(at->policy, &alone, at->today).fee_missing_minor;
@@ -345,7 +369,12 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
     struct standing_return needs = return_needs_on(at, at->today);
     const struct wf_edition *edition = needs.edition;
     struct standing_items items = {.language = language};
-    bool are_several = needs.is_by_application && count_returning(at->standing) > 1;
+    unsigned closed = needs.is_by_application ? returning(at, false) : 0;
+    bool are_several = needs.is_by_application && __builtin_popcount(returning(at, true)) > 1;
+    if (standing_cannot_apply(at)) {
+        list_not_offered(&items, at, closed);
+        return items;
+    }
     if (at->standing->return_on == 0) {
         const char *application = are_several ? TEXT_RETURN_APPLICATIONS : TEXT_RETURN_APPLICATION;
         list_text(&items, true, needs.is_by_application ? application : TEXT_RETURN_REQUEST);
@@ -367,12 +396,13 @@ struct standing_items standing_return_items(const struct standing_case *at, cons
         list_ethics(&items, at, judgement, 0);
     }
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
-    if (are_several)
+    if (are_several || closed != 0)
         list_application_fees(&items, at, edition);
     else
         list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
     list_fee_change(&items, at, needs.fee_missing_minor);
     list_return_membership(&items, at, &needs);
+    list_not_offered(&items, at, closed);
     wf_judgement_free(judgement);
     return items;
 }

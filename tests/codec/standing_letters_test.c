@@ -275,6 +275,18 @@ static const struct {
      "2027-01-02", true,
      "*a fee of $25, and the changed fees if you begin on or after July 1, 2027",
      "*1 de julio de 2027*"},
+    {"at AzAIMH; 2026-06-01 import FRS i1 endorsed 2023-03-01 until 2026-12-15; 2026-06-01 release "
+     "i1",
+     "2027-03-01", true,
+     "a word with us, since we no longer take applications for Infant Family Reflective Supervisor",
+     "*Supervisor"},
+    {"at AzAIMH; 2026-06-01 import FRS i1 endorsed 2023-03-01 until 2026-12-15; 2026-06-01 release "
+     "i1; "
+     "2026-06-01 grant FA endorsed 2020-03-01 until 2026-12-15",
+     "2027-03-01", true,
+     "an application for reinstatement, *(Infant Family Associate: $25), *a word with "
+     "us*Supervisor",
+     "*Supervisor"},
     {"at NAIMH; 2024-12-26 import FS i1 endorsed 2019-05-20 until 2027-12-31; 2024-12-26 release "
      "i1; 2024-12-26 grant FA endorsed 2020-03-01 until 2024-12-31; 2024-12-27 hours h1 training "
      "15 imh 2024-11-01..2024-11-02",

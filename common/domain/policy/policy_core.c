@@ -194,6 +194,11 @@ static bool can_give(const struct wf_edition *edition, wf_date last, wf_date due
     return wf_date_add_months(due, -cycle - skipped) < last;
 }
 
+bool wf_policy_offers(const struct wf_edition *edition, int category, int age_line)
+{
+    return edition->categories[category].offered && (edition->age_lines >> age_line & 1) != 0;
+}
+
 const struct wf_edition *wf_policy_edition_of_due(const struct wf_association *association,
                                                   wf_date due)
 {

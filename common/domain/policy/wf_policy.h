@@ -325,6 +325,8 @@ wf_date wf_policy_window_opens(const struct wf_edition *edition, wf_date due);
 wf_date wf_policy_grace_end(const struct wf_edition *edition, wf_date due);
 /* The last day on which the name stands on the registry without a renewal. */
 wf_date wf_policy_listed_until(const struct wf_edition *edition, wf_date due);
+/* Whether one can apply for the category on that age line. */
+bool wf_policy_offers(const struct wf_edition *edition, int category, int age_line);
 /* The latest edition that could have produced this due date while it was in force; NULL if none could. */
 const struct wf_edition *wf_policy_edition_of_due(const struct wf_association *association,
                                                   wf_date due);
