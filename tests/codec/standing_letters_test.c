@@ -273,7 +273,7 @@ static const struct {
      "2027-01-02", true, "*Agreement, and the remaining $225 in fees", "*$225*"},
     {VIRGINIAN "; 2026-05-01 member 2027-12-31; fees 2027-07-01 2026-12-01 - 5/0=3500",
      "2027-01-02", true,
-     "*a fee of $25, and the changed fees if you begin on or after July 1, 2027",
+     "*a fee of $25, and our new fees instead if you begin on or after July 1, 2027",
      "*1 de julio de 2027*"},
     {"at AzAIMH; 2026-06-01 import FRS i1 endorsed 2023-03-01 until 2026-12-15; 2026-06-01 release "
      "i1",

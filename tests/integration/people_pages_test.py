@@ -521,7 +521,10 @@ def a_late_membership_is_asked_about(office):
     sees(office.trial(["Name", "Member through"], [NO_EMAIL, until], kind="memberships"), "Were they a member by January 3")
     asked = sees(office.person(NO_EMAIL).follow("Enter a membership").submit("Save", until=until), "Were they a member by January 3", status=422)
     sees(asked.submit("Save", in_time="no"), "Lapsed since", "Through February 28")
-    sees(office.person(NO_EMAIL).follow("Enter a membership").submit("Save", until=until), "Were they a member", status=422)
+    again = sees(office.person(NO_EMAIL).follow("Enter a membership").submit("Save", until=until), "Were they a member", status=422)
+    assert "Nothing has changed" not in sees(again.submit("Save", in_time="yes")).text
+    office.system.wait_quiet()
+    assert "Were they a member" not in sees(office.person(NO_EMAIL).follow("Enter a membership").submit("Save", until=until)).text
     sees(office.trial(["Name", "Title", "Kind", "Hours", "Date"], [AVERY, "Sleep", "Training", "2", f"{office.year}-03-04"], kind="hours"),
          '"Sleep"', "count for no open renewal")
     sees(office.trial(HEADINGS, office.row(BLAKE + "-Wedded")), "Is it one of these people?")

@@ -271,7 +271,13 @@ enum { /* the protocol's LinkRole */
        LINKED_SUPERVISED
 };
 /* The protocol's StandingStatus. */
-enum { STANDING_WITHDRAWN = 0, STANDING_ACTIVE = 1, PERSON_ON_LEAVE = 3, PERSON_SANCTIONED = 4 };
+enum {
+    STANDING_WITHDRAWN = 0,
+    STANDING_ACTIVE = 1,
+    PERSON_LAPSED = 2,
+    PERSON_ON_LEAVE = 3,
+    PERSON_SANCTIONED = 4
+};
 enum { PERSON_EMERITUS = 6 };
 /* Whether the endorsement of this period now stands as emeritus, or staff recorded its end. */
 bool person_has_given_up(const struct person_state *state, const struct person_span *span);
