@@ -1,5 +1,6 @@
 #include "person_belonging_core.h"
 
+#include "person_rules.h"
 #include "person_staff_core.h"
 #include "wf_staff.h"
 
@@ -262,16 +263,6 @@ bool person_manages_hours(const struct person_state *state, const struct person_
            !person_belongs_to(state, activity->association);
 }
 
-static bool is_endorsed_at(const struct person_state *state, const char *association)
-{
-    for (int32_t i = 0; i < state->standing_count; i++) {
-        if (state->standings[i].status == STANDING_ACTIVE &&
-            strcmp(state->standings[i].association, association) == 0)
-            return true;
-    }
-    return false;
-}
-
 enum person_reason_id person_may_enter(const struct person_state *state, const char *actor,
                                        const struct person_sender *sender, const char *association,
                                        const char *transfer_from)
@@ -282,7 +273,8 @@ enum person_reason_id person_may_enter(const struct person_state *state, const c
     if (person_is_unclaimed(state) || (claim >= 0 && state->known.claims[claim].name_agrees) ||
         strcmp(state->keeper, actor) == 0 || person_portal_finding(state, actor) == PERSON_SAME ||
         person_association_finding(state, association) == PERSON_SAME ||
-        belongs_to_any(state, &sender->serves) || is_endorsed_at(state, transfer_from))
+        belongs_to_any(state, &sender->serves) ||
+        person_has_status_at(state, transfer_from, STANDING_ACTIVE))
         return PERSON_REASON_NONE;
     /* One portal of an association may enter the people, and another their cases. */
     if (state->keeper[0] && person_associations_have(&sender->keeper_serves, association) &&
@@ -304,7 +296,7 @@ bool person_is_undescribed(const struct person_state *state, const char *portal,
 
 static bool has_open_case(const struct person_state *state, const char *association)
 {
-    bool has = is_endorsed_at(state, association);
+    bool has = person_has_status_at(state, association, STANDING_ACTIVE);
     for (int32_t i = 0; i < state->link_count; i++)
         has |= state->links[i].role == LINKED_APPLICANT &&
                strcmp(state->links[i].association, association) == 0;

@@ -106,16 +106,6 @@ static void drop_ended(struct person_work *work)
     memset(&after->memberships[after->membership_count], 0, sizeof after->memberships[0]);
 }
 
-static bool has_lapsed_at(const struct person_state *state, const char *association)
-{
-    for (int32_t i = 0; i < state->standing_count; i++) {
-        if (state->standings[i].status == PERSON_LAPSED &&
-            strcmp(state->standings[i].association, association) == 0)
-            return true;
-    }
-    return false;
-}
-
 /* Staff and imports correct the date.  A portal's events give what they would have given in the order of their times:
  * a verification only lengthens, and an expiration only shortens. */
 static void order(struct person_work *work, struct person_membership *one, wf_date until)
@@ -137,7 +127,8 @@ static void order(struct person_work *work, struct person_membership *one, wf_da
         one->cut_until = until;
     }
     /* The same date is no repeat after a lapse, since staff then also say whether it began in time. */
-    bool is_answer = !is_portal && has_lapsed_at(work->after, one->association);
+    bool is_answer =
+        !is_portal && person_has_status_at(work->after, one->association, PERSON_LAPSED);
     if (!is_expiry && (until > one->until || corrects || is_answer))
         one->verified_at = at;
     if (is_expiry ? until < one->until : until > one->until || corrects)

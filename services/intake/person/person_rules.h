@@ -159,6 +159,8 @@ person_rule person_rule_provider_told;
 /* ---- person_standing_core.c ---- */
 /* Returns why an event cannot go to the standing at this association, or NONE. */
 enum person_reason_id person_may_pass_on(const struct person_work *work, const char *association);
+bool person_has_status_at(const struct person_state *state, const char *association,
+                          int32_t status);
 /* Looks at the first `before` standings only. */
 bool person_has_standing_at(const struct person_state *state, const char *association,
                             int32_t before);

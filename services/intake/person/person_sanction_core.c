@@ -15,12 +15,8 @@ static int32_t find_sanction(const struct person_state *state, const char *assoc
 /* A sanction leaves no endorsement active. */
 static bool may_be_sanctioned(const struct person_state *state, const char *association)
 {
-    for (int32_t i = 0; i < state->standing_count; i++) {
-        if (state->standings[i].status == STANDING_ACTIVE &&
-            strcmp(state->standings[i].association, association) == 0)
-            return false;
-    }
-    return person_has_standing_at(state, association, state->standing_count);
+    return !person_has_status_at(state, association, STANDING_ACTIVE) &&
+           person_has_standing_at(state, association, state->standing_count);
 }
 
 struct person_sanction person_sanction_at(const struct person_state *state, const char *association)

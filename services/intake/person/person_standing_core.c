@@ -16,6 +16,16 @@ enum person_reason_id person_may_pass_on(const struct person_work *work, const c
     return PERSON_REASON_NONE;
 }
 
+bool person_has_status_at(const struct person_state *state, const char *association, int32_t status)
+{
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        if (state->standings[i].status == status &&
+            strcmp(state->standings[i].association, association) == 0)
+            return true;
+    }
+    return false;
+}
+
 bool person_has_standing_at(const struct person_state *state, const char *association,
                             int32_t before)
 {
