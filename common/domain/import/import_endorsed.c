@@ -373,7 +373,7 @@ static void judge_offered(const struct import_reading *reading, struct import_ro
     const struct wf_edition *edition =
         answers->policy ? wf_policy_edition(answers->policy, answers->today) : NULL;
     if (!edition || row->questions || row->standing == IMPORT_EMERITUS ||
-        (edition->categories[row->category].offered && (edition->age_lines >> row->age_line & 1)))
+        wf_policy_offers(edition, row->category, row->age_line))
         return;
     const char *title = wf_category_title(edition, row->category, row->age_line);
     /* One name may serve both age lines, and the other may be offered. */

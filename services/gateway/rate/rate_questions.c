@@ -39,7 +39,7 @@ static const struct wf_form *form_of(const struct gateway *gateway, struct rate_
     wf_date today =
         wf_policy_local_date(gateway->policies, association, wf_worker_now(gateway->worker));
     const struct wf_edition *edition = wf_policy_edition(association, today);
-    if (!edition->categories[view->category].offered || !(edition->age_lines >> view->age_line & 1))
+    if (!wf_policy_offers(edition, view->category, view->age_line))
         return NULL;
     return wf_form_for(gateway->forms, view->category, view->age_line, today);
 }

@@ -379,8 +379,8 @@ struct wf_verdict application_rule_registered_again(struct application_work *wor
 
 static bool is_offered(const struct wf_edition *edition, int32_t category, int32_t age_line)
 {
-    return category > 0 && category < WF_CATEGORIES && edition->categories[category].offered &&
-           age_line > 0 && age_line <= 2 && (edition->age_lines >> age_line & 1);
+    return category > 0 && category < WF_CATEGORIES && age_line > 0 && age_line <= 2 &&
+           wf_policy_offers(edition, category, age_line);
 }
 
 static enum application_reason_id may_register(const struct application_work *work,

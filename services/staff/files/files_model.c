@@ -63,7 +63,7 @@ json_t *files_endorsements(struct page *page, const char *chosen)
                        wf_category_title(edition, category, 2)) == 0)
                 title =
                     page_format(page, "%s, %s", title, files_name("ages", wf_age_line_code(line)));
-            if (edition->categories[category].offered && (edition->age_lines >> line & 1))
+            if (wf_policy_offers(edition, category, line))
                 files_append(list, choice(code, title, chosen));
         }
     }
