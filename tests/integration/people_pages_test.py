@@ -800,6 +800,7 @@ def a_reinstatement_takes_one_way_and_one_fee(office):
     sees(page.follow("Send a renewal link").submit("Send the link"))
     application = sees(sam.get(paper).submit("Open the file", category="FS-IMH", returning="yes")).path.removesuffix("/enter")
     sees(sam.get(application + "/do/payment").submit("Save", kind="FEE_REINSTATEMENT", amountMinor="25"))
+    sees(sam.get(application + "/raters"), "This application needs no ratings")
     assert "Enter a reinstatement" not in sees(sam.get(page.path), "withdraw the application first").text
     sees(request.submit("Save", ethics="yes"), "withdraw it before you enter a request", status=422)
     sees(page.follow("Enter a payment").submit("Save", fee="reinstatement", amount="25"), "enter the payment there", status=422)

@@ -221,7 +221,9 @@ int32_t read_ratings_needed(const struct read_asked *asked, const struct read_br
     wf_date on = brief->submitted_on != WF_NO_DATE ? brief->submitted_on : asked->today;
     if (asked->association->judged_by == WF_JUDGED_BY_REGISTRATION)
         on = brief->registered_on;
-    return wf_policy_edition(asked->association, on)->categories[brief->category].ratings;
+    const struct wf_edition *edition = wf_policy_edition(asked->association, on);
+    return brief->is_return ? edition->reinstate_ratings
+                            : edition->categories[brief->category].ratings;
 }
 
 static bool needs_confirmation(const struct read_asked *asked, const struct read_brief *brief)
