@@ -111,17 +111,16 @@ static void plan_joined_renewals(struct wf_plan *plan, const struct standing *re
 {
     for (int32_t i = 0; i < record->designation_count; i++) {
         const struct standing_designation *was = &record->designations[i];
+        const struct standing_designation *one =
+            standing_find((struct standing *)after, was->category, was->age_line);
+        if (was->status == STANDING_IS_NOTHING || one == NULL)
+            continue;
+        wf_date shown = standing_renewed_for(after, (int32_t)(one - after->designations));
         const wf_date dues[] = {standing_renewed_for(record, i), renewed_before(was)};
-        for (int32_t k = 0; was->status != STANDING_IS_NOTHING && k < after->designation_count;
-             k++) {
-            const struct standing_designation *one = &after->designations[k];
-            for (size_t n = 0; one->category == was->category && one->age_line == was->age_line &&
-                               n < G_N_ELEMENTS(dues);
-                 n++) {
-                if (dues[n] != 0 && one->term.due > dues[n] &&
-                    dues[n] != standing_renewed_for(after, k) && dues[n] != one->renewed_before)
-                    keep_renewal(plan, after, one, dues[n]);
-            }
+        for (size_t n = 0; n < G_N_ELEMENTS(dues); n++) {
+            if (dues[n] != 0 && one->term.due > dues[n] && dues[n] != shown &&
+                dues[n] != one->renewed_before)
+                keep_renewal(plan, after, one, dues[n]);
         }
     }
 }

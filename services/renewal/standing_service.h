@@ -59,7 +59,7 @@ void standing_letter(const struct standing_case *at, const struct standing_event
 /* The MailRequested of a letter about an open renewal, for a preview. */
 json_t *standing_letter_json(const struct standing_case *at, const struct standing_mail *mail);
 
-/* ---- standing_words.c: lists and the story, from standing_texts.def ---- */
+/* ---- standing_items.c: lists of what is missing ---- */
 enum { STANDING_ITEMS_MAX = STANDING_DESIGNATIONS_MAX };
 struct standing_items {
     struct wf_buffer rows[STANDING_ITEMS_MAX];
@@ -81,16 +81,6 @@ bool standing_returns_by_application(const struct standing_case *at);
 /* It takes an application, and the association takes none for any endorsement that is out. */
 bool standing_cannot_apply(const struct standing_case *at);
 struct standing_items standing_return_items(const struct standing_case *at, const char *language);
-
-const char *standing_locale(const void *policy, const void *state);
-void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
-/* The same, with the association's own names for the categories.  `edition` may be NULL. */
-void standing_say_event_in(const struct wf_edition *edition, const struct standing_event *what,
-                           const char *locale, struct wf_buffer *out);
-void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
-void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out);
-/* Appends the versions of the Code of Ethics that count, as many as fit STANDING_SENTENCE_MAX. */
-void standing_say_versions(const struct standing_case *at, struct wf_buffer *out);
 /* The sentence of a judged requirement.  If it is not met, it says what is missing. */
 struct standing_wording {
     const struct standing_case *at;
@@ -100,6 +90,17 @@ struct standing_wording {
 };
 void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
                        struct wf_buffer *out);
+
+/* ---- standing_words.c: the story, from standing_texts.def ---- */
+const char *standing_locale(const void *policy, const void *state);
+void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
+/* The same, with the association's own names for the categories.  `edition` may be NULL. */
+void standing_say_event_in(const struct wf_edition *edition, const struct standing_event *what,
+                           const char *locale, struct wf_buffer *out);
+void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out);
+/* Appends the versions of the Code of Ethics that count, as many as fit STANDING_SENTENCE_MAX. */
+void standing_say_versions(const struct standing_case *at, struct wf_buffer *out);
 
 /* ---- standing_shown.c: new objects, by standing_members.def ---- */
 /* Only operators and portals may ask without a policy.  A copy is empty if nothing is held. */

@@ -272,9 +272,12 @@ static const struct {
                "2027-01-02 fee reinstatement 100",
      "2027-01-02", true, "*Agreement, and the remaining $225 in fees", "*$225*"},
     {VIRGINIAN "; 2026-05-01 member 2027-12-31; fees 2027-07-01 2026-12-01 - 5/0=3500",
-     "2027-01-02", true,
-     "*a fee of $25, and our new fees instead if you begin on or after July 1, 2027",
-     "*1 de julio de 2027*"},
+     "2027-01-02", true, "*and a fee of $25 ($60 in all if you begin on or after July 1, 2027)",
+     "*($60 en total si empieza el 1 de julio de 2027*"},
+    {VIRGINIAN "; 2026-05-01 grant MHS endorsed 2022-06-01; 2026-05-01 member 2027-12-31; fees "
+               "2027-07-01 2026-12-01 - 5/0=3500",
+     "2027-01-02", true, "*: $300) ($395 in all if you begin on or after July 1, 2027)",
+     "*$395 en total*"},
     {"at AzAIMH; 2026-06-01 import FRS i1 endorsed 2023-03-01 until 2026-12-15; 2026-06-01 release "
      "i1",
      "2027-03-01", true,

@@ -1,0 +1,484 @@
+/* Lists of what a renewal or a return lacks, for letters and pages.  No names: the courier adds those. */
+#include "standing_rules.h"
+#include "standing_service.h"
+
+#include "wf_category_names.h"
+#include "wf_language.h"
+#include "wf_locale.h"
+#include "wf_say.h"
+
+#include <string.h>
+
+#include "standing_letter_texts.def"
+#include "standing_texts.def"
+
+/* ---- lists ---- */
+
+static struct wf_buffer *item(struct standing_items *items)
+{
+    WF_ASSERT(items->count < STANDING_ITEMS_MAX);
+    return &items->rows[items->count++];
+}
+
+static const char *in(const struct standing_items *items, const char *english)
+{
+    return wf_in(items->language, english);
+}
+
+void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,
+                        struct wf_buffer *lines)
+{
+    const char *parts[STANDING_ITEMS_MAX] = {NULL};
+    for (size_t i = 0; i < items->count; i++) {
+        parts[i] = wf_buffer_string(&items->rows[i]);
+        if (lines != NULL)
+            wf_buffer_format(lines, "%s- %s", i > 0 ? "\n" : "", parts[i]);
+    }
+    wf_say_list(sentence, parts, items->count);
+    while (items->count > 0)
+        wf_buffer_fini(&items->rows[--items->count]);
+}
+
+/* An association's own name for a category has no abbreviation. */
+struct standing_items standing_category_items(const struct standing_case *at, uint16_t designations)
+{
+    const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
+    struct standing_items items = {0};
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if ((designations >> i & 1) == 0)
+            continue;
+        const char *name = wf_category_title(edition, one->category, one->age_line);
+        if (strcmp(name, wf_category_name(one->category, one->age_line)) == 0)
+            wf_say(item(&items), TEXT_CATEGORY, {"name", name},
+                   {"abbreviation", wf_category_short(one->category, one->age_line)});
+        else
+            wf_buffer_text(item(&items), name);
+    }
+    return items;
+}
+
+/* ---- what is missing ---- */
+
+/* Hours and fees serve all designations at once, so the largest gap is what is missing.  NULL: no gap. */
+static const Endorse__V1__JudgedRule *gap_of(const Endorse__V1__Judgement *judgement,
+                                             enum standing_need need)
+{
+    const Endorse__V1__JudgedRule *gap = NULL;
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
+        if (standing_need_of(rule) == need &&
+            wf_judged_short(rule) > (gap != NULL ? wf_judged_short(gap) : 0))
+            gap = rule;
+    }
+    return gap;
+}
+
+static void list_text(struct standing_items *items, bool is_missing, const char *text)
+{
+    if (is_missing)
+        wf_buffer_text(item(items), in(items, text));
+}
+
+static const char *locale_of(const struct standing_items *items, const struct standing_case *at)
+{
+    return items->language != NULL ? wf_language_locale(items->language, at->association, NULL)
+                                   : at->association->locale;
+}
+
+static void list_day(struct standing_items *items, const struct standing_case *at, const char *text,
+                     wf_date date)
+{
+    wf_say(item(items), in(items, text), {"date", wf_day(locale_of(items, at), date)});
+}
+
+static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRule *gap,
+                       const char *subject)
+{
+    if (gap == NULL)
+        return;
+    if (gap->have == 0)
+        wf_say(item(items), in(items, TEXT_ALL_HOURS),
+               {"hours", wf_hundredths(gap->needed, in(items, TEXT_HOUR), in(items, TEXT_HOURS))},
+               {"subject", in(items, subject)});
+    else
+        wf_say(item(items), in(items, TEXT_SOME_HOURS),
+               {"hours", wf_hundredths(wf_judged_short(gap), in(items, TEXT_MORE_HOUR),
+                                       in(items, TEXT_MORE_HOURS))},
+               {"subject", in(items, subject)}, {"have", wf_hundredths(gap->have, "", "")},
+               {"needed", wf_hundredths(gap->needed, "", "")});
+}
+
+static void list_renewal_hours(struct standing_items *items,
+                               const Endorse__V1__Judgement *judgement)
+{
+    const Endorse__V1__JudgedRule *months = gap_of(judgement, STANDING_NEED_RSC_MONTHS);
+    list_hours(items, gap_of(judgement, STANDING_NEED_TRAINING), TEXT_TRAINING);
+    list_hours(items, gap_of(judgement, STANDING_NEED_DEI), TEXT_DEI);
+    list_hours(items, gap_of(judgement, STANDING_NEED_RSC_TRAINING), TEXT_RSC_TRAINING);
+    list_hours(items, gap_of(judgement, STANDING_NEED_RSC), TEXT_RSC);
+    if (months != NULL)
+        wf_say(
+            item(items), in(items, TEXT_RSC_MONTHS),
+            {"months", wf_counted(months->needed, in(items, TEXT_MONTH), in(items, TEXT_MONTHS))});
+}
+
+/* Hours that end after a form count only with a new one.  The person has them all the same, so the gaps are those
+ * that a new form would leave. */
+static void list_entered_hours(struct standing_items *items, const struct standing_case *at,
+                               const struct standing_mail *about)
+{
+    struct standing again = *at->standing;
+    struct standing_case then = *at;
+    wf_date form_on = 0, new_on = at->today < about->until ? at->today : about->until;
+    then.standing = &again;
+    for (int32_t i = 0; i < again.designation_count; i++) {
+        struct standing_term *term = &again.designations[i].term;
+        if ((about->designations >> i & 1) == 0 ||
+            standing_form_of(at->policy, at->standing, i) != STANDING_FORM_SHORT ||
+            term->renewal_on >= standing_held_until(at->standing, i))
+            continue;
+        form_on = form_on == 0 || term->renewal_on < form_on ? term->renewal_on : form_on;
+        term->renewal_on = new_on > term->renewal_on ? new_on : term->renewal_on;
+    }
+    Endorse__V1__Judgement *judgement = standing_judge_cycle(&then, about);
+    list_renewal_hours(items, judgement);
+    wf_judgement_free(judgement);
+    if (form_on != 0)
+        list_day(items, at, TEXT_FORM_AGAIN, form_on);
+}
+
+/* Where the form attests the hours, they are not entered, so they are no items of their own. */
+static void list_form(struct standing_items *items, const struct standing_case *at,
+                      const struct standing_mail *about, const Endorse__V1__Judgement *judgement)
+{
+    struct standing_items parts = {.language = items->language};
+    struct wf_buffer words = {0}, categories = {0};
+    unsigned lacking = 0;
+    int64_t fee = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        if (standing_missing(at->policy, at->standing, i, at->today, &fee) & WF_NEED_SUBMISSION)
+            lacking |= about->designations & 1u << i;
+    }
+    if (standing_edition(at->association, about->cycle_due)->renewal_attested)
+        list_renewal_hours(&parts, judgement);
+    standing_items_say(&parts, &words, NULL);
+    const char *text = words.length > 0 ? TEXT_FORM_ATTESTING : TEXT_FORM;
+    if (lacking != 0 && lacking != about->designations) {
+        struct standing_items some = standing_category_items(at, (uint16_t)lacking);
+        standing_items_say(&some, &categories, NULL);
+        text = words.length > 0 ? TEXT_FORM_FOR_ATTESTING : TEXT_FORM_FOR;
+    }
+    wf_say(item(items), in(items, text), {"hours", wf_buffer_string(&words)},
+           {"categories", wf_buffer_string(&categories)});
+    wf_buffer_fini(&words);
+    wf_buffer_fini(&categories);
+}
+
+static void list_fee(struct standing_items *items, const struct standing_case *at,
+                     const struct wf_edition *edition, const Endorse__V1__JudgedRule *gap,
+                     const char *text)
+{
+    items->has_fee |= gap != NULL;
+    if (gap != NULL)
+        wf_say(
+            item(items), in(items, gap->have > 0 ? TEXT_FEE_REST : text),
+            {"amount", wf_money(at->association->locale, edition->currency, wf_judged_short(gap))});
+}
+
+/* The person is not asked for a signature while one of theirs waits for the coordinator. */
+static void list_ethics(struct standing_items *items, const struct standing_case *at,
+                        const Endorse__V1__Judgement *judgement, wf_date due)
+{
+    enum standing_doubted_state state = standing_cycle_of(at->standing, due)->doubted.state;
+    list_text(items, gap_of(judgement, STANDING_NEED_ETHICS) && state != STANDING_DOUBTED_WAITS,
+              state == STANDING_DOUBTED_REFUSED ? TEXT_ETHICS_REFUSED : TEXT_ETHICS);
+}
+
+/* After the due date, membership must reach the date of the form, which may not exist yet. */
+static void list_membership(struct standing_items *items, const struct standing_case *at,
+                            const struct standing_mail *about, bool is_missing)
+{
+    wf_date due = about->cycle_due, deadline = at->today > due ? about->until : about->due;
+    wf_date member_until = at->standing->member_until;
+    bool lacks_form = (about->missing & WF_NEED_SUBMISSION) != 0;
+    bool is_undated = lacks_form && at->today > due;
+    /* Once the last day is over, a form that still comes is an old one, and can be from before the due date. */
+    if (lacks_form && at->today > about->until && about->until != 0) {
+        if (is_missing && member_until < due)
+            list_day(items, at, TEXT_MEMBERSHIP, due);
+        return;
+    }
+    if (is_missing)
+        list_day(items, at, is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
+                 about->member_through);
+    if (lacks_form && deadline > due && !(is_missing && is_undated) &&
+        (standing_needs_by(at->policy, at->standing, due, deadline).missing & WF_NEED_MEMBERSHIP) !=
+            0)
+        list_day(items, at, TEXT_MEMBERSHIP_FOR_FORM, is_missing ? due : member_until);
+}
+
+/* A judgement shows the form and the hours even where they are not required, so the core's `missing` says
+ * whether to ask for them. */
+struct standing_items standing_renewal_items(const struct standing_case *at,
+                                             const struct standing_mail *about,
+                                             const char *language)
+{
+    const struct wf_edition *edition = standing_edition(at->association, about->cycle_due);
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    bool costs_more =
+        standing_is_late(&view, about->cycle_due) && standing_late_fee(&view, about->cycle_due) > 0;
+    Endorse__V1__Judgement *judgement = standing_judge_cycle(at, about);
+    struct standing_items items = {.language = language};
+    if ((about->missing & WF_NEED_SUBMISSION) != 0)
+        list_form(&items, at, about, judgement);
+    if (!edition->renewal_attested &&
+        (about->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
+        list_entered_hours(&items, at, about);
+    list_ethics(&items, at, judgement, about->cycle_due);
+    list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
+    list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
+    list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
+             costs_more ? TEXT_FEE_LATE : TEXT_FEE);
+    list_membership(&items, at, about, gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL);
+    wf_judgement_free(judgement);
+    return items;
+}
+
+/* A request cannot bring back one endorsement while another is active. */
+bool standing_returns_by_application(const struct standing_case *at)
+{
+    return at->standing->cycle.due != 0 ||
+           standing_return_needs(at->policy, at->standing, at->today).is_by_application;
+}
+
+/* Bits of the designations that need a reinstatement, and for which one can or cannot apply today. */
+static unsigned returning(const struct standing_case *at, bool is_offered)
+{
+    const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
+    unsigned bits = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if ((one->status == STANDING_IS_LAPSED || one->status == STANDING_IS_SANCTIONED) &&
+            wf_policy_offers(edition, one->category, one->age_line) == is_offered)
+            bits |= 1u << i;
+    }
+    return bits;
+}
+
+bool standing_cannot_apply(const struct standing_case *at)
+{
+    return standing_returns_by_application(at) && returning(at, false) != 0 &&
+           returning(at, true) == 0;
+}
+
+static void list_not_offered(struct standing_items *items, const struct standing_case *at,
+                             unsigned designations)
+{
+    const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
+    struct wf_buffer names = {0};
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if ((designations >> i & 1) != 0)
+            wf_buffer_format(&names, "%s%s", *wf_buffer_string(&names) != 0 ? "; " : "",
+                             wf_category_title(edition, one->category, one->age_line));
+    }
+    if (designations != 0)
+        wf_say(item(items), in(items, TEXT_RETURN_NOT_OFFERED),
+               {"categories", wf_buffer_string(&names)});
+    wf_buffer_fini(&names);
+}
+
+/* Each application has the fee of its own category.  What was paid here is not for one of them in particular. */
+static int64_t application_fees_on(const struct standing_case *at, wf_date day,
+                                   struct wf_buffer *each)
+{
+    const struct wf_edition *edition = wf_policy_edition(at->association, day);
+    struct standing alone = *at->standing;
+    int64_t paid = standing_return_paid(at->standing), sum = 0;
+    alone.designation_count = 1;
+    alone.payment_count = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if ((returning(at, true) >> i & 1) == 0)
+            continue;
+        alone.designations[0] = *one;
+        int64_t fee = standing_return_needs(at->policy, &alone, day).fee_missing_minor;
+        if (each != NULL)
+            wf_buffer_format(each, "%s%s: %s", *wf_buffer_string(each) != 0 ? "; " : "",
+                             wf_category_title(edition, one->category, one->age_line),
+                             wf_money(at->association->locale, edition->currency, fee));
+        sum += fee;
+    }
+    return sum > paid ? sum - paid : 0;
+}
+
+static void list_application_fees(struct standing_items *items, const struct standing_case *at,
+                                  const struct wf_edition *edition)
+{
+    struct wf_buffer each = {0};
+    int64_t owed = application_fees_on(at, at->today, &each);
+    items->has_fee |= owed > 0;
+    if (owed > 0)
+        wf_say(item(items),
+               in(items, standing_return_paid(at->standing) > 0 ? TEXT_FEE_REST : TEXT_RETURN_FEES),
+               {"amount", wf_money(at->association->locale, edition->currency, owed)},
+               {"fees", wf_buffer_string(&each)});
+    wf_buffer_fini(&each);
+}
+
+/* An application has hours and waivers of its own, but the standing decides about the statement on sanctions.  A fee
+ * that was paid here is for staff to move, so it is not asked for again. */
+static struct standing_return return_needs_on(const struct standing_case *at, wf_date day)
+{
+    if (!standing_returns_by_application(at))
+        return standing_return_needs(at->policy, at->standing, day);
+    struct standing bare = *at->standing;
+    bare.activity_count = bare.exception_count = 0;
+    struct standing_return needs = standing_return_needs(at->policy, &bare, day);
+    needs.is_by_application = true;
+    if (!standing_owes_statement(at->policy, at->standing, day))
+        needs.missing &= (uint16_t)~WF_NEED_NO_SANCTION;
+    return needs;
+}
+
+/* Membership must reach the day on which the return is complete. */
+static void list_return_membership(struct standing_items *items, const struct standing_case *at,
+                                   const struct standing_return *needs)
+{
+    enum { USUAL_DAYS = 90 }; /* for a return that has no deadline */
+    wf_date until = at->standing->leave_until;
+    if ((needs->missing & WF_NEED_MEMBERSHIP) != 0)
+        list_text(items, true, TEXT_MEMBERSHIP_NOW);
+    else if (at->standing->member_until >= at->today &&
+             (return_needs_on(at, until != 0 ? until : at->today + USUAL_DAYS).missing &
+              WF_NEED_MEMBERSHIP) != 0)
+        list_day(items, at, TEXT_MEMBERSHIP_FOR_RETURN, at->standing->member_until);
+}
+
+static int64_t return_fees_on(const struct standing_case *at, wf_date day, bool is_each)
+{
+    return is_each ? application_fees_on(at, day, NULL)
+                   : return_needs_on(at, day).fee_missing_minor;
+}
+
+/* A return costs what it did on the day it began, and people keep these letters for months.  The change stands with
+ * the fee, the last item, so that it does not read as a further one. */
+static void list_fee_change(struct standing_items *items, const struct standing_case *at,
+                            const struct wf_edition *edition, bool is_each)
+{
+    const struct wf_fees *fees = &at->association->fees;
+    int64_t owed = return_fees_on(at, at->today, is_each);
+    for (int32_t i = 0; at->standing->return_on == 0 && i < fees->count; i++) {
+        wf_date from = fees->changes[i].from, until = at->standing->leave_until;
+        if (from <= at->today || (until != 0 && from > until) ||
+            return_fees_on(at, from, is_each) == owed)
+            continue;
+        struct wf_buffer *row = items->has_fee ? &items->rows[items->count - 1] : item(items);
+        wf_buffer_text(row, items->has_fee ? " " : "");
+        wf_say(row, in(items, items->has_fee ? TEXT_FEES_CHANGE : TEXT_FEES_BEGIN),
+               {"amount", wf_money(at->association->locale, edition->currency,
+                                   return_fees_on(at, from, is_each))},
+               {"date", wf_day(locale_of(items, at), from)});
+        return;
+    }
+}
+
+/* An application has signatures of its own, whatever the standing has on record. */
+struct standing_items standing_return_items(const struct standing_case *at, const char *language)
+{
+    struct standing_return needs = return_needs_on(at, at->today);
+    const struct wf_edition *edition = needs.edition;
+    struct standing_items items = {.language = language};
+    unsigned closed = needs.is_by_application ? returning(at, false) : 0;
+    bool are_several = needs.is_by_application && __builtin_popcount(returning(at, true)) > 1;
+    if (standing_cannot_apply(at)) {
+        list_not_offered(&items, at, closed);
+        return items;
+    }
+    if (at->standing->return_on == 0) {
+        const char *application = are_several ? TEXT_RETURN_APPLICATIONS : TEXT_RETURN_APPLICATION;
+        list_text(&items, true, needs.is_by_application ? application : TEXT_RETURN_REQUEST);
+    }
+    if (needs.is_by_application) {
+        list_text(&items, edition->reinstate_ratings > 0,
+                  wf_counted(edition->reinstate_ratings, in(&items, TEXT_RATING),
+                             in(&items, TEXT_RATINGS)));
+        list_text(&items, edition->reinstate_review, TEXT_RETURN_REVIEW);
+        list_text(&items, edition->reinstate_exam, TEXT_RETURN_EXAM);
+    }
+    Endorse__V1__Judgement *judgement = standing_judge_return(at, &needs);
+    list_hours(&items, gap_of(judgement, STANDING_NEED_TRAINING), TEXT_RETURN_TRAINING);
+    list_text(&items, gap_of(judgement, STANDING_NEED_RSC), TEXT_RETURN_PROVIDER);
+    if (needs.is_by_application) {
+        list_text(&items, edition->code_of_ethics, TEXT_ETHICS);
+        list_text(&items, edition->agreement, TEXT_RETURN_AGREEMENT);
+    } else {
+        list_ethics(&items, at, judgement, 0);
+    }
+    list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
+    if (are_several || closed != 0)
+        list_application_fees(&items, at, edition);
+    else
+        list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
+    list_fee_change(&items, at, edition, are_several || closed != 0);
+    list_return_membership(&items, at, &needs);
+    list_not_offered(&items, at, closed);
+    wf_judgement_free(judgement);
+    return items;
+}
+
+/* ---- one requirement ---- */
+
+static void list_lack(struct standing_items *items, const Endorse__V1__JudgedRule *rule,
+                      struct standing_wording how)
+{
+    const char *const texts[STANDING_NEED_COUNT] = {
+        [STANDING_NEED_FORM] = TEXT_FORM,
+        [STANDING_NEED_TRAINING] = how.is_return ? TEXT_RETURN_TRAINING : TEXT_TRAINING,
+        [STANDING_NEED_DEI] = TEXT_DEI,
+        [STANDING_NEED_RSC_TRAINING] = TEXT_RSC_TRAINING,
+        [STANDING_NEED_RSC] = TEXT_RSC,
+        [STANDING_NEED_ETHICS] = TEXT_ETHICS,
+        [STANDING_NEED_NO_SANCTION] = TEXT_NO_SANCTION,
+        [STANDING_NEED_MEMBERSHIP] = how.is_return ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP_DUE,
+        [STANDING_NEED_AUDIT] = TEXT_AUDIT,
+    };
+    enum standing_need need = standing_need_of(rule);
+    if (need == STANDING_NEED_FEE)
+        list_fee(items, how.at, how.edition, rule, TEXT_RETURN_FEE); /* it may include a late fee */
+    else if (need == STANDING_NEED_RSC_MONTHS)
+        wf_say(item(items), TEXT_RSC_MONTHS,
+               {"months", wf_counted(rule->needed, TEXT_MONTH, TEXT_MONTHS)});
+    else if (need == STANDING_NEED_RSC && how.is_return)
+        wf_buffer_text(item(items), TEXT_RETURN_PROVIDER);
+    else if (strcmp(rule->unit, "yes") == 0)
+        wf_buffer_text(item(items), texts[need]);
+    else
+        list_hours(items, rule, texts[need]);
+}
+
+void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
+                       struct wf_buffer *out)
+{
+    struct standing_items items = {0};
+    struct wf_buffer lack = {0};
+    if (rule->met) {
+        wf_buffer_text(out, how.is_waived ? TEXT_IS_WAIVED
+                                          : standing_need_rows[standing_need_of(rule)].text);
+        return;
+    }
+    const struct standing_doubted *doubted = &standing_cycle_of(how.at->standing, how.due)->doubted;
+    if (standing_need_of(rule) == STANDING_NEED_ETHICS &&
+        doubted->state == STANDING_DOUBTED_WAITS) {
+        wf_say(out, TEXT_SIGNATURE_WAITS, {"version", doubted->version});
+        return;
+    }
+    bool is_hours = strcmp(rule->unit, "hour-hundredths") == 0 || strcmp(rule->unit, "months") == 0;
+    bool is_attested = is_hours && !how.is_return && how.edition->renewal_attested;
+    list_lack(&items, rule, how);
+    standing_items_say(&items, &lack, NULL);
+    wf_say(out, is_attested ? TEXT_IS_ATTESTED : TEXT_IS_MISSING,
+           {"item", wf_buffer_string(&lack)});
+    wf_buffer_fini(&lack);
+}
