@@ -159,12 +159,27 @@ static void take_up(struct standing_work *work, unsigned designations)
         tell(work, STANDING_MAIL_AUDIT_FAILED);
 }
 
+bool standing_audit_has_failed(const struct standing *standing)
+{
+    return standing->audit == STANDING_AUDIT_FAILED ||
+           standing->aside.audit == STANDING_AUDIT_FAILED;
+}
+
+static bool precedes_failure(const struct standing_designation *one, wf_date due)
+{
+    return one->reopened.precedes_failure && one->reopened.due == due;
+}
+
 /* An association that draws no audits still has those for short hours, also when one was put off. */
 void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
                          unsigned renewed)
 {
     struct standing *after = work->after;
+    const struct standing_designation *first = &after->designations[__builtin_ctz(renewed)];
     bool draws = edition->audit_percent > 0;
+    /* A new audit of the same renewal would wipe out the result. */
+    if (standing_audit_has_failed(after) && precedes_failure(first, first->last.due))
+        return;
     if (after->aside.audit == STANDING_AUDIT_ASKED && after->ordered.is_so)
         take_up(work, renewed);
     if (after->audit == STANDING_AUDIT_ASKED && !after->ordered.is_so)
@@ -177,7 +192,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     bool is_short = short_of_hours(work, renewed) != 0;
     /* The hours are the person's, so an audit that confirmed them covers each endorsement of that renewal. */
     bool is_confirmed = work->event->gives_back && after->audit == STANDING_AUDIT_NONE &&
-                        after->audited_due == after->designations[__builtin_ctz(renewed)].last.due;
+                        after->audited_due == first->last.due;
     if (is_confirmed || !(is_drawn || is_owed || is_short))
         return;
     if (after->audit != STANDING_AUDIT_ASKED) {
@@ -186,7 +201,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
         return;
     }
     /* The audit that staff started serves for this one, so undoing it must not end it. */
-    after->audited_due = after->designations[__builtin_ctz(renewed)].last.due;
+    after->audited_due = first->last.due;
     after->ordered.was_owed = true;
     after->ordered.was_short = is_short;
 }
@@ -262,6 +277,8 @@ static void fail(struct standing_work *work)
     struct standing *after = work->after;
     after->audit = STANDING_AUDIT_FAILED;
     after->audit_until = 0;
+    for (int32_t i = 0; i < after->designation_count; i++)
+        after->designations[i].reopened.precedes_failure = false;
     if (wf_policy_edition(work->association, work->today)->audit_lapses)
         standing_lapse_all(work);
     else
@@ -381,6 +398,11 @@ struct wf_verdict standing_audit_undo_result(struct standing_work *work)
     work->effects->audit_changed = true;
     if (after->audit == STANDING_AUDIT_FAILED) {
         tell(work, STANDING_MAIL_AUDIT_FAILED);
+        for (int32_t i = 0; i < after->designation_count; i++) {
+            struct standing_designation *one = &after->designations[i];
+            one->reopened.precedes_failure |=
+                standing_is_reopened(one) && one->term.due < one->due_at_result;
+        }
         standing_judge_last(work, STANDING_LOST_AUDIT);
     } else {
         ask_for_records(work, active_designations(after),
@@ -480,6 +502,8 @@ struct wf_verdict standing_audit_overdue(struct standing_work *work)
 
 bool standing_audit_blocks(const struct standing *standing, const struct standing_designation *one)
 {
+    if (precedes_failure(one, one->term.due))
+        return false;
     return standing->audit == STANDING_AUDIT_FAILED ||
            (one->overdue && standing->aside.due == one->term.due &&
             standing->aside.audit == STANDING_AUDIT_FAILED);

@@ -191,6 +191,7 @@ struct standing_designation {
         wf_date on;
         enum standing_loss lost;
         bool is_told;              /* the letter that corrects the confirmation is written */
+        bool precedes_failure;     /* it stood when the audit failed.  SPEC 2.12 */
         struct standing_term next; /* the term that had begun, until it goes on; due 0: none */
     } reopened;
     struct standing_approval { /* of an application, when this was held already.  SPEC 2.3 */

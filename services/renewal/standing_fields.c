@@ -227,6 +227,7 @@ static const struct record_member designation[] = {
     RECORD(104, BOOL, standing_designation, released.could_undo),
     RECORD(105, INT, standing_designation, released.given),
     RECORD(107, INT, standing_designation, time_brought),
+    RECORD(108, BOOL, standing_designation, reopened.precedes_failure),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

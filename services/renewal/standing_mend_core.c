@@ -124,6 +124,9 @@ void standing_step_back(const struct standing_work *work, struct standing_design
     one->reopened.on = work->today;
     one->reopened.lost = lost;
     one->reopened.is_told = false;
+    one->reopened.precedes_failure = work->event->gives_back &&
+                                     standing_audit_has_failed(work->before) &&
+                                     standing_waiver(work->before, one->term.due, "audit") == NULL;
 }
 
 /* The money stays used while the renewal of another designation rests on it. */

@@ -173,6 +173,8 @@ bool standing_provider_of_a_year(const struct standing_work *work);
 wf_date standing_hours_begin(const struct standing_work *work, wf_date due);
 
 /* ---- standing_audit_core.c: SPEC 2.12 ---- */
+/* Also while the audit waits for the person's return. */
+bool standing_audit_has_failed(const struct standing *standing);
 /* Decides whether a renewal that was just accepted is audited. */
 void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
                          unsigned renewed);

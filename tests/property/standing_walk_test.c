@@ -3,9 +3,9 @@
  * step that is not applied writes nothing, the history replayed gives the same state, every running
  * state has a deadline that a tick moves, the registry shows exactly what is active, and rules that begin
  * later leave everything as it was decided before. */
-#include "standing_core.h"
 #include "standing_history.h"
 #include "standing_registry.h"
+#include "standing_rules.h"
 
 #include "wf_ethics.h"
 
@@ -329,6 +329,60 @@ static void mistake_goes_back(const struct wf_association *association,
         ck_assert_msg(back.audit == state->audit, "mistake %zu: audit %d", which, back.audit);
 }
 
+static void must_apply(struct standing *state, const struct standing_event *event, wf_time now)
+{
+    static struct standing next;
+    struct standing_effects ignored = {0};
+    struct wf_verdict verdict = standing_step(&policy, state, event, now, &next, &ignored);
+    ck_assert_msg(verdict.step == WF_APPLIED, "event %d: reason %d", event->kind, verdict.reason);
+    *state = next;
+}
+
+/* A payment that is removed and entered again leaves every renewal as it was, also if an audit has failed since. */
+static void payment_comes_back(const struct wf_association *association,
+                               const struct standing *state, wf_time now)
+{
+    static struct standing start, back;
+    wf_date today = wf_policy_local_date(book, association, now);
+    struct standing_event event = {.on = today, .gives_back = true};
+    if (state->phase != STANDING_CURRENT || state->payment_count == 0 ||
+        standing_is_unreleased(state) || standing_next_deadline(&policy, state) <= now ||
+        is_unsettled(state, today))
+        return;
+    const struct standing_payment *payment = &state->payments[state->payment_count - 1];
+    if (payment->refunded_minor != 0 || payment->kind == STANDING_FEE_REINSTATEMENT)
+        return;
+    if (state->member_until < today || state->member_until < state->last.due)
+        return; /* a membership that has ended since counts against a renewal that is open */
+    start = *state;
+    strcpy(event.association, association->id);
+    strcpy(event.person, "p1");
+    event.kind = STANDING_ON_AUDIT_ORDERED;
+    if (start.audit < STANDING_AUDIT_ASKED)
+        must_apply(&start, &event, now);
+    event.kind = STANDING_ON_AUDIT;
+    if (start.audit == STANDING_AUDIT_ASKED && !wf_policy_edition(association, today)->audit_lapses)
+        must_apply(&start, &event, now);
+    back = start;
+    strcpy(event.reference, payment->id);
+    event.kind = STANDING_ON_FEE_WITHDRAWN;
+    must_apply(&back, &event, now);
+    event.kind = STANDING_ON_FEE;
+    event.on = payment->paid_on;
+    event.fee_kind = payment->kind;
+    event.amount_minor = payment->amount_minor;
+    strcpy(event.currency, association->editions[0].currency);
+    must_apply(&back, &event, now);
+    for (int32_t i = 0; i < start.designation_count; i++) {
+        int64_t fee = 0;
+        ck_assert_msg(back.designations[i].status == start.designations[i].status &&
+                          back.designations[i].term.due == start.designations[i].term.due,
+                      "%s lacks %x", association->id,
+                      standing_missing(&policy, &back, i, today, &fee));
+    }
+    ck_assert_int_eq(back.audit, start.audit);
+}
+
 /* What the board's figures keep of each designation. */
 static struct {
     struct standing_point points[64];
@@ -557,6 +611,7 @@ static void walk(const struct wf_association *association)
             ending_goes_back(&state, now);
         due_date_goes_back(&state, now);
         mistake_goes_back(association, &state, now);
+        payment_comes_back(association, &state, now);
     }
     replay_agrees(&state, &history);
     later_rules_change_nothing(association, &history);
