@@ -970,7 +970,7 @@ static bool follows_missed(const struct import_row *row, const json_t *standing,
     return false;
 }
 
-/* Rows of one month share the question, as do rows that name one year. */
+/* Rows of one month and with the same doubt share the question, as do rows that name one year. */
 static void judge_renewal(const struct comparing *at, struct import_row *row,
                           const json_t *standing)
 {
@@ -994,7 +994,11 @@ static void judge_renewal(const struct comparing *at, struct import_row *row,
     (void)g_snprintf(year, sizeof year, "%d", (int)row->named_year);
     g_autoptr(GString) about = g_string_new(has_other_doubt ? "paid" : "late fee");
     if (is_early || is_second || is_missed)
-        g_string_append_printf(about, " in %.7s", on);
+        g_string_append_printf(about, "%s in %.7s",
+                               is_early    ? ""
+                               : is_second ? " again"
+                                           : " late",
+                               on);
     if (names_other)
         g_string_append_printf(about, " for %s", year);
     g_string_append_printf(about, ", due %s", until);
