@@ -4,12 +4,16 @@ other, in the workspace or the terminal, and each Undo must leave every page as 
 lists."""
 import datetime
 import difflib
+import io
 import os
 import random
 import re
 import signal
 import subprocess
 import urllib.parse
+
+import openpyxl
+from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
 
 from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, figures_of, open_office, sees
 from system import wait_until
@@ -47,6 +51,34 @@ def random_list(office, dice, kind, names):
     return [HEADINGS[:2] + headings] + [[written(name), email_of(name), *cells()] for name in dice.sample(names, dice.randint(2, len(names)))]
 
 
+def as_excel_keeps_it(dice, rows):
+    """Dates, amounts, and durations become numbers with a format, and a cell like the one above it may be merged with it."""
+    def typed(cell):
+        if re.fullmatch(r"\d{4}-\d\d-\d\d|\d+/\d+/\d{4}", cell):
+            day = datetime.datetime.strptime(cell, "%m/%d/%Y" if "/" in cell else "%Y-%m-%d")
+            return day, dice.choice(["mm-dd-yy", "d-mmm-yy", "dd/mm/yyyy", "[$-409]mmmm d, yyyy;@"])
+        if cell.startswith("$"):
+            return float(cell[1:]), dice.choice(["General", "0", '"$"#,##0.00', '_("$"* #,##0.00_);_("$"* \\(#,##0.00\\);_(@_)'])
+        if re.fullmatch(r"\d:\d\d", cell):
+            return datetime.timedelta(hours=int(cell[0]), minutes=int(cell[2:])), dice.choice(["h:mm", "[h]:mm:ss"])
+        return (float(cell), dice.choice(["General", "0", '0.0" hrs"'])) if re.fullmatch(r"[\d.]+", cell) else (cell or None, "General")
+
+    book, file = openpyxl.Workbook(), io.BytesIO()
+    book.epoch = dice.choice([WINDOWS_EPOCH, MAC_EPOCH])
+    for column, cells in enumerate(zip(*rows), 1):
+        top = 1
+        for row, cell in enumerate([*cells, None], 1):
+            if row > 1 and cell and cell == cells[row - 2] and cells[0] not in ("Amount", "Hours") and dice.random() < 0.7:
+                continue
+            if row - top > 1:
+                book.active.merge_cells(start_row=top, end_row=row - 1, start_column=column, end_column=column)
+            if cell is not None:
+                top, written = row, book.active.cell(row, column)
+                written.value, written.number_format = typed(cell)
+    book.save(file)
+    return file.getvalue()
+
+
 def bring(office, in_terminal, kind, rows, *answers):
     """Returns the import's ID."""
     if not in_terminal:
@@ -80,6 +112,19 @@ def check_random_lists(office):
         assert after == before, "\n".join(difflib.unified_diff(before, after, n=2))
     wait_until("the registry", lambda: office.system.doors.registry_names(ASSOCIATION) == set(NAMES[:3]))
     assert "/undo" not in re.sub(r"import/[^/]+/undo", "", office.get("/import").html, count=1), "only the first is left"
+
+
+def check_random_workbooks(office):
+    """A workbook enters what the same list enters as text."""
+    dice, before = random.Random(int(os.environ.get("ENDORSE_SEED", "1"))), snapshot(office)
+    for kind in ["memberships", "payments", "hours", "endorsed"]:
+        rows, results = random_list(office, dice, kind, NAMES[:3]), []
+        for file in [("list.csv", as_csv(*rows)), *(("list.xlsx", as_excel_keeps_it(dice, rows)) for _ in range(2))]:
+            trial = office.get("/import").submit("Start the trial run", kind=kind, file=file)
+            done = sees(trial, " 0 with a question 0 left out").submit("Import")
+            results.append(snapshot(office))
+            assert before != results[-1] == results[0], (rows, "\n".join(difflib.unified_diff(results[0], results[-1], n=2)))
+            sees(undo(office, re.search(r"import/([^/]+)/undo", done.html)[1]), "The import is undone")
 
 
 def check_later_changes_stay(office):
@@ -633,6 +678,7 @@ def check_crashes(office):
 def main():
     with open_office() as office:
         check_random_lists(office)
+        check_random_workbooks(office)
         check_later_changes_stay(office)
         check_payment_kept_on_file(office)
         check_payments_of_earlier_years(office)
