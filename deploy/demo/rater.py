@@ -85,4 +85,5 @@ def answer(url, rater):
         else:
             scores = [v for v in values if v != "0"]
             fields[name] = scores[-1 - (len(fields) % 2)] if rater.recommends else scores[len(fields) % 2]
+    form["hidden"].pop("unwarned", None)  # This rater means to send it, even if it will not count.
     return send(url, form, {**fields, **remarks, **button(form, "submit", "send")})

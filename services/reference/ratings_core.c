@@ -168,6 +168,15 @@ wf_date ratings_due_on(const struct ratings_policy *policy, const struct ratings
     return ratings_local_date(policy, state, request->link_until - 1);
 }
 
+int32_t ratings_uncounted_from(const struct ratings_policy *policy,
+                               const struct ratings_state *state,
+                               const struct ratings_request *request)
+{
+    const struct wf_association *association =
+        wf_policy_association(policy->book, state->association);
+    return association ? edition_of(policy, association, request)->rating_not_enough_max + 1 : 0;
+}
+
 /* ---- rules ---- */
 
 static struct ratings_request *request_of(const struct turn *turn)
@@ -553,7 +562,7 @@ static struct wf_verdict rule_judge(struct turn *turn)
     request->not_enough = wf_form_not_enough(&turn->event->answers);
     request->recommendation = turn->event->answers.recommendation;
     request->answered_at = turn->now;
-    bool counts = request->not_enough <= edition->rating_not_enough_max;
+    bool counts = request->not_enough < ratings_uncounted_from(turn->policy, turn->after, request);
     request->valid_until = counts ? end_of_validity(turn, edition->rating_valid_days) : WF_NEVER;
     put_paper(turn);
     turn->effects->mail[turn->place] = RATINGS_MAIL_THANKS;

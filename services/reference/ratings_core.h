@@ -187,6 +187,10 @@ wf_date ratings_local_date(const struct ratings_policy *policy, const struct rat
 /* The last local day on which the link is good. */
 wf_date ratings_due_on(const struct ratings_policy *policy, const struct ratings_state *state,
                        const struct ratings_request *request);
+/* With this many "not enough information", the answer does not count.  0: the association's policy is gone. */
+int32_t ratings_uncounted_from(const struct ratings_policy *policy,
+                               const struct ratings_state *state,
+                               const struct ratings_request *request);
 
 /* ---- ratings_marks_core.c ---- */
 /* Stores an answer's mean in each domain, then recomputes which answers are marked for the

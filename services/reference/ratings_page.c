@@ -67,6 +67,7 @@ static void pack_page(const struct ratings_service *service, const struct rating
     page.has_changes = request->change.length > 0;
     page.language = (char *)request->language;
     page.promise = (Endorse__V1__RatingPromise)request->promise;
+    page.uncounted_from = (uint32_t)ratings_uncounted_from(&service->policy, state, request);
     page.draft = draft;
     wf_pack(&page.base, reply);
 }

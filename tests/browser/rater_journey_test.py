@@ -169,6 +169,27 @@ class Journey:
         self.visitor.open(self.link)
         self.visitor.picture("rater-answered")
 
+    def change(self):
+        unsent = self.said("Your changes are not sent yet.")
+        uncounted = self.said("You can still send it.")
+        self.visitor.open(self.link + "/change")
+        assert unsent not in self.visitor.text() and uncounted not in self.visitor.text()
+        for number, item in enumerate(self.all(".item")[:6]):
+            if not item.is_displayed():
+                self.next_part()
+            assert uncounted not in self.visitor.text(), number
+            self.choose(item.get_attribute("id"), 0)
+        self.visitor.sees(unsent)
+        if self.has_script:
+            self.waits_until("saved")
+        else:
+            self.visitor.press(self.said("Send my changes"))
+        bar = self.all(".saving")[0].text
+        assert unsent in bar and uncounted in bar, bar
+        self.visitor.picture("rater-changed")
+        self.visitor.press(self.said("Send my changes"))
+        self.visitor.sees(self.said("We have your rating, and you do not need to do anything else."))
+
     def walk(self):
         self.open_the_mail()
         self.lose_the_connection_while_choosing()
@@ -176,6 +197,7 @@ class Journey:
         self.next_part()
         self.lose_the_connection_while_writing()
         self.send()
+        self.change()
         print(f"finished with {self.visitor.clicks} presses")
 
 
@@ -196,10 +218,11 @@ def two_devices_lose_nothing(link):
 
 def answers_change_until_the_application_is_submitted(case):
     link = case.links[0]
-    for each, person in zip(case.links, case.raters):
+    for each, person in zip(case.links[::2], case.raters[::2]):  # the second has answered
         rater.answer(each, person)
     change = form_at(link + "/change") | {"remarks": "On second thought."}
-    text_of(link, change | {"do": "save"})
+    assert '<p id="changed" class="warning">' in text_of(link, change | {"do": "save"})
+    assert '<p id="changed" class="warning">' in text_of(link + "/change")
     assert "changes that you have not sent" in text_of(link) and "second thought" not in case.read_by_staff()
     for _ in range(2):
         assert "We have your rating" in text_of(link, change | {"do": "submit"})
@@ -210,6 +233,16 @@ def answers_change_until_the_application_is_submitted(case):
     assert re.search(r"We have your answers of \w+ \d+, \d{4}", late) and "Too late." in late, late
     assert "second thought" not in text_of(link + "/change") and "Too late." not in case.read_by_staff()
     wait_until("thanks for the answer and its change", lambda: len(case.mails(case.raters[0], "Thank you")) == 2)
+
+
+def a_rating_that_will_not_count_is_sent_only_after_a_warning(case):
+    link = case.links[1]
+    items = list(dict.fromkeys(re.findall(r'name="(item:\S+)"', text_of(link + "/begin", {}))))
+    for unknown, is_warned in (6, True), (5, False):
+        answers = dict.fromkeys(items, 4) | dict.fromkeys(items[:unknown], 0) | {"recommendation": "recommend"}
+        page = text_of(link, answers | {"unwarned": 1, "do": "submit"})
+        assert ("saved, but not sent yet" in page, "We have your rating" in page) == (is_warned, not is_warned), page
+        assert ("We have your answers" in text_of(link)) != is_warned
 
 
 def dead_links_say_why(case):
@@ -236,7 +269,9 @@ def main():
             system.add_portal(PORTAL, "MassAIMH")
             for visitor in visitors("a rater answers", spanish=True):
                 Journey(visitor, Case(system, relay)).walk()
-            answers_change_until_the_application_is_submitted(Case(system, relay))
+            case = Case(system, relay)
+            a_rating_that_will_not_count_is_sent_only_after_a_warning(case)
+            answers_change_until_the_application_is_submitted(case)
             case = Case(system, relay)
             two_devices_lose_nothing(case.links[0])
             dead_links_say_why(case)

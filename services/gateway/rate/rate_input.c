@@ -69,7 +69,7 @@ static const char *take(const struct wf_form *form, const char *name, const char
                         struct rate_input *input)
 {
     const char *id;
-    if (strcmp(name, "do") == 0 || strcmp(name, "seen") == 0)
+    if (strcmp(name, "do") == 0 || strcmp(name, "seen") == 0 || strcmp(name, "unwarned") == 0)
         return NULL;
     if (strcmp(name, "recommendation") == 0) {
         input->recommendation = value;

@@ -213,6 +213,14 @@ static void add_progress(json_t *model, const struct wf_form *form, const struct
     wf_put_number(model, "total", form->item_count);
 }
 
+bool rate_will_not_count(const struct rate_view *view, const struct rate_input *input)
+{
+    uint32_t count = 0;
+    for (int item = 0; item < view->form->item_count; item++)
+        count += input->scores[item] == WF_FORM_NOT_ENOUGH;
+    return view->uncounted_from && count >= view->uncounted_from;
+}
+
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,
                         const struct rate_findings *findings, struct rate_notice notice)
 {
@@ -231,6 +239,10 @@ json_t *rate_form_model(const struct rate_view *view, const struct rate_input *i
     put_said(model, "problem", view, notice.problem);
     wf_put_text(model, "seen", notice.seen);
     wf_put_flag(model, "is_unsaved", notice.is_unsaved);
+    wf_put_flag(model, "is_changed", notice.is_changed);
+    wf_put_flag(model, "will_not_count", rate_will_not_count(view, input));
+    wf_put_number(model, "uncounted_from", view->uncounted_from);
+    wf_put_text(model, "not_enough_label", view->form->not_enough_label);
     return model;
 }
 

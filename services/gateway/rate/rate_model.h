@@ -23,7 +23,11 @@ struct rate_view {
     const char *answered_on; /* YYYY-MM-DD, or "" */
     const char *device_key;  /* names the words kept on the device */
     bool may_change;
+    uint32_t uncounted_from; /* RatingPage's */
 };
+
+/* Whether these answers say "not enough information" too often for the rating to count. */
+bool rate_will_not_count(const struct rate_view *view, const struct rate_input *input);
 
 json_t *rate_intro_model(const struct rate_view *view, const char *problem);
 /* What is said above the form: each NULL or a sentence. */
@@ -32,6 +36,7 @@ struct rate_notice {
     const char *problem;
     const char *seen; /* rate_merge.h */
     bool is_unsaved;  /* the form shows more than is stored */
+    bool is_changed;  /* ... or than was sent */
 };
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,
                         const struct rate_findings *findings, struct rate_notice notice);

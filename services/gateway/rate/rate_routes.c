@@ -159,7 +159,10 @@ static void take_answers(struct rate_visit *visit)
     visit->findings = merge->disputes;
     if (visit->want == WANT_SUBMIT)
         rate_input_check(merge->form, &merge->merged, false, &visit->findings);
-    visit->is_final = visit->want == WANT_SUBMIT && !visit->findings.count;
+    bool is_ready = visit->want == WANT_SUBMIT && !visit->findings.count;
+    visit->is_held_back = is_ready && page_field(visit->page, "unwarned")[0] &&
+                          rate_will_not_count(&visit->view, &merge->merged);
+    visit->is_final = is_ready && !visit->is_held_back;
     if (is_stored_already(visit))
         send_taken(visit);
     else

@@ -61,7 +61,8 @@ static void make_view(struct rate_visit *visit)
         .contact = branding ? &branding->contact : NULL,
         .answered_on = page->answered_on,
         .device_key = visit->device_key,
-        .may_change = page->may_change};
+        .may_change = page->may_change,
+        .uncounted_from = page->uncounted_from};
     (void)wf_date_parse(page->due_on, &visit->view.due);
 }
 
@@ -146,6 +147,7 @@ static void send_form(struct rate_visit *visit, unsigned status, struct rate_not
     uint32_t page = notice.is_unsaved && merge->page ? merge->page : randombytes_random() | 1;
     rate_seen(merge->form, notice.is_unsaved ? &merge->stored : &merge->merged, page, seen);
     notice.seen = seen;
+    notice.is_changed = visit->link->has_changes || merge->has_news || notice.is_unsaved;
     visit->page->frame.script = "rate.js";
     visit->page->gateway->counters[GATEWAY_RATINGS_REFUSED] += status != 200;
     rate_send_page(visit, status, "rate_form.html",
@@ -178,6 +180,10 @@ void rate_send_saved(struct rate_visit *visit)
         wf_json_dump(page_keep(visit->page, rate_merge_json(&visit->merge)), &saved);
         (void)page_send(visit->page, 200, "application/json", wf_buffer_bytes(&saved));
         wf_buffer_fini(&saved);
+        return;
+    }
+    if (visit->is_held_back) {
+        send_form(visit, 200, (struct rate_notice){.problem = TEXT_HELD_BACK});
         return;
     }
     say_saved(visit, &saved);

@@ -33,6 +33,17 @@
     const done = form.querySelectorAll("[name^='item:']:checked").length;
     form.querySelector("progress").value = done;
     form.querySelector("#answered b").textContent = done;
+    warnIfUncounted();
+  }
+
+  /* A rater who sees the warning here need not be shown it again after Send. */
+  function warnIfUncounted() {
+    const warning = document.getElementById("uncounted");
+    const from = Number(warning.dataset.from);
+    warning.hidden = !from || form.querySelectorAll(".not-enough :checked").length < from;
+    if (form.elements.unwarned) {
+      form.elements.unwarned.disabled = !warning.hidden;
+    }
   }
 
   function boxOf(name) {
@@ -93,6 +104,7 @@
     count();
   });
   form.addEventListener("autosave", (event) => hear(event.detail.answer));
+  form.addEventListener("autosave", () => document.getElementById("changed")?.removeAttribute("hidden"));
   form.addEventListener("submit", warnIfUnsent);
   for (const link of document.querySelectorAll("#errors a")) {
     link.addEventListener("click", () => showPartOf(document.getElementById(link.hash.slice(1))));
