@@ -5,6 +5,7 @@
 #include "mail_older.h"
 #include "mail_relay.h"
 #include "mail_template.h"
+#include "wf_category_names.h"
 #include "wf_entry.h"
 #include "wf_language.h"
 #include "wf_link.h"
@@ -82,14 +83,57 @@ static void write_portal_link(const char *url, const struct effect_mail *mail,
     g_free(person);
 }
 
-static void write_entry_link(const struct courier *courier, const struct effect_mail *mail,
-                             struct wf_buffer *out)
+/* NULL if the letter lacks it. */
+static const char *argument_of(const struct effect_mail *mail, const char *name)
 {
     for (int32_t i = 0; i < mail->argument_count; i++) {
-        if (strcmp(mail->arguments[i].name, "entry") == 0)
-            wf_buffer_format(out, "%s/registry/%s/entry/%s", courier->public_url, mail->association,
-                             mail->arguments[i].value);
+        if (strcmp(mail->arguments[i].name, name) == 0)
+            return mail->arguments[i].value;
     }
+    return NULL;
+}
+
+static void write_entry_link(const struct courier *courier, const struct effect_mail *mail,
+                             const char *handle, struct wf_buffer *out)
+{
+    if (handle)
+        wf_buffer_format(out, "%s/registry/%s/entry/%s", courier->public_url, mail->association,
+                         handle);
+}
+
+/* The registry has no entry for someone without a name, and a letter that an earlier release queued names none. */
+static void write_public_links(const struct courier *courier, const struct mail_letter *letter,
+                               struct wf_buffer out[static VALUE_COUNT])
+{
+    const struct effect_mail *mail = &letter->effect->mail;
+    const char *designation = argument_of(mail, "designation");
+    const char *dash = designation ? strchr(designation, '-') : NULL;
+    if (dash)
+        wf_buffer_format(&out[VALUE_QUESTIONS_LINK], "%s/questions/%s/%s", courier->public_url,
+                         mail->association, designation);
+    if (dash && letter->name[0] && !letter->is_preview) {
+        char handle[WF_HANDLE_TEXT];
+        g_autofree char *category = g_strndup(designation, (size_t)(dash - designation));
+        wf_people_handle(courier->person_key, mail->association, mail->to_person,
+                         wf_category_find(category), wf_age_line_find(dash + 1), handle);
+        write_entry_link(courier, mail, handle, &out[VALUE_REGISTRY_LINK]);
+    } else {
+        wf_buffer_format(&out[VALUE_REGISTRY_LINK], "%s/registry/%s", courier->public_url,
+                         mail->association);
+    }
+}
+
+/* Every letter to an applicant gets its places from here: where to go on, and where to start anew. */
+static void write_applicant_places(const struct mail_letter *letter,
+                                   struct wf_buffer out[static VALUE_COUNT])
+{
+    const struct effect_mail *mail = &letter->effect->mail;
+    const struct wf_contact *contact = &letter->look->branding.contact;
+    if (mail->has_no_portal)
+        wf_buffer_text(&out[VALUE_HOW_TO_ADD], wf_in(letter->look->locale, TEXT_HOW_TO_ADD));
+    else
+        write_portal_link(contact->application_url, mail, &out[VALUE_APPLICATION_LINK]);
+    write_portal_link(contact->new_application_url, mail, &out[VALUE_NEW_APPLICATION_LINK]);
 }
 
 static void write_signature(const struct mail_look *look, struct wf_buffer *out)
@@ -127,20 +171,14 @@ static void write_renewal_link(const struct courier *courier, const struct mail_
     wf_buffer_format(out, "%s/renew/%s", courier->public_url, token);
 }
 
-static bool has_argument(const struct effect_mail *mail, const char *name)
-{
-    for (int32_t i = 0; i < mail->argument_count; i++) {
-        if (strcmp(mail->arguments[i].name, name) == 0)
-            return true;
-    }
-    return false;
-}
-
 /* No application starts on a renewal page.  The placeholder itself changes, so that an association's own text is true
  * too. */
-static void write_way_to_apply(const struct mail_look *look,
+static void write_way_to_apply(const struct mail_letter *letter,
                                struct wf_buffer out[static VALUE_COUNT])
 {
+    const struct mail_look *look = letter->look;
+    if (strcmp(argument_of(&letter->effect->mail, "by-application"), "closed") == 0)
+        return; /* the category takes no applications any more */
     wf_buffer_text(&out[VALUE_RENEWAL_LINK], wf_buffer_string(&out[VALUE_NEW_APPLICATION_LINK]));
     if (out[VALUE_RENEWAL_LINK].length == 0)
         wf_say(&out[VALUE_HOW_TO_APPLY], wf_in(look->locale, TEXT_HOW_TO_APPLY),
@@ -171,25 +209,22 @@ static void write_values(const struct courier *courier, const struct mail_letter
     wf_buffer_text(&out[VALUE_CODE_VERSION], code->version);
     wf_buffer_format(&out[VALUE_CODE_LINK], "%s/ethics/%s", courier->public_url, mail->association);
     if (look->association)
-        wf_buffer_format(&out[VALUE_REGISTRY_LINK], "%s/registry/%s", courier->public_url,
-                         mail->association);
+        write_public_links(courier, letter, out);
     bool shows_inactive = look->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;
     wf_buffer_text(&out[VALUE_REGISTRY],
                    wf_in(look->locale, shows_inactive ? TEXT_ACTIVE_REGISTRY : TEXT_REGISTRY));
     if (shows_inactive)
         wf_buffer_text(&out[VALUE_INACTIVE_REGISTRY], wf_in(look->locale, TEXT_INACTIVE_REGISTRY));
-    write_entry_link(courier, mail, &out[VALUE_ENTRY_LINK]);
+    write_entry_link(courier, mail, argument_of(mail, "entry"), &out[VALUE_ENTRY_LINK]);
     write_signature(look, &out[VALUE_SIGNATURE]);
     write_contact(look, &out[VALUE_CONTACT]);
     wf_buffer_text(&out[VALUE_COORDINATOR_NAME], contact->name);
     wf_buffer_text(&out[VALUE_COORDINATOR_PHONE], contact->phone);
     wf_buffer_text(&out[VALUE_COORDINATOR_EMAIL], contact->email);
     wf_buffer_text(&out[VALUE_WEBSITE], contact->website);
-    if (!mail->has_no_portal)
-        write_portal_link(contact->application_url, mail, &out[VALUE_APPLICATION_LINK]);
-    write_portal_link(contact->new_application_url, mail, &out[VALUE_NEW_APPLICATION_LINK]);
-    if (has_argument(mail, "by-application"))
-        write_way_to_apply(look, out);
+    write_applicant_places(letter, out);
+    if (argument_of(mail, "by-application"))
+        write_way_to_apply(letter, out);
     else if (contact->renewal_url[0])
         write_portal_link(contact->renewal_url, mail, &out[VALUE_RENEWAL_LINK]);
     else if (letter->is_preview)
@@ -226,7 +261,7 @@ static void add_how_to_pay(const struct mail_look *look, const struct effect_mai
                            const char *argument, struct wf_buffer *list)
 {
     const struct wf_paying *paying = &look->branding.paying;
-    if (!has_argument(mail, "owes-fee") || !g_str_has_prefix(argument, "missing") ||
+    if (!argument_of(mail, "owes-fee") || !g_str_has_prefix(argument, "missing") ||
         !(paying->text[0] || paying->link[0]))
         return;
     wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_HOW_TO_PAY));

@@ -4,6 +4,7 @@
 
 #include "standing_payable.h"
 #include "standing_rules.h"
+#include "wf_category_names.h"
 #include "wf_json.h"
 #include "wf_locale.h"
 #include "wf_say.h"
@@ -70,6 +71,14 @@ static void put_spanish_items(struct letter *letter, struct standing_items items
     struct wf_buffer sentence = {0};
     standing_items_say(&items, &sentence, argument(letter, "missing-items-es"));
     wf_buffer_fini(&sentence);
+}
+
+/* The courier links this endorsement's entry on the registry, which leads to the person's others. */
+static void put_designation(struct letter *letter)
+{
+    wf_buffer_format(argument(letter, "designation"), "%s-%s",
+                     wf_category_code(letter->first->category),
+                     wf_age_line_code(letter->first->age_line));
 }
 
 /* A lapse of one endorsement must not read as the loss of all. */
@@ -169,6 +178,7 @@ static void fill_accepted(struct letter *letter)
     renewed.designations[place].term = letter->first->last;
     for (int32_t i = 0; i < renewed.payment_count; i++) /* a receipt is for what we kept */
         renewed.payments[i].lost_minor = renewed.payments[i].refunded_minor;
+    put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
     if (letter->mail->until != 0)
         put_date(letter, "lapsed_on", letter->mail->until);
@@ -293,7 +303,8 @@ static void fill_unsanctioned(struct letter *letter)
     (void)put_missed(letter);
 }
 
-/* With `by-application`, the courier leads to where one applies, and not to the renewal page. */
+/* With `by-application`, the courier leads to where one applies, and not to the renewal page.  If that is "closed",
+ * it leads to neither. */
 static void put_way_back(struct letter *letter)
 {
     if (put_missed(letter))
@@ -302,8 +313,8 @@ static void put_way_back(struct letter *letter)
              standing_cannot_apply(letter->at) ? TEXT_MAY_RETURN : TEXT_CAN_RETURN);
     put_items(letter, standing_return_items(letter->at, NULL));
     put_spanish_items(letter, standing_return_items(letter->at, "es"));
-    if (standing_returns_by_application(letter->at) && !standing_cannot_apply(letter->at))
-        put_text(letter, "by-application", "yes");
+    if (standing_returns_by_application(letter->at))
+        put_text(letter, "by-application", standing_cannot_apply(letter->at) ? "closed" : "yes");
 }
 
 static void fill_lapsed(struct letter *letter)
@@ -361,6 +372,7 @@ static void fill_active(struct letter *letter)
     const struct standing_case *at = letter->at;
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
     wf_date owed = standing_owed_due(&view);
+    put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
     if (owed != 0 && owed == letter->first->term.due)
         put_date(letter, "opened-on", standing_opens(&view, owed));

@@ -64,6 +64,9 @@ static void write_letter(const struct application_effect *effect, struct wf_buff
     struct application_letter letter =
         application_letter(&script.policy, "MA-1", &script.state, effect, script.now);
     const struct mail_template *row = mail_template_find(templates, letter.template_name);
+    const char *designation = json_string_value(json_object_get(letter.arguments, "designation"));
+    g_autofree char *questions = g_strconcat("https://questions.example/", designation, NULL);
+    g_autofree char *entry = g_strconcat("https://registry.example/", designation, NULL);
     struct wf_value values[32] = {{"name", letter.to},
                                   {"about_name", letter.about},
                                   {"about-name-if-known", letter.about},
@@ -71,7 +74,8 @@ static void write_letter(const struct application_effect *effect, struct wf_buff
                                   {"contact", "Pat Example at 555-0100"},
                                   {"signature", "Pat Example"},
                                   {"application-link", "https://portal.example/MA-1"},
-                                  {"registry-link", "https://registry.example"},
+                                  {"registry-link", entry},
+                                  {"questions-link", designation ? questions : ""},
                                   {"code-text", "(The Code of Ethics)"}};
     char names[32][WF_PLACEHOLDER_MAX + 1], days[32][WF_LOCALE_DATE];
     struct wf_buffer subject = {0}, body = {0};

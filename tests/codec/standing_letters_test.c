@@ -58,13 +58,16 @@ static void write_letter(const Endorse__V1__MailRequested *mail)
         {"signature", "Pat Example"},
         {"registry", "registry"},
         {"registry-link", "https://example.org/registry"},
-        {"renewal-link", strcmp(association, "SCIMHA") == 0 ? "https://example.org/renew" : ""}};
+        {"renewal-link", strstr("SCIMHA AzAIMH", association) ? "https://example.org/renew" : ""}};
     check_arguments(template, mail);
     for (size_t i = 0; i < mail->n_arguments; i++) {
         const char *value = mail->arguments[i]->value;
         wf_date date = 0;
         if (strcmp(mail->arguments[i]->name, "by-application") == 0) /* as the courier does */
-            values[COMMON - 1].value = "https://example.org/apply";
+            values[COMMON - 1].value =
+                strcmp(value, "closed") == 0 ? "" : "https://example.org/apply";
+        if (strcmp(mail->arguments[i]->name, "designation") == 0)
+            values[COMMON - 2].value = "https://example.org/registry/entry";
         ck_assert_uint_le(strlen(value), EFFECT_VALUE_MAX);
         if (wf_date_parse(value, &date))
             value = wf_locale_date(standing_locale(&policy, &state), date, dates[i]);

@@ -93,7 +93,8 @@ def check_hours_after_the_form_are_counted(office, robin, due):
     tell(office, person, "renewal.no-sanction.attested", association="RIAIMH", attestedOn=today)
     tell(office, person, "renewal.ethics.attested", association="RIAIMH", version="2026-12", signedOn=today)
     tell(office, person, "renewal.submitted", association="RIAIMH", category="FA", ageLine="IMH", submittedOn=today)
-    assert words_of(office, name, "is renewed")
+    entry = re.search(r"\S+/entry/\S+", words_of(office, name, "is renewed"))[0]
+    wait_until("their own entry", lambda: name.encode() in fetch(entry).body)
     tell(office, person, "renewal.activity.added", activityId="h1", topic="TRAINING_DEI", trainingHundredths=1000,
          fromOn=f"{office.year}-02-01", untilOn=f"{office.year}-02-03")
     wait_until("the hours", lambda: "belong to the last renewal" in robin.get(f"/staff/RIAIMH/people/{person}").text)

@@ -7,7 +7,7 @@ import signal
 
 from files_house import MASS, files_house
 from story import application
-from portals import HttpPortal, cloud_event
+from portals import HttpPortal, cloud_event, fetch
 from system import wait_until
 
 TODAY = f"/staff/{MASS}/today"
@@ -114,8 +114,9 @@ def a_sanction_overtakes_an_approval(house, robin):
     assert not is_listed(house, case) and not house.letters(case.email, "Congratulations")
     approve(robin, case)
     house.pass_time()
-    house.letter(case.email, "Congratulations")
+    entry = re.search(r"\S+/entry/\S+", house.letter(case.email, "Congratulations"))[0]
     wait_until("the name on the registry", lambda: is_listed(house, case))
+    assert b"Remy Instance" in fetch(entry).body
     assert len(wait_until("the outcome", lambda: told(house, case, "endorsed"))) == 1
     return case
 

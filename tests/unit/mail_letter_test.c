@@ -3,6 +3,8 @@
 #include "mail_letter.h"
 #include "mail_relay.h"
 #include "mail_template.h"
+#include "wf_category_names.h"
+#include "wf_people.h"
 
 #include <check.h>
 #include <glib.h>
@@ -49,8 +51,8 @@ static void put(const char *name, const char *head, const char *text, const char
     ck_assert(g_file_set_contents(path, whole, -1, NULL));
 }
 
-static void check_letter(const struct effect *effect, const char *keys, const char *text,
-                         const char *written)
+/* The letter with the shipped texts, or with `text` for rating-thanks.  Free it with g_free(). */
+static char *message_of(const struct effect *effect, const char *keys, const char *text)
 {
     static struct wf_ethics_book ethics;
     struct wf_policy_book *book = NULL;
@@ -62,26 +64,43 @@ static void check_letter(const struct effect *effect, const char *keys, const ch
         "disclaimer = x\nshows_inactive = false\nregions = US-MA\njudged_by = submission\n"
         "exam_judged_by = decision\n",
         keys, "}\n");
-    put("rating-thanks.txt", "Subject: x\n\n", text, "\n");
+    if (text)
+        put("rating-thanks.txt", "Subject: x\n\n", text, "\n");
     ck_assert_msg(!wf_policy_open(folder, &book, &error), "%s", error.text);
     struct courier courier = {.policies = book,
                               .ethics = &ethics,
                               .public_url = "https://e.example",
+                              .desk_url = "https://desk.example",
                               .mail_from = mail_from,
                               .mail_address = "office@endorse.example"};
     ck_assert_msg(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error) &&
-                      !mail_templates_load(&courier.templates, folder, &error),
+                      !mail_templates_load(&courier.templates,
+                                           text ? folder : WF_SOURCE_DIR "/deploy/mail", &error),
                   "%s", error.text);
     struct mail_look look;
     struct mail_letter letter = {"e", effect, "a@mail.example", recipient, "", &look, NULL, false};
     mail_look_standard(&courier, &effect->mail, &look);
     ck_assert(mail_letter_write(&courier, &letter, &message));
-    g_autoptr(GString) unwrapped = g_string_new(wf_buffer_string(&message));
+    GString *unwrapped = g_string_new(wf_buffer_string(&message));
     (void)g_string_replace(unwrapped, "=\r\n", "", 0);
-    ck_assert_msg(strstr(unwrapped->str, written), "%s", unwrapped->str);
     wf_buffer_fini(&message);
     mail_templates_free(&courier.templates);
     free(book);
+    return g_string_free(unwrapped, false);
+}
+
+static void check_letter(const struct effect *effect, const char *keys, const char *text,
+                         const char *written)
+{
+    g_autofree char *message = message_of(effect, keys, text);
+    ck_assert_msg(strstr(message, written), "%s", message);
+}
+
+static void add_argument(struct effect *effect, const char *name, const char *value)
+{
+    struct effect_argument *argument = &effect->mail.arguments[effect->mail.argument_count++];
+    (void)g_strlcpy(argument->name, name, sizeof argument->name);
+    (void)g_strlcpy(argument->value, value, sizeof argument->value);
 }
 
 static const struct effect thanks = {.mail = {.template_name = "rating-thanks",
@@ -128,6 +147,106 @@ START_TEST(no_portal_opens_an_application_on_paper)
     paper.mail.has_no_portal = true;
     check_letter(&paper, "application_url = \"https://p.example/a/{{application}}\"\n",
                  "Hello. Open it here: {{application-link}}", "\r\n\r\nHello.\r\n");
+    check_letter(&paper, "", "{{how-to-add}}", "We entered your application for you");
+    check_letter(&thanks, "", "Hello. {{how-to-add}}", "\r\n\r\nHello.\r\n");
+}
+END_TEST
+
+START_TEST(nothing_starts_where_only_a_talk_can_help)
+{
+    static struct effect lapse;
+    lapse = thanks;
+    add_argument(&lapse, "by-application", "closed");
+    check_letter(&lapse, "new_application_url = \"https://p.example/new\"\n",
+                 "Hello. Start here:\n{{renewal-link}}\n\nBye.", "\r\n\r\nHello.\r\n\r\nBye.");
+}
+END_TEST
+
+START_TEST(an_endorsement_leads_to_its_questions_and_its_entry)
+{
+    static const uint8_t key[32];
+    static struct effect endorsed;
+    char handle[WF_HANDLE_TEXT];
+    endorsed = thanks;
+    add_argument(&endorsed, "designation", "MHM_C-ECMH");
+    wf_people_handle(key, "X", "p-1", wf_category_find("MHM_C"), wf_age_line_find("ECMH"), handle);
+    check_letter(&endorsed, "", "{{questions-link}}",
+                 "https://e.example/questions/X/MHM_C-ECMH\r\n");
+    check_letter(&endorsed, "", "{{registry-link}}", "/registry/X\r\n"); /* no name, so no entry */
+    recipient = "Avery Example";
+    g_autofree char *entry = g_strdup_printf("https://e.example/registry/X/entry/%s\r\n", handle);
+    check_letter(&endorsed, "", "{{registry-link}}", entry);
+    recipient = "";
+}
+END_TEST
+
+/* ---- every letter leads somewhere ---- */
+
+static const struct {
+    const char *name, *arguments;
+} rows[] = {
+#define TEMPLATE(name, policy, link, arguments) {name, arguments},
+#include "templates.def"
+#undef TEMPLATE
+};
+
+static const char *const of_renewal[] = {
+#define TEMPLATE(name, policy, link, arguments) name,
+#include "templates_standing.def"
+#undef TEMPLATE
+    NULL};
+
+/* The letters without a link.  Each names a person to ask instead. */
+static const char *const unlinked[] = {
+    /* They go to an address that may be someone else's by now. */
+    "address-changed", "records-joined",
+    /* It is handed to an employer, who must not get the applicant's link. */
+    "registration-confirmation",
+    /* It asks for nothing, and the link of the request still works. */
+    "rating-thanks",
+    /* No page shows an advisor the application. */
+    "advisor-update",
+    /* Records go to the coordinator by email, and no page shows an audit. */
+    "audit-started", "renewal-audit", "audit-failed", "audit-withdrawn", "audit-cleared",
+    /* No page shows a sanction, and only the coordinator can change one. */
+    "standing-inactive", "sanction-recorded", "sanction-in-force", "sanction-removed",
+    /* The person has no entry and nothing to renew here. */
+    "standing-emeritus", "retirement-withdrawn", "standing-transferred", NULL};
+
+/* The plain text of a letter, without the arguments that choose another way. */
+static char *text_of(size_t row, const char *language, const char *keys)
+{
+    static struct effect effect;
+    char name[EFFECT_NAME_MAX + 1];
+    bool optional;
+    effect = thanks;
+    (void)g_strlcpy(effect.mail.template_name, rows[row].name, sizeof effect.mail.template_name);
+    (void)g_strlcpy(effect.mail.language, language, sizeof effect.mail.language);
+    strcpy(effect.mail.link_application, "a-1");
+    if (g_strv_contains(of_renewal, rows[row].name))
+        effect.mail.asker = (struct wf_address){.service = WF_RENEWAL, .id = "X~p-1"};
+    for (const char *at = rows[row].arguments;
+         mail_template_next_argument(&at, name, sizeof name, &optional);) {
+        if (!g_str_has_prefix(name, "by-"))
+            add_argument(&effect, name, strcmp(name, "designation") == 0 ? "FS-IMH" : "x");
+    }
+    char *message = message_of(&effect, keys, NULL);
+    *strstr(message, "text/html") = '\0';
+    return message;
+}
+
+START_TEST(every_letter_leads_somewhere)
+{
+    static const char portal[] = NAME PHONE "application_url = \"https://p.example/a\"\n"
+                                            "new_application_url = \"https://p.example/new\"\n";
+    const char *name = rows[_i / 2].name, *language = _i % 2 ? "es" : "en";
+    g_autofree char *with_portal = text_of((size_t)_i / 2, language, portal);
+    g_autofree char *without = text_of((size_t)_i / 2, language, NAME PHONE);
+    bool has_link = strstr(with_portal, "https://") != NULL;
+    ck_assert_msg(has_link != g_strv_contains(unlinked, name), "%s (%s) %s", name, language,
+                  has_link ? "is no exception any more" : "has no link");
+    ck_assert_msg(g_regex_match_simple("https://|Pat Example[^\r]+555-0100", without, 0, 0),
+                  "%s (%s) leads nowhere without a portal", name, language);
 }
 END_TEST
 
@@ -212,11 +331,8 @@ START_TEST(an_older_letter_reads_whole)
     g_auto(GStrv) words = g_strsplit_set(older[_i].arguments, "=|", -1);
     (void)g_strlcpy(effect.mail.template_name, older[_i].template_name,
                     sizeof effect.mail.template_name);
-    for (char **pair = words; *pair; pair += 2) {
-        struct effect_argument *argument = &effect.mail.arguments[effect.mail.argument_count++];
-        (void)g_strlcpy(argument->name, pair[0], sizeof argument->name);
-        (void)g_strlcpy(argument->value, pair[1], sizeof argument->value);
-    }
+    for (char **pair = words; *pair; pair += 2)
+        add_argument(&effect, pair[0], pair[1]);
     check_letter(&effect, "", "x", older[_i].written);
 }
 END_TEST
@@ -252,6 +368,9 @@ int main(void)
     tcase_add_test(cases, the_persons_language_comes_before_the_associations);
     tcase_add_test(cases, no_portal_opens_an_application_on_paper);
     tcase_add_test(cases, an_application_does_not_start_on_a_renewal_page);
+    tcase_add_test(cases, nothing_starts_where_only_a_talk_can_help);
+    tcase_add_test(cases, an_endorsement_leads_to_its_questions_and_its_entry);
+    tcase_add_loop_test(cases, every_letter_leads_somewhere, 0, 2 * G_N_ELEMENTS(rows));
     tcase_add_loop_test(cases, a_letter_says_what_the_policy_has, 0, G_N_ELEMENTS(letters));
     tcase_add_loop_test(cases, a_letter_is_dated_the_day_of_what_it_tells, 0, 3);
     tcase_add_loop_test(cases, an_older_letter_reads_whole, 0, G_N_ELEMENTS(older));

@@ -6,6 +6,7 @@
 #include "application_outcomes.h"
 #include "outcome_plan.h"
 #include "requirements_words.h"
+#include "wf_category_names.h"
 #include "wf_exam_form.h"
 #include "wf_fees.h"
 #include "wf_locale.h"
@@ -63,6 +64,31 @@ static struct wf_buffer *next_item(struct draft *draft)
 {
     wf_buffer_text(&draft->text, draft->text.length ? "\n- " : "- ");
     return &draft->text;
+}
+
+/* From this, the courier makes the links to the rating questions and to the person's entry on the registry. */
+static void put_designation(struct draft *draft)
+{
+    const struct application_registration *registration = &draft->state->registration;
+    wf_buffer_format(&draft->text, "%s-%s", wf_category_code(registration->category),
+                     wf_age_line_code(registration->age_line));
+    put_text(draft, "designation");
+}
+
+/* Only if the application takes ratings, and its category still has a page of questions. */
+static void put_questions(struct draft *draft)
+{
+    const struct application_registration *registration = &draft->state->registration;
+    const struct wf_edition *edition = edition_on(draft, draft->today);
+    struct requirement_list list;
+    bool takes_ratings = false;
+    if (!edition || !wf_policy_offers(edition, registration->category, registration->age_line) ||
+        !application_judge(draft->policy, draft->state, draft->now, &list))
+        return;
+    for (int32_t i = 0; i < list.count; i++)
+        takes_ratings |= requirement_row(list.results[i].id)->of == REQUIREMENT_OF_RATERS;
+    if (takes_ratings)
+        put_designation(draft);
 }
 
 /* ---- the review ---- */
@@ -347,6 +373,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_REGISTERED:
         put_day(draft, "registered-on", state->registration.on);
         put_day(draft, "draft-until", effect->day);
+        put_questions(draft);
         put_missing(draft);
         put_next_review(draft);
         break;
@@ -357,6 +384,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_RATER:
         put_rater(draft, &state->raters[effect->index]);
+        put_questions(draft);
         break;
     case APPLICATION_MAIL_SUBMITTED:
         put_day(draft, "submitted-on", effect->day);
@@ -382,6 +410,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_exam(draft);
         break;
     case APPLICATION_MAIL_ENDORSED:
+        put_designation(draft);
         put_day(draft, "endorsed-on", effect->day);
         (void)put_reasons(draft, false);
         if (!state->grant.was_emerging) /* else renewals have been running since then */
@@ -390,12 +419,14 @@ static void put_arguments(struct draft *draft, const struct application_effect *
             put_other_association(draft);
         break;
     case APPLICATION_MAIL_HELD:
+        put_designation(draft);
         put_day(draft, "approved-on", effect->day);
         put_day(draft, "endorsed-on", state->grant.held_since);
         if (state->grant.held_until >= draft->today)
             put_day(draft, "renew-by", state->grant.held_until);
         break;
     case APPLICATION_MAIL_EMERGING:
+        put_designation(draft);
         put_day(draft, "endorsed-on", state->decided_on);
         put_day(draft, "emerging-until", effect->day);
         (void)put_reasons(draft, false);
@@ -450,6 +481,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
             put_missing(draft);
         break;
     case APPLICATION_MAIL_ADVISOR_ASSIGNED:
+        put_questions(draft);
+        put_state(draft);
+        break;
     case APPLICATION_MAIL_ADVISOR_UPDATE:
         put_state(draft);
         break;
@@ -457,6 +491,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_other_association(draft);
         break;
     case APPLICATION_MAIL_NOT_NEEDED:
+        put_designation(draft);
+        break;
     case APPLICATION_MAIL_ETHICS:
     case APPLICATION_MAIL_COUNT:
         break;
