@@ -84,6 +84,8 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
     struct wf_clock *clock = wf_worker_clock(gateway->worker);
     gateway->is_sandbox = wf_config_flag(config, "sandbox");
     gateway->is_open = gateway->is_sandbox && is_own(url);
+    const char *staff_url = wf_config_text(config, "staff_url");
+    gateway->links_workspace = *staff_url && (is_own(url) || !is_own(staff_url));
     gateway->portals.rate = wf_config_number(config, "portal_rate");
     gateway->is_https = strncmp(url, "https://", 8) == 0;
     gateway->ops_links_after = clock->wall(clock);
@@ -131,6 +133,7 @@ void gateway_destroy(struct gateway **out)
     gateway_kept_fini(&gateway->badges);
     portal_door_fini(&gateway->portals);
     json_decref(gateway->beats);
+    json_decref(gateway->served);
     free(gateway->forms);
     free(gateway->ethics);
     g_free(gateway->brandings);

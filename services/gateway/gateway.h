@@ -51,6 +51,7 @@ struct gateway {
     bool is_sandbox;
     bool is_open;            /* a local sandbox: local requests need no token */
     bool is_https;           /* public_url uses HTTPS */
+    bool links_workspace;    /* a visitor of public_url can open staff_url */
     wf_time ops_links_after; /* wall time; older links are invalid */
     char mail_folder[512];
     struct mail_scan *mail_scan; /* owned; NULL until /sandbox/mail is first opened */
@@ -65,6 +66,7 @@ struct gateway {
     struct registry_preferences *preferences; /* owned */
     struct draw_queue *drawings;              /* owned */
     struct wf_brandings *brandings;           /* owned */
+    json_t *served; /* owned; intake's last answer to SERVED_ASKED, or NULL */
     struct gateway_letters letters;
     const struct wf_config *config;
     char tier[16];
@@ -121,6 +123,8 @@ void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *r
                         const struct http_params *params, page_f *serve, bool trims);
 /* Makes it an association's page, which can change its language.  `association` may be NULL. */
 void gateway_page_for(struct page *page, const struct wf_association *association);
+/* The associations that this installation serves, and the page's own, by name: [{"id", "name"}].  GATEWAY 4.10. */
+json_t *gateway_served(struct page *page);
 /* For a page that exists only in English.  `here` is its place among the main links, or NULL. */
 void gateway_page_in_english(struct page *page, const char *here);
 /* A heading and one or two paragraphs, translated; `second` may be NULL. */

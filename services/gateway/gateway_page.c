@@ -61,7 +61,9 @@ void gateway_frame_model(const struct gateway_frame *frame, json_t *model)
         add_branding(model, frame->policy, frame->branding);
     wf_put_text(model, "kind", frame->wide ? "wide" : "");
     wf_put_flag(model, "quiet", frame->quiet);
-    add_link(links, frame, "/", TEXT_REGISTRIES);
+    /* Leaving a personal page could lose what was typed, and a frame can show no other page. */
+    wf_put_flag(model, "stays_open", frame->quiet || frame->is_embedded);
+    add_link(links, frame, "/", TEXT_HOME);
     add_link(links, frame, "/check", TEXT_CHECK);
     if (frame->local && !frame->branding)
         add_link(links, frame, "/ops", TEXT_OPERATIONS);

@@ -299,6 +299,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_TEXTS_ASKED, NULL, NULL, erasure_texts_answer},
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},
+    {WF_MESSAGE_SERVED_ASKED, NULL, NULL, account_served_answer},
     {WF_MESSAGE_FEES_ASKED, &fees_machine, NULL, fees_answer},
     {WF_MESSAGE_WEBHOOK_WANTED, &portal_machine, NULL, portal_webhook_answer},
     {WF_MESSAGE_APPLICATION_OWNER_ASKED, &application_machine, NULL, portal_owns_application},

@@ -16,6 +16,7 @@ import mailbox_reader
 
 PORTAL, MORE = "faces", "/staff/MassAIMH/more"
 BRANDING, REQUEST = f"{MORE}/association", f"{MORE}/emails/rating-request/en"
+PRIVACY = f"{MORE}/privacy/es"
 NUMBERS = itertools.count(7500, 10)
 NEEDED = "\n{{link}}\n\n{{privacy}}"
 
@@ -76,11 +77,40 @@ def reword(visitor):
     visitor.sees("Your own text is in use")
 
 
+def publish_privacy(visitor, system):
+    own = f"We keep files <b>{visitor.variant.name}</b> years."
+    visitor.press("More")
+    visitor.press("Privacy and accessibility")
+    visitor.picture("privacy-form")
+    visitor.fill("Text", "# Our promise\n" + own)
+    visitor.press("Save and publish")
+    visitor.sees("Your own text is in use")
+    form = visitor.driver.current_url
+    visitor.open(system.http + "/?lang=en")
+    visitor.picture("home")
+    visitor.press("Apply")
+    visitor.sees("Robin Example", "Infant Family Associate")
+    visitor.toggle("Main requirements")
+    visitor.picture("apply")
+    visitor.press("Privacy and accessibility")
+    visitor.sees("Our promise", own)
+    visitor.press("Español")
+    visitor.sees("Lo que cualquiera puede ver", "el suyo en otro idioma")
+    visitor.picture("privacy")
+    visitor.open(system.http + "/privacy?lang=en")
+    visitor.sees(own)
+    visitor.open(form + "?earlier=standard")
+    visitor.press("Save and publish")
+    visitor.sees("The standard text is in use")
+
+
 def journey(visitor, robin, system, relay):
     name = f"First Years & Families <{visitor.variant.name}>"
     visitor.open(robin.link())
     visitor.press("Sign in")
     set_the_branding(visitor, name)
+    if not visitor.variant.javascript:
+        publish_privacy(visitor, system)
     reword(visitor)
     mail = next_request(system, relay)
     assert mail["From"].addresses[0].display_name == name and mail["Reply-To"] == "office@first-years.example", mail
@@ -104,15 +134,20 @@ def bad_input_is_explained(robin):
                          ({"body": "https://x.example/?{{link}}" + NEEDED}, "put a space"), ({"body": ""}, "enter the text")):
         page = robin.get(REQUEST).submit("Preview", **fields)
         assert said in page.text, page
+    for body, said in (("", "enter a text"), ("x" * 8001, "too long")):
+        page = robin.get(PRIVACY).submit("Save and publish", body=body)
+        assert page.status == 422 and said in page.text, page
+    assert robin.get(f"{MORE}/privacy/fr").status == 404
 
 
 def old_tabs_overwrite_nothing(robin):
-    for path, button, field in ((BRANDING, "Save", "phone"), (REQUEST, "Use this text", "subject")):
+    for path, button, field in ((BRANDING, "Save", "phone"), (REQUEST, "Use this text", "subject"),
+                                (PRIVACY, "Save and publish", "body")):
         old = robin.get(path)
         robin.get(path).submit(button, **{field: "555-0111"})
         page = old.submit(button, **{field: "555-0122"})
         assert "saved meanwhile" in page.text and "555-0111" in page.text, page
-        assert page.submit(button).fields(button)[field] == ["555-0122"]
+        assert [text.strip() for text in page.submit(button).fields(button)[field]] == ["555-0122"]
     earlier = [link.attributes["href"] for link in robin.get(REQUEST).all("a") if "earlier=" in link.attributes["href"]]
     assert robin.get(earlier[1]).fields("Preview")["subject"] == ["555-0111"]
     draft = robin.get(REQUEST).submit("Save as a draft", subject="Later")
@@ -132,7 +167,7 @@ def every_text_has_a_preview(robin):
 def others_change_nothing(workspace):
     auditor = workspace.add("auditor", "MassAIMH")
     strangers = [workspace.add("coordinator", "MI-AIMH"), workspace.add("reviewer", "MassAIMH")]
-    for path in (BRANDING, REQUEST):
+    for path in (BRANDING, REQUEST, PRIVACY):
         assert auditor.get(path).status == 200 and "Save" not in auditor.get(path).text
         assert {member.get(path).status for member in strangers} == {404}
         assert {member.post(path, name="Mine").status for member in (auditor, *strangers)} == {404}

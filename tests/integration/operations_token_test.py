@@ -93,6 +93,7 @@ def main():
     with System(settings='sandbox = "yes"\npublic_url = "https://endorse.example"\n') as system:
         check_closed(system)
         check_link(system)
+        assert "Sign in" not in ask(system, "/")[2], "the public is sent to a workspace on loopback"
         assert system.metric("endorse_registry_entries") == 0, "the tests' kit shows the token"
     with System(settings='sandbox = "no"\n') as system:
         check_closed(system)

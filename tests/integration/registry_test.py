@@ -3,8 +3,10 @@
 import base64
 import contextlib
 import datetime
+import os
 import pathlib
 import re
+import signal
 import urllib.parse
 
 from registry_house import BY_NUMBER, BY_PLACE, COPYRIGHT, SPANISH, TRADEMARK, registry_house
@@ -210,6 +212,48 @@ def half_a_registry_denies_nobody(house, person):
     wait_until("the whole registry", lambda: all(status(path) == 200 for path in paths))
 
 
+def listed(house, path="/"):
+    return re.findall(r'(?:href="/association/|<option value=")([\w-]+)"', house.get(path).body.decode())
+
+
+def only_served_associations_are_listed(house):
+    """A portal, staff, or a name on the registry is enough."""
+    assert listed(house) == listed(house, "/renew") == [BY_PLACE, BY_NUMBER, SPANISH]
+    house.get("/association/CoAIMH").says("Page not found", status=404)
+    assert house.entries("CoAIMH") == [] and house.get("/registry/CoAIMH").status == house.get("/privacy/CoAIMH").status == 200
+    assert "CoAIMH" in listed(house, "/renew?association=CoAIMH")
+    house.system.doors.ctl("staff", "add", "kim@office.example", "--name", "Kim Example", "--role", "coordinator", "--association", "MI-AIMH")
+    house.endorse("AAIMH-WA", "Wren Example")
+    house.system.add_portal("gone", "CoAIMH")
+    house.system.doors.ctl("portals", "revoke", "gone", "--reason", "A trial")
+    served = ["AAIMH-WA", BY_PLACE, "MI-AIMH", BY_NUMBER, SPANISH]
+    wait_until("the list", lambda: listed(house) == served)
+    assert f':{house.system.port + 3}/staff"' in house.get("/").body.decode()
+    assert house.get("/privacy").says("What anyone can see").body.count(b'href="/privacy/') == len(served)
+    intake = house.system.pid("intake.0")
+    os.kill(intake, signal.SIGSTOP)
+    try:
+        assert listed(house) == served
+    finally:
+        os.kill(intake, signal.SIGCONT)
+
+
+def categories_are_explained(house, specialist):
+    """A Family Specialist needed a degree until 2023."""
+    house.get(specialist.path).says("for people who help families early", "On March 1, 2020, the association's main requirements",
+                                    "A bachelor's degree, a master's degree, or a doctorate.", "2 years of work", "At least 30 hours.",
+                                    "At least 24 hours of thinking", "Ratings from 3 people", "or with an exception")
+    house.get(specialist.path + "?lang=es").says("El 1 de marzo de 2020", "Al menos 30 horas.")
+    today = house.get(f"/association/{BY_PLACE}").says("how to start", "Or else 2 years", "Infant Family Specialist or Infant Mental").text
+    assert "degree" not in today.partition("who help families early")[2].partition("Infant Family Reflective")[0], today
+    local = house.get("/association/AAIMH-WA").says("Infant Family Practitioner", "at least 10 families").text
+    assert "Early Childhood" not in local, local
+    assert b"portal.example/new" in house.get(f"/association/{BY_NUMBER}").body
+    assert b"portal.example" not in house.get(f"/association/{SPANISH}").body
+    early, = house.endorse("AAIMH-WA", "Fern Example", category="IFRS")  # before the policy had this category
+    assert "2020, the association" not in house.get(early.path).says("At least 48 hours", "while still completing").text
+
+
 def main():
     with registry_house() as house:
         maria, namesake, worldly, unprintable, marta = house.endorse(
@@ -217,6 +261,8 @@ def main():
         punctual, = house.endorse(BY_NUMBER, "Maria Zample")
         late, = house.endorse(BY_NUMBER, "Lee Example", years=0)
         elsewhere, = house.endorse(SPANISH, "Maria Dummy")
+        only_served_associations_are_listed(house)
+        categories_are_explained(house, maria)
         half_a_registry_denies_nobody(house, marta)
         one_search_covers_all(house)
         addresses_work_as_browsers_send_them(house, marta)

@@ -20,8 +20,8 @@ from system import PATIENCE, ROOT, System, wait_until
 BY_PLACE, BY_NUMBER, SPANISH = "MassAIMH", "SCIMHA", "VAIMH"
 TRADEMARK, COPYRIGHT = "IMH-E® is a mark of the Invented Alliance.", "© Invented Alliance"
 RULES = {BY_PLACE: f'namesakes_by = place\ntrademark_line = "{TRADEMARK}"\ncopyright_line = "{COPYRIGHT}"\n',
-         BY_NUMBER: "namesakes_by = number\n",
-         SPANISH: "language = es\n"}
+         BY_NUMBER: 'namesakes_by = number\nnew_application_url = "https://portal.example/new"\n',
+         SPANISH: 'language = es\nnew_application_url = "https://portal.example/{{person}}"\n'}
 
 
 @dataclasses.dataclass
@@ -76,11 +76,11 @@ class House:
     def entries(self, association):
         return json.loads(self.get(f"/v1/registry/{association}").body)["entries"]
 
-    def endorse(self, association, *names, years=1):
+    def endorse(self, association, *names, years=1, category="IFS"):
         """Imports them as endorsed on March 1, 2020, March 2, and so on, and renewed for `years` more years."""
         emails = [f"{uuid.uuid4().hex}@people.example" for _ in names]
         days = [str(datetime.date(2020, 3, 1) + datetime.timedelta(days=n)) for n in range(len(names))]
-        rows = [f"{name}\t{email}\tIFS\t{day}\t{self.year + years}-12-31" for name, email, day in zip(names, emails, days)]
+        rows = [f"{name}\t{email}\t{category}\t{day}\t{self.year + years}-12-31" for name, email, day in zip(names, emails, days)]
         path = self.save("list.csv", "\n".join(["Name\tEmail\tEndorsement\tEndorsed on\tRenewed until", *rows]).encode())
         count = len(self.entries(association))
         told = self.system.doors.ctl("import", "endorsed", path, "--association", association)

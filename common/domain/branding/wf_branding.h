@@ -34,6 +34,8 @@ int wf_branding_logo(struct wf_store *intake, const char *association, struct wf
 /* "image/png" or "image/jpeg"; NULL for anything else, which is never stored. */
 const char *wf_branding_logo_type(struct wf_bytes picture);
 
+/* The page on privacy and accessibility is kept like a letter of this name.  privacy_texts.def has its standard text. */
+#define WF_BRANDING_PRIVACY "privacy-page"
 /* The ID of the aggregate that keeps an association's own text of one letter in one language. */
 void wf_branding_wording_id(const char *association, const char *letter, const char *language,
                             char id[static WF_ID_MAX + 1]);

@@ -2,6 +2,7 @@
 
 #include "draw_queue.h"
 #include "registry_pages.h"
+#include "wf_locale.h"
 
 #include <glib.h>
 #include <qrencode.h>
@@ -42,6 +43,23 @@ static void add_sharing(json_t *model, const struct registry_entry *entry)
                      "year", since.year, "month", since.month));
 }
 
+/* The rules are those of the day that the page shows.  Without one, or if the policy does not have the category on that
+ * day, they are today's, so the figures never give away a hidden date. */
+static void add_category(struct page *page, json_t *model, const struct registry_row *row)
+{
+    const struct wf_association *association = page->frame.policy;
+    wf_date on = row->since;
+    if (on == WF_NO_DATE || on < association->editions[0].from ||
+        !wf_policy_offers(wf_policy_edition(association, on), row->category, row->line))
+        on = wf_policy_local_date(page->gateway->policies, association, page->web.now);
+    const struct wf_edition *edition = wf_policy_edition(association, on);
+    json_t *category = registry_category_model(edition, row->category, row->line, page->web.locale);
+    if (wf_policy_offers(edition, row->category, row->line))
+        wf_put_text(category, "rules_on", wf_day(page->web.locale, on));
+    wf_put_flag(category, "is_for_infants", row->line == 1);
+    wf_put(model, "category", category);
+}
+
 void serve_entry(struct page *page)
 {
     const struct registry_entry *entry = registry_entry_wanted(page);
@@ -52,6 +70,8 @@ void serve_entry(struct page *page)
     page->frame.script = "entry.js";
     wf_put_flag(model, "is_earlier", !registry_is_own_handle(entry, page->web.params.values[1]));
     add_code(model, wf_text_in(model, "url"));
+    if (registry_shown(entry) != WF_SHOWN_NOT)
+        add_category(page, model, &entry->row);
     if (registry_shown(entry) == WF_SHOWN_ACTIVE) {
         title = page_format(page, "%s, %s", entry->name, wf_text_in(model, "label"));
         page->frame.picture = page_format(page, "%s/badge.png", wf_text_in(model, "url"));

@@ -33,5 +33,8 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
 /* The same for its line in a list. */
 json_t *registry_row_model(const struct registry_page *page, const struct registry_entry *entry);
 json_t *registry_json(const struct registry_page *page);
+/* {"meaning", "needs": [{"what", "words"}], "may_emerge"}: a category under these rules. */
+json_t *registry_category_model(const struct wf_edition *edition, int category, int line,
+                                const char *locale);
 
 #endif

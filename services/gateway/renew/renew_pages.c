@@ -301,13 +301,13 @@ void renew_show_hours(struct renewal *renewal)
 
 void renew_show_request(struct renewal *renewal)
 {
-    const struct wf_policy_book *book = renewal->page->gateway->policies;
-    json_t *associations = json_array();
-    for (int32_t i = 0; i < book->count; i++) {
-        const struct wf_association *one = &book->associations[i];
-        (void)json_array_append_new(
-            associations, json_pack("{s:s s:s s:b}", "id", one->id, "name", one->name, "is_chosen",
-                                    one == renewal->association || book->count == 1));
+    const char *chosen = renewal->association ? renewal->association->id : "";
+    json_t *associations = gateway_served(renewal->page);
+    for (size_t i = 0; i < json_array_size(associations); i++) {
+        json_t *one = json_array_get(associations, i);
+        wf_put_flag(one, "is_chosen",
+                    json_array_size(associations) == 1 ||
+                        strcmp(wf_text_in(one, "id"), chosen) == 0);
     }
     json_t *model = json_pack("{s:o s:b s:b s:b}", "associations", associations, "is_unknown",
                               renewal->status == 404, "has_ended", renewal->status == 410,

@@ -1,6 +1,7 @@
 #include "association_pages.h"
 
 #include "association_texts.def"
+#include "privacy_texts.def"
 
 enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR };
 
@@ -11,6 +12,8 @@ static const struct staff_route routes[] = {
     {STAFF_GET, "/A/more/emails", READERS, emails_list},
     {STAFF_GET, "/A/more/emails/{}/{}", READERS, emails_show},
     {STAFF_POST, "/A/more/emails/{}/{}", STAFF_COORDINATOR, emails_save},
+    {STAFF_GET, "/A/more/privacy/{}", READERS, privacy_form},
+    {STAFF_POST, "/A/more/privacy/{}", STAFF_COORDINATOR, privacy_form},
     {STAFF_GET, "/A/more/fees", READERS, fees_show},
     {STAFF_GET, "/A/more/fees/{}", STAFF_COORDINATOR, fees_form},
     {STAFF_POST, "/A/more/fees/{}", STAFF_COORDINATOR, fees_form},
@@ -21,6 +24,7 @@ static const struct staff_link links[] = {
     {STAFF_MORE_ASSOCIATION, 10, "/A/more/association", TEXT_BRANDING, TEXT_BRANDING_HINT},
     {STAFF_MORE_ASSOCIATION, 20, "/A/more/emails", TEXT_EMAILS, TEXT_EMAILS_HINT},
     {STAFF_MORE_ASSOCIATION, 25, "/A/more/fees", TEXT_FEES, TEXT_FEES_HINT},
+    {STAFF_MORE_ASSOCIATION, 27, "/A/more/privacy/en", TEXT_PRIVACY, TEXT_PRIVACY_HINT},
     {0},
 };
 

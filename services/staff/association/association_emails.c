@@ -1,8 +1,10 @@
-/* The pages "Email texts".  Intake keeps the texts; the courier checks and previews them. */
+/* The pages "Email texts" and "Privacy and accessibility".  Intake keeps the texts; the courier checks and previews
+ * those of emails. */
 #include "association_pages.h"
 
 #include "wf_arena.h"
 #include "wf_branding.h"
+#include "wf_language.h"
 #include "wf_text.h"
 
 #include "endorse/v1/face.pb-c.h"
@@ -12,6 +14,7 @@
 #include <stdlib.h>
 
 #include "association_texts.def"
+#include "privacy_texts.def"
 
 #define SUBJECT "Subject: "
 enum { SUBJECT_MOST = 200, BODY_MOST = WF_BRANDING_WORDING_MAX - 500, EXAMPLE_CHARACTERS = 70 };
@@ -99,9 +102,9 @@ static const char *latest_text(const struct email *email)
     return kept_text(email, wf_text_in(email->kept, "draft")[0] ? "draft" : "text");
 }
 
-static json_t *versions_model(struct page *page, const struct email *email)
+static json_t *versions_model(struct page *page, const json_t *kept)
 {
-    json_t *versions = json_deep_copy(json_object_get(email->kept, "versions"));
+    json_t *versions = json_deep_copy(json_object_get(kept, "versions"));
     for (size_t i = 0; i < json_array_size(versions); i++) {
         json_t *row = json_array_get(versions, i);
         wf_time at = wf_number_in(row, "at");
@@ -149,9 +152,9 @@ static void show(struct page *page, const struct email *email, const char *text)
         return;
     if (shown->problem[0])
         page_problem(page, "body", shown->problem);
-    json_t *model =
-        json_pack("{ss ss so so}", "heading", email->title, "language", page->second_id, "versions",
-                  versions_model(page, email), "placeholders", placeholders_model(page, shown));
+    json_t *model = json_pack("{ss ss so so}", "heading", email->title, "language", page->second_id,
+                              "versions", versions_model(page, email->kept), "placeholders",
+                              placeholders_model(page, shown));
     add_text(page, model, text);
     wf_put_number(model, "version", version);
     wf_put_flag(model, "has_draft", wf_text_in(email->kept, "draft")[0]);
@@ -235,4 +238,56 @@ void emails_save(struct page *page)
         store(page, &email, text, true, TEXT_DRAFT_UNFIT);
     else
         store(page, &email, text, false, TEXT_IN_USE);
+}
+
+/* ---- the page on privacy and accessibility: the route's ID is its language ---- */
+
+static bool save_privacy(struct page *page, const char *address, const char *standard)
+{
+    Endorse__V1__WordingSet set = ENDORSE__V1__WORDING_SET__INIT;
+    const char *body = page_required(page, "body", WF_BRANDING_WORDING_MAX, TEXT_NO_PRIVACY);
+    if (!wf_text_is_readable(body, strlen(body), true))
+        page_problem(page, "body", TEXT_BAD_PRIVACY);
+    if (strcmp(body, standard) != 0)
+        set.text = (char *)body;
+    set.version = version_sent(page);
+    const char *what =
+        page_say(page, TEXT_PRIVACY_RECORD, {"title", title_in(page, TEXT_PRIVACY, page->id)});
+    staff_record(page, &(struct staff_record_entry){.what = what});
+    return page_act(page, &(struct page_call){.message = WF_MESSAGE_WORDING_SET,
+                                              .to = address,
+                                              .payload = &set.base})
+        ->is_ok;
+}
+
+void privacy_form(struct page *page)
+{
+    char id[WF_ID_MAX + 1];
+    const char *earlier = page_field(page, "earlier");
+    const char *standard = wf_in(page->id, TEXT_PRIVACY_STANDARD);
+    if (strcmp(page->id, "en") != 0 && strcmp(page->id, "es") != 0) {
+        page_not_found(page);
+        return;
+    }
+    wf_branding_wording_id(page->association, WF_BRANDING_PRIVACY, page->id, id);
+    const char *address = page_format(page, "intake/wording/%s", id);
+    json_t *kept = page_ask(page, WF_MESSAGE_WORDING_ASKED, address,
+                            json_pack("{sI}", "earlier", (json_int_t)strtoll(earlier, NULL, 10)));
+    if (!kept)
+        return;
+    if (page->web.is_post && save_privacy(page, address, standard)) {
+        page_done(page, staff_url(page, "/more/privacy/%s", page->id), TEXT_PRIVACY_SAVED);
+        return;
+    }
+    const char *own = wf_text_in(kept, "text"), *title = title_in(page, TEXT_PRIVACY, page->id);
+    const char *shown = earlier[0] ? wf_text_in(kept, "earlier") : own;
+    json_t *model =
+        json_pack("{ss ss ss sb sb sb so}", "heading", title, "language", page->id, "typed_body",
+                  shown[0] ? shown : standard, "is_own", own[0] != '\0', "is_unused",
+                  page->web.is_post || strcmp(shown, own) != 0, "is_spanish",
+                  strcmp(page->id, "es") == 0, "versions", versions_model(page, kept));
+    wf_put_number(model, "version", wf_number_in(kept, "version"));
+    if (page->web.is_post && version_sent(page) != wf_number_in(kept, "version"))
+        wf_put_text(model, "overtaking", own[0] ? own : standard);
+    page_show(page, "association_privacy.html", title, model);
 }

@@ -5,7 +5,7 @@
 #include "staff_page.h"
 
 page_f branding_show, branding_save, branding_send_logo, branding_name_place, branding_today;
-page_f emails_list, emails_show, emails_save;
+page_f emails_list, emails_show, emails_save, privacy_form;
 page_f fees_show, fees_form;
 
 /* Intake's answer about the fees, whose changes are added to `fees`.  NULL: not yet. */

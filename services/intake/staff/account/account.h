@@ -42,5 +42,7 @@ typedef int account_answer_f(void *service, struct wf_worker *worker,
                              const ProtobufCMessage *payload, const char *id, const void *state,
                              struct wf_buffer *reply, struct wf_error *error);
 account_answer_f account_answer, account_team_answer, account_names_answer, account_result_answer;
+/* The gateway's question: an object with `true` for each place that has staff, or a portal that is not revoked. */
+account_answer_f account_served_answer;
 
 #endif

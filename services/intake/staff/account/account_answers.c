@@ -5,6 +5,7 @@
 #include "own_case.h"
 #include "person_cards.h"
 #include "person_directory.h"
+#include "portal_admit.h"
 #include "wf_json.h"
 #include "wf_people.h"
 #include "wf_results.h"
@@ -184,4 +185,25 @@ int account_result_answer(void *service, struct wf_worker *worker, const Protobu
         wf_pack(&receipt.result->base, reply);
     wf_arena_fini(&arena);
     return result;
+}
+
+int account_served_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error)
+{
+    (void)worker, (void)payload, (void)id, (void)state;
+    const struct portal_cards *cards = portal_cards_now(service, error);
+    json_auto_t *team = cards ? account_team(service, "", ~(uint32_t)STAFF_FORMER, error) : NULL;
+    if (!team)
+        return -1;
+    json_auto_t *places = json_object();
+    for (size_t i = 0; i < json_array_size(team); i++)
+        wf_put_flag(places, wf_text_in(json_array_get(team, i), "association"), true);
+    for (size_t i = 0; i < cards->count; i++) {
+        const struct portal_card *card = &cards->list[i];
+        for (int32_t at = 0; !card->revoked && at < card->association_count; at++)
+            wf_put_flag(places, card->associations[at].id, true);
+    }
+    wf_json_dump(places, reply);
+    return 0;
 }
