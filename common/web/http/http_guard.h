@@ -13,8 +13,8 @@ enum {
     HTTP_GUARD_BLOCK_MAX = 16384, /* request line and headers */
     HTTP_GUARD_HEADERS_MAX = 64,
     HTTP_BODY_MAX = 128 * 1024,
-    HTTP_UPLOAD_MAX = 8 * 1024 * 1024, /* for servers that take files */
-    HTTP_BATCH_MAX = 1024 * 1024       /* the body of an application/cloudevents-batch+json */
+    HTTP_UPLOAD_MAX = (8 * 1024 + 64) * 1024, /* a file of 8 MiB with its form */
+    HTTP_BATCH_MAX = 1024 * 1024 /* the body of an application/cloudevents-batch+json */
 };
 
 /* The framing of a valid request. */

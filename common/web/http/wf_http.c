@@ -10,6 +10,7 @@
 #include "wf_say.h"
 
 #include <errno.h>
+#include <malloc.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
@@ -27,6 +28,9 @@ enum {
     IDLE_MS = 75 * 1000,    /* between two requests; proxies give up after 60 s */
     SILENCE_MS = 20 * 1000, /* while reading a body or writing a response */
     BODY_MS = 30 * 1000,
+    SLOW_SILENCE_MS = 60 * 1000,
+    SLOW_BODY_MS = 20 * 60 * 1000, /* 8 MiB at 56 kbit/s */
+    LARGE = 1024 * 1024,
     LINGER_MS = 2 * 1000, /* linger time: how long a refused client is drained */
     READ_MIN = 4096,
     KEPT_MAX = 16 * 1024, /* memory that a connection keeps between two requests */
@@ -51,7 +55,7 @@ struct connection {
     struct http_chunks chunks;
     struct wf_buffer body; /* a chunked one */
     size_t longest_body;
-    bool decodes;
+    bool decodes, is_slow;
     char *path;      /* decoded */
     uint64_t ticket; /* 0: nothing is to be answered */
     struct wf_buffer out;
@@ -319,7 +323,7 @@ static void handle(struct wf_http *http, struct connection *connection, struct w
 
 static void wait_for_body(struct wf_http *http, struct connection *connection)
 {
-    wf_time silence = http->now + SILENCE_MS;
+    wf_time silence = http->now + (connection->is_slow ? SLOW_SILENCE_MS : SILENCE_MS);
     wait_until(http, connection,
                silence < connection->body_until ? silence : connection->body_until);
 }
@@ -371,11 +375,16 @@ static bool admit(struct wf_http *http, struct connection *connection, struct wf
     return false;
 }
 
+static void set_pace(struct wf_http *http, struct connection *connection, bool is_slow)
+{
+    connection->is_slow = is_slow;
+    connection->body_until = http->now + (is_slow ? SLOW_BODY_MS : BODY_MS);
+}
+
 static void begin_body(struct wf_http *http, struct connection *connection)
 {
     static const char go_on[] = "HTTP/1.1 100 Continue\r\n\r\n";
     connection->phase = BODY;
-    connection->body_until = http->now + BODY_MS;
     connection->chunks = (struct http_chunks){0};
     /* If the client is not reading, this is dropped and the client times out. */
     if (connection->frame.expects && connection->in.length == connection->frame.block)
@@ -404,6 +413,7 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     if (!admit(http, connection, &place))
         return;
     connection->decodes = place.decodes;
+    set_pace(http, connection, place.is_slow);
     connection->longest_body = place.longest_body;
     if (!take_place(http, connection, place.share, place.client))
         refuse(http, connection, 503, TEXT_BUSY);
@@ -422,6 +432,7 @@ static void read_head(struct wf_http *http, struct connection *connection)
         return;
     connection->frame = verdict.frame;
     connection->ticket = ++http->requests * HTTP_PLACES_MAX + (uint64_t)number_of(http, connection);
+    set_pace(http, connection, verdict.status == 413 && verdict.frame.most == HTTP_UPLOAD_MAX);
     if (verdict.step == HTTP_GUARD_PASS) {
         begin_request(http, connection);
         return;
@@ -456,6 +467,8 @@ static void receive(struct wf_http *http, struct connection *connection)
             wait_until(http, connection, http->now + HEAD_MS);
         in->length += (size_t)got;
         advance(http, connection);
+    } else if (got > 0 && connection->is_slow) {
+        wait_for_body(http, connection); /* a browser reads a refusal only once its file is sent */
     }
 }
 
@@ -570,6 +583,8 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
     if (listener < 0)
         return -1;
     http_listen_room(places);
+    /* Left to itself, malloc keeps the memory of large bodies, and copies them as they grow. */
+    (void)mallopt(M_MMAP_THRESHOLD, LARGE);
     struct wf_http *http = calloc(1, sizeof *http);
     WF_ASSERT(http);
     http->front = *front;

@@ -56,6 +56,8 @@ struct wf_http_place {
     uint64_t client;     /* by address unless said otherwise */
     size_t longest_body; /* as the guard has it unless less is said */
     bool decodes; /* a gzip body is unpacked, up to longest_body; other codings are refused */
+    bool
+        is_slow; /* its body may take minutes, as a file from a phone does; only for known senders */
 };
 /* Called after the headers and before the body.  It either assigns the share or answers at once, in
  * which case the body is not read. */

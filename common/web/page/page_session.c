@@ -9,17 +9,23 @@
 static const wf_time form_life = 21 * WF_DAY;
 
 /* Behind TLS the prefix keeps other hosts of the domain from setting it. */
-static const char *cookie_name(struct page *page, const char *name)
+static char *cookie_name(const struct page_site *site, const char *name)
 {
-    const struct page_site *site = page_base(page)->site;
-    return page_format(page, "%s%s%s", site->is_secure ? "__Host-" : "", site->style->cookie_prefix,
-                       name);
+    return g_strconcat(site->is_secure ? "__Host-" : "", site->style->cookie_prefix, name, NULL);
+}
+
+bool page_site_cookie(const struct page_site *site, const char *header, const char *name,
+                      char *value, size_t size)
+{
+    g_autofree char *whole = cookie_name(site, name);
+    return http_cookie(header, whole, value, size);
 }
 
 const char *page_cookie(struct page *page, const char *name)
 {
     char value[4096];
-    return http_cookie(page_header(page, "Cookie"), cookie_name(page, name), value, sizeof value)
+    return page_site_cookie(page_base(page)->site, page_header(page, "Cookie"), name, value,
+                            sizeof value)
                ? page_format(page, "%s", value)
                : "";
 }
@@ -29,7 +35,8 @@ void page_set_cookie(struct page *page, const char *name, const char *value, wf_
     struct page_base *web = page_base(page);
     http_field(&web->run.response, "Set-Cookie",
                page_format(page, "%s=%s; Max-Age=%lld; HttpOnly; SameSite=%s; Path=%s",
-                           cookie_name(page, name), value, (long long)(life / WF_SECOND),
+                           page_own(page, cookie_name(web->site, name)), value,
+                           (long long)(life / WF_SECOND),
                            web->site->style->has_strict_cookies ? "Strict" : "Lax",
                            web->site->is_secure ? "/; Secure" : web->site->style->cookie_path));
 }

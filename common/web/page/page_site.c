@@ -22,8 +22,8 @@ const char *page_site_why_refused(unsigned status)
 }
 
 /* Nothing is known of the visitor yet, so the page has no layout. */
-static void refuse_plainly(void *context, const struct wf_http_request *request,
-                           struct wf_http_response *response, struct wf_buffer *body)
+void page_site_refuse(void *context, const struct wf_http_request *request,
+                      struct wf_http_response *response, struct wf_buffer *body)
 {
     const char *why = page_site_why_refused(response->status);
     (void)context, (void)request;
@@ -44,7 +44,7 @@ int page_site_listen(struct page_site *site, const char *port_setting, struct wf
     front.address = wf_config_text(config, "http_address");
     front.port = (uint16_t)wf_config_number(config, port_setting);
     front.trusted_proxies = wf_config_text(config, "trusted_proxies");
-    front.refuse = front.refuse ? front.refuse : refuse_plainly;
+    front.refuse = front.refuse ? front.refuse : page_site_refuse;
     if (wf_http_open(&site->http, &front, error))
         return -1;
     wf_bus_watch(wf_worker_bus(site->worker), wf_http_fd(site->http), WF_WATCH_READ, on_ready,

@@ -57,6 +57,7 @@ static inline bool page_is_first_run(const struct page *page)
 int page_site_listen(struct page_site *site, const char *port_setting, struct wf_http_front front,
                      struct wf_error *error) WF_MUST_CHECK;
 const char *page_site_why_refused(unsigned status);
+wf_http_refuse_f page_site_refuse;
 /* Call it once a turn.  Returns the latest time for the next call. */
 wf_time page_site_turn(struct page_site *site, wf_time monotonic);
 void page_site_close(struct page_site *site);
@@ -85,6 +86,9 @@ void page_wipe(void *memory);
 int page_template(const struct wf_asset *assets, const char *name, const char *locale,
                   const json_t *model, struct wf_buffer *html,
                   struct wf_error *error) WF_MUST_CHECK;
+/* Without a page: as page_cookie(), from a Cookie header, which may be NULL. */
+bool page_site_cookie(const struct page_site *site, const char *header, const char *name,
+                      char *value, size_t size);
 /* Without a page: adds the pairs of a query or an encoded form to `fields`, as in page_read().  Returns their number. */
 size_t page_fields_read(json_t *fields, struct wf_bytes text, bool trims);
 
