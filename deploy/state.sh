@@ -28,15 +28,16 @@ own() { # own USER FILE...: does nothing without separate users
 is_member() { [ -f "$state_dir/machines/members.json" ] && [ -z "${ENDORSE_COPY:-}" ]; }
 
 make_folders() {
-    mkdir -p "$state_dir"/{secrets,redis,audit,mail/tmp,mail/new,mail/cur} "$run_dir"
+    mkdir -p "$state_dir"/{secrets,redis,audit,mail/tmp,mail/new,mail/cur} "$state_dir"/documents/{{0..9},{a..f}} "$run_dir"
     chmod 0700 "$state_dir/secrets" "$state_dir/redis" "$state_dir/audit"
     if [ -n "$separate_users" ]; then
         chgrp "$group" "$run_dir" && chmod 1770 "$run_dir"
         chown -R "endorse-courier:$group" "$state_dir/mail" && chmod -R u=rwX,g=rX,o= "$state_dir/mail"
         chown -R endorse-audit "$state_dir/audit"
+        chgrp -hR "$group" "$state_dir/documents" && chmod 0750 "$state_dir/documents" && chmod 0770 "$state_dir"/documents/?
         own endorse-redis "$state_dir/redis"
     else
-        chmod 0700 "$run_dir"
+        chmod 0700 "$run_dir" "$state_dir/documents"
     fi
 }
 
@@ -96,7 +97,7 @@ configure_store() {
     printf '%s\nmaxmemory %smb\n' "${text//@DATA_DIR@/"$state_dir/redis"}" "$(redis_memory)" |
         write_run_file redis.conf endorse-redis
     "$share/redis/make-acl" "$state_dir/secrets" | write_run_file redis.acl endorse-redis
-    rm -f "$run_dir"/{active,audit-held,machines.json}
+    rm -f "$run_dir"/{active,audit-held,documents-held,machines.json}
     is_member || return 0
     echo '{}' | write_run_file machines.json # reads as an agent that does not run
     "$share/machines/commands.py" --state "$state_dir" configure "$(redis_memory)"

@@ -46,6 +46,8 @@ def drop_in(program: Program, programs: list[Program]) -> str:
     text += "[Service]\n"
     if program.writes != "-":
         text += f"ReadWritePaths=/var/lib/endorse/{program.writes}\n"
+    if program.writes != "documents":
+        text += "InaccessiblePaths=-/var/lib/endorse/documents\n"
     if program.network == "yes":
         text += read("systemd/network.inc")
     return text

@@ -13,6 +13,7 @@ ID = "[A-Za-z0-9_~][A-Za-z0-9._~-]*"
 TYPES: dict[str, Json] = {
     **{name: {"type": name} for name in ("string", "integer", "number", "boolean", "object")},
     "date": {"type": "string", "format": "date"},
+    "binary": {"type": "string", "format": "binary"},
     "time": {"type": "string", "format": "date-time"},
 }
 # The rules of fields.def for texts: what the pages call them, and their pattern.

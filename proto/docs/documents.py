@@ -50,6 +50,9 @@ def operation(api: Api, row: Json) -> Json:
     if row.get("body") == "Event":
         result["requestBody"] = {"required": True, "content": {STRUCTURED: {"schema": ref("Event")},
                                                                BATCH: {"schema": api.type("Event[]")}}}
+    elif row.get("body") == "File":
+        form = record({"file": api.type("binary") | {"description": "The file, with its name."}})
+        result["requestBody"] = {"required": True, "content": {"multipart/form-data": {"schema": form}}}
     elif "body" in row:
         content = {"schema": record(api.members(row["body"])), "example": row["example"]}
         result["requestBody"] = {"required": True, "content": {"application/json": content}}

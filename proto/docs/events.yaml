@@ -109,7 +109,7 @@ groups:
       does: Adds a degree, certificate, or license.
       example: {entryId: education-1, level: EDUCATION_MASTER, field: early-childhood, completedOn: 2018-05-20}
     application.transcript.received:
-      does: Records the transcript for an education entry. It may arrive before that entry.
+      does: Records the transcript for an education entry. It may arrive before that entry. To show reviewers the file, [upload it](/docs/requests#uploadDocument) first and name it here.
       example: {entryId: education-1, official: true}
     application.work.added:
       does: Adds work experience. Leave out `untilOn` if the job continues.
@@ -358,6 +358,7 @@ fields:
   decision: What the reviewer decided.
   discipline: Your code for the profession, such as `social-work`. It affects no decision.
   displayName: The full name.
+  documentId: The document that you uploaded for it. With `official`, it is shown as the official transcript of this entry.
   email: The email address.
   employers: Current and past employers.
   endorsed: The rater is endorsed.

@@ -11,6 +11,9 @@ Requests:
     clock-refused: The clock cannot move that far. Choose an earlier time.
     conflict: This ID or key was used for other content. Use a new one.
     discarded: We stored the event but could not apply it, and an operator discarded it. Send it under a new ID.
+    documents-off: This installation takes no documents, because it cannot copy them to its second server. Ask an operator.
+    file-lost: The document's file is missing or damaged. An operator can take it from a backup.
+    file-type: Send a PDF, JPEG, or PNG.
     frame-too-large: The ZeroMQ frame has more than 96 KiB. Shorten the event.
     frame-unreadable: The ZeroMQ frame is not a `DoorRequest`. Send one frame, without an empty delimiter.
     id-outside-prefix: The event names a new person or application. Begin its ID with [your prefix](/docs/guide#ids).
@@ -23,6 +26,7 @@ Requests:
     not-a-sandbox: This works only in a sandbox. Ask an operator for one.
     not-assigned: Name a reviewer who is enrolled and assigned to this open application.
     not-found: Your portal has nothing with this ID. Check the ID.
+    not-stored: We could not store the file safely, so we did not keep it. Send it again later.
     ops-token: This page is for operators. A portal's token does not open it.
     ratings-not-allowed: Ask an operator to let your portal read ratings.
     readers-not-allowed: Ask an operator to let your portal enroll exam readers.
@@ -31,11 +35,14 @@ Requests:
     token-expired: The token was replaced, revoked, or never issued. Ask an operator for the current one.
     token-malformed: Send the whole token, which is your portal's ID, a period, and 43 characters.
     token-missing: "Send the header `Authorization: Bearer` with your token."
-    too-large: The body is too large. Send fewer or smaller events.
+    too-large: The body is too large. Send fewer or smaller events, or a smaller file.
     type-not-allowed: Your portal may not send this type of event. Ask an operator.
     unknown-encoding: Use gzip, or no `Content-Encoding`.
     unknown-field: Correct the name or protobuf number that `field` shows. For a body or an event's data, `detail` lists the right names.
     unknown-parameter: Correct the parameter's name. `detail` lists the right ones.
+Documents:
+  where: The `reason` of a [Problem](/docs/objects#Problem) about a document.
+  table: services/intake/documents/documents_reasons.def
 Applications:
   where: Why an event about an application was refused or changed nothing. Send a corrected event under a new ID.
   table: services/intake/application/application_reasons.def

@@ -1,7 +1,7 @@
 # The routes of services/gateway/gateway_routes.def.
 #
 # Members are lines of `name type description`; a name that ends in ? is optional, and +Shape includes a shape.
-# A type is string, integer, number, boolean, object, date, time, a shape, or an enum of a .proto file.
+# A type is string, integer, number, boolean, object, binary, date, time, a shape, or an enum of a .proto file.
 # Type[] is a list, Type|null may be null, and a|b|c (or a| alone) lists the possible strings.
 # An answer is `type description`, with - for no body.
 opening: |
@@ -130,6 +130,97 @@ groups:
       <<: *cached
       answers: {200: PersonPage One page., 304: *same}
 
+  Documents:
+    POST /v1/applications/{id}/documents/{documentId}:
+      id: uploadDocument
+      title: Upload a document
+      does: |
+        Send a PDF, JPEG, or PNG of up to 8 MiB as `multipart/form-data`, in a part named `file`. With curl, that is `-F file=@transcript.pdf`.
+        An application has room for 60 documents and 40 MiB. If you get no answer, send the same request again.
+        A transcript is unofficial until you name it in [`application.transcript.received`](/docs/events#application.transcript.received).
+      path: &document |
+        id         string The application's ID.
+        documentId string Your ID for the document, unique within the application.
+      query: |
+        kind     DocumentKind What it is.
+        entryId? string       The entry that it belongs to. Send that entry first.
+      body: File
+      answers: &uploaded
+        200: Document The file is as safe as an event with a receipt.
+        404: *unknown
+        413: Problem The file is too large.
+        415: Problem The file is not a PDF, JPEG, or PNG.
+        422: Problem The document was refused. `reason` says why.
+        501: Problem This installation cannot keep documents safe, so it takes none.
+    GET /v1/applications/{id}/documents:
+      id: listDocuments
+      title: List an application's documents
+      does: Lists them oldest first, including those that staff added.
+      path: id string The application's ID.
+      answers: &listed {200: DocumentList All documents., 404: *unknown}
+    GET /v1/applications/{id}/documents/{documentId}:
+      id: downloadDocument
+      title: Download a document
+      does: Gives the file as it was uploaded. Each download is recorded.
+      path: *document
+      <<: &download
+        media: "*/*"
+        answers:
+          200: binary The file, as an attachment.
+          404: *unknown
+          500: Problem The file is missing from our disk or damaged. Tell the operator.
+    POST /v1/applications/{id}/documents/{documentId}/remove:
+      id: removeDocument
+      title: Remove a document
+      does: No one can download it anymore, and we delete it after 30 days. A degree keeps counting as having its official transcript.
+      path: *document
+      answers: *listed
+    POST /v1/applications/{id}/documents/{documentId}/restore:
+      id: restoreDocument
+      title: Restore a document
+      does: Brings back a document that was removed in the last 30 days.
+      path: *document
+      answers: &restored {200: DocumentList All documents., 404: *unknown, 422: Problem There is no room for it.}
+    POST /v1/people/{id}/documents/{documentId}:
+      id: uploadProof
+      title: Upload proof for an audit
+      does: Works like [an application's upload](/docs/requests#uploadDocument), with the same limits. Each association sees only its own documents.
+      path: &proof |
+        id         string The person's ID.
+        documentId string Your ID for the document, unique for the person at the association.
+      query: |
+        association string       The association that audits their renewal.
+        kind        DocumentKind What it is.
+      body: File
+      answers: *uploaded
+    GET /v1/people/{id}/documents:
+      id: listProof
+      title: List a person's proof
+      does: Lists it oldest first. The documents of their applications are not included.
+      path: id string The person's ID.
+      query: &auditor association string The association that audits their renewal.
+      answers: *listed
+    GET /v1/people/{id}/documents/{documentId}:
+      id: downloadProof
+      title: Download proof
+      does: Gives the file as it was uploaded. Each download is recorded.
+      path: *proof
+      query: *auditor
+      <<: *download
+    POST /v1/people/{id}/documents/{documentId}/remove:
+      id: removeProof
+      title: Remove proof
+      does: No one can download it anymore, and we delete it after 30 days.
+      path: *proof
+      query: *auditor
+      answers: *listed
+    POST /v1/people/{id}/documents/{documentId}/restore:
+      id: restoreProof
+      title: Restore proof
+      does: Brings back a document that was removed in the last 30 days.
+      path: *proof
+      query: *auditor
+      answers: *restored
   Associations:
     GET /v1/associations:
       id: listAssociations
@@ -322,6 +413,18 @@ shapes:
     detail  string  What is wrong and what to do.
     field?  string  The field, parameter, or header at fault.
     reason? string  The [reason's code](/docs/reasons#requests).
+  Document: |
+    documentId string       The ID that its sender gave it.
+    name       string       The file's name.
+    kind       DocumentKind What it is.
+    entryId?   string       The entry that it belongs to.
+    mediaType  application/pdf|image/jpeg|image/png Its type, by its first bytes.
+    size       integer      Its size in bytes.
+    official   boolean      Staff or your portal named it as an official transcript.
+    addedOn    date         The day of the upload.
+    removed    boolean      It was removed, and can still be restored.
+    deletedOn? date         The day on which we delete a removed document.
+  DocumentList: documents Document[] The documents, including removed ones.
   Paging: |
     after? string  The `next` of the previous page.
     limit? integer The most items on a page, from 1 to 500. The default is 100.

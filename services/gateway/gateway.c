@@ -172,14 +172,20 @@ static const struct http_route *find_route(const struct wf_http_request *request
                            status);
 }
 
+static bool is_for_portals(const struct http_route *route)
+{
+    return route->share == GATEWAY_PORTALS || route->share == GATEWAY_DOCUMENTS;
+}
+
 static void on_request(void *context, const struct wf_http_request *request)
 {
     struct gateway *gateway = context;
     struct http_params params;
     unsigned status = 0;
     const struct http_route *route = find_route(request, &params, &status);
-    if (route && !route->serve && route->share == GATEWAY_PORTALS) {
-        api_serve(gateway, request, &params, pages[route - gateway_routes]);
+    if (route && !route->serve && is_for_portals(route)) {
+        api_serve(gateway, request, &params, pages[route - gateway_routes],
+                  route->share == GATEWAY_DOCUMENTS);
     } else if (route && !route->serve && route->share == GATEWAY_OPERATIONS) {
         ops_serve(gateway, request, &params, pages[route - gateway_routes]);
     } else if (route && !route->serve) {
@@ -215,10 +221,15 @@ static void on_head(void *context, const struct wf_http_request *request,
     place->share = route->share;
     if (route->share == GATEWAY_UPLOADS)
         place->longest_body = CHECKED_FILE_MOST;
-    if (route->share != GATEWAY_PORTALS)
+    if (!is_for_portals(route))
         return;
     const struct portal_place *portal = gateway_portal(gateway, request);
     place->client = (uintptr_t)portal;
+    if (route->share == GATEWAY_DOCUMENTS) {
+        place->longest_body = route->post ? HTTP_UPLOAD_MAX : HTTP_BODY_MAX;
+        place->is_slow = true;
+        return;
+    }
     place->longest_body = longest;
     place->decodes = true;
     if (longest > HTTP_BODY_MAX)
@@ -240,7 +251,8 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
                                                    [GATEWAY_PORTALS] = 512,
                                                    [GATEWAY_BATCHES] = 64,
                                                    [GATEWAY_OPERATIONS] = 32,
-                                                   [GATEWAY_UPLOADS] = 16},
+                                                   [GATEWAY_UPLOADS] = 16,
+                                                   [GATEWAY_DOCUMENTS] = 16},
                                         .longest_upload = HTTP_UPLOAD_MAX};
     return page_site_listen(&gateway->site, "http_port", front, error);
 }

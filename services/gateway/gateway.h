@@ -25,7 +25,8 @@ enum gateway_share {
     GATEWAY_PORTALS,
     GATEWAY_BATCHES,
     GATEWAY_OPERATIONS,
-    GATEWAY_UPLOADS
+    GATEWAY_UPLOADS,
+    GATEWAY_DOCUMENTS /* of portals; each may hold 8 MiB of memory */
 };
 
 /* A read-only connection to another service's keys, and when to retry it. */

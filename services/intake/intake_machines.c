@@ -5,6 +5,7 @@
 #include "application_staff.h"
 #include "branding_codec.h"
 #include "bulk.h"
+#include "documents.h"
 #include "erasure.h"
 #include "listing_codec.h"
 #include "operator_codec.h"
@@ -39,7 +40,7 @@ static const struct {
     {&listing_machine, listing_decode, false},   {&request_key_machine, request_key_decode, false},
     {&paper_machine, paper_decode, true},        {&reader_machine, reader_decode, true},
     {&operator_machine, operator_decode, true},  {&fees_machine, fees_decode, false},
-    {&bulk_machine, bulk_decode, false},
+    {&bulk_machine, bulk_decode, false},         {&documents_machine, documents_decode, false},
 };
 
 /* These are addressed to an aggregate but change nothing; intake_service.c lists their answers. */
@@ -110,6 +111,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->seal = bulk_seal_part;
     if (message == WF_MESSAGE_BULK_CLOSED)
         handler->seal = bulk_destroy_secret;
+    if (message == WF_MESSAGE_DOCUMENT_ACT)
+        handler->seal = documents_seal;
     if (message == WF_MESSAGE_WATCH_ASKED)
         handler->seal = watcher_seal;
     if (message == WF_MESSAGE_LISTING_CHOSEN)

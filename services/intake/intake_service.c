@@ -6,6 +6,7 @@
 #include "application_retention.h"
 #include "branding_codec.h"
 #include "bulk.h"
+#include "documents.h"
 #include "door.h"
 #include "erasure.h"
 #include "intake_machines.h"
@@ -223,6 +224,8 @@ static void perform(void *service, struct wf_worker *worker, const struct wf_add
         drop_key(intake, aggregate->id);
     else if (strcmp(aggregate->kind, "person") == 0)
         destroy_key(intake, aggregate, job);
+    else if (strcmp(aggregate->kind, documents_machine.kind) == 0)
+        documents_perform(intake, aggregate);
     else if (strcmp(aggregate->kind, watcher_machine.kind) == 0)
         watcher_forget(worker, aggregate);
     else {
@@ -231,6 +234,14 @@ static void perform(void *service, struct wf_worker *worker, const struct wf_add
             door_cards_changed(intake->door);
         watch_portals(worker);
     }
+}
+
+static int lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
+                     struct wf_buffer *aside, struct wf_error *error)
+{
+    if (message == WF_MESSAGE_TRANSCRIPT_RECEIVED)
+        documents_lay_aside(payload, aside);
+    return paper_lay_aside(service, message, payload, aside, error);
 }
 
 static void at_door(void *service, struct wf_worker *worker, const void *frame)
@@ -310,6 +321,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_APPLICATION_LIST, NULL, NULL, application_list_answer},
     {WF_MESSAGE_READ_APPLICATION, &application_machine, NULL, read_application},
     {WF_MESSAGE_FILE_ASKED, &application_machine, NULL, read_one_file},
+    {WF_MESSAGE_DOCUMENTS_ASKED, &documents_machine, NULL, documents_answer},
     {WF_MESSAGE_FILES_ASKED, NULL, NULL, read_files},
     {WF_MESSAGE_READ_APPLICATIONS, NULL, NULL, read_applications},
     {WF_MESSAGE_READ_PERSON, &person_machine, NULL, read_person},
@@ -354,7 +366,7 @@ const struct wf_domain *intake_domain(void)
         .use_rules = use_rules,
         .perform = perform,
         .screen = portal_admit,
-        .aside = paper_lay_aside,
+        .aside = lay_aside,
         .seal_text = erasure_seal_text,
         .show = erasure_show,
         .show_outcome = erasure_show_outcome,

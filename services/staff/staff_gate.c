@@ -67,9 +67,25 @@ bool staff_is_signed_in(struct page *page)
     json_t *account = !page->web.is_post && strcmp(page->association, STAFF_OPS) == 0
                           ? ask_for_operations(page, hex)
                           : staff_ask_account(page, json_pack("{s:s}", "session", hex));
-    if (wf_flag_in(account, "isSignedIn"))
+    if (wf_flag_in(account, "isSignedIn")) {
         page->me = account;
+        staff_remember(visit->server->sessions, hex, json_true());
+    } else if (account) {
+        json_object_del(visit->server->sessions, hex);
+    }
     return page->me != NULL;
+}
+
+/* Only intake can say whether it still holds, and there is no waiting for that before a body is read. */
+bool staff_was_signed_in(const struct staff_server *server, const struct wf_http_request *request)
+{
+    char cookie[256], hex[2 * crypto_hash_sha256_BYTES + 1];
+    uint8_t session[crypto_hash_sha256_BYTES];
+    if (!page_site_cookie(&server->site, wf_http_header(request, "Cookie"), "session", cookie,
+                          sizeof cookie))
+        return false;
+    wf_sha256(wf_bytes_of(cookie), session);
+    return wf_flag_in(server->sessions, sodium_bin2hex(hex, sizeof hex, session, sizeof session));
 }
 
 static void ask_to_sign_in(struct page *page)

@@ -42,11 +42,13 @@ struct page {
 
 enum staff_method {
     STAFF_GET,
-    STAFF_POST,     /* up to 512 KiB */
-    STAFF_UPLOAD,   /* a POST of up to 8 MiB */
+    STAFF_POST,   /* up to 512 KiB */
+    STAFF_UPLOAD, /* a POST of up to 8 MiB */
+    STAFF_DOCUMENT, /* the same, but it may take minutes.  One that is too large leads to a GET with STAFF_TOO_LARGE */
     STAFF_PERSONAL, /* a POST about one's own account, which auditors may send too */
     STAFF_SEARCH /* a POST that changes nothing and needs no token: it keeps names out of addresses */
 };
+#define STAFF_TOO_LARGE "too-large"
 struct staff_route {
     enum staff_method method;
     const char *pattern; /* "/A/applications/{}", "/ops/dead"; A stands for the association */
@@ -95,6 +97,7 @@ struct staff_record_entry {
     const char
         *undoes; /* the `what` of the latest entry about the same, which is then marked; or NULL */
     const char *association; /* under /staff/ops: whose Record also gets it; or NULL */
+    bool is_independent;     /* it goes through whatever others have changed meanwhile */
 };
 #define STAFF_IMPORT "import/"
 void staff_record(struct page *page, const struct staff_record_entry *logged);

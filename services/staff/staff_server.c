@@ -2,16 +2,18 @@
 #include "staff_visit.h"
 
 #include "http_asset.h"
+#include "http_guard.h"
 #include "staff_assets.h"
 #include "wf_config.h"
 
 #include "page_kit_texts.def"
 #include "staff_texts.def"
 
-enum { SHARE_PAGES, SHARE_UPLOADS };
+enum { SHARE_PAGES, SHARE_UPLOADS, SHARE_DOCUMENTS };
 enum {
     PLACES = 128,
     UPLOAD_PLACES = 4,
+    DOCUMENT_PLACES = 16,
     VISITS_MOST = 256,
     FORM_MOST = 512 * 1024,
     UPLOAD_MOST = 8 * 1024 * 1024
@@ -25,6 +27,7 @@ int staff_open(struct wf_worker *worker, void **service, struct wf_error *error)
     server->site.is_secure = g_str_has_prefix(wf_config_text(config, "staff_url"), "https://");
     server->sent_forms = json_object();
     server->ops_sessions = json_object();
+    server->sessions = json_object();
     server->today_read = json_object();
     server->to_tell = json_array();
     for (const struct wf_asset *asset = staff_assets; asset->name; asset++) {
@@ -46,6 +49,7 @@ void staff_close(void **service)
     wf_buffer_fini(&server->style);
     json_decref(server->sent_forms);
     json_decref(server->ops_sessions);
+    json_decref(server->sessions);
     json_decref(server->today_read);
     json_decref(server->to_tell);
     explicit_bzero(server, sizeof *server);
@@ -104,29 +108,53 @@ static void on_request(void *context, const struct wf_http_request *request)
         page_run(page);
 }
 
-static void admit(void *context, const struct wf_http_request *request, struct wf_http_place *place)
+static enum staff_method method_of(const struct wf_http_request *request)
 {
     char association[STAFF_PLACE_MAX + 1];
     struct http_params params;
-    (void)context;
     const struct staff_route *route =
         request->method == WF_HTTP_POST
             ? staff_route_find(true, request->path, association, &params)
             : NULL;
-    if (route && route->method == STAFF_UPLOAD)
-        place->share = SHARE_UPLOADS;
-    else
-        place->longest_body = FORM_MOST;
+    return route ? route->method : STAFF_GET;
+}
+
+static void admit(void *context, const struct wf_http_request *request, struct wf_http_place *place)
+{
+    enum staff_method method = method_of(request);
+    place->is_slow = method == STAFF_DOCUMENT && staff_was_signed_in(context, request);
+    if (method == STAFF_UPLOAD || method == STAFF_DOCUMENT)
+        place->share = place->is_slow ? SHARE_DOCUMENTS : SHARE_UPLOADS;
+    if (method != STAFF_DOCUMENT)
+        place->longest_body = method == STAFF_UPLOAD ? UPLOAD_MOST : FORM_MOST;
+}
+
+/* A route has matched the path, so it is one of our own. */
+static void refuse(void *context, const struct wf_http_request *request,
+                   struct wf_http_response *response, struct wf_buffer *body)
+{
+    if (response->status != 413 || method_of(request) != STAFF_DOCUMENT) {
+        page_site_refuse(context, request, response, body);
+        return;
+    }
+    g_autofree char *path = g_uri_escape_string(request->path, "/", FALSE);
+    wf_buffer_clear(body);
+    wf_buffer_format(body, "%s?" STAFF_TOO_LARGE "=yes", path);
+    *response = (struct wf_http_response){.status = 303};
+    http_field(response, "Location", wf_buffer_string(body));
 }
 
 int staff_listen(struct staff_server *server, struct wf_error *error)
 {
-    const struct wf_http_front front = {
-        .handler = on_request,
-        .admit = admit,
-        .context = server,
-        .longest_body = UPLOAD_MOST,
-        .places = {[SHARE_PAGES] = PLACES, [SHARE_UPLOADS] = UPLOAD_PLACES}};
+    const struct wf_http_front front = {.handler = on_request,
+                                        .admit = admit,
+                                        .refuse = refuse,
+                                        .context = server,
+                                        .longest_body = UPLOAD_MOST,
+                                        .longest_upload = HTTP_UPLOAD_MAX,
+                                        .places = {[SHARE_PAGES] = PLACES,
+                                                   [SHARE_UPLOADS] = UPLOAD_PLACES,
+                                                   [SHARE_DOCUMENTS] = DOCUMENT_PLACES}};
     return page_site_listen(&server->site, "staff_port", front, error);
 }
 

@@ -16,6 +16,7 @@ struct staff_server {
     json_t *sent_forms; /* form id -> where it led */
     json_t
         *ops_sessions;  /* session -> its roles and when they were read, for when intake is down */
+    json_t *sessions;   /* those that were good when last used, whose uploads may take minutes */
     json_t *today_read; /* association and area -> when its lines were last read */
     json_t *to_tell;    /* coordinators whose daily email is still to be considered */
     wf_time told_hour;
@@ -95,5 +96,6 @@ void staff_show_failure(struct page *page, enum page_failure failure);
 
 /* ---- today/ ---- */
 void staff_daily_turn(struct staff_server *server);
+bool staff_was_signed_in(const struct staff_server *server, const struct wf_http_request *request);
 
 #endif

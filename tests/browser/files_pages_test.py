@@ -1,7 +1,11 @@
 #!/usr/bin/python3
 """A file from its assignment to a decision that is taken back, and an application on paper, in a real browser."""
+import pathlib
+import tempfile
+
 from files_house import MASS, files_house
 from journey import visitors
+from uploads import pdf
 
 
 def sign_in(visitor, member):
@@ -21,9 +25,25 @@ def assign(visitor, case, reviewer):
     visitor.sees("1 of 1 went through")
 
 
+def add_transcript(visitor, case):
+    visitor.open(visitor.driver.current_url.split("/staff")[0] + case.url)
+    visitor.press("Add or remove a document")
+    with tempfile.TemporaryDirectory() as folder:
+        file = pathlib.Path(folder, "Example State University transcript.pdf")
+        file.write_bytes(pdf(size=300000))
+        visitor.fill("File", str(file))
+        visitor.fill("What is it?", "Transcript")
+        visitor.fill("Which entry", "Degree")
+        visitor.choose("official transcript")
+        visitor.press("Save the document")
+    visitor.sees("on file as official", file.name)
+    visitor.picture("files-documents")
+
+
 def review(visitor, case):
     visitor.picture("files-mine")
     visitor.press(case.name)
+    visitor.sees("University transcript.pdf Official")
     visitor.choose("More information")
     visitor.fill("Your reasons", "I would ask for one more voice on keeping appointments.")
     visitor.picture("files-review")
@@ -83,6 +103,7 @@ def main():
             case = house.submitted(f"{first} Example", against=True)
             sign_in(visitor, robin)
             assign(visitor, case, kai)
+            add_transcript(visitor, case)
             sign_in(visitor, kai)
             review(visitor, case)
             sign_in(visitor, robin)

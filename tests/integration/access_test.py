@@ -5,6 +5,7 @@ import collections
 import contextlib
 import datetime
 import functools
+import hashlib
 import io
 import itertools
 import json
@@ -24,6 +25,7 @@ import yaml
 from owners import MESSAGES, Owners, packed, word_of
 from portals import HttpPortal, ZmqPortal, cloud_event
 from system import ROOT, System, wait_until
+from uploads import pdf
 from workspace import Member, Workspace, as_multipart
 
 import mailbox_reader
@@ -181,6 +183,8 @@ class House:
 
     def value(self, name):
         """Of $name in the table."""
+        if name.startswith("shelf/"):
+            return hashlib.sha256(name.replace("shelf", "application").encode()).hexdigest()[:32]
         if "/" in name:
             return self.link(*name.split("/"))
         if name in self.staff:
@@ -279,11 +283,14 @@ class House:
         elif who == "token":
             secrets = pathlib.Path(self.system.state, "secrets", "gateway.secrets").read_text()
             headers["Authorization"] = "Bearer " + re.search(r"ops-token (\S+)", secrets)[1]
-        if method == "GET":
+        if method == "GET" or (path.startswith("/v1/") and "association" in fields and "pdf" not in fields):
             path += "?" * bool(fields) + urllib.parse.urlencode(fields)
         elif "json" in fields:
             body = json.dumps(yaml.safe_load(fields["json"]))
             headers["Content-Type"] = "application/cloudevents+json" if path == "/v1/events" else "application/json"
+        elif "pdf" in fields:
+            body, headers["Content-Type"] = as_multipart({name: fields[name] for name in fields if name != "pdf"} |
+                                                         {"file": (fields["pdf"] + ".pdf", pdf(fields["pdf"]))})
         elif "csv" in fields:
             body, headers["Content-Type"] = as_multipart(fields | {"file": ("list.csv", fields["csv"].replace(";", "\n").encode())})
         else:
@@ -445,8 +452,8 @@ def play(house, row, before):
     for who in row.who[:1] if trial.is_act and not trial.message else reversed(row.who):
         faults += [fault for attempt in attempts if attempt.who == who for fault in trial.faults_of(attempt)]
     after = house.stored()
-    if not trial.is_act:  # a visit and a reading of ratings are noted
-        faults += [f"a read changed {key}" for key in changed(before, after) if not key.startswith(("account:", "ratings:"))]
+    if not trial.is_act:  # a visit, a reading of ratings, and a download are noted
+        faults += [f"a read changed {key}" for key in changed(before, after) if not key.startswith(("account:", "ratings:", "documents:"))]
     elif after == between and "same" not in trial.flags:
         faults.append(f"the act of {row.who[0]} changed nothing")
     return faults, after

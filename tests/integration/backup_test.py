@@ -10,6 +10,7 @@ import time
 
 from portals import HttpPortal, ZmqPortal, cloud_event, day, registration
 from system import PATIENCE, System, wait_until
+from uploads import pdf, stored, upload
 
 SETTINGS = 'sandbox = "yes"\naudit_cycle_seconds = 1\n'
 
@@ -97,6 +98,8 @@ def main(safe):
             system.add_portal(portal, "MassAIMH")
         system.doors.ctl("portals", "revoke", "gone", "--reason", "ended")
         publish(system, registration("e-1", "A-1"), registration("e-2", "A-2", "P-2"))
+        for owner, where in ("applications/A-1", ""), ("applications/A-2", ""), ("people/P-2", "&association=MassAIMH"):
+            assert upload(HttpPortal(system, "MA"), owner, "d-1", query="kind=DOCUMENT_OTHER" + where).status == 200
         kept = HttpPortal(system, "MA").outcomes()
         older = shutil.copy(check_saving(system, state), safe)
         key = shutil.copy(state / "own/backup.key", safe)
@@ -106,6 +109,7 @@ def main(safe):
         lost = HttpPortal(system, "MA").outcomes()[len(kept):]
         listed = state / "audit/erasures"
         wait_until("the list of erasures", lambda: listed.exists() and listed.read_text().count("\n") == 2)
+        file, = stored(state)
         backup(system, "save", safe / "newer.age")
         wait_until("the end of the warning", lambda: "backup-old" not in system.conditions())
         system.stop()
@@ -117,11 +121,13 @@ def main(safe):
         assert "--key" in backup(system, "restore", older, code=1)
         said = backup(system, "restore", older, "--key", key)
         assert "repeated: 2." in said
+        assert stored(state) == {file}, "the documents of P-2 are gone again"
         assert "`endorsectl staff list`" in said and "`endorsectl staff end`" in said, "roles that were ended since are back"
         assert SETTINGS in (state / "endorse.conf").read_text()
         system.start()
         system.wait_quiet()
         check_portal(system, kept, lost)
+        assert HttpPortal(system, "MA").get("/v1/applications/A-1/documents/d-1").body == pdf()
         assert system.doors.ctl("audit", "status")["alarms"] == []
 
 

@@ -24,6 +24,7 @@ from exam_installation import ASSOCIATION, PLAIN, PORTAL, ExamInstallation
 from portals import HttpPortal, fetch
 from story import application
 from system import ROOT, wait_until
+from uploads import pdf, stored
 from vault import unseal
 from workspace import Member, Workspace
 
@@ -126,6 +127,11 @@ def visitor_of(link):
     return Member(types.SimpleNamespace(port=int(link.split(":")[2].split("/")[0])))
 
 
+def add_document(robin, url):
+    name = word("document_act.name")
+    good(robin.post(url + "/documents", file=(name + ".pdf", pdf(name)), kind="DOCUMENT_OTHER"))
+
+
 def work_on_a_file(system, robin, case):
     """It ends before the erasure, so it is no longer linked to her."""
     opening = [line for line in case.opening() if line["subject"] != f"person/{case.person}"]
@@ -152,6 +158,7 @@ def work_on_a_file(system, robin, case):
     assert system.told("application.submission.accepted", case), system.told("event.refused", case)[-1]["data"]["text"]
     url = f"/staff/{case.association}/applications/{case.id}"
     good(robin.post(url, note=word("file_act.why")))
+    add_document(robin, url)
     check = good(robin.get(url + "/decision").submit("Continue", decision="more", words=word("file_act.words"), about="training-question",
                                                      reason=word("file_act.why"), until=cast.day(-9)))
     good(check.submit("Record it"))
@@ -176,6 +183,7 @@ def work_on_her_standing(system, robin, case):
         form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - min(len(people), 3)), reason=word("deed.reason")))
         assert "more time" in form.text.lower(), form
     good(robin.post(f"{BASE}/people/{case.person}/note", note=word("person_noted.note")))
+    add_document(robin, f"{BASE}/people/{case.person}")
     good(robin.post(f"{BASE}/people/{case.person}/address", phone=word("person_contact_changed.phone") + " 5",
                     postal=word("person_contact_changed.postal")))
     entry, = wait_until("her entry", lambda: [
@@ -483,6 +491,7 @@ def check_all(system, hook, bodies):
     system.wait_quiet()
     wait_until("the registry to follow", lambda: "Ysolde" not in visitor(system).get(f"/registry/{ASSOCIATION}").html)
     assert_gone(set(words), tour())
+    assert not stored(system.state) and not any("document:" in system.redis("HKEYS", key) for key in system.redis("KEYS", "*:a:documents:*").split())
     assert not system.redis("KEYS", "*:s:watcher:*") and not system.redis("KEYS", f"*:s:account:{member.account}")
     assert not system.redis("KEYS", "*:s:ratings:*") and not system.redis("KEYS", f"*:s:person:{file.person}")
     assert any(letter.to == "otto@home.example" for letter in mailbox_reader.letters(system.state)), "others lost their emails"

@@ -1,9 +1,13 @@
 #!/usr/bin/python3
 """Applications and reviews in the workspace, by plain HTTP: the hold, each act, and what bad input gets."""
+import concurrent.futures
 import contextlib
 import csv
+import http.client
 import io
+import os
 import pathlib
+import re
 import subprocess
 import zipfile
 
@@ -11,6 +15,8 @@ from files_house import MASS, VIRGINIA, files_house
 from owners import Owners
 from renewal_office import figures_of
 from system import wait_until
+from uploads import MOST, pdf, stored, upload
+from workspace import as_multipart
 
 LIST = f"/staff/{MASS}/applications"
 WORDS = "Please name <b>one</b> more colleague, such as Zephyrine."
@@ -359,6 +365,102 @@ def each_sees_only_their_own(house, robin, ours, theirs):
     assert "recommend" not in sees(applicant.get(LIST), "Noor Example").text
 
 
+def a_portal_sends_documents(house, case):
+    portal, owner, content = house.office.door, f"applications/{case.id}", pdf("Zephyrine", MOST)
+    url = f"/v1/{owner}/documents"
+    for _ in range(2):  # the second is a repeat
+        answer = upload(portal, owner, "d-1", content, "C:\\scans\\Zephyrine Núñez.exe")
+        assert (answer.json["name"], answer.json["size"], answer.json["official"]) == ("Zephyrine Núñez.exe", MOST, False), answer
+    file, = stored(house.system.state)
+    for refused, status, words in (
+            (upload(portal, owner, "d-1"), 422, "document-conflict"), (upload(portal, owner, "d-2", b""), 400, "multipart"),
+            (upload(portal, owner, "d-2", b"<html>"), 415, "PDF, JPEG"), (upload(portal, owner, "d-2", b"\0\0\0\x18ftypheic"), 415, "HEIC"),
+            (upload(portal, owner, "d-2", content + b"."), 413, "8 MB"), (upload(portal, owner, "d-2", content * 2), 413, "8 MiB"),
+            (upload(portal, owner, "d-2", query="kind=poem"), 400, "kind"), (upload(portal, "applications/none", "d-2"), 404, "not-found"),
+            (upload(portal, owner, "d-2", query="kind=DOCUMENT_OTHER&entryId=none"), 422, "document-entry"),
+            (upload(portal, owner, "d-2", query="kind=DOCUMENT_OTHER&entryId=a+b"), 400, "entryId")):
+        assert refused.status == status and words.encode() in refused.body, refused
+    house.office.tell(house.office.event("application.transcript.received", f"application/{case.id}", entryId="edu-1", official=True,
+                                         documentId="d-1"))
+    wait_until("the mark", lambda: [row for row in portal.get(url).json["documents"] if row["official"] and row["entryId"] == "edu-1"])
+    assert portal.send(url + "/d-1/remove", {}).json["documents"][0]["removed"] and portal.get(url + "/d-1").status == 404
+    assert not portal.send(url + "/d-1/restore", {}).json["documents"][0]["removed"]
+    got = portal.get(url + "/d-1")
+    assert got.body == content and "sandbox" in got.headers.get_all("Content-Security-Policy")
+    assert re.fullmatch("attachment; .*N%C3%BA%C3%B1ez.pdf", got.headers["Content-Disposition"]), got.headers
+    sealed = file.read_bytes()
+    file.write_bytes(sealed[:24 + 65536 + 17])  # ends with a whole piece
+    assert portal.get(url + "/d-1").json["reason"] == "file-lost"
+    file.write_bytes(sealed)
+
+
+def a_slow_upload_holds_up_no_one(house, cases):
+    """Ten of the largest wait with all but their last byte, and then end together."""
+    def peak():
+        return int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{pid}/status").read_text())[1]) * 1024
+
+    def begin(number):
+        connection = http.client.HTTPConnection("127.0.0.1", house.system.port, timeout=60)
+        connection.request("POST", f"/v1/applications/{cases[number % len(cases)].id}/documents/big-{number}?kind=DOCUMENT_OTHER",
+                           body[:-1], house.office.door.headers(kind) | {"Content-Length": len(body)})
+        return connection
+
+    pid, (body, kind) = house.system.running_pid("gateway.0"), as_multipart({"file": ("scan.pdf", pdf(size=MOST))})
+    pathlib.Path(f"/proc/{pid}/clear_refs").write_text("5")
+    before = peak()
+    with concurrent.futures.ThreadPoolExecutor(10) as pool:
+        connections = list(pool.map(begin, range(10)))
+    assert house.read(cases[0])
+    for connection in connections:
+        connection.send(body[-1:])
+    assert [connection.getresponse().status for connection in connections] == [200] * 10
+    is_sanitized = "asan" in pathlib.Path(f"/proc/{pid}/maps").read_text()
+    assert is_sanitized or peak() - before < 100e6, peak() - before
+
+
+def staff_keep_documents(house, robin, case):
+    state, url, photo = house.system.state, case.url + "/documents", ("Zephyrine.jpg", b"\xff\xd8\xff Zephyrine")
+    form, before = robin.get(case.url).follow("Add or remove a document"), stored(state)
+    sent = {"kind": "DOCUMENT_TRANSCRIPT", "entry": "edu-1"}
+    kept = sees(form.submit("Save the document", file=("notes.txt", b"Notes"), **sent), "must be a PDF", status=422)
+    assert kept.fields("Save the document")["entry"] == ["edu-1"]
+    sees(form.submit("Save the document", file=("scan.pdf", pdf(size=2 * MOST)), **sent), "larger than 8 MB", status=422)
+    sees(form.submit("Save the document", file=photo, kind="DOCUMENT_LICENSE", official="yes"), "the degree that", "file again", status=422)
+    folders = list(pathlib.Path(state, "documents").iterdir())
+    for folder in folders:  # a disk that takes nothing
+        folder.rename(f"{folder}.away")
+    sees(form.submit("Save the document", file=photo, **sent), "could not save the file", status=422)
+    for folder in folders:
+        os.rename(f"{folder}.away", folder)
+    house.system.wait_quiet()
+    robin.post(case.url, note="A note since the form was drawn.")
+    for _ in range(2):
+        page = sees(form.submit("Save the document", file=photo, **sent), "Zephyrine.jpg Unofficial", "by Robin Example")
+    file, = stored(state) - before
+    assert page.follow("Zephyrine.jpg").body == photo[1]
+    sees(page.submit("Mark as official: Zephyrine.jpg"), "on file as official")
+    wait_until("the mark", lambda: "Zephyrine.jpg Official" in robin.get(case.url).text)
+    sees(robin.get(url), "1 download.")
+    sees(robin.get(f"/staff/{MASS}/record"), "Added a document", "Downloaded a document")
+    auditor = house.workspace.add("auditor", MASS, name="Uma Specimen")
+    assert "/documents/" not in sees(auditor.get(url), "Zephyrine.jpg").html
+    sees(robin.get(url).submit("Remove: Zephyrine.jpg").submit("Undo"), "The document is back")
+    proof = robin.get(f"/staff/{MASS}/people/{case.person}/documents")
+    sees(proof.submit("Save the document", file=("Hours.pdf", pdf()), kind="DOCUMENT_CERTIFICATE"), "Hours.pdf")
+    copy = str(house.system.doors.ctl("people", "export", case.person, "--association", MASS))
+    assert "Zephyrine.jpg" in copy and "Hours.pdf" in copy, copy
+    sees(robin.get(url).submit("Remove: Zephyrine.jpg"), "delete it for good on")
+    house.pass_time("31d")
+    wait_until("the file to go", lambda: not file.exists())
+
+
+def documents(house, robin):
+    cases = [house.draft(f"{name} Mockup") for name in ("Dara", "Emery", "Finley")]
+    a_portal_sends_documents(house, cases[0])
+    a_slow_upload_holds_up_no_one(house, cases)
+    staff_keep_documents(house, robin, cases[1])
+
+
 def words_are_stored_sealed(house):
     for path in pathlib.Path(house.system.state).rglob("*"):
         content = path.read_bytes() if path.is_file() else b""
@@ -379,6 +481,7 @@ def main():
         each_sees_only_their_own(house, robin, submitted, theirs)
         a_request_that_reached_no_one(house, robin)
         an_expiry_is_told_before_and_after(house, robin)
+        documents(house, robin)
         words_are_stored_sealed(house)
         assert not house.system.doors.ctl("dead", "list")
 

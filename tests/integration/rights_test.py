@@ -9,6 +9,7 @@ import types
 from association import Association
 from files_house import MASS, VIRGINIA, files_house
 from system import PATIENCE, System, wait_until
+from uploads import stored, upload
 from workspace import Member, Workspace
 
 
@@ -199,6 +200,7 @@ def what_is_due_goes_by_itself(house, robin, case):
     system, rules = house.system, pathlib.Path(house.rules, f"{MASS}.conf")
     sees(robin.get(f"/staff/{MASS}/more/rules"), "Until the person is erased")
     draft = house.draft("Olive Open")
+    assert upload(house.office.door, f"applications/{case.id}", "d-1").status == 200
     house.office.tell(house.office.event("application.withdrawn", f"application/{case.id}"))
     house.pass_time("40d")
     assert "deleted" not in sees(robin.get(case.url), "Does not recommend").text
@@ -245,8 +247,11 @@ def what_is_due_goes_by_itself(house, robin, case):
     late = house.office.event("application.reopened", f"application/{case.id}", reason="A mistake.")
     house.office.tell(late)
     assert house.office.answer(late) == "refused: removed"
+    assert stored(system.state)
     house.pass_time("25d")
-    wait_until("the file to go", lambda: "removedOn" in house.read(case))
+    wait_until("the file to go", lambda: "removedOn" in house.read(case) and not stored(system.state))
+    assert house.office.door.get(f"/v1/applications/{case.id}/documents").json == {"documents": []}
+    assert upload(house.office.door, f"applications/{case.id}", "d-2").status == 404
     sees(robin.get(case.url), case.name, "contents of this file were deleted")
     assert house.read(draft)["entries"] and "removedOn" not in house.read(draft)
 

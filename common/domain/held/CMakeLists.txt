@@ -1,1 +1,1 @@
-wf_library(wf_held DEPENDS wf_wire wf_policy PkgConfig::GLIB)
+wf_library(wf_held DEPENDS wf_documents wf_wire wf_policy PkgConfig::GLIB)

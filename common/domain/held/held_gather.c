@@ -1,6 +1,8 @@
 /* Asks intake and renewal for their parts of a person's copy. */
 #include "wf_held.h"
 
+#include "wf_documents.h"
+#include "wf_labels.h"
 #include "wf_member.h"
 #include "wf_say.h"
 #include "wf_slice.h"
@@ -13,7 +15,7 @@
 
 struct gathering {
     const struct wf_held_source *source;
-    json_t *renewals, *applications, *acts, *reasons;
+    json_t *renewals, *applications, *acts, *reasons, *documents;
     bool is_whole;
 };
 
@@ -51,6 +53,26 @@ static void add_renewal(struct gathering *gathering, const char *person)
         (void)json_array_append(gathering->renewals, renewal);
 }
 
+static void add_documents(struct gathering *gathering, struct wf_documents_of of)
+{
+    char shelf[WF_DOCUMENT_HEX + 1];
+    wf_documents_shelf(of, shelf);
+    const json_t *rows = json_object_get(
+        ask(gathering, WF_MESSAGE_DOCUMENTS_ASKED, g_strconcat("intake/documents/", shelf, NULL),
+            json_pack("{s:s s:s s:s}", "application", of.application, "person", of.person,
+                      "association", of.association)),
+        "documents");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        (void)json_array_append_new(
+            gathering->documents,
+            json_pack("{s:s s:s s:s* s:s s:O*}", "fileName", wf_text_in(row, "name"),
+                      "documentKind", wf_label("document", wf_text_in(row, "kind"), ""),
+                      "ofApplication", of.application[0] ? of.application : NULL, "addedOn",
+                      wf_text_in(row, "addedOn"), "deletedOn", json_object_get(row, "deletedOn")));
+    }
+}
+
 static void add_applications(struct gathering *gathering, const char *person)
 {
     json_auto_t *rows = ask_rows(gathering, WF_MESSAGE_FILES_ASKED, "intake",
@@ -61,6 +83,7 @@ static void add_applications(struct gathering *gathering, const char *person)
                                 ask(gathering, WF_MESSAGE_FILE_ASKED,
                                     g_strconcat("intake/application/", id, NULL),
                                     json_pack("{s:s}", "part", "held")));
+        add_documents(gathering, (struct wf_documents_of){id, "", ""});
     }
 }
 
@@ -138,7 +161,8 @@ json_t *wf_held_gather(const struct wf_held_source *source)
     json_auto_t *applications = json_array();
     json_auto_t *acts = json_array();
     json_auto_t *reasons = json_array();
-    struct gathering gathering = {source, renewals, applications, acts, reasons, true};
+    json_auto_t *documents = json_array();
+    struct gathering gathering = {source, renewals, applications, acts, reasons, documents, true};
     const json_t *head = ask(&gathering, WF_MESSAGE_PEOPLE_READ, g_strdup("intake"),
                              json_pack("{s:s s:s}", "view", "held", "person", source->person));
     const json_t *records = json_object_get(head, "records");
@@ -147,6 +171,7 @@ json_t *wf_held_gather(const struct wf_held_source *source)
         add_reasons(&gathering, id, json_object_get(json_array_get(records, i), "declined"));
         add_renewal(&gathering, id);
         add_applications(&gathering, id);
+        add_documents(&gathering, (struct wf_documents_of){"", id, source->association->id});
         add_acts(&gathering, id);
     }
     json_auto_t *notes = head ? ask_notes(&gathering) : NULL;
@@ -158,6 +183,8 @@ json_t *wf_held_gather(const struct wf_held_source *source)
         (void)json_object_set(json_object_get(held, "person"), "notes", notes);
     if (json_array_size(reasons) > 0)
         (void)json_object_set(json_object_get(held, "person"), "declineReasons", reasons);
+    if (json_array_size(documents) > 0)
+        (void)json_object_set(json_object_get(held, "person"), "documents", documents);
     (void)json_object_update_new(
         held, json_pack("{s:O s:O s:O s:[s s s s s]}", "renewals", renewals, "applications",
                         applications, "staffActs", acts, "leftOut", TEXT_OUT_RATINGS,

@@ -10,7 +10,7 @@
 enum { LIMIT_DEFAULT = 100, LIMIT_MAX = 500 };
 
 void api_serve(struct gateway *gateway, const struct wf_http_request *request,
-               const struct http_params *params, page_f *serve)
+               const struct http_params *params, page_f *serve, bool takes_file)
 {
     struct portal_place *place = gateway_portal(gateway, request);
     struct wf_http_request head = *request;
@@ -21,9 +21,12 @@ void api_serve(struct gateway *gateway, const struct wf_http_request *request,
     page->web.params = *params;
     page->place = place;
     page->arrived = gateway->monotonic;
-    page->body =
-        request->body.length ? wf_json_load(request->body, &(struct wf_error){0}) : json_object();
-    head.body.length = 0;
+    const char *type = wf_http_header(request, "Content-Type");
+    page->body = request->body.length && !takes_file
+                     ? wf_json_load(request->body, &(struct wf_error){0})
+                     : json_object();
+    if (!takes_file || !type || g_ascii_strncasecmp(type, "multipart/", strlen("multipart/")) != 0)
+        head.body.length = 0;
     (void)page_read(page, &head, false);
     page_run(page);
 }

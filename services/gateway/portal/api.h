@@ -7,9 +7,9 @@
 /* After this long, a request that waits for something is answered 202. */
 #define API_PATIENCE (20 * WF_SECOND)
 
-/* Authenticates the portal, and then serves the page. */
+/* Authenticates the portal, and then serves the page.  The body is JSON, unless it is a form with a file. */
 void api_serve(struct gateway *gateway, const struct wf_http_request *request,
-               const struct http_params *params, page_f *serve);
+               const struct http_params *params, page_f *serve, bool takes_file);
 page_f api_release;
 
 /* Takes the object. */

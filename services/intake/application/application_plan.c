@@ -8,6 +8,7 @@
 #include "application_retention.h"
 #include "application_staff.h"
 #include "application_words.h"
+#include "documents.h"
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "intake_watch.h"
@@ -376,6 +377,8 @@ static int application_plan(void *service, const void *before, const void *event
                                           after, list};
     if (told->kind == APPLICATION_EVENT_REMOVAL)
         application_removal_plan(plan, planning.id, before, after);
+    if (told->kind == APPLICATION_EVENT_TRANSCRIPT)
+        documents_plan_transcript(plan, planning.id, told->is.transcript.entry);
     if (!planning.after->removed_on)
         application_tell_news(&news);
     application_tell_of_staff(&news, told);

@@ -3,9 +3,11 @@
 #include "erasure.h"
 
 #include "application_list.h"
+#include "documents.h"
 #include "read_staff.h"
 #include "record_collection.h"
 #include "wf_arena.h"
+#include "wf_current.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -133,13 +135,15 @@ static int forget_groups(struct intake *intake, struct group_search search, stru
     return 0;
 }
 
-static int order(struct intake *intake, const char *person, const GPtrArray *ids, const char *cause,
-                 struct wf_error *error)
+static int order(struct intake *intake, const char *person, const GPtrArray *ids,
+                 const GPtrArray *documents_at, const char *cause, struct wf_error *error)
 {
     Endorse__V1__ErasureOrdered message = ENDORSE__V1__ERASURE_ORDERED__INIT;
     struct wf_buffer packed = {0};
     message.application_ids = (char **)ids->pdata;
     message.n_application_ids = ids->len;
+    message.documents_at = documents_at ? (char **)documents_at->pdata : NULL;
+    message.n_documents_at = documents_at ? documents_at->len : 0;
     wf_pack(&message.base, &packed);
     bool is_taken = wf_worker_submit(
         intake->worker,
@@ -166,11 +170,33 @@ static int order_as_rater(struct intake *intake, const char *person, const char 
         g_ptr_array_add(ids, (char *)wf_text_in(json_array_get(declined, i), "application"));
         if (ids->len < RATED_IN_ORDER)
             continue;
-        if (order(intake, person, ids, AS_RATER, error))
+        if (order(intake, person, ids, NULL, AS_RATER, error))
             return -1;
         g_ptr_array_set_size(ids, 0);
     }
-    return ids->len ? order(intake, person, ids, AS_RATER, error) : 0;
+    return ids->len ? order(intake, person, ids, NULL, AS_RATER, error) : 0;
+}
+
+/* Deletes the person's own documents, and lists the associations that have a record of any. */
+static int delete_proof(struct intake *intake, const char *person, const char *association,
+                        GPtrArray *documents_at, struct wf_error *error)
+{
+    const struct wf_policy_book *book = intake->policy.book;
+    struct documents *documents = g_new(struct documents, 1);
+    int result = 0;
+    for (int32_t i = 0; i < (association[0] ? 1 : book->count); i++) {
+        struct wf_documents_of of = {"", person,
+                                     association[0] ? association : book->associations[i].id};
+        char shelf[WF_DOCUMENT_HEX + 1];
+        wf_documents_shelf(of, shelf);
+        if (documents_delete(intake, of, error) ||
+            wf_current_read(intake->worker, &documents_machine, shelf, documents, error))
+            result = -1;
+        else if (documents->count)
+            g_ptr_array_add(documents_at, (char *)of.association);
+    }
+    g_free(documents);
+    return result;
 }
 
 static int destroy(struct intake *intake, const char *person, const char *association,
@@ -190,8 +216,13 @@ static int destroy(struct intake *intake, const char *person, const char *associ
         if (forget_application(intake, ids->pdata[i], error))
             return -1;
     }
-    if (order(intake, person, ids, cause, error) ||
-        order_as_rater(intake, person, association, error))
+    /* A file that cannot be deleted holds up nothing else, but the erasure is not complete without it. */
+    g_autoptr(GPtrArray) documents_at = g_ptr_array_new();
+    int kept = delete_proof(intake, person, association, documents_at, error);
+    for (guint i = 0; i < ids->len; i++)
+        kept |= documents_delete(intake, (struct wf_documents_of){ids->pdata[i], "", ""}, error);
+    if (order(intake, person, ids, documents_at, cause, error) ||
+        order_as_rater(intake, person, association, error) || kept)
         return -1;
     return is_complete ? 0 : wf_fail(error, WF_AGAIN, "a damaged application waits for its repair");
 }
@@ -221,7 +252,9 @@ int erasure_destroy_application(void *service, const struct wf_event_meta *meta,
                                 struct wf_error *error)
 {
     wf_buffer_append(kept, payload.data, payload.length);
-    return forget_application(service, meta->self.id, error);
+    if (forget_application(service, meta->self.id, error))
+        return -1;
+    return documents_delete(service, (struct wf_documents_of){meta->self.id, "", ""}, error);
 }
 
 /* ---- the machine ---- */
@@ -267,8 +300,13 @@ static int erasure_plan(void *service, const void *before, const void *event,
         plan_as_rater(told, plan);
         return 0;
     }
-    if (!told->order)
+    if (!told->order) {
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->meta.self.id, &empty.base);
+        documents_plan_erasure(plan, (struct wf_documents_of){told->meta.self.id, "", ""});
+    }
+    for (size_t i = 0; told->order && i < told->order->n_documents_at; i++)
+        documents_plan_erasure(
+            plan, (struct wf_documents_of){"", told->meta.self.id, told->order->documents_at[i]});
     for (size_t i = 0; told->order && i < told->order->n_application_ids; i++) {
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->order->application_ids[i], &empty.base);
         if (strcmp(told->meta.message_id, BY_UPGRADE) != 0)

@@ -98,7 +98,17 @@ static json_t *trial_json(const struct application_showing *file)
 
 /* ---- the answer ---- */
 
-/* A reviewer reads a file only while it is in review with them. */
+const struct application_reviewer *read_reviewer_of(const struct application_state *state,
+                                                    const char *person)
+{
+    const struct application_reviewer *found = NULL;
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        if (!state->reviewers[i].withdrawn && strcmp(state->reviewers[i].id, person) == 0)
+            found = &state->reviewers[i];
+    }
+    return application_is_with_reviewers(state->state) ? found : NULL;
+}
+
 static bool may_read(struct application_showing *file)
 {
     const Endorse__V1__StaffQuestion *question = file->asked->question;
@@ -107,11 +117,8 @@ static bool may_read(struct application_showing *file)
         return false;
     if (question->role != STAFF_REVIEWER)
         return true;
-    for (int32_t i = 0; i < state->reviewer_count; i++) {
-        if (!state->reviewers[i].withdrawn && strcmp(state->reviewers[i].id, question->person) == 0)
-            file->own = &state->reviewers[i];
-    }
-    return file->own && application_is_with_reviewers(state->state);
+    file->own = read_reviewer_of(state, question->person);
+    return file->own != NULL;
 }
 
 static json_t *part_json(struct application_showing *file)

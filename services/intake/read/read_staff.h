@@ -12,6 +12,9 @@
 struct read_brief;
 
 read_answer_f read_one_file, read_files;
+/* A reviewer reads a file only while it is in review with them.  NULL: it is not. */
+const struct application_reviewer *read_reviewer_of(const struct application_state *state,
+                                                    const char *person);
 /* Within a plan: keeps the lists up to date. */
 void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, const char *id,
                      const struct application_state *before, const struct application_state *after,

@@ -1,6 +1,8 @@
 /* One file, and its pages for raters, exceptions, and what arrives on paper. */
 #include "files.h"
 
+#include "documents/documents_area.h"
+
 #include "wf_names.h"
 
 #include <glib.h>
@@ -138,7 +140,7 @@ void files_file(struct page *page)
         return;
     files_add_ratings(page, file);
     files_add_story(page, file);
-    if (!files_add_evidence(page, file) || page_is_waiting(page))
+    if (!files_add_evidence(page, file) || !documents_add_part(page, file) || page_is_waiting(page))
         return;
     add_rater_words(page, file);
     wf_put(file, "points", points_of(page, file));

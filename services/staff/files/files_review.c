@@ -1,6 +1,8 @@
 /* A reviewer's pages: my files, and one review. */
 #include "files.h"
 
+#include "documents/documents_area.h"
+
 #include "files_texts.def"
 
 void files_reviews(struct page *page)
@@ -35,7 +37,7 @@ void files_review(struct page *page)
     if (!file)
         return;
     files_add_ratings(page, file);
-    if (!files_add_evidence(page, file))
+    if (!files_add_evidence(page, file) || !documents_add_part(page, file))
         return;
     files_fill_verdict(page, file);
     wf_put_text(file, "reviews_part", page_render(page, "files_verdicts.html", file));

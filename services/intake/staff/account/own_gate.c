@@ -59,6 +59,8 @@ static GPtrArray *subjects_of(const struct wf_staff_request *request, const json
     add(subjects, "person", text_field(request->payload, "other_person_id"));
     if (request->message == WF_MESSAGE_ACCOUNT_ACT)
         add(subjects, "person", text_field(request->payload, "person"));
+    if (request->message == WF_MESSAGE_DOCUMENT_ACT)
+        add(subjects, "application", text_field(request->payload, "application_id"));
     if (request->message != WF_MESSAGE_FILES_ASKED) {
         add(subjects, "person", wf_text_in(arguments, "person"));
         add(subjects, "person", wf_text_in(arguments, "other"));

@@ -1,0 +1,331 @@
+#include "wf_document_page.h"
+
+#include "page_site.h"
+#include "wf_config.h"
+#include "wf_log.h"
+#include "wf_seal.h"
+
+#include <sodium.h>
+
+#include "document_texts.def"
+
+enum { NAME_MOST = 200 /* as in fields.def */, COPY_LOOK_MS = 100, COPY_PATIENCE_S = 20 };
+
+static const struct type {
+    const char *beginning, *media, *ending;
+} types[] = {{"%PDF-", "application/pdf", "pdf"},
+             {"\xff\xd8\xff", "image/jpeg", "jpg"},
+             {"\x89PNG\r\n\x1a\n", "image/png", "png"}};
+
+static bool has_at(struct wf_bytes bytes, size_t at, const char *mark)
+{
+    return bytes.length >= at + strlen(mark) && memcmp(bytes.data + at, mark, strlen(mark)) == 0;
+}
+
+static const struct type *type_of(struct wf_bytes bytes)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(types); i++) {
+        if (has_at(bytes, 0, types[i].beginning))
+            return &types[i];
+    }
+    return NULL;
+}
+
+static const struct wf_config *config_of(struct page *page)
+{
+    return wf_worker_config(page_base(page)->worker);
+}
+
+/* ---- asking intake ---- */
+
+static bool fail(struct wf_document_visit *visit, unsigned status, const char *field,
+                 const char *reason, const char *text)
+{
+    visit->failure = (struct wf_document_failure){status, field, reason, text};
+    return false;
+}
+
+static bool is_granted(struct wf_document_visit *visit, const struct page_answer *answer)
+{
+    if (!answer->has_come || answer->is_ok)
+        return answer->is_ok;
+    if (answer->reply == WF_REPLY_BUSY)
+        return fail(visit, 503, NULL, "busy", TEXT_DOCUMENTS_BUSY);
+    if (answer->reply == WF_REPLY_NOT_FOUND || answer->reply == WF_REPLY_DENIED ||
+        strcmp(answer->reason, "document-unknown") == 0)
+        return fail(visit, 404, NULL, "not-found", TEXT_NO_DOCUMENT);
+    if (answer->reply == WF_REPLY_INVALID)
+        return fail(visit, 400, answer->reason, "invalid", answer->text);
+    return fail(visit, 422, NULL, answer->reason, answer->text);
+}
+
+static const char *address_of(const struct wf_document_visit *visit)
+{
+    char shelf[WF_DOCUMENT_HEX + 1];
+    wf_documents_shelf(visit->of, shelf);
+    return page_format(visit->page, "intake/documents/%s", shelf);
+}
+
+/* `view` is "", "coming" for the key of an upload, or "open" for the key of a download. */
+static json_t *ask(struct wf_document_visit *visit, const char *view, const char *id)
+{
+    const struct page_answer *answer = page_query(
+        visit->page,
+        &(struct page_call){.message = WF_MESSAGE_DOCUMENTS_ASKED,
+                            .to = address_of(visit),
+                            .data = json_pack("{s:s s:s s:s s:s s:s s:s}", "application",
+                                              visit->of.application, "person", visit->of.person,
+                                              "association", visit->of.association, "portal",
+                                              visit->portal, "view", view, "document", id),
+                            .is_optional = true});
+    return is_granted(visit, answer) ? answer->json : NULL;
+}
+
+/* `key` may be NULL.  Only what the visitor asked for counts as their act in the Record. */
+static const struct page_answer *act(struct wf_document_visit *visit,
+                                     Endorse__V1__DocumentAct message, const char *key)
+{
+    bool counts = message.act == DOCUMENT_ACT(KEEP) || message.act == DOCUMENT_ACT(REMOVE) ||
+                  message.act == DOCUMENT_ACT(RESTORE);
+    message.application_id = (char *)visit->of.application;
+    message.person_id = (char *)visit->of.person;
+    message.association = (char *)visit->of.association;
+    message.reviewer_id = (char *)visit->reviewer;
+    struct page_call call = {.message = WF_MESSAGE_DOCUMENT_ACT,
+                             .to = address_of(visit),
+                             .payload = &message.base,
+                             .number = message.act,
+                             .key = key ? page_format(visit->page, "%s%d", key, message.act) : NULL,
+                             .is_optional = true};
+    return counts ? page_act(visit->page, &call) : page_side_act(visit->page, &call);
+}
+
+static Endorse__V1__DocumentAct act_on(const char *id, Endorse__V1__DocumentActKind kind)
+{
+    Endorse__V1__DocumentAct message = ENDORSE__V1__DOCUMENT_ACT__INIT;
+    message.act = kind;
+    message.document_id = (char *)id;
+    return message;
+}
+
+json_t *wf_documents_list(struct wf_document_visit *visit)
+{
+    return ask(visit, "", "");
+}
+
+bool wf_document_change(struct wf_document_visit *visit, const char *id,
+                        Endorse__V1__DocumentActKind kind)
+{
+    return is_granted(visit, act(visit, act_on(id, kind), NULL));
+}
+
+/* ---- a file, with what intake says of it ---- */
+
+struct sealed_file {
+    struct wf_document_place place;
+    uint8_t key[32];
+};
+
+/* Borrows from the answer, which lives as long as the request. */
+static struct sealed_file file_of(struct page *page, const json_t *told)
+{
+    struct sealed_file file = {{wf_config_text(config_of(page), "state_dir"),
+                                wf_text_in(told, "shelf"), wf_text_in(told, "file")},
+                               {0}};
+    const char *hex = wf_text_in(told, "key");
+    WF_ASSERT(strlen(hex) == 2 * sizeof file.key && file.place.file[0]);
+    (void)sodium_hex2bin(file.key, sizeof file.key, hex, strlen(hex), NULL, NULL, NULL);
+    return file;
+}
+
+/* ---- uploads ---- */
+
+struct upload {
+    char digest[WF_DOCUMENT_HEX + 1];
+    char attempt[PAGE_HEX + 1]; /* a form that failed may be sent again, and is then tried anew */
+    struct wf_bytes content;
+    struct sealed_file file;
+    struct wf_error error;
+    int64_t written_at; /* monotonic microseconds; 0: it was not written */
+    enum { COPY_AWAITED, COPY_MADE, COPY_MISSED } copy;
+};
+
+const char *wf_document_too_large(void)
+{
+    return TEXT_FILE_TOO_LARGE;
+}
+
+static bool is_acceptable(struct wf_document_visit *visit, struct wf_bytes content)
+{
+    if (!content.length)
+        return fail(visit, 400, "file", "missing", TEXT_NO_FILE);
+    if (content.length > WF_DOCUMENT_MOST)
+        return fail(visit, 413, "file", "too-large", TEXT_FILE_TOO_LARGE);
+    bool is_heic = has_at(content, 4, "ftyphei") || has_at(content, 4, "ftypmif1");
+    return type_of(content) ||
+           fail(visit, 415, "file", "file-type", is_heic ? TEXT_FILE_HEIC : TEXT_FILE_TYPE);
+}
+
+/* Only the agent of three machines copies files.  A Redis replica of one's own would have the record alone. */
+static bool can_be_copied(struct page *page)
+{
+    g_autofree char *agent =
+        g_build_filename(wf_config_text(config_of(page), "run_dir"), "machines.json", NULL);
+    return !wf_config_number(config_of(page), "replicas_confirm") ||
+           g_file_test(agent, G_FILE_TEST_EXISTS);
+}
+
+static struct upload *upload_of(struct page *page, struct wf_bytes content)
+{
+    struct upload *upload = page_stashed(page);
+    uint8_t bytes[32];
+    if (upload)
+        return upload;
+    upload = g_new0(struct upload, 1);
+    upload->content = content;
+    wf_sha256(content, bytes);
+    (void)sodium_bin2hex(upload->digest, sizeof upload->digest, bytes, WF_DOCUMENT_HEX / 2);
+    randombytes_buf(bytes, sizeof bytes);
+    (void)sodium_bin2hex(upload->attempt, sizeof upload->attempt, bytes, PAGE_HEX / 2);
+    page_stash(page, upload, page_wipe);
+    return upload;
+}
+
+/* One line, without the folders that some clients send. */
+static const char *name_of(struct page *page, struct page_file file)
+{
+    g_autofree char *path = g_strdelimit(g_strdelimit(g_strdup(file.name), "\\", '/'), "\t\n", ' ');
+    char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
+    if (strlen(name) > NAME_MOST)
+        *g_utf8_prev_char(name + NAME_MOST + 1) = '\0';
+    return g_strstrip(name)[0] ? page_format(page, "%s", name)
+                               : page_format(page, "document.%s", type_of(file.bytes)->ending);
+}
+
+static void write_file(struct page_work *work, void *context)
+{
+    struct upload *upload = context;
+    (void)work;
+    if (!wf_document_write(upload->file.place, upload->file.key, upload->content, &upload->error))
+        upload->written_at = g_get_monotonic_time();
+}
+
+/* The agent says up to which moment the next machine has our files (services/admin/machines/SPEC.md 4). */
+static void await_copy(struct page *page, struct upload *upload)
+{
+    g_autofree char *path =
+        g_build_filename(wf_config_text(config_of(page), "run_dir"), "documents-held", NULL);
+    g_autofree char *held = NULL;
+    if (!wf_config_number(config_of(page), "replicas_confirm") ||
+        (g_file_get_contents(path, &held, NULL, NULL) &&
+         g_ascii_strtoll(held, NULL, 10) > upload->written_at))
+        upload->copy = COPY_MADE;
+    else if ((g_get_monotonic_time() - upload->written_at) / G_USEC_PER_SEC >= COPY_PATIENCE_S)
+        upload->copy = COPY_MISSED;
+    else
+        page_pause(page, COPY_LOOK_MS);
+}
+
+static void give_up(struct wf_document_visit *visit, const struct upload *upload,
+                    Endorse__V1__DocumentAct message)
+{
+    message.act = DOCUMENT_ACT(GIVE_UP);
+    if (!act(visit, message, upload->attempt)->has_come)
+        return;
+    wf_log(WF_LOG_DOCUMENT, "cause=%s",
+           upload->written_at ? "no second machine has the file" : upload->error.text);
+    (void)fail(visit, 503, "file", "not-stored",
+               upload->written_at ? TEXT_NOT_COPIED : TEXT_NOT_STORED);
+}
+
+static bool keep(struct wf_document_visit *visit, struct upload *upload, const char *id,
+                 const json_t *told)
+{
+    Endorse__V1__DocumentAct message = act_on(id, DOCUMENT_ACT(KEEP));
+    if (!upload->file.place.file)
+        upload->file = file_of(visit->page, told);
+    message.file = (char *)upload->file.place.file;
+    if (!page_await_work(visit->page, write_file, upload))
+        return false;
+    if (upload->written_at && upload->copy == COPY_AWAITED)
+        await_copy(visit->page, upload);
+    if (!upload->written_at || upload->copy == COPY_MISSED)
+        give_up(visit, upload, message);
+    if (upload->copy != COPY_MADE)
+        return false;
+    const struct page_answer *answer = act(visit, message, upload->attempt);
+    /* An erasure came in between, and may have swept the folder before the file was in it. */
+    if (answer->reply == WF_REPLY_REFUSED && wf_document_delete(upload->file.place, &upload->error))
+        wf_log(WF_LOG_DOCUMENT, "cause=%s", upload->error.text);
+    return is_granted(visit, answer);
+}
+
+json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_upload wanted)
+{
+    struct page *page = visit->page;
+    struct page_file file = page_upload(page, "file");
+    const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value_by_name(
+        &endorse__v1__document_kind__descriptor, wanted.kind);
+    if (!kind || !kind->value)
+        (void)fail(visit, 400, "kind", "invalid", TEXT_NO_KIND);
+    else if (is_acceptable(visit, file.bytes) && !can_be_copied(page))
+        (void)fail(visit, 501, NULL, "documents-off", TEXT_CANNOT_COPY);
+    if (!kind || visit->failure.status || page_is_waiting(page) || page_has_problems(page))
+        return NULL;
+    struct upload *upload = upload_of(page, file.bytes);
+    Endorse__V1__DocumentAct begin = act_on(wanted.id, DOCUMENT_ACT(BEGIN));
+    begin.kind = (Endorse__V1__DocumentKind)kind->value;
+    begin.entry_id = (char *)wanted.entry;
+    begin.media = (char *)type_of(file.bytes)->media;
+    begin.size = (uint32_t)file.bytes.length;
+    begin.name = (char *)name_of(page, file);
+    begin.digest = upload->digest;
+    const json_t *told = is_granted(visit, act(visit, begin, upload->attempt))
+                             ? ask(visit, "coming", wanted.id)
+                             : NULL;
+    /* Without a key, it is a repeat of an upload that is stored. */
+    if (!told || (json_object_get(told, "key") && !keep(visit, upload, wanted.id, told)))
+        return NULL;
+    return json_object_get(told, "document");
+}
+
+/* ---- downloads ---- */
+
+/* The ending follows the content, so that no computer takes the file for a program. */
+static const char *disposition_of(struct page *page, const char *name, const struct type *type)
+{
+    const char *dot = strrchr(name, '.');
+    int length = (int)(dot && strlen(dot) <= strlen(".jpeg") ? (size_t)(dot - name) : strlen(name));
+    g_autofree char *whole = g_strdup_printf("%.*s.%s", length, name, type->ending);
+    g_autofree char *escaped = g_uri_escape_string(whole, NULL, FALSE);
+    return page_format(page, "attachment; filename=\"%s\"; filename*=UTF-8''%s",
+                       g_strcanon(whole, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS ". -", '_'),
+                       escaped);
+}
+
+bool wf_document_send(struct wf_document_visit *visit, const char *id)
+{
+    struct page *page = visit->page;
+    struct wf_http_response *response = &page_base(page)->run.response;
+    const json_t *told = ask(visit, "open", id);
+    if (!told || !is_granted(visit, act(visit, act_on(id, DOCUMENT_ACT(READ)), NULL)) ||
+        !page_may_answer(page))
+        return false;
+    struct sealed_file file = file_of(page, told);
+    struct wf_buffer content = {0};
+    struct wf_error error = {0};
+    const struct type *type = wf_document_read(file.place, file.key, &content, &error)
+                                  ? NULL
+                                  : type_of(wf_buffer_bytes(&content));
+    explicit_bzero(&file, sizeof file);
+    if (type && page_send(page, 200, type->media, wf_buffer_bytes(&content))) {
+        http_field(
+            response, "Content-Disposition",
+            disposition_of(page, wf_text_in(json_object_get(told, "document"), "name"), type));
+        http_field(response, "Content-Security-Policy", "sandbox");
+    }
+    wf_buffer_fini(&content);
+    if (!type)
+        wf_log(WF_LOG_DOCUMENT, "cause=%s", error.text);
+    return type || fail(visit, 500, NULL, "file-lost", TEXT_UNREADABLE);
+}

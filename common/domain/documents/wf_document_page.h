@@ -1,0 +1,46 @@
+/* wf_document_page.h - how any page (page.h) lists, takes, gives, and removes documents.  Intake decides who may.
+ * services/intake/documents/SPEC.md. */
+#ifndef WF_DOCUMENT_PAGE_H
+#define WF_DOCUMENT_PAGE_H
+
+#include "page.h"
+#include "wf_documents.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#define DOCUMENT_ACT(name) ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_##name
+enum { WF_DOCUMENT_MOST = 8 * 1024 * 1024 };
+
+struct wf_document_visit {
+    struct page *page;
+    struct wf_documents_of of;
+    const char *portal;   /* who asks, unless staff do; else "" */
+    const char *reviewer; /* their ID, if a reviewer asks; else "" */
+
+    /* Set when a function fails for good.  Until then, its failure means that the page waits. */
+    struct wf_document_failure {
+        unsigned status; /* of HTTP; 0: none */
+        const char *field, *reason, *text;
+    } failure;
+};
+
+/* An object with the list "documents". */
+json_t *wf_documents_list(struct wf_document_visit *visit);
+
+struct wf_document_upload {
+    const char *id;    /* the same upload with the same ID is stored once */
+    const char *kind;  /* a name of the enum DocumentKind */
+    const char *entry; /* or "" */
+};
+/* Stores the form's field "file", and returns the document once it is as safe as a receipt.  It takes the page's stash
+ * and its work. */
+json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_upload upload);
+/* What to say of a form that the server refused for its size, before any page saw it. */
+const char *wf_document_too_large(void);
+/* REMOVE or RESTORE. */
+bool wf_document_change(struct wf_document_visit *visit, const char *id,
+                        Endorse__V1__DocumentActKind kind);
+/* Records the read, and then answers with the file as an attachment. */
+bool wf_document_send(struct wf_document_visit *visit, const char *id);
+
+#endif

@@ -1,0 +1,138 @@
+/* A file is a secret stream of libsodium.  It is sealed piece by piece, so an upload is in memory only once. */
+#include "wf_documents.h"
+
+#include "wf_seal.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <glib.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define STREAM(name) crypto_secretstream_xchacha20poly1305_##name
+enum { PIECE = 64 * 1024, SEALED_PIECE = PIECE + STREAM(ABYTES) }; /* stored: never change them */
+
+void wf_documents_shelf(struct wf_documents_of of, char shelf[static WF_DOCUMENT_HEX + 1])
+{
+    g_autofree char *name = of.application[0]
+                                ? g_strconcat("application/", of.application, NULL)
+                                : g_strconcat("person/", of.person, "/", of.association, NULL);
+    uint8_t digest[32];
+    wf_sha256(wf_bytes_of(name), digest);
+    (void)sodium_bin2hex(shelf, WF_DOCUMENT_HEX + 1, digest, WF_DOCUMENT_HEX / 2);
+}
+
+static char *folder_of(struct wf_document_place place)
+{
+    return g_strdup_printf("%s/documents/%c", place.state_dir, place.shelf[0]);
+}
+
+static char *path_of(struct wf_document_place place)
+{
+    g_autofree char *folder = folder_of(place);
+    return g_strdup_printf("%s/%s-%s", folder, place.shelf, place.file);
+}
+
+static bool sync_folder(struct wf_document_place place)
+{
+    g_autofree char *path = folder_of(place);
+    int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    bool is_synced = folder >= 0 && fsync(folder) == 0;
+    if (folder >= 0)
+        (void)close(folder);
+    return is_synced;
+}
+
+static bool put(int file, const uint8_t *bytes, size_t length)
+{
+    while (length) {
+        ssize_t took = write(file, bytes, length);
+        if (took < 0 && errno != EINTR)
+            return false;
+        bytes += MAX(took, 0);
+        length -= (size_t)MAX(took, 0);
+    }
+    return true;
+}
+
+static bool put_sealed(int file, const uint8_t key[static 32], struct wf_bytes content)
+{
+    STREAM(state) stream;
+    uint8_t sealed[SEALED_PIECE];
+    (void)STREAM(init_push)(&stream, sealed, key);
+    bool is_put = put(file, sealed, STREAM(HEADERBYTES));
+    for (size_t at = 0; is_put && at < content.length; at += PIECE) {
+        size_t length = MIN(content.length - at, (size_t)PIECE);
+        (void)STREAM(push)(&stream, sealed, NULL, content.data + at, length, NULL, 0,
+                           at + length == content.length ? STREAM(TAG_FINAL) : 0);
+        is_put = put(file, sealed, length + STREAM(ABYTES));
+    }
+    explicit_bzero(&stream, sizeof stream);
+    return is_put;
+}
+
+int wf_document_write(struct wf_document_place place, const uint8_t key[static 32],
+                      struct wf_bytes content, struct wf_error *error)
+{
+    g_autofree char *path = path_of(place), *part = g_strconcat(path, ".XXXXXX", NULL);
+    int file = mkostemp(part, O_CLOEXEC);
+    /* Gateway and workspace run as different users of one group. */
+    bool is_written = file >= 0 && fchmod(file, 0640) == 0 && put_sealed(file, key, content) &&
+                      fsync(file) == 0 && rename(part, path) == 0 && sync_folder(place);
+    int cause = errno;
+    if (file >= 0) {
+        (void)close(file);
+        (void)unlink(part);
+    }
+    return is_written ? 0
+                      : wf_fail(error, WF_AGAIN, "cannot write %s: %s", path, g_strerror(cause));
+}
+
+int wf_document_read(struct wf_document_place place, const uint8_t key[static 32],
+                     struct wf_buffer *content, struct wf_error *error)
+{
+    g_autofree char *path = path_of(place);
+    uint8_t sealed[SEALED_PIECE];
+    STREAM(state) stream;
+    uint8_t tag = 0;
+    FILE *file = fopen(path, "rbe");
+    if (!file)
+        return wf_fail(error, WF_BROKEN, "cannot read %s: %s", path, g_strerror(errno));
+    bool is_good = fread(sealed, STREAM(HEADERBYTES), 1, file) == 1 &&
+                   STREAM(init_pull)(&stream, sealed, key) == 0;
+    while (is_good && tag != STREAM(TAG_FINAL)) {
+        unsigned long long opened = 0;
+        size_t length = fread(sealed, 1, SEALED_PIECE, file);
+        wf_buffer_reserve(content, PIECE);
+        is_good = STREAM(pull)(&stream, content->data + content->length, &opened, &tag, sealed,
+                               length, NULL, 0) == 0;
+        content->length += opened;
+    }
+    explicit_bzero(&stream, sizeof stream);
+    (void)fclose(file);
+    return is_good ? 0 : wf_fail(error, WF_BROKEN, "%s is damaged", path);
+}
+
+int wf_document_delete(struct wf_document_place place, struct wf_error *error)
+{
+    g_autofree char *path = folder_of(place);
+    g_autofree char *prefix = g_strconcat(place.shelf, "-", place.file, NULL);
+    DIR *folder = opendir(path);
+    int cause = folder || errno == ENOENT ? 0 : errno;
+    bool has_any = false;
+    for (const struct dirent *entry; folder && (entry = readdir(folder));) {
+        if (!g_str_has_prefix(entry->d_name, prefix))
+            continue;
+        has_any = true;
+        if (unlinkat(dirfd(folder), entry->d_name, 0) != 0 && errno != ENOENT)
+            cause = errno;
+    }
+    if (folder)
+        (void)closedir(folder);
+    if (has_any && !sync_folder(place))
+        cause = errno;
+    return cause ? wf_fail(error, WF_AGAIN, "cannot delete in %s: %s", path, g_strerror(cause)) : 0;
+}

@@ -1,0 +1,254 @@
+/* Who may see and change documents, and what they are told.  Every refusal reads the same. */
+#include "documents.h"
+
+#include "erasure.h"
+#include "intake_machines.h"
+#include "person_belonging_core.h"
+#include "portal_plan.h"
+#include "wf_arena.h"
+#include "wf_current.h"
+#include "wf_json.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <sodium.h>
+
+struct visit {
+    struct intake *intake;
+    struct wf_documents_of of;
+    const char *portal, *staff_of; /* who asks: one of these is "" */
+    const char *reviewer;          /* NULL unless a reviewer asks */
+    const char *entry;             /* that a new document names, or NULL */
+
+    struct wf_about about; /* for whom names and keys are sealed */
+    bool has_entry, takes_more;
+};
+
+static int refuse(struct wf_error *error)
+{
+    return wf_fail(error, WF_NOT_FOUND, "no such documents");
+}
+
+static int admit_to_application(struct visit *visit, const struct application_state *state,
+                                struct wf_error *error)
+{
+    const struct application_registration *registration = &state->registration;
+    bool is_theirs = visit->portal[0] ? read_is_portal(state->portal, visit->portal)
+                                      : strcmp(registration->association, visit->staff_of) == 0;
+    if (!registration->person[0] || !is_theirs ||
+        (visit->reviewer && !read_reviewer_of(state, visit->reviewer)))
+        return refuse(error);
+    (void)g_strlcpy(visit->about.application, visit->of.application, WF_ID_MAX + 1);
+    (void)g_strlcpy(visit->about.person, registration->person, WF_ID_MAX + 1);
+    (void)g_strlcpy(visit->about.association, registration->association, WF_ID_MAX + 1);
+    visit->takes_more = !state->removed_on;
+    for (int32_t i = 0; visit->entry && i < state->entry_count; i++)
+        visit->has_entry |= strcmp(state->entries[i].id, visit->entry) == 0;
+    return 0;
+}
+
+/* A record that was joined into another keeps its documents, but takes no more. */
+static int admit_to_person(struct visit *visit, const struct person_state *state,
+                           struct wf_error *error)
+{
+    Endorse__V1__OwnerAsked asked = ENDORSE__V1__OWNER_ASKED__INIT;
+    const char *association = asked.association = (char *)visit->of.association;
+    asked.portal = (char *)visit->portal;
+    if (visit->reviewer || !wf_policy_association(visit->intake->policy.book, association))
+        return refuse(error);
+    if (visit->portal[0]
+            ? portal_owns_standing(NULL, NULL, &asked.base, "", state, NULL, error) != 0
+            : strcmp(association, visit->staff_of) != 0)
+        return refuse(error);
+    (void)g_strlcpy(visit->about.person, visit->of.person, WF_ID_MAX + 1);
+    (void)g_strlcpy(visit->about.association, association, WF_ID_MAX + 1);
+    visit->takes_more = !state->joined[0] && person_belongs_to(state, association);
+    return 0;
+}
+
+static int admit(struct visit *visit, const char *id, struct wf_error *error)
+{
+    bool is_person = !visit->of.application[0];
+    const struct wf_machine *machine = is_person ? &person_machine : &application_machine;
+    const char *owner = is_person ? visit->of.person : visit->of.application;
+    char shelf[WF_DOCUMENT_HEX + 1];
+    wf_documents_shelf(visit->of, shelf);
+    if (strcmp(shelf, id) != 0 || !wf_id_is_valid(owner) ||
+        !visit->portal[0] == !visit->staff_of[0])
+        return refuse(error);
+    void *state = g_malloc(machine->state_size);
+    int result = wf_current_read(visit->intake->worker, machine, owner, state, error);
+    if (!result)
+        result = is_person ? admit_to_person(visit, state, error)
+                           : admit_to_application(visit, state, error);
+    g_free(state);
+    return result;
+}
+
+/* ---- acts ---- */
+
+/* The journal keeps an event's entropy, so the key cannot come from that.  After an erasure, nothing is sealed. */
+static int seal_new(const struct visit *visit, Endorse__V1__DocumentAct act, struct wf_buffer *kept,
+                    struct wf_error *error)
+{
+    g_autofree char *label = g_strconcat(act.digest, act.name, NULL);
+    struct wf_buffer sealed_label = {0}, sealed_key = {0};
+    uint8_t random[32];
+    char key[2 * sizeof random + 1], file[WF_DOCUMENT_HEX + 1];
+    if (!visit->takes_more)
+        return refuse(error);
+    if (!act.digest[0] || !act.name[0] || !act.media[0] || !act.kind || !act.size)
+        return wf_fail(error, WF_INVALID, "a new document is not fully described");
+    randombytes_buf(random, sizeof random);
+    (void)sodium_bin2hex(key, sizeof key, random, sizeof random);
+    randombytes_buf(random, sizeof random);
+    act.file = sodium_bin2hex(file, sizeof file, random, WF_DOCUMENT_HEX / 2);
+    bool has_failed = erasure_seal(visit->intake, &visit->about, label, &sealed_label, error) ||
+                      erasure_seal(visit->intake, &visit->about, key, &sealed_key, error);
+    act.digest = (char *)"";
+    act.name = (char *)wf_buffer_string(&sealed_label);
+    act.key = (char *)wf_buffer_string(&sealed_key);
+    act.lacks_entry = act.entry_id[0] && !visit->has_entry;
+    wf_pack(&act.base, kept);
+    explicit_bzero(key, sizeof key);
+    wf_buffer_fini(&sealed_label);
+    wf_buffer_fini(&sealed_key);
+    return has_failed ? -1 : 0;
+}
+
+int documents_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                   struct wf_buffer *kept, struct wf_error *error)
+{
+    Endorse__V1__DocumentAct *act =
+        endorse__v1__document_act__unpack(NULL, payload.length, payload.data);
+    char place[STAFF_PLACE_MAX + 1];
+    WF_ASSERT(act); /* it was validated */
+    struct visit visit = {
+        .intake = service,
+        .of = {act->application_id, act->person_id, act->association},
+        .portal = g_str_has_prefix(meta->actor, "portal/") ? strchr(meta->actor, '/') + 1 : "",
+        .staff_of = wf_staff_association(meta->actor, place),
+        .reviewer = act->reviewer_id[0] ? act->reviewer_id : NULL,
+        .entry = act->entry_id};
+    int result = visit.reviewer && act->act != ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_READ
+                     ? refuse(error)
+                     : admit(&visit, meta->self.id, error);
+    if (!result && act->act == ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_BEGIN)
+        result = seal_new(&visit, *act, kept, error);
+    else if (!result && (act->name[0] || act->digest[0]))
+        result = wf_fail(error, WF_INVALID, "only a new document has a name");
+    else
+        wf_buffer_append(kept, payload.data, payload.length);
+    endorse__v1__document_act__free_unpacked(act, NULL);
+    return result;
+}
+
+/* ---- questions ---- */
+
+static int put_opened(const struct visit *visit, json_t *object, const char *name,
+                      const char *sealed, size_t skipped, struct wf_error *error)
+{
+    struct wf_buffer text = {0};
+    int result = wf_personal_open(wf_worker_store(visit->intake->worker), visit->intake->person_key,
+                                  sealed, &text, error);
+    if (text.length > skipped)
+        wf_put_text(object, name, wf_buffer_string(&text) + skipped);
+    wf_buffer_fini(&text);
+    return result;
+}
+
+static json_t *day_of(const struct visit *visit, wf_time time)
+{
+    const struct wf_policy_book *book = visit->intake->policy.book;
+    const struct wf_association *association =
+        wf_policy_association(book, visit->about.association);
+    return json_date(association ? wf_policy_local_date(book, association, time)
+                                 : (wf_date)(time / WF_DAY));
+}
+
+/* Adds nothing once an erasure has destroyed the key. */
+static int add_row(const struct visit *visit, const struct document *document, json_t *rows,
+                   struct wf_error *error)
+{
+    json_auto_t *row = json_pack("{s:s}", "documentId", document->id);
+    if (put_opened(visit, row, "name", document->label, DOCUMENT_HEX, error))
+        return -1;
+    wf_put(row, "kind", read_name(&endorse__v1__document_kind__descriptor, document->kind));
+    wf_put_optional(row, "entryId", document->entry);
+    wf_put_text(row, "mediaType", document->media);
+    wf_put_number(row, "size", document->size);
+    wf_put_flag(row, "official", document->is_official);
+    wf_put(row, "addedOn", day_of(visit, document->added_at));
+    wf_put_flag(row, "removed", document->state == DOCUMENT_REMOVED);
+    if (document->state == DOCUMENT_REMOVED)
+        wf_put(row, "deletedOn", day_of(visit, document->until));
+    if (!visit->portal[0] && !visit->reviewer) {
+        wf_put_text(row, "added_by", document->added_by);
+        wf_put_number(row, "reads", document->reads);
+    }
+    if (json_object_get(row, "name"))
+        (void)json_array_append(rows, row);
+    return 0;
+}
+
+static int list_all(const struct visit *visit, const struct documents *documents, json_t *answer,
+                    struct wf_error *error)
+{
+    json_t *rows = json_array();
+    wf_put(answer, "documents", rows);
+    for (int32_t i = 0; documents && i < documents->count; i++) {
+        const struct document *one = &documents->list[i];
+        if ((one->state == DOCUMENT_KEPT || (one->state == DOCUMENT_REMOVED && !visit->reviewer)) &&
+            add_row(visit, one, rows, error))
+            return -1;
+    }
+    return 0;
+}
+
+/* One document, with its file and key if it is in the state `wanted`. */
+static int tell_one(const struct visit *visit, const struct document *document,
+                    enum document_state_id wanted, json_t *answer, struct wf_error *error)
+{
+    json_auto_t *rows = json_array();
+    if (!document || (document->state != wanted && document->state != DOCUMENT_KEPT))
+        return refuse(error);
+    if (add_row(visit, document, rows, error) ||
+        (document->state == wanted && put_opened(visit, answer, "key", document->key, 0, error)))
+        return -1;
+    wf_put(answer, "document", json_incref(json_array_get(rows, 0)));
+    wf_put_text(answer, "file", document->file);
+    bool is_open = document->state != wanted || json_object_get(answer, "key");
+    return json_array_size(rows) && is_open ? 0 : refuse(error);
+}
+
+/* Only the gateway asks without a role.  Auditors see that a document is there, but cannot open it. */
+int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                     const char *id, const void *state, struct wf_buffer *reply,
+                     struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    json_auto_t *asked = json_loads(question->json, 0, NULL), *answer = json_object();
+    const char *view = wf_text_in(asked, "view");
+    bool is_upload = strcmp(view, "coming") == 0;
+    unsigned roles =
+        STAFF_COORDINATOR | (is_upload ? 0 : STAFF_REVIEWER) | (view[0] ? 0 : STAFF_AUDITOR);
+    struct visit visit = {.intake = service,
+                          .of = {wf_text_in(asked, "application"), wf_text_in(asked, "person"),
+                                 wf_text_in(asked, "association")},
+                          .portal = question->role ? "" : wf_text_in(asked, "portal"),
+                          .staff_of = question->role & roles ? question->association : "",
+                          .reviewer = question->role == STAFF_REVIEWER ? question->person : NULL};
+    (void)worker;
+    if (admit(&visit, id, error))
+        return -1;
+    if (view[0]
+            ? tell_one(&visit, state ? documents_find(state, wf_text_in(asked, "document")) : NULL,
+                       is_upload ? DOCUMENT_COMING : DOCUMENT_KEPT, answer, error)
+            : list_all(&visit, state, answer, error))
+        return -1;
+    wf_put_text(answer, "shelf", id);
+    wf_put_flag(answer, "takes_more", visit.takes_more);
+    wf_json_dump(answer, reply);
+    return 0;
+}

@@ -1,0 +1,110 @@
+/* The deletion of documents' files, and what other machines tell the documents. */
+#include "documents.h"
+
+#include "wf_arena.h"
+#include "wf_config.h"
+#include "wf_current.h"
+#include "wf_log.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+
+static int delete_files(struct intake *intake, const char *shelf, const char *file,
+                        struct wf_error *error)
+{
+    const char *state_dir = wf_config_text(wf_worker_config(intake->worker), "state_dir");
+    int result = wf_document_delete((struct wf_document_place){state_dir, shelf, file}, error);
+    if (result)
+        wf_log(WF_LOG_DOCUMENT, "cause=%s", error->text);
+    return result;
+}
+
+int documents_delete(struct intake *intake, struct wf_documents_of of, struct wf_error *error)
+{
+    char shelf[WF_DOCUMENT_HEX + 1];
+    wf_documents_shelf(of, shelf);
+    return delete_files(intake, shelf, "", error);
+}
+
+void documents_perform(struct intake *intake, const struct wf_address *shelf)
+{
+    g_autofree struct documents *documents = g_new(struct documents, 1);
+    struct wf_error error = {0};
+    if (wf_current_read(intake->worker, &documents_machine, shelf->id, documents, &error))
+        return;
+    for (int32_t i = 0; i < documents->count; i++) {
+        struct document *document = &documents->list[i];
+        Endorse__V1__DocumentNamed deleted = ENDORSE__V1__DOCUMENT_NAMED__INIT;
+        struct wf_buffer packed = {0};
+        if (document->state != DOCUMENT_GOING ||
+            delete_files(intake, shelf->id, document->file, &error))
+            continue;
+        deleted.document_id = document->id;
+        deleted.file = document->file;
+        wf_pack(&deleted.base, &packed);
+        (void)wf_worker_submit(intake->worker,
+                               &(struct wf_act){.message = WF_MESSAGE_DOCUMENT_DELETED,
+                                                .to = *shelf,
+                                                .actor = "",
+                                                .key = "",
+                                                .message_id = "file-deleted",
+                                                .happened = wf_worker_now(intake->worker),
+                                                .payload = wf_buffer_bytes(&packed)});
+        wf_buffer_fini(&packed);
+    }
+}
+
+void documents_plan_erasure(struct wf_plan *plan, struct wf_documents_of of)
+{
+    Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
+    char shelf[WF_DOCUMENT_HEX + 1];
+    wf_documents_shelf(of, shelf);
+    wf_plan_send(plan, WF_MESSAGE_DOCUMENTS_ERASED, shelf, &empty.base);
+}
+
+void documents_lay_aside(const ProtobufCMessage *transcript, struct wf_buffer *aside)
+{
+    const Endorse__V1__TranscriptReceived *received = (const void *)transcript;
+    if (received->official)
+        wf_buffer_text(aside, received->document_id);
+}
+
+void documents_plan_transcript(struct wf_plan *plan, const char *application, const char *entry)
+{
+    Endorse__V1__DocumentNamed official = ENDORSE__V1__DOCUMENT_NAMED__INIT;
+    struct wf_bytes aside = wf_plan_aside(plan);
+    char shelf[WF_DOCUMENT_HEX + 1];
+    if (!aside.length)
+        return;
+    g_autofree char *id = official.document_id = g_strndup((const char *)aside.data, aside.length);
+    official.entry_id = (char *)entry;
+    wf_documents_shelf((struct wf_documents_of){application, "", ""}, shelf);
+    wf_plan_send(plan, WF_MESSAGE_DOCUMENT_OFFICIAL, shelf, &official.base);
+}
+
+static int documents_plan(void *service, const void *before, const void *event,
+                          struct wf_verdict verdict, const void *after, const void *effects,
+                          struct wf_plan *plan, struct wf_error *error)
+{
+    (void)service, (void)before, (void)event, (void)after, (void)error;
+    if (verdict.step == WF_APPLIED && ((const struct documents_effects *)effects)->deletes)
+        wf_plan_perform(plan, "", 1);
+    return 0;
+}
+
+const struct wf_machine documents_machine = {
+    .kind = "documents",
+    .discreet = true,
+    .state_size = sizeof(struct documents),
+    .event_size = sizeof(struct documents_event),
+    .effects_size = sizeof(struct documents_effects),
+    .step = documents_step,
+    .next_deadline = documents_next_deadline,
+    .holds = documents_holds,
+    .reasons = documents_reasons,
+    .reason_count = DOCUMENTS_REASON_COUNT,
+    .read = documents_read,
+    .write = documents_write,
+    .plan = documents_plan,
+};

@@ -1,0 +1,280 @@
+#include "documents_area.h"
+
+#include "files/files.h"
+#include "wf_document_page.h"
+#include "wf_labels.h"
+
+#include "documents_texts.def"
+
+enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR, KB = 1024, MB = 1024 * KB };
+
+static bool is_of_person(struct page *page)
+{
+    return g_str_has_prefix(page->web.path, staff_url(page, "/people/"));
+}
+
+static struct wf_document_visit documents_of(struct page *page)
+{
+    bool is_person = is_of_person(page);
+    return (struct wf_document_visit){.page = page,
+                                      .of = {is_person ? "" : page->id, is_person ? page->id : "",
+                                             is_person ? page->association : ""},
+                                      .portal = "",
+                                      .reviewer = page->role == STAFF_REVIEWER ? page->person : ""};
+}
+
+static const char *owner_url(struct page *page)
+{
+    return is_of_person(page) ? staff_url(page, "/people/%s", page->id) : files_url(page, "");
+}
+
+static const char *list_url(struct page *page)
+{
+    return page_format(page, "%s/documents", owner_url(page));
+}
+
+/* A colleague's act cannot make an upload wrong, and to refuse it would drop the chosen file. */
+static void record(struct page *page, const char *what)
+{
+    staff_record(page,
+                 &(struct staff_record_entry){
+                     .what = what,
+                     .about = page_format(page, "%s/%s",
+                                          is_of_person(page) ? "person" : "application", page->id),
+                     .is_independent = true});
+}
+
+/* ---- showing ---- */
+
+static const char *say_size(struct page *page, int64_t bytes)
+{
+    if (bytes < MB)
+        return page_say(page, TEXT_DOCUMENT_SIZE_KB, {"size", wf_number((bytes + KB - 1) / KB)});
+    return page_say(page, TEXT_DOCUMENT_SIZE_MB,
+                    {"size", page_format(page, "%.1f", (double)bytes / MB)});
+}
+
+static const char *say_day(struct page *page, const char *iso)
+{
+    wf_date date = WF_NO_DATE;
+    return wf_date_parse(iso, &date) ? staff_day(page, date) : "";
+}
+
+static json_t *entry_of(struct page *page, const json_t *file, const char *id)
+{
+    return files_find(json_object_get(file, "entries"), "entry", page_keep(page, json_string(id)));
+}
+
+static json_t *row_of(struct page *page, const json_t *file, json_t *document)
+{
+    const json_t *entry = entry_of(page, file, wf_text_in(document, "entryId"));
+    const char *kind = wf_text_in(document, "kind"), *by = wf_text_in(document, "added_by");
+    bool is_unofficial =
+        strcmp(kind, "DOCUMENT_TRANSCRIPT") == 0 && !wf_flag_in(document, "official");
+    json_t *row = json_copy(document);
+    wf_put_text(row, "url",
+                page_format(page, "%s/%s", list_url(page), wf_text_in(row, "documentId")));
+    wf_put_text(row, "kind_name", wf_label("document", kind, ""));
+    wf_put_text(row, "entry_text", wf_text_in(entry, "text"));
+    wf_put_text(row, "size_text", say_size(page, wf_number_in(row, "size")));
+    wf_put_text(row, "added_day", say_day(page, wf_text_in(row, "addedOn")));
+    wf_put_text(row, "deleted_day", say_day(page, wf_text_in(row, "deletedOn")));
+    wf_put_text(row, "adder",
+                wf_is_staff(by) ? staff_actor_name(page, by)
+                : by[0]         ? TEXT_DOCUMENT_BY_PORTAL
+                                : "");
+    if (wf_number_in(row, "reads"))
+        wf_put_text(row, "downloads",
+                    wf_counted(wf_number_in(row, "reads"), TEXT_DOCUMENT_DOWNLOAD,
+                               TEXT_DOCUMENT_DOWNLOADS));
+    wf_put_flag(row, "is_unofficial", is_unofficial);
+    wf_put_flag(row, "can_mark",
+                is_unofficial && wf_flag_in(entry, "is_degree") && wf_flag_in(file, "is_open"));
+    return row;
+}
+
+/* False: the list has not come, or the page has failed. */
+static bool add_rows(struct page *page, json_t *model)
+{
+    struct wf_document_visit visit = documents_of(page);
+    const json_t *list = wf_documents_list(&visit), *rows = json_object_get(list, "documents");
+    json_t *kept = json_array(), *removed = json_array();
+    if (visit.failure.status && !page->web.run.failure)
+        page->web.run.failure = visit.failure.status == 404 ? PAGE_NOTHING : PAGE_UNAVAILABLE;
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        files_append(wf_flag_in(json_array_get(rows, i), "removed") ? removed : kept,
+                     row_of(page, model, json_array_get(rows, i)));
+    wf_put_flag(model, "has_removed_documents", json_array_size(removed) > 0);
+    wf_put(model, "documents", kept);
+    wf_put(model, "removed_documents", removed);
+    wf_put_text(model, "documents_url", list_url(page));
+    wf_put_flag(model, "takes_documents", wf_flag_in(list, "takes_more"));
+    wf_put_flag(model, "can_download", page->role != STAFF_AUDITOR);
+    wf_put_flag(model, "manages_documents", page->role == STAFF_COORDINATOR);
+    return list != NULL;
+}
+
+bool documents_add_part(struct page *page, json_t *file)
+{
+    if (!add_rows(page, file))
+        return false;
+    wf_put_text(file, "documents_part", page_render(page, "documents_part.html", file));
+    return true;
+}
+
+/* A record that neither takes nor has documents here may be anyone's. */
+static json_t *open_person(struct page *page)
+{
+    json_t *model = page_keep(page, json_pack("{s:b}", "is_person", true));
+    if (!add_rows(page, model))
+        return NULL;
+    if (wf_flag_in(model, "takes_documents") || wf_flag_in(model, "has_removed_documents") ||
+        json_array_size(json_object_get(model, "documents")))
+        return model;
+    page_not_found(page);
+    return NULL;
+}
+
+/* A model with the documents, and the entries that they may belong to.  NULL: return. */
+static json_t *open_owner(struct page *page)
+{
+    if (is_of_person(page))
+        return open_person(page);
+    json_t *file = files_open(page);
+    return file && files_add_evidence(page, file) && add_rows(page, file) ? file : NULL;
+}
+
+static void show(struct page *page, json_t *model)
+{
+    wf_put_text(model, "owner_name",
+                is_of_person(page) ? files_person(page, page->id)
+                                   : wf_text_in(model, "applicant_name"));
+    wf_put_text(model, "owner_url", owner_url(page));
+    wf_put(model, "kinds", files_choices("document", ""));
+    wf_put_flag(model, "has_entries", json_array_size(json_object_get(model, "entries")) > 0);
+    page_show(page, "documents.html", TEXT_DOCUMENTS, json_incref(model));
+}
+
+static void documents_page(struct page *page)
+{
+    json_t *model = open_owner(page);
+    if (page_field(page, STAFF_TOO_LARGE)[0])
+        page_problem(page, "file", wf_document_too_large());
+    if (model)
+        show(page, model);
+}
+
+/* Does nothing while the page waits. */
+static void show_failure(struct page *page, const struct wf_document_visit *visit, json_t *model)
+{
+    if (visit->failure.status)
+        page_problem(page, visit->failure.field, visit->failure.text);
+    if (page_has_problems(page))
+        show(page, model);
+}
+
+static void documents_download(struct page *page)
+{
+    struct wf_document_visit visit = documents_of(page);
+    if (wf_document_send(&visit, page->second_id))
+        record(page, TEXT_DID_READ_DOCUMENT);
+    else if (visit.failure.status == 404)
+        page_not_found(page);
+    else if (visit.failure.status)
+        page_show_status(page, visit.failure.status, "documents_failed.html", TEXT_DOCUMENTS,
+                         json_pack("{s:b s:s s:s}", "narrow", true, "sentence", visit.failure.text,
+                                   "owner_url", owner_url(page)));
+}
+
+/* ---- changing ---- */
+
+static const struct page_answer *make_official(struct page *page, const char *document,
+                                               const char *entry)
+{
+    return page_act(
+        page, &(struct page_call){.message = WF_MESSAGE_TRANSCRIPT_RECEIVED,
+                                  .to = files_address(page, page->id),
+                                  .data = json_pack("{s:s s:b s:s}", "entryId", entry, "official",
+                                                    true, "documentId", document)});
+}
+
+static void documents_upload(struct page *page)
+{
+    struct wf_document_visit visit = documents_of(page);
+    struct wf_document_upload upload = {page->web.form_id, page_field(page, "kind"),
+                                        page_field(page, "entry")};
+    bool is_official = page_field(page, "official")[0];
+    json_t *model = open_owner(page);
+    if (!model)
+        return;
+    if (is_official && (strcmp(upload.kind, "DOCUMENT_TRANSCRIPT") != 0 ||
+                        !wf_flag_in(entry_of(page, model, upload.entry), "is_degree")))
+        page_problem(page, "entry", TEXT_DOCUMENT_NEEDS_DEGREE);
+    record(page, is_official ? TEXT_DID_ADD_OFFICIAL : TEXT_DID_ADD_DOCUMENT);
+    if (!wf_document_add(&visit, upload)) {
+        bool is_about_file = g_strcmp0(visit.failure.field, "file") == 0;
+        if (visit.failure.status)
+            page_problem(page, visit.failure.field, visit.failure.text);
+        if (page_has_problems(page) && !is_about_file)
+            page_problem(page, "file", TEXT_DOCUMENT_AGAIN);
+    } else if (!is_official || make_official(page, upload.id, upload.entry)->is_ok) {
+        page_done(page, list_url(page), is_official ? TEXT_DOCUMENT_OFFICIAL : TEXT_DOCUMENT_ADDED);
+    } else if (page_has_problems(page)) {
+        page_problem(page, NULL, TEXT_DOCUMENT_NOT_OFFICIAL);
+    }
+    show_failure(page, &visit, model);
+}
+
+static void documents_change(struct page *page)
+{
+    struct wf_document_visit visit = documents_of(page);
+    bool removes = g_str_has_suffix(page->web.path, "/remove");
+    json_t *model = open_owner(page);
+    if (!model)
+        return;
+    record(page, removes ? TEXT_DID_REMOVE_DOCUMENT : TEXT_DID_RESTORE_DOCUMENT);
+    if (!wf_document_change(&visit, page->second_id,
+                            removes ? DOCUMENT_ACT(REMOVE) : DOCUMENT_ACT(RESTORE)))
+        show_failure(page, &visit, model);
+    else if (removes)
+        page_done_undo(page, list_url(page), TEXT_DOCUMENT_REMOVED,
+                       page_format(page, "%s/%s/restore", list_url(page), page->second_id));
+    else
+        page_done(page, list_url(page), TEXT_DOCUMENT_RESTORED);
+}
+
+static void documents_official(struct page *page)
+{
+    json_t *model = open_owner(page);
+    if (!model)
+        return;
+    const json_t *row = files_find(json_object_get(model, "documents"), "documentId",
+                                   page_keep(page, json_string(page->second_id)));
+    if (!wf_flag_in(row, "can_mark") && !wf_flag_in(row, "official")) {
+        page_not_found(page);
+        return;
+    }
+    record(page, TEXT_DID_MARK_OFFICIAL);
+    if (make_official(page, page->second_id, wf_text_in(row, "entryId"))->is_ok)
+        page_done(page, list_url(page), TEXT_DOCUMENT_OFFICIAL);
+    else if (page_has_problems(page))
+        show(page, model);
+}
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/applications/{}/documents", READERS, documents_page},
+    {STAFF_DOCUMENT, "/A/applications/{}/documents", STAFF_COORDINATOR, documents_upload},
+    {STAFF_GET, "/A/applications/{}/documents/{}", STAFF_COORDINATOR, documents_download},
+    {STAFF_POST, "/A/applications/{}/documents/{}/remove", STAFF_COORDINATOR, documents_change},
+    {STAFF_POST, "/A/applications/{}/documents/{}/restore", STAFF_COORDINATOR, documents_change},
+    {STAFF_POST, "/A/applications/{}/documents/{}/official", STAFF_COORDINATOR, documents_official},
+    {STAFF_GET, "/A/reviews/{}/documents/{}", STAFF_REVIEWER, documents_download},
+    {STAFF_GET, "/A/people/{}/documents", READERS, documents_page},
+    {STAFF_DOCUMENT, "/A/people/{}/documents", STAFF_COORDINATOR, documents_upload},
+    {STAFF_GET, "/A/people/{}/documents/{}", STAFF_COORDINATOR, documents_download},
+    {STAFF_POST, "/A/people/{}/documents/{}/remove", STAFF_COORDINATOR, documents_change},
+    {STAFF_POST, "/A/people/{}/documents/{}/restore", STAFF_COORDINATOR, documents_change},
+    {0},
+};
+
+const struct staff_area documents_area = {.routes = routes};
