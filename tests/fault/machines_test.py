@@ -2,11 +2,13 @@
 """Three machines under light traffic lose the active one, get it back, and lose the second.  The operator is told each
 time, and nothing that was confirmed is lost or doubled.  machine_trials.py is the long form, which also takes the time."""
 import network
-from machine_office import wait_told
+from machine_office import register, send, wait_told
 from machine_traffic import MAIL_PAUSE, Traffic
 from machine_verdict import judge
+from portals import HttpPortal, cloud_event, day
 from system import wait_until
 from three_machines import REDIS, ThreeMachines
+from uploads import pdf, stored, upload
 
 
 def is_primary(machine):
@@ -16,14 +18,21 @@ def is_primary(machine):
 
 def lose_the_active(machines, traffic):
     first, second, _ = map(machines.at, machines.wait_protected()["chain"])
+    first.add_portal("MA", "MassAIMH")
+    register(first, "documents")
+    assert upload(HttpPortal(first, "MA"), "applications/A-documents", "d-1").status == 200
+    assert stored(second.state), "an acknowledged upload is on the next machine"
     traffic.reach_worst_moment()
     first.power_off()
     traffic.wait_served()
+    assert HttpPortal(second, "MA").get("/v1/applications/A-documents/documents/d-1").body == pdf()
+    send(second, cloud_event("erase", "person.erasure.requested", "person/P-documents", requestedOn=day(1)))
     assert is_primary(second), "only the second has all that was confirmed"
     wait_told(second, "two-machines")
     first.power_on()
     wait_told(second, "chain-disordered")
     second.machines("chain", "--yes")
+    wait_until("the erasure to reach every disk", lambda: not any(stored(machine.state) for machine in machines.living()))
 
 
 def lose_the_second(machines, traffic):

@@ -29,7 +29,7 @@ class Agent:
     def __init__(self, here: Machine) -> None:
         self.here, self.store, self.sentinel, self.duty = here, Store(here, here.address()), Sentinel(here, here.address()), Duty(here)
         self.members, self.members_lock = here.members(), threading.RLock()
-        self.me = Report(here.address(), self.members, data_format=here.data_format())
+        self.me = Report(here.address(), self.members, data_format=here.data_format(), copies_documents=True)
         self.peers: dict[str, Peer] = {}
         self.heard: dict[str, tuple[float, Report | None]] = {}
         self.has_looked = threading.Event()
@@ -117,6 +117,9 @@ class Agent:
                 is_confirmed = self.store.is_confirmed()
                 if is_confirmed and held.checkpoint:
                     put(self.here.run / "audit-held", held.checkpoint, 0o644)
+                listed_at = self.duty.listed_at.get(held.beat)
+                if is_confirmed and held.source and listed_at and all(each.copies_documents for each in self.reports().values()):
+                    put(self.here.run / "documents-held", str(listed_at), 0o644)
                 return is_confirmed
         return self.store.is_confirmed()
 
@@ -170,7 +173,8 @@ class Agent:
             answers["report"] = lambda: dataclasses.asdict(self.me)
         if caller.has_certificate and caller.address in self.members.addresses:
             answers |= {"files": self.duty.offered, "file": self.duty.files.read, "follow": self.follow, "drop-replica": self.store.drop_replica,
-                        "forget-order": self.sentinel.forget_order, "closed-ports": self.closed_ports}
+                        "forget-order": self.sentinel.forget_order, "closed-ports": self.closed_ports,
+                        "documents": self.duty.documents.names, "document": self.duty.documents.read}
         if question not in answers:
             raise Refused(f"{self.me.address} does not answer this question for {caller.address}.")
         return answers[question](**arguments)

@@ -3,23 +3,27 @@ One thread does both, so nothing is copied into a folder that a program writes t
 import contextlib
 import dataclasses
 import json
+import time
 from typing import Any
 
 from ..disk import put
 from ..installation import Refused
 from . import audit_files, configure, rules, supervisor
 from .channel import Peer
+from .documents import Documents
 from .files import CHECKED, LOGS, File, Files, Listing, Mirror, digest_of, matches, secrets_of
 from .log import log
 from .members import Machine, Members
 from .reports import FilesState, Report, Reports
+
+LISTINGS_REMEMBERED = 600  # about seconds
 
 
 class Copier:
     """Brings the files of one other machine here."""
 
     def __init__(self, files: Files, peer: Peer) -> None:
-        self.files, self.peer = files, peer
+        self.files, self.documents, self.peer = files, Documents(files.here), peer
         self.listing: Listing = {}
 
     def fetch(self, name: str, start: int, end: int) -> bytes:
@@ -31,6 +35,7 @@ class Copier:
         mirror = Mirror(self.files, wanted, self.fetch, self.listing, CHECKED if offer["mistake"] else ())
         mirror.run()
         self.listing = wanted
+        self.documents.copy(self.peer, offer.get("documents", {}))
         return FilesState(self.peer.address, offer["beat"], self.checkpoint(), secrets_of(mirror.have if offer["mistake"] else wanted)), mirror
 
     def checkpoint(self) -> str:
@@ -42,7 +47,8 @@ class Copier:
 
 class Duty:
     def __init__(self, here: Machine) -> None:
-        self.here, self.files = here, Files(here)
+        self.here, self.files, self.documents = here, Files(here), Documents(here)
+        self.listed_at: dict[int, int] = {}  # when the first offer of each beat was begun, in monotonic microseconds
         self.held = FilesState()
         with contextlib.suppress(FileNotFoundError):
             self.held = FilesState(**json.loads((here.folder / "files.json").read_bytes()))
@@ -78,7 +84,8 @@ class Duty:
             self.stand_by()  # so a restart of the agent puts changed settings in force
             supervisor.step(self.here, "activate", configure.environment(me.members))
             self.prepared = me.members
-        listing = self.files.listing()
+        began = time.monotonic_ns() // 1000
+        listing, documents = self.files.listing(), self.documents.digests()
         # Nothing is sealed with a new key before a successor has that key.
         are_keys_held = {files.secrets for files in rules.files_of_successors(me, reports)} == {secrets_of(listing)}
         if self.prepared and not self.is_active and (are_keys_held or not me.members.must_confirm):
@@ -88,7 +95,9 @@ class Duty:
             log("this machine is active")
         self.check(listing)
         # A beat that no one has confirmed may never reach the other stores.
-        self.offer = {"beat": me.store.beat - (not me.store.is_confirmed), "listing": listing, "mistake": self.mistake}
+        beat = me.store.beat - (not me.store.is_confirmed)
+        self.listed_at = {each: at for each, at in ({beat: began} | self.listed_at).items() if each > beat - LISTINGS_REMEMBERED}
+        self.offer = {"beat": beat, "listing": listing, "documents": documents, "mistake": self.mistake}
 
     def check(self, listing: Listing) -> None:
         if (digest := digest_of(listing, CHECKED)) == self.checked:
@@ -112,7 +121,7 @@ class Duty:
     # ---- elsewhere ----
 
     def stand_by(self) -> None:
-        self.offer, self.prepared, self.is_active = None, None, False
+        self.offer, self.prepared, self.is_active, self.listed_at = None, None, False, {}
         if (self.here.run / "active").exists():
             supervisor.stop(self.here, supervisor.PROGRAMS)
             (self.here.run / "active").unlink()

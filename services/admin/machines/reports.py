@@ -54,6 +54,7 @@ class Report:
     is_serving: bool = False  # ... and their doors are open
     is_proxy_up: bool = True
     data_format: int = 0
+    copies_documents: bool = False  # an earlier release does not
     problem: str = ""  # with its files or programs
 
     @staticmethod
