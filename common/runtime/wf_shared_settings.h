@@ -6,7 +6,8 @@
 /* clang-format off */
 #define WF_SHARED_POLICY_DIR {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0, \
     "Folder of the associations' policy files."}
-#define WF_SHARED_FORMS_DIR {"forms_dir", WF_SETTING_TEXT, "deploy/forms", 0, 0, \
+#define WF_SHARED_FORMS_DIR WF_SHARED_FORMS_DIR_OR("deploy/forms")
+#define WF_SHARED_FORMS_DIR_OR(fallback) {"forms_dir", WF_SETTING_TEXT, fallback, 0, 0, \
     "Folder of the rating forms."}
 #define WF_SHARED_EXAM_FORMS_DIR {"exam_forms_dir", WF_SETTING_TEXT, "deploy/exam/forms", 0, 0, \
     "Folder of the forms of the exam's second part."}

@@ -16,6 +16,16 @@ STORIES = ["plain", "duplicates", "out-of-order", "bounce", "silent", "decline",
            "early-submission", "more-information", "deferral", "mentor", "mentor-split", "mentor-fails", "unfinished",
            "mentor-unread"]
 
+JOB = {"title": "Home visitor", "employer": "Sampletown Family Center", "town": "Sampletown", "agesServed": "Birth to 3",
+       "description": "Weekly visits with about twelve families, and a play group on Fridays.",
+       "competencies": ["local-help", "watching-first", "earning-trust", "plain-talk"]}
+TRAININGS = [{"title": title, "presenter": "Example Training Institute", "format": kind, "competencies": competencies}
+             for title, kind, competencies in [
+                 ("What babies tell us", "TRAINING_SERIES", ["growing-up", "watching-first", "checking-progress"]),
+                 ("After a frightening event", "TRAINING_CONFERENCE", ["hard-times", "feeling-safe"]),
+                 ("Every family's own way", "TRAINING_SINGLE", ["family-ways"]),
+                 ("Making room to think", "TRAINING_SERIES", ["more-than-one-reason", "own-reactions"])]]
+
 
 def day(ago):
     return (TODAY - datetime.timedelta(days=ago)).isoformat()
@@ -80,20 +90,23 @@ class Application:
 
     def evidence(self):
         rows = [("education.added", {"entryId": "edu-1", "level": "EDUCATION_MASTER", "field": "early-childhood",
-                                     "completedOn": day(2000)}),
+                                     "completedOn": day(2000), "title": "Master of Arts in Child Development",
+                                     "school": "Example State College", "competencies": ["growing-up", "feeling-safe"]}),
                 ("transcript.received", {"entryId": "edu-1", "official": True}),
                 ("work.added", {"entryId": "work-1", "role": "early-intervention", "fromOn": day(2600),
-                                "untilOn": day(400), "hoursPerWeek": 40, "paid": True})]
+                                "untilOn": day(400), "hoursPerWeek": 40, "paid": True, **JOB})]
         if self.category == "MHM_P":
             rows += [("work.added", {"entryId": "work-2", "role": "policy", "kind": "WORK_LEADERSHIP", "fromOn": day(1900),
-                                     "untilOn": day(200), "hoursPerWeek": 20, "paid": True})]
+                                     "untilOn": day(200), "hoursPerWeek": 20, "paid": True, "title": "Policy director",
+                                     "employer": "Sampletown Council for Babies", "competencies": ["running-a-program"]})]
         rows += [("training.added", {"entryId": f"train-{i}", "topic": topic, "hoursHundredths": hours,
-                                     "completedOn": day(300 - 10 * i)})
+                                     "completedOn": day(300 - 10 * i), **TRAININGS[i]})
                  for i, (topic, hours) in enumerate([("TRAINING_IMH", 1600), ("TRAINING_IMH", 1600),
                                                      ("TRAINING_DEI", 400), ("TRAINING_GIVING_RSC", 1600)])]
         rows += [("rsc.added", {"entryId": "rsc-1", "providerId": f"{self.person}-r1", "providerCategory": "MHM_C",
                                 "providerAgeLine": "IMH", "hoursHundredths": 2800, "fromOn": day(640),
-                                "untilOn": day(190), "group": False})]
+                                "untilOn": day(190), "group": False, "frequency": "Twice a month",
+                                "competencies": ["own-reactions", "using-supervision"]})]
         return [self.event("application." + kind, data) for kind, data in rows]
 
     def opening(self):

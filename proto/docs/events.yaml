@@ -107,21 +107,21 @@ groups:
   Evidence and fees:
     application.education.added:
       does: Adds a degree, certificate, or license.
-      example: {entryId: education-1, level: EDUCATION_MASTER, field: early-childhood, completedOn: 2018-05-20}
+      example: {entryId: education-1, level: EDUCATION_MASTER, fieldOfStudy: Early childhood studies, school: Example State College, completedOn: 2018-05-20}
     application.transcript.received:
       does: Records the transcript for an education entry. It may arrive before that entry. To show reviewers the file, [upload it](/docs/requests#uploadDocument) first and name it here.
       example: {entryId: education-1, official: true}
     application.work.added:
       does: Adds work experience. Leave out `untilOn` if the job continues.
-      example: {entryId: work-1, role: program-director, kind: WORK_LEADERSHIP, fromOn: 2019-01-07, hoursPerWeek: 40, paid: true}
+      example: {entryId: work-1, title: Program director, employer: Sample Family Center, kind: WORK_LEADERSHIP, fromOn: 2019-01-07, hoursPerWeek: 40, paid: true}
     application.training.added:
       does: Adds training hours.
-      example: {entryId: training-1, topic: TRAINING_IMH, hoursHundredths: 3000, completedOn: 2026-04-17}
+      example: {entryId: training-1, title: Listening to babies, competencies: [watching-first], topic: TRAINING_IMH, hoursHundredths: 3000, completedOn: 2026-04-17}
     application.rsc.added:
       does: Adds hours of reflective supervision/consultation (RSC) that the applicant received.
       example: {entryId: rsc-1, providerId: rater-1, providerCategory: MHM_C, providerAgeLine: IMH, hoursHundredths: 2400, fromOn: 2025-01-06, untilOn: 2026-06-30}
     application.entry.withdrawn:
-      does: Takes back an entry of education, work, training, or supervision. To correct an entry, withdraw it and add it again.
+      does: Takes back an entry of education, work, training, or supervision. To correct an entry, send it again with `replaces`.
       example: {entryId: rsc-1}
     application.ethics.signed:
       does: Records the signature on the Code of Ethics. The text and its version are at `/ethics/{association}`.
@@ -339,6 +339,7 @@ fields:
   addresses: Street addresses of home and office.
   advisorId: The advisor's person ID.
   ageLine: The age range.
+  agesServed: The ages of the children served.
   amountMinor: The amount in cents.
   answeredOn: The day the audit was decided.
   answers: One plain-text answer for each prompt, in the order of the form.
@@ -349,6 +350,7 @@ fields:
   category: The category of endorsement.
   change: Which change to take back.
   changedOn: The day of the change.
+  competencies: The codes of the competencies that the entry covers, from `GET /v1/applications/{id}/competencies`. A code that is not on that list is kept, and covers nothing.
   completedOn: The day it was completed.
   correct: The number of correct answers.
   country: The country.
@@ -356,10 +358,12 @@ fields:
   decidedBy: The person ID of whoever decided.
   decidedOn: The day of the decision.
   decision: What the reviewer decided.
+  description: What it was about. Ask applicants not to name children or families.
   discipline: Your code for the profession, such as `social-work`. It affects no decision.
   displayName: The full name.
   documentId: The document that you uploaded for it. With `official`, it is shown as the official transcript of this entry.
   email: The email address.
+  employer: The employer.
   employers: Current and past employers.
   endorsed: The rater is endorsed.
   endorsedCategory: The category that the rater holds.
@@ -370,9 +374,12 @@ fields:
   expiredOn: The first day without membership.
   families: The number of families served in that time.
   field: Your code for the field of study.
+  fieldOfStudy: The field of study, in the applicant's words.
   form: The name of the exam form.
   ReaderQualification.form: The exam form. Leave it out for every form of the category.
+  TrainingAdded.format: The format of the training.
   formerNames: Earlier names.
+  frequency: How often the sessions were held.
   fromAssociation: The association that the person leaves.
   fromOn: The first day.
   givesRsc: The person provides reflective supervision, and so needs training in it.
@@ -386,6 +393,13 @@ fields:
   keptBy: The ID of the person or office that keeps the form.
   AppealRequested.kind: The kind of appeal.
   FeePaid.kind: Which fee was paid.
+  licenseNumber: The number of the license.
+  licenseState: The state that issued the license.
+  presenter: The presenter or sponsor.
+  providerEmail: The provider's email address. We send nothing to it.
+  providerName: The provider's name. Only `providerId` makes hours count.
+  replaces: This event replaces the entry with that ID, with all of its details. Without this, an event for a known entry can only bring new details.
+  school: The college or other school.
   StandingImported.status: Leave it out for someone who is endorsed now. A lapsed endorsement can be reinstated by the usual rules.
   WorkAdded.kind: The kind of work. Leave it out for practice with families.
   language: The language of the answers, such as `en`.
@@ -437,9 +451,12 @@ fields:
   sittingOn: The day of the exam.
   submittedOn: The day it was submitted.
   supervisorId: The person ID of an internship's supervisor.
+  supervisorName: The name of the direct supervisor.
   supervisors: The names of supervisors.
+  title: The title of the degree, job, or training.
   toAssociation: The association that the person joins.
   topic: The topic of the training.
+  town: The town where the work was done.
   trainingHundredths: Hours of training times 100.
   transferFrom: The association where the person already holds this endorsement. It goes on there until that association ends it. To move it with its original dates, send `standing.transferred` instead.
   unavailable: Periods in which the reader takes no papers.

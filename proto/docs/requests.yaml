@@ -86,6 +86,21 @@ groups:
         200: Application,HeldApplication The application.
         304: &same "- Nothing has changed."
         404: &unknown Problem Your portal has nothing with this ID.
+    GET /v1/applications/{id}/entries:
+      id: listEntries
+      title: Read an application's entries
+      does: Lists education, work, training, and supervision with their titles, descriptions, and competencies. A page of long entries can have fewer than `limit`.
+      path: id string The application's ID.
+      query: +Paging
+      <<: *cached
+      answers: {200: EntryPage One page., 304: *same, 404: *unknown}
+    GET /v1/applications/{id}/competencies:
+      id: getCompetencies
+      title: Read an application's competencies
+      does: Lists the competencies of its category, with the codes that entries name. One without an entry is a gap. No count refuses or approves an application.
+      path: id string The application's ID.
+      <<: *cached
+      answers: {200: Competencies The list., 304: *same, 404: *unknown}
     GET /v1/applications:
       id: listApplications
       title: List applications
@@ -540,6 +555,38 @@ shapes:
     completedOn?     date    The day it was completed.
     hoursHundredths? integer Hours times 100.
     withdrawn        boolean The entry was taken back.
+  EntryPage: |
+    entries DetailedEntry[] The entries, by kind.
+    +Page
+  DetailedEntry: |
+    +Entry
+    title?               string The title of the degree, job, or training.
+    school?              string The college or other school.
+    fieldOfStudy?        string The field of study, in the applicant's words.
+    licenseState?        string The state that issued the license.
+    licenseNumber?       string The number of the license.
+    employer?            string The employer.
+    town?                string The town where the work was done.
+    agesServed?          string The ages of the children served.
+    supervisorName?      string The name of the direct supervisor.
+    presenter?           string The presenter or sponsor.
+    providerName?        string The provider's name. Only `providerId` makes hours count.
+    providerEmail?       string The provider's email address. We send nothing to it.
+    frequency?           string How often the sessions were held.
+    description?         string What it was about. Ask applicants not to name children or families.
+    format?              TrainingFormat The format of the training.
+    competencies?        string[] The codes that the entry names.
+    unknownCompetencies? string[] Those of them that are not on this application's list.
+    detailsLost?         boolean The entry had details, but its journal line cannot be found. Tell your operator.
+  Competencies: |
+    version? integer      The version of the list. It is missing if the association has none.
+    items    Competency[] The competencies, by area.
+  Competency: |
+    code      string  What entries name it by.
+    area      string  The code of its area.
+    areaTitle string  The name of that area.
+    text      string  The competency in words.
+    entries   integer How many entries name it, apart from withdrawn ones.
   Fee: |
     kind        FeeKind Which fee.
     amountMinor integer The amount in cents.

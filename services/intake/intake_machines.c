@@ -1,6 +1,7 @@
 #include "intake_machines.h"
 
 #include "application_codec.h"
+#include "application_details.h"
 #include "application_essay.h"
 #include "application_staff.h"
 #include "branding_codec.h"
@@ -103,6 +104,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->decode = application_decode_essay;
         handler->seal = application_seal_essay;
     }
+    if (application_adds_entry(message))
+        handler->seal = application_details_seal;
     if (message == WF_MESSAGE_FEE_PAID)
         handler->seal = seal_fee;
     if (message == WF_MESSAGE_APPLICATION_ERASED)

@@ -28,6 +28,7 @@
 #include "staff_log.h"
 #include "watcher_codec.h"
 #include "wf_arena.h"
+#include "wf_competencies.h"
 #include "wf_config.h"
 #include "wf_current.h"
 #include "wf_ethics.h"
@@ -45,6 +46,7 @@
 
 static const struct wf_setting settings[] = {
     WF_SHARED_POLICY_DIR,
+    WF_SHARED_FORMS_DIR_OR(""),
     WF_SHARED_EXAM_FORMS_DIR,
     {"exam_office", WF_SETTING_TEXT, "Alliance", 0, 0,
      "code in whose name mails go to exam readers"},
@@ -91,6 +93,12 @@ static int open_ethics(struct intake *intake, const char *folder, struct wf_erro
     return wf_ethics_read(folder, intake->ethics, error);
 }
 
+static int open_competencies(struct intake *intake, const char *folder, struct wf_error *error)
+{
+    intake->competencies = folder[0] ? wf_competencies_read(folder, error) : json_array();
+    return intake->competencies ? 0 : -1;
+}
+
 static int open_intake(struct wf_worker *worker, void **service, struct wf_error *error)
 {
     const struct wf_config *config = wf_worker_config(worker);
@@ -113,6 +121,7 @@ static int open_intake(struct wf_worker *worker, void **service, struct wf_error
         wf_config_key(config, "essay-key", intake->essay_key, error) < 0 ||
         wf_config_key(config, "conflict-key", intake->conflict_key, error) < 0 ||
         wf_config_key(config, "desk-key", intake->desk_key, error) < 0 ||
+        open_competencies(intake, wf_config_text(config, "forms_dir"), error) < 0 ||
         open_ethics(intake, wf_config_text(config, "ethics_dir"), error) < 0 ||
         wf_exam_forms_read(wf_config_text(config, "exam_forms_dir"), intake->forms, error) < 0)
         return -1;
@@ -159,6 +168,7 @@ static void close_intake(void **service)
     application_retention_close(intake);
     free(intake->forms);
     free(intake->ethics);
+    json_decref(intake->competencies);
     account_team_close(intake);
     explicit_bzero(intake, sizeof *intake);
     free(intake);

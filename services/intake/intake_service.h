@@ -16,6 +16,7 @@ struct intake {
     struct account_view *accounts; /* owned; made when first needed */
     struct wf_ethics_book *ethics; /* owned; NULL: any version of a code counts */
     struct wf_exam_book *forms;    /* owned: prompts, names and comments of the essays */
+    struct json_t *competencies;   /* owned: the lists of wf_competencies.h */
     const char *exam_office;       /* borrowed: the sender of exam readers' emails */
     uint8_t person_key[32];        /* wraps the persons' keys */
     struct badge_signer badge;     /* signs credentials (SPEC 9) */

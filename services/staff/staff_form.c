@@ -149,6 +149,19 @@ bool staff_form_send(struct staff_form *form)
     return true;
 }
 
+/* What a portal sent may be none of our choices, and an edit must not lose it. */
+static void choose(json_t *choices, const char *value)
+{
+    size_t i = 0;
+    while (i < json_array_size(choices) &&
+           strcmp(wf_text_in(json_array_get(choices, i), "value"), value) != 0)
+        i++;
+    if (i == json_array_size(choices))
+        (void)json_array_append_new(choices,
+                                    json_pack("{s:s s:s}", "value", value, "label", TEXT_AS_IT_IS));
+    wf_put_flag(json_array_get(choices, i), "is_as_entered", true);
+}
+
 static json_t *field_model(const struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -158,13 +171,20 @@ static json_t *field_model(const struct staff_form *form, const struct staff_row
         json_pack("{s:s s:s s:s s:s s:b s:b s:b}", "key", key, "label", row->label, "hint",
                   row->hint, "input", type->input ? type->input : "", "is_optional",
                   row->is_optional, "is_short", type->is_short, "is_decimal", type->is_decimal);
+    const json_t *edited = json_object_get(form->facts, "as_entered");
+    json_t *choices = type->choices ? type->choices(form, row) : NULL;
     wf_put_text(field, "entered",
-                page->web.is_post ? page_field(page, key) : wf_text_in(form->facts, row->source));
+                page->web.is_post ? page_field(page, key)
+                : edited          ? wf_text_in(edited, row->name)
+                                  : wf_text_in(form->facts, row->source));
+    if (choices && !type->section && wf_text_in(edited, row->name)[0])
+        choose(choices, wf_text_in(edited, row->name));
     wf_put_text(field, "problem", page_error_of(page, key));
     wf_put_text(field, "marks", page_invalid_of(page, key));
     wf_put_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);
     wf_put_flag(field, type->section ? type->section : "is_select", type->section || type->choices);
-    wf_put(field, "choices", type->choices ? type->choices(form, row) : NULL);
+    wf_put(field, "choices", choices);
+    wf_put_flag(field, "has_choices", json_array_size(choices) > 0);
     return field;
 }
 

@@ -7,7 +7,8 @@
  *   DRAW(type, field, label, hint)           a field that the act's own `send` reads
  *
  * Any row may end with more of struct staff_row, such as `.field = "on"`.  A type is a `struct staff_field <type>_field`,
- * from here or from the area.  Unless the type says otherwise, a field's source is the fact that it starts with.  The
+ * from here or from the area.  Unless the type says otherwise, a field's source is the fact that it starts with.  A form
+ * that edits something starts with the fact "as_entered" instead, which has a text for each member.  The
  * area's template draws the fields with {{>fields.html}}. */
 #ifndef STAFF_FORM_H
 #define STAFF_FORM_H
@@ -43,6 +44,7 @@ struct staff_row {
     const struct staff_field *type;
     const char *field;    /* its name on the page, if that is not the member's */
     const char *if_empty; /* in place of "Please fill in" */
+    size_t most;          /* bytes, for a type that has no limit of its own */
     bool is_optional, is_only_drawn;
 };
 #define FORM(its_name, back, title, lead, its_button, its_did, ...)                                \

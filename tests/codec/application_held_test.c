@@ -7,6 +7,8 @@
 #include "wf_fields.h"
 #include "wf_messages.h"
 
+#include "endorse/v1/events.pb-c.h"
+
 #include <check.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,6 +30,10 @@ static ProtobufCMessage *filled(const ProtobufCMessageDescriptor *descriptor)
                 sizeof codes / sizeof codes[0];
         } else if (field->type == PROTOBUF_C_TYPE_STRING) {
             *(const char **)at = rule->rule == WF_RULE_DATE ? "2026-01-02" : "abc";
+        } else if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
+            static const Endorse__V1__EntryKept kept = {.details = (char *)"abc",
+                                                        .identifiers = (char *)""};
+            *(const void **)at = &kept;
         } else if (field->type == PROTOBUF_C_TYPE_INT64) {
             *(int64_t *)at = 1;
         } else {

@@ -103,6 +103,15 @@ def every_event_with_a_reason(case, person):
             yield case.event(kind, data, f"person/{person}" if subject == "person" else None)
 
 
+def entries_with_details(case):
+    for event in case.evidence():
+        message = re.fullmatch(r"org\.endorse\.application\.(\w+)\.added\.v1", event["type"])
+        if message and event["data"]["entryId"].endswith("-1"):
+            event["data"] |= {camel(field): word(f"{name}.{field}") + "@home.example" * (rule == "EMAIL")
+                              for name, field, rule, *rest in ROWS if name == f"{message[1]}_added" and rest[-1] == "OWN_SEAL"}
+            yield event
+
+
 def tell_of_her(system, case):
     def event(kind, **data):
         return case.event(kind, data, f"person/{case.person}")
@@ -153,7 +162,7 @@ def work_on_a_file(system, robin, case):
     system.wait_quiet()
     system.publish(case.event("application.exception.granted", {"exceptionId": "x1", "requirement": "processing-fee", "decidedBy": "c1",
                                                                 "reason": word("exception_granted.reason")}),
-                   *every_event_with_a_reason(case, case.person), *case.submission())
+                   *entries_with_details(case), *every_event_with_a_reason(case, case.person), *case.submission())
     system.wait_quiet()
     assert system.told("application.submission.accepted", case), system.told("event.refused", case)[-1]["data"]["text"]
     url = f"/staff/{case.association}/applications/{case.id}"

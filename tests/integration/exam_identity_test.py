@@ -19,11 +19,15 @@ KIB = 1024
 TOKENS = {"name": "Zebulonia", "surname": "Quackenbush-Canary", "nickname": "Zebbiecanary",
           "employer": "Canary Hollow Family Collective", "supervisor": "Thistlewaite Canarysson",
           "place": "Canaryford", "phone": "+1 555 010 9977"}
-WRITTEN = ["Zebulonia", "Zebulonja", "Quackenbush", "Zebbiecanary", "Canary Hollow", "Canarysson", "Canaryford", "010-9977"]
+WRITTEN = ["Zebulonia", "Zebulonja", "Quackenbush", "Zebbiecanary", "Canary Hollow", "Canarysson", "Canaryford", "010-9977", "Larkmoor",
+           "Finchley", "Wagtail", "Pipit"]
+JOB = {"entryId": "job", "fromOn": "2020-01-01", "hoursPerWeek": 4, "employer": "Larkmoor Visitors, Inc.", "town": "Finchley, MA",
+       "supervisorName": "Wagtail, Pipit"}
 ESSAYS = [f"I am Zebulonia Quackenbush-Canary, called Zebbiecanary, of the {TOKENS['employer']} in Canaryford. "
           "Thistlewaite Canarysson supervises me; call 555-010-9977. Maud Achterberg must hear the visitors.",
           "Edda Marchbanks asks whose experience is missing. A. Quackenbush-Canary's answer: the parents'. "
-          "Zebulonja is how they misspell me. I live on Quince Hollow Road, at 555-010-4411."]
+          "Zebulonja is how they misspell me. I live on Quince Hollow Road, at 555-010-4411. "
+          "At Larkmoor Visitors in Finchley I learned from Pipit and from Wagtail."]
 
 
 def today():
@@ -49,7 +53,9 @@ def reach_exam(system):
     case.name = f"{TOKENS['name']} {TOKENS['surname']}"
     doors = system.doors
     doors.add_portal(PORTAL, "MassAIMH")
+    doors.publish(PORTAL, [case.event("application.work.added", JOB)])
     play.publish_opening(doors, [case])
+    doors.publish(PORTAL, [case.event("application.withdrawn", {}), case.event("application.reopened", {"reason": "A mistake."})])
     play.answer_mails(doors, [case], set())
     system.wait_quiet()
     play.publish_endings(doors, [case])
@@ -162,7 +168,8 @@ def check_redaction(system, case):
     spans = {span["text"]: span for span in shown["spans"]}
     assert spans["555-010-4411"]["certain"] and spans["Quince Hollow Road"]["certain"], "what staff entered since is not used"
     assert spans["Zebulonja"]["rule"] == "near" and not spans["Zebulonja"]["certain"]
-    for word in ("Zebulonia Quackenbush-Canary", "Zebbiecanary", TOKENS["employer"], "Canaryford", "555-010-9977"):
+    for word in ("Zebulonia Quackenbush-Canary", "Zebbiecanary", TOKENS["employer"], "Canaryford", "555-010-9977",
+                 "Larkmoor Visitors", "Finchley", "Pipit", "Wagtail"):
         assert spans[word]["certain"], word
     assert not any("Edda" in text or "Maud" in text for text in spans), "the vignette's people are hidden"
     number = str(spans["Zebulonja"]["number"])
@@ -194,7 +201,7 @@ def check_unblinding(system, case, handle):
 def check_mails(system):
     """Two readers have a sign-in link, the colleague from the writer's agency has none; no mail names anything."""
     wait_until("links of two readers", lambda: links(system, 1) and links(system, 2))
-    assert not links(system, 3), "a colleague of the writer was asked"
+    assert not any(links(system, number) for number in range(3, 7)), "a colleague of the writer was asked"
     for letter in letters(system.state):
         if "@readers" in letter.to:
             assert not any(word in letter.text + letter.subject for word in WRITTEN), letter.text
@@ -225,7 +232,8 @@ def main():
         case = reach_exam(system)
         wait_until("eligible", lambda: outcomes(system, "application.exam.eligible"))
         system.doors.publish(PORTAL, reader(case, 1, "Farfield Visitors") + reader(case, 2, "Nearfield Visitors") +
-                             reader(case, 3, "The Canary Hollow Family Collective, Inc."))
+                             reader(case, 3, "The Canary Hollow Family Collective, Inc.") +
+                             [line for number in range(4, 7) for line in reader(case, number, "Larkmoor Visitors")])
         system.wait_quiet()
         system.doors.publish(PORTAL, [case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": today()})])
         check_refusals(system, case)

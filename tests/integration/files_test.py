@@ -337,7 +337,7 @@ def an_application_on_paper(house, robin):
             ("Rating on paper", {"name": "Reese Instance", "role": "RATER_TEACHER", **rating})]:
         sees(robin.get(page.path).follow(what).submit("Save", **entered), "Entered")
     house.system.wait_quiet()
-    page = sees(robin.get(page.path), "$199.99", "40.5 hours", "early childhood", "With Tatum Fixture")
+    page = sees(robin.get(page.path), "$199.99", "40.5 hours", "Éarly Childhood!", "With Tatum Fixture")
     assert "Missing" not in page.text, page.text
     sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo can be submitted")
     sees(page.follow("Submit").submit("Submit it"), "It needs a reviewer")

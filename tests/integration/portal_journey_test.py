@@ -125,7 +125,8 @@ def check_reads(portal):
     assert portal.call("getApplication", id="early")["state"] == "held"
     portal.call("getApplication", id="unknown", expect=[404])
     for row in portal.call("listApplications")["applications"]:
-        portal.call("getApplication", id=row["id"])
+        for name in ("getApplication", "listEntries", "getCompetencies"):
+            portal.call(name, id=row["id"])
     for association in portal.call("listAssociations")["associations"]:
         portal.call("getRequirements", association=association["id"])
     portal.call("getRatings", id="A-1", reviewer="reviewer-1")

@@ -24,6 +24,10 @@ def main():
         neighbor, reviewer = Examiner(5), Examiner(6)
         give(exams, barred[0].address.upper(), *COORDINATOR)
         give(exams, "one@office.example", *OPERATIONS, "--person", barred[1].key)
+        auditors = [Examiner(number) for number in range(7, 10)]
+        for auditor in auditors:
+            give(exams, auditor.address, "--role", "auditor", "--association", ASSOCIATION)
+        barred += auditors
         exams.enrol(*barred)
         give(exams, barred[2].address, *OPERATIONS)
         give(exams, "two@office.example", *COORDINATOR)

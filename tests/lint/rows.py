@@ -16,6 +16,7 @@ FILES = {str(path): without_comments(path.read_text()) for top in ("common", "se
          for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
 PRODUCT = r"(common|services)/.*\.c"
 APPLICATION = "services/intake/application/application"
+ENTRIES = {"education_added", "work_added", "training_added", "rsc_added"}
 # Fields of events that only the journal keeps.
 JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "erasure_requested.requested_on",
                 "reviewer_withdrawn.reason", "appeal_requested.requested_on", "renewal_withdrawn.reason",
@@ -87,13 +88,20 @@ def event_fields():
     events = {row[3]: row[2] for row in rows(r"proto/.*/messages\w*.def", "WF_MESSAGE") if "PORTAL" in row[4]}
     readers = {event: blocks(code(r"services/(intake|renewal)/.*\.c"), rf"{message}\b") for event, message in events.items()}
     sent = [row[-2:] for row in rows(APPLICATION + "_fields.def", "FIELD_SENT")]
+    details = {row[0] for row in rows(APPLICATION + "_details.def", "APPLICATION_DETAIL")}
+    shown = {name for view, name, _ in members("application") if view == "entry_view"}
+    yield from (f"application_members.def: nothing shows the detail {name}" for name in sorted(details - shown))
     described = yaml.safe_load(pathlib.Path("proto/docs/events.yaml").read_text())["fields"]
-    for event, field, _, _, _, _, presence, *_ in rows("proto/.*/fields.def", "WF_(?:TEXT_)?FIELD"):
+    for event, field, _, _, _, _, presence, *rest in rows("proto/.*/fields.def", "WF_(?:TEXT_)?FIELD"):
         if event not in events or presence == "ABSENT":
             continue
         name = re.sub(r"_(\w)", lambda letter: letter[1].upper(), field)
         if name not in described and f"{events[event]}.{name}" not in described:
             yield f"proto/docs/events.yaml does not describe the field {name}"
+        if event in ENTRIES and name in details:
+            continue
+        if event in ENTRIES and rest == ["OWN_SEAL"]:
+            yield f"application_details.def lacks {name}, which would be stored in the clear"
         if field not in words(readers[event]) and [field, event] not in sent and f"{event}.{field}" not in JOURNAL_ONLY:
             yield f"fields.def: nothing reads {event}.{field}"
 

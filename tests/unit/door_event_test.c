@@ -137,18 +137,18 @@ END_TEST
 
 START_TEST(data_that_is_no_message_or_too_long_is_refused)
 {
-    uint8_t *bytes = calloc(1, 4096);
+    uint8_t *bytes = calloc(1, 20000);
     ck_assert_int_eq(wf_door_event_from_protobuf(TRAINING, "application/MA-1",
                                                  (struct wf_bytes){bytes, 3}, &result, path,
                                                  &error),
                      -1);
     ck_assert_str_eq(path, "data");
     ck_assert_int_eq(wf_door_event_from_protobuf(TRAINING, "application/MA-1",
-                                                 (struct wf_bytes){bytes, 4096}, &result, path,
+                                                 (struct wf_bytes){bytes, 20000}, &result, path,
                                                  &error),
                      -1);
     ck_assert_str_eq(path, "data");
-    ck_assert_msg(strstr(error.text, "at most 2048 bytes") != NULL, "%s", error.text);
+    ck_assert_msg(strstr(error.text, "at most 16384 bytes") != NULL, "%s", error.text);
     free(bytes);
 }
 END_TEST

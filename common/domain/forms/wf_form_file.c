@@ -1,7 +1,7 @@
 /* The files of deploy/forms, read with libconfuse. */
 #include "wf_form.h"
 
-#include "wf_conf_file.h"
+#include "form_file.h"
 #include "wf_conf_folder.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -76,7 +76,7 @@ static int copy_text(cfg_t *cfg, const char *key, char *to, size_t size, struct 
     return 0;
 }
 
-static bool is_slug(const char *text)
+bool form_is_slug(const char *text)
 {
     size_t length = strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-");
     return length > 0 && length <= WF_FORM_ID_MAX && !text[length] && text[0] != '-';
@@ -92,9 +92,8 @@ static int read_number(cfg_t *cfg, const char *key, long least, long most, int32
     return 0;
 }
 
-/* A list of names of a proto enum as bits. */
-static int read_bits(cfg_t *cfg, const char *key, const ProtobufCEnumDescriptor *names,
-                     unsigned *bits, struct wf_error *error)
+int form_read_bits(cfg_t *cfg, const char *key, const ProtobufCEnumDescriptor *names,
+                   unsigned *bits, struct wf_error *error)
 {
     *bits = 0;
     for (unsigned i = 0; i < cfg_size(cfg, key); i++) {
@@ -170,7 +169,7 @@ static int read_scale(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
 static int read_item(cfg_t *section, struct wf_form_item *item, struct wf_error *error)
 {
     const char *id = cfg_title(section);
-    if (!is_slug(id))
+    if (!form_is_slug(id))
         return wf_conf_wrong(section, error, "item \"%.40s\": an id is 1 to %d of a-z, 0-9 and -",
                              id, WF_FORM_ID_MAX);
     memcpy(item->id, id, strlen(id) + 1);
@@ -217,13 +216,13 @@ static int read_form(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
     unsigned categories, age_lines;
     if (copy_text(cfg, "name", form->name, sizeof form->name, error))
         return -1;
-    if (!is_slug(form->name))
+    if (!form_is_slug(form->name))
         return wf_conf_wrong(cfg, error, "name: 1 to %d of a-z, 0-9 and -", WF_FORM_ID_MAX);
     if (!wf_date_parse(cfg_getstr(cfg, "from"), &form->from))
         return wf_conf_wrong(cfg, error, "from must be a date like 2026-01-01");
     if (read_number(cfg, "version", 1, 1000000, &form->version, error) ||
-        read_bits(cfg, "categories", &endorse__v1__category__descriptor, &categories, error) ||
-        read_bits(cfg, "age_lines", &endorse__v1__age_line__descriptor, &age_lines, error))
+        form_read_bits(cfg, "categories", &endorse__v1__category__descriptor, &categories, error) ||
+        form_read_bits(cfg, "age_lines", &endorse__v1__age_line__descriptor, &age_lines, error))
         return -1;
     form->categories = (uint16_t)categories;
     form->age_lines = (uint8_t)age_lines;

@@ -79,10 +79,14 @@ static void add_applications(struct gathering *gathering, const char *person)
                                  json_pack("{s:s s:s}", "person", person, "stage", "any"));
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const char *id = wf_text_in(json_array_get(rows, i), "id");
-        (void)json_array_append(gathering->applications,
-                                ask(gathering, WF_MESSAGE_FILE_ASKED,
-                                    g_strconcat("intake/application/", id, NULL),
-                                    json_pack("{s:s}", "part", "held")));
+        g_autofree char *to = g_strconcat("intake/application/", id, NULL);
+        json_t *application = json_copy(ask(gathering, WF_MESSAGE_FILE_ASKED, g_strdup(to),
+                                            json_pack("{s:s}", "part", "held")));
+        json_auto_t *details = ask_rows(gathering, WF_MESSAGE_FILE_ASKED, to,
+                                        json_pack("{s:s}", "part", "held-entries"));
+        if (json_array_size(details) > 0)
+            (void)json_object_set(application, "entryDetails", details);
+        (void)json_array_append_new(gathering->applications, application);
         add_documents(gathering, (struct wf_documents_of){id, "", ""});
     }
 }

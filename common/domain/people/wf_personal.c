@@ -186,38 +186,78 @@ static bool take_apart(const char *sealed, struct wf_about *about, struct wf_buf
            bytes->length >= WF_SEAL_EXTRA;
 }
 
+/* The key that opened the last text.  Deriving one takes three round trips. */
+struct last_key {
+    char head[HEAD_SIZE];
+    uint8_t key[KEY_SIZE];
+};
+
 /* A text without a person rests on a key of the installation, which may have been rotated since. */
 static int unseal(struct wf_store *intake, const uint8_t *master_key, const struct wf_about *about,
-                  struct wf_bytes bytes, struct wf_buffer *text, struct wf_error *error)
+                  struct wf_bytes bytes, struct last_key *last, struct wf_buffer *text,
+                  struct wf_error *error)
 {
     struct wf_keyring ring = wf_keyring_of(master_key, WF_KEY_SEALS);
     char head[HEAD_SIZE];
     uint8_t key[KEY_SIZE];
     int result = 0;
     write_head(about, head);
+    if (strcmp(last->head, head) == 0 && wf_unseal(last->key, head, bytes, text))
+        return 0;
     for (unsigned i = 0; !result && i < (about->person[0] ? 1 : ring.count); i++) {
         memcpy(key, ring.keys[i], KEY_SIZE);
         result = derive(intake, master_key, about, NULL, key, error);
-        if (!result && wf_unseal(key, head, bytes, text))
+        if (!result && wf_unseal(key, head, bytes, text)) {
+            memcpy(last->head, head, HEAD_SIZE);
+            memcpy(last->key, key, KEY_SIZE);
             break;
+        }
     }
     explicit_bzero(key, sizeof key);
     return result;
 }
 
-int wf_personal_open(struct wf_store *intake, const uint8_t master_key[static 32],
-                     const char *sealed, struct wf_buffer *text, struct wf_error *error)
+static int open_text(struct wf_store *intake, const uint8_t *master_key, const char *sealed,
+                     struct last_key *last, struct wf_buffer *text, struct wf_error *error)
 {
     struct wf_about about;
     struct wf_buffer bytes = {0};
     struct wf_error cause = {0};
     int result = 0;
     if (take_apart(sealed, &about, &bytes))
-        result = unseal(intake, master_key, &about, wf_buffer_bytes(&bytes), text, &cause);
+        result = unseal(intake, master_key, &about, wf_buffer_bytes(&bytes), last, text, &cause);
     else
         wf_buffer_text(text, sealed);
     wf_buffer_fini(&bytes);
     return result && cause.code != WF_NOT_FOUND ? wf_fail(error, cause.code, "%s", cause.text) : 0;
+}
+
+int wf_personal_open(struct wf_store *intake, const uint8_t master_key[static 32],
+                     const char *sealed, struct wf_buffer *text, struct wf_error *error)
+{
+    struct last_key last = {0};
+    int result = open_text(intake, master_key, sealed, &last, text, error);
+    explicit_bzero(&last, sizeof last);
+    return result;
+}
+
+int wf_personal_open_objects(struct wf_store *intake, const uint8_t master_key[static 32],
+                             json_t *sealed, struct wf_error *error)
+{
+    struct last_key last = {0};
+    struct wf_buffer text = {0};
+    int result = 0;
+    for (void *at = json_object_iter(sealed); at && !result;
+         at = json_object_iter_next(sealed, at)) {
+        wf_buffer_clear(&text);
+        result = open_text(intake, master_key, json_string_value(json_object_iter_value(at)), &last,
+                           &text, error);
+        json_t *opened = json_loads(wf_buffer_string(&text), 0, NULL);
+        (void)json_object_iter_set_new(sealed, at, opened ? opened : json_object());
+    }
+    explicit_bzero(&last, sizeof last);
+    wf_buffer_fini(&text);
+    return result;
 }
 
 bool wf_personal_owner(const char *sealed, struct wf_about *about)

@@ -38,6 +38,11 @@ int wf_personal_open(struct wf_store *intake, const uint8_t master_key[static 32
                      const char *sealed, struct wf_buffer *text,
                      struct wf_error *error) WF_MUST_CHECK;
 
+/* Replaces each member, a sealed JSON object, with that object, or with an empty one where its key was destroyed.
+ * Those of one owner share the round trips for their key. */
+int wf_personal_open_objects(struct wf_store *intake, const uint8_t master_key[static 32],
+                             json_t *sealed, struct wf_error *error) WF_MUST_CHECK;
+
 /* Marks the narrowest part of `about` as erased, and destroys its secret (intake only).  That stays in the store's
  * log until wf_store_rewrite().  A repeat changes nothing. */
 int wf_personal_forget(struct wf_store *intake, const struct wf_about *about,

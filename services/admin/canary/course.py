@@ -56,6 +56,12 @@ class Canary(cast.Application):
                         "supervisors": [f"{word('supervisor')} {word('supervisor')}"], "places": [word("place")],
                         "programmes": [f"{word('programme')} {word('programme')} {word('programme')}"],
                         "phones": [self._phone("phone")], "addresses": [f"12 {word('postal address')} Lane"]}
+        self.details = {  # of the entries, by their IDs
+            "edu-1": {"school": f"{word('school')} {word('school')}", "title": word("entry title")},
+            "work-1": {"employer": f"{word('entry employer')} {word('entry employer')}", "town": word("town"),
+                       "supervisorName": f"{word('entry supervisor')} {word('entry supervisor')}",
+                       "description": word("entry description")},
+            "rsc-1": {"providerName": f"{word('provider')} {word('provider')}"}}
         number = scanner.new_word().lower()
         readers_domain = f"readers.{mail_domain}" if mail_domain else "scoring.example"  # the writer's would be a conflict
         self.readers = [(f"canary-reader-{number}-{i}", f"Reading Canary {i}",
@@ -77,7 +83,15 @@ class Canary(cast.Application):
 
     # Words that may appear in an essay: what the redactor learns (intake SPEC 10.1).
     REDACTED = ("name", "former name", "nickname", "employer", "supervisor", "place", "programme", "phone", "rater", "advisor",
-                "reviewer 1", "reviewer 2", "address")
+                "reviewer 1", "reviewer 2", "address", "school", "entry employer", "town", "entry supervisor", "provider")
+
+    def submission(self):
+        """The details follow the registration, so that they are sealed for the person in every run."""
+        entries = [event for event in self.evidence()
+                   if event["type"].endswith(".added.v1") and event["data"]["entryId"] in self.details]
+        for event in entries:
+            event["data"] |= self.details[event["data"]["entryId"]]
+        return entries + super().submission()
 
     def person_events(self, key, name, email):
         return super().person_events(key, name, self.email if key == self.person else email)
@@ -110,11 +124,12 @@ class Canary(cast.Application):
 
     def essays(self):
         """Uses full names, which the redactor removes without asking a person."""
-        p = self.profile
+        p, job = self.profile, self.details["work-1"]
         return [f"This is what {self.name} thinks, whom they call {p['nicknames'][0]} and once {p['formerNames'][0]}. "
                 f"Write to {self.email} or call {p['phones'][0]}. In {p['places'][0]} there was {p['employers'][0]}. "
                 f"Then came {p['programmes'][0]}. And then it was late.",
-                f"I was helped by {p['supervisors'][0]}. " +
+                f"I was helped by {p['supervisors'][0]}. After {self.details['edu-1']['school']} came {job['employer']} in "
+                f"{job['town']}, with {job['supervisorName']} and with {self.details['rsc-1']['providerName']}. " +
                 " ".join(f"I also thank {name}." for name in [each.name for each in self.raters] +
                          [name for _, name, _ in self.supporters.values()])]
 

@@ -81,7 +81,7 @@ class Report:
         (re.compile(r"^redis key \{reference:"), {"application"}),
         (re.compile(r"^redis key \{renewal:"), {"association", "person"}),
         (re.compile(r"^redis key \{courier:\d+\}:[al]:endpoint:"), {"portal"}),
-        (re.compile(r"^redis key \{intake:\d+\}:[a-z:]+:deeds:"), {"association"}),
+        (re.compile(r"^redis key \{intake:\d+\}:[a-z:]+:(deeds:|texts:person/)"), {"association"}),
     )
 
     def __init__(self, scanner):

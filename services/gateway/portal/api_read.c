@@ -15,6 +15,7 @@ struct reading {
     struct page *page;
     const char *parameters; /* that the query may have */
     const char *not_found;  /* NULL: it is an association that is not found */
+    const char *part;       /* of an application; NULL: its head */
     bool is_list;
     int64_t limit;
     Endorse__V1__PortalRead question;
@@ -134,10 +135,23 @@ static json_t *ask(struct reading *reading, enum wf_message message, const char 
     return NULL;
 }
 
+static bool has_good_cursor(struct page *page)
+{
+    const char *after = page_field(page, "after");
+    return !after[0] || wf_id_is_valid(after) ||
+           api_refuse(page, 400, TEXT_READ_BAD_AFTER, "after", "invalid");
+}
+
 static json_t *read_case(struct reading *reading, enum wf_message message, const char *kind)
 {
     const char *id = reading->page->web.params.values[0];
     if (!begin(reading))
+        return NULL;
+    if (reading->part)
+        add_parameter(reading, "part", reading->part);
+    reading->question.after = (char *)page_field(reading->page, "after");
+    reading->question.limit = (uint32_t)reading->limit;
+    if (!has_good_cursor(reading->page))
         return NULL;
     if (wf_id_is_valid(id))
         return ask(reading, message, page_format(reading->page, "intake/%s/%s", kind, id), NULL);
@@ -151,6 +165,25 @@ void serve_application(struct page *page)
         .page = page, .parameters = "", .not_found = TEXT_NO_SUCH_APPLICATION};
     send_body(page, revealed(page, page->web.params.values[0],
                              read_case(&reading, WF_MESSAGE_READ_APPLICATION, "application")));
+}
+
+static void serve_part(struct page *page, const char *part, const char *parameters)
+{
+    struct reading reading = {.page = page,
+                              .parameters = parameters,
+                              .not_found = TEXT_NO_SUCH_APPLICATION,
+                              .part = part};
+    send_body(page, read_case(&reading, WF_MESSAGE_READ_APPLICATION, "application"));
+}
+
+void serve_entries(struct page *page)
+{
+    serve_part(page, "entries", "after limit");
+}
+
+void serve_competencies(struct page *page)
+{
+    serve_part(page, "competencies", "");
 }
 
 static bool has_standing(const json_t *person, const char *association)
@@ -234,8 +267,7 @@ static void read_list(struct reading *reading, enum wf_message message, const ch
     struct page *page = reading->page;
     const char *after = page_field(page, "after");
     reading->is_list = true;
-    if (!begin(reading) || (after[0] && !wf_id_is_valid(after) &&
-                            !api_refuse(page, 400, TEXT_READ_BAD_AFTER, "after", "invalid")))
+    if (!begin(reading) || !has_good_cursor(page))
         return;
     json_t *progress = progress_of(page, after);
     const char *next = collect(reading, message, progress);

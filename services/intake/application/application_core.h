@@ -377,6 +377,8 @@ struct application_event {
     union application_content is;
     /* What staff wrote for the record and for the applicant, sealed; or NULL.  They live as long as the event. */
     const char *why, *words;
+    const char *details, *identifiers; /* of an entry, likewise */
+    const char *marks;                 /* of a review: the competencies that are met.  SPEC 2.26 */
     /* What intake found of the person whom the event names (person_check.h).  SPEC 2.20 */
     bool names_different, names_unrecognized, names_undescribed, names_erased;
     bool is_second; /* it reopens an application beside another that is open */

@@ -2,6 +2,7 @@
  * says which message makes which. */
 #include "application_codec.h"
 
+#include "application_details.h"
 #include "person_check.h"
 #include "wf_messages.h"
 #include "wf_payload.h"
@@ -103,6 +104,7 @@ DECODING(education, EducationAdded)
 {
     is->entry.kind = ENTRY_EDUCATION;
     PAYLOAD_FIELD(reader, is->entry.id, education_added, from, entry_id);
+    is->entry.replaces = from->replaces;
     PAYLOAD_FIELD(reader, is->entry.slug, education_added, from, field);
     is->entry.level = (int32_t)from->level;
     is->entry.from = WF_NO_DATE;
@@ -112,6 +114,7 @@ DECODING(work, WorkAdded)
 {
     is->entry.kind = ENTRY_WORK;
     PAYLOAD_FIELD(reader, is->entry.id, work_added, from, entry_id);
+    is->entry.replaces = from->replaces;
     PAYLOAD_FIELD(reader, is->entry.slug, work_added, from, role);
     PAYLOAD_DATE(reader, is->entry.from, from, from_on);
     PAYLOAD_DATE(reader, is->entry.until, from, until_on);
@@ -125,6 +128,7 @@ DECODING(training, TrainingAdded)
 {
     is->entry.kind = ENTRY_TRAINING;
     PAYLOAD_FIELD(reader, is->entry.id, training_added, from, entry_id);
+    is->entry.replaces = from->replaces;
     is->entry.level = (int32_t)from->topic;
     is->entry.hours_hundredths = from->hours_hundredths;
     is->entry.from = WF_NO_DATE;
@@ -134,6 +138,7 @@ DECODING(rsc, RscAdded)
 {
     is->entry.kind = ENTRY_RSC;
     PAYLOAD_FIELD(reader, is->entry.id, rsc_added, from, entry_id);
+    is->entry.replaces = from->replaces;
     PAYLOAD_FIELD(reader, is->entry.provider, rsc_added, from, provider_id);
     is->entry.provider_category = (int32_t)from->provider_category;
     is->entry.provider_age_line = (int32_t)from->provider_age_line;
@@ -557,5 +562,7 @@ int application_decode(void *service, const ProtobufCMessage *payload, void *eve
     application_decode_check(payload, decoded);
     decode_sent(&reader, payload, &decoded->is);
     decoding->decode(&reader, payload, decoded);
+    if (decoded->kind == APPLICATION_EVENT_ENTRY)
+        application_details_decode(payload, decoded);
     return reader.bad ? -1 : 0;
 }

@@ -56,6 +56,26 @@ static enum application_reason_id doubt_entry(struct application_work *work,
     return application_add_provider(work, entry->provider, true);
 }
 
+static bool differs_in_figures(const struct application_entry *known, struct application_entry sent)
+{
+    sent.details = known->details;
+    sent.replaces = false;
+    return !same_entry(known, &sent);
+}
+
+/* Whether the event changes an entry that stands.  Details decide nothing, so new ones need no `replaces`. */
+static bool is_edit(const struct application_work *work)
+{
+    const struct application_entry *sent = &work->event->is.entry;
+    int32_t place = find_entry(work->after, sent->id);
+    if (place < 0 || work->after->entries[place].withdrawn)
+        return false;
+    const struct application_entry *known = &work->after->entries[place];
+    if (differs_in_figures(known, *sent))
+        return sent->replaces;
+    return sent->details != known->details && (sent->details != 0 || sent->replaces);
+}
+
 /* An entry dated on or before the submission belongs to it, however late it arrives. */
 struct wf_verdict application_rule_entry_late(struct application_work *work)
 {
@@ -63,8 +83,8 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
     wf_date day = entry->from != WF_NO_DATE ? entry->from : entry->until;
     if (entry->until != WF_NO_DATE && entry->until > day)
         day = entry->until;
-    return day > work->after->submitted_on ? application_rule_staff_amends(work)
-                                           : application_rule_entry(work);
+    return day > work->after->submitted_on || is_edit(work) ? application_rule_staff_amends(work)
+                                                            : application_rule_entry(work);
 }
 
 struct wf_verdict application_rule_entry(struct application_work *work)
@@ -72,10 +92,11 @@ struct wf_verdict application_rule_entry(struct application_work *work)
     struct application_state *after = work->after;
     const struct application_entry *entry = &work->event->is.entry;
     int32_t place = find_entry(after, entry->id);
-    if (place >= 0 && !after->entries[place].withdrawn)
-        return same_entry(&after->entries[place], entry)
-                   ? application_unchanged(work, APPLICATION_REASON_KNOWN)
-                   : application_refuse(APPLICATION_REASON_ENTRY_DIFFERS);
+    bool stands = place >= 0 && !after->entries[place].withdrawn;
+    bool differs = stands && differs_in_figures(&after->entries[place], *entry);
+    if (stands && !is_edit(work))
+        return differs ? application_refuse(APPLICATION_REASON_ENTRY_DIFFERS)
+                       : application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (place < 0 && after->entry_count == APPLICATION_ENTRIES)
         return application_refuse(APPLICATION_REASON_ENTRIES_FULL);
     enum application_reason_id doubt = doubt_entry(work, entry);
@@ -87,6 +108,9 @@ struct wf_verdict application_rule_entry(struct application_work *work)
              after->entries[place].provider_category != entry->provider_category)
         application_unconfirm(after, entry);
     after->entries[place] = *entry;
+    after->entries[place].replaces = false;
+    if (differs)
+        application_doubt_submission(after);
     (void)application_add_provider(work, entry->provider, false);
     return wf_applied();
 }

@@ -105,10 +105,12 @@ void application_log_plan(const struct application_news *news,
     const struct application_state *before = news->before;
     json_t *entry = json_object();
     if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news)) {
-        put_text(entry, "did", application_event_name(event->kind));
+        bool edits = event->kind == APPLICATION_EVENT_ENTRY && event->is.entry.replaces;
+        put_text(entry, "did", edits ? "entry-edited" : application_event_name(event->kind));
         put_text(entry, "by", wf_staff_account(event->meta.actor));
         put_text(entry, "why", event->why);
         put_text(entry, "words", event->words);
+        put_text(entry, "marks", event->marks);
         put_object(entry, event, news->after);
     }
     if (before->has_died != news->after->has_died) {

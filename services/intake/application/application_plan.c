@@ -2,6 +2,7 @@
 #include "application_plan.h"
 
 #include "application_codec.h"
+#include "application_details.h"
 #include "application_exam_plan.h"
 #include "application_list.h"
 #include "application_outcomes.h"
@@ -383,6 +384,7 @@ static int application_plan(void *service, const void *before, const void *event
         application_tell_news(&news);
     application_tell_of_staff(&news, told);
     application_log_plan(&news, told);
+    application_details_plan(plan, told, before, planning.after);
     read_files_plan(plan, news.policy, planning.id, before, planning.after, wf_plan_now(plan));
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);

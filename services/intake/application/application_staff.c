@@ -175,6 +175,7 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
         return wf_fail(error, WF_INVALID, "words is unsealed or too long");
     application_decode_check(payload, decoded);
     decoded->is_second = from->is_second;
+    decoded->marks = from->marks;
     decoded->why = from->kept->why[0] ? from->kept->why : NULL;
     decoded->words = from->kept->words[0] ? from->kept->words : NULL;
     for (size_t i = 0; i < G_N_ELEMENTS(acts); i++) {

@@ -143,9 +143,12 @@ static void say_entry(const struct application_entry *entry, bool is_event, cons
         wf_say(out, is_event ? TEXT_EDUCATION : TEXT_FILED_EDUCATION, {"entry", entry->id},
                {"degree", NTH(degrees, entry->level)}, {"field", slug}, {"date", until});
     else if (entry->kind == ENTRY_WORK)
-        wf_say(out, is_event ? TEXT_WORK : TEXT_FILED_WORK, {"entry", entry->id},
-               {"pay", entry->paid ? TEXT_PAID : TEXT_UNPAID}, {"from", from}, {"until", until},
-               {"role", slug}, {"kind", NTH(kinds, entry->level)},
+        wf_say(out,
+               is_event  ? TEXT_WORK
+               : slug[0] ? TEXT_FILED_WORK
+                         : TEXT_FILED_JOB,
+               {"entry", entry->id}, {"pay", entry->paid ? TEXT_PAID : TEXT_UNPAID}, {"from", from},
+               {"until", until}, {"role", slug}, {"kind", NTH(kinds, entry->level)},
                {"families", entry->families ? wf_number(entry->families) : ""},
                {"hours", entry->hours_per_week ? wf_number(entry->hours_per_week) : ""});
     else if (entry->kind == ENTRY_TRAINING)

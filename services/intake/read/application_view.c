@@ -10,6 +10,7 @@
 #include "requirements_words.h"
 #include "wf_category_names.h"
 #include "wf_ethics.h"
+#include "wf_labels.h"
 #include "wf_personal.h"
 #include "wf_sector.h"
 #include "wf_staff.h"
@@ -212,16 +213,10 @@ static int64_t carried_over(const struct application_state *state,
     return rest;
 }
 
-static json_t *entries_by_kind(SHOWING *at, wf_show_f *view)
+static void say_codes(const json_t *codes, struct wf_buffer *text)
 {
-    json_t *list = json_array();
-    for (int kind = ENTRY_EDUCATION; kind <= ENTRY_RSC; kind++) {
-        for (int32_t i = 0; i < at->state->entry_count; i++) {
-            if (at->state->entries[i].kind == kind)
-                (void)json_array_append_new(list, view(at, i));
-        }
-    }
-    return list;
+    for (size_t i = 0; i < json_array_size(codes); i++)
+        wf_buffer_format(text, "%s%s", i ? ", " : "", json_string_value(json_array_get(codes, i)));
 }
 
 static const char *ethics_version(const SHOWING *at)
@@ -411,18 +406,40 @@ static wf_date removal_on(SHOWING *at, bool of_ratings)
 
 #include "application_members.def"
 
+/* A person's copy has the figures of all entries in its head, so this adds only those with details. */
+static json_t *entry_in_words(void *showing, int32_t i)
+{
+    SHOWING *at = showing;
+    json_auto_t *entry = at->state->entries[i].details ? entry_view(at, i) : NULL;
+    return entry ? json_string(SAID(say_item, entry)) : NULL;
+}
+
+static json_t *portfolio_view(SHOWING *at, enum read_part part)
+{
+    if (!read_portfolio_open(at))
+        return NULL;
+    if (part == READ_COMPETENCIES)
+        return read_competencies(at);
+    json_t *page = read_entries(at, at->audience == TO_APPLICANT ? entry_in_words : entry_view);
+    if (!page)
+        (void)wf_fail(at->error, WF_INVALID, "the cursor names no entry");
+    return page;
+}
+
 json_t *application_view(struct application_showing at, enum read_part part)
 {
     static wf_show_f *const views[] = {
         [READ_HEAD] = head_view, [READ_EVIDENCE] = evidence_view, [READ_LOG] = log_view};
     struct requirement_list list;
-    if (part == READ_EVIDENCE)
+    if (part == READ_EVIDENCE || (part == READ_ENTRIES && at.audience & TO_STAFF))
         judge_for_staff(&at, &list);
-    if (at.audience == TO_PORTAL)
+    if (part == READ_HEAD && at.audience == TO_PORTAL)
         judge_for_portal(&at, &list);
-    if (part == READ_LOG || at.audience == TO_APPLICANT)
+    if (part == READ_LOG || (part == READ_HEAD && at.audience == TO_APPLICANT))
         at.steps = open_log(&at, step_view);
-    json_auto_t *object = views[part](&at, 0);
+    json_auto_t *object = part >= READ_ENTRIES ? portfolio_view(&at, part) : views[part](&at, 0);
+    json_decref(at.details);
+    json_decref(at.competencies);
     json_decref(at.told);
     json_decref(at.steps);
     wf_buffer_fini(&at.text);

@@ -4,6 +4,7 @@
 #include "application_codec.h"
 #include "application_list.h"
 #include "intake_machines.h"
+#include "wf_arena.h"
 #include "wf_say.h"
 
 #include <glib.h>
@@ -112,12 +113,30 @@ static json_t *held_json(const struct intake_policy *policy, const char *portal,
                      "heldEvents", events);
 }
 
+static int reply_with_entries(struct application_showing at, const Endorse__V1__PortalRead *asked,
+                              struct wf_buffer *reply)
+{
+    Endorse__V1__PortalReadAnswer refusal = ENDORSE__V1__PORTAL_READ_ANSWER__INIT;
+    at.after = asked->after;
+    at.limit = asked->limit;
+    json_t *page = application_view(at, READ_ENTRIES);
+    if (page)
+        return wf_read_reply(page, NULL, reply, at.error);
+    if (at.error->code != WF_INVALID)
+        return -1;
+    refusal.wrong_parameter = (char *)"after";
+    refusal.text = (char *)TEXT_NOT_AN_ENTRY;
+    wf_pack(&refusal.base, reply);
+    return 0;
+}
+
 int read_application(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                      const char *id, const void *state, struct wf_buffer *reply,
                      struct wf_error *error)
 {
     struct intake *intake = service;
-    const char *portal = ((const Endorse__V1__PortalRead *)payload)->portal;
+    const Endorse__V1__PortalRead *asked = (const Endorse__V1__PortalRead *)payload;
+    const char *portal = asked->portal, *part = read_parameter(asked, "part");
     struct application_showing at = {.audience = TO_PORTAL,
                                      .id = id,
                                      .state = state,
@@ -126,9 +145,11 @@ int read_application(void *service, struct wf_worker *worker, const ProtobufCMes
                                      .now = wf_worker_now(worker),
                                      .error = error};
     if (!state || !read_is_portal(at.state->portal, portal))
-        return wf_read_reply(state ? held_json(at.policy, portal, id, state) : NULL, NULL, reply,
-                             error);
-    json_t *object = application_view(at, READ_HEAD);
+        return wf_read_reply(state && !part ? held_json(at.policy, portal, id, state) : NULL, NULL,
+                             reply, error);
+    if (g_strcmp0(part, "entries") == 0)
+        return reply_with_entries(at, asked, reply);
+    json_t *object = application_view(at, part ? READ_COMPETENCIES : READ_HEAD);
     return object ? wf_read_reply(object, NULL, reply, error) : -1;
 }
 

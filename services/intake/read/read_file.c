@@ -121,6 +121,20 @@ static bool may_read(struct application_showing *file)
     return file->own != NULL;
 }
 
+static const struct part {
+    const char *name;
+    enum read_part part;
+    bool is_copy; /* the applicant's */
+} parts[] = {{"", READ_HEAD, false},
+             {"after", READ_HEAD, false},
+             {"evidence", READ_EVIDENCE, false},
+             {"entries", READ_ENTRIES, false},
+             {"competencies", READ_COMPETENCIES, false},
+             {"log", READ_LOG, false},
+             {"held", READ_HEAD, true},
+             {"held-entries", READ_ENTRIES, true},
+             {0}};
+
 static json_t *part_json(struct application_showing *file)
 {
     const char *part = wf_text_in(file->asked->arguments, "part");
@@ -130,13 +144,14 @@ static json_t *part_json(struct application_showing *file)
     }
     if (strcmp(part, "trial") == 0 && !file->own)
         return trial_json(file);
-    bool is_evidence = strcmp(part, "evidence") == 0,
-         is_log = strcmp(part, "log") == 0 && !file->own,
-         is_copy = strcmp(part, "held") == 0 && !file->own;
-    if (part[0] && strcmp(part, "after") != 0 && !is_evidence && !is_log && !is_copy) {
+    const struct part *row = parts;
+    while (row->name && strcmp(row->name, part) != 0)
+        row++;
+    if (!row->name || (file->own && (row->is_copy || row->part == READ_LOG))) {
         (void)wf_fail(file->error, WF_INVALID, "there is no such part");
         return NULL;
     }
+    bool is_copy = row->is_copy;
     if ((!file->state->removed_on && application_log_read(wf_worker_store(file->intake->worker),
                                                           file->id, file->log, file->error) < 0) ||
         (is_copy && person_directory_refresh(file->intake, file->error) < 0))
@@ -146,7 +161,8 @@ static json_t *part_json(struct application_showing *file)
     at.audience = is_copy ? TO_APPLICANT : file->own ? TO_REVIEWER : TO_COORDINATOR;
     at.brief = brief;
     at.place = read_place_of(file->asked, brief);
-    return application_view(at, is_evidence ? READ_EVIDENCE : is_log ? READ_LOG : READ_HEAD);
+    at.after = wf_text_in(file->asked->arguments, "after");
+    return application_view(at, row->part);
 }
 
 int read_one_file(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

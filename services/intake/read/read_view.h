@@ -23,21 +23,31 @@ struct application_showing {
     const struct read_reviewer *listed;     /* the reviewer who reads their list */
     int64_t paid;                           /* in the list behind a figure of fees */
     json_t *log;                            /* as it is stored */
+    const char *after;                      /* the entries go on after this one */
+    size_t limit;                           /* of entries; 0: as many as fit */
     wf_time now;
     struct wf_error *error;
     /* The view's own. */
+    json_t *details, *competencies;
     const struct requirement_list *list;
     json_t *told, *steps;
     struct wf_buffer text;
     bool has_failed;
 };
-enum read_part { READ_HEAD, READ_EVIDENCE, READ_LOG };
+enum read_part { READ_HEAD, READ_EVIDENCE, READ_LOG, READ_ENTRIES, READ_COMPETENCIES };
 /* A new object, or NULL with the error set if the store failed. */
 json_t *application_view(struct application_showing at, enum read_part part);
 
 /* read_application.c: what it waits for, or NULL once it has ended, and the codes of what it lacks. */
 json_t *read_waiting(const struct intake_policy *policy, const struct application_state *state);
 json_t *read_missing(const struct requirement_list *list);
+/* read_portfolio.c: of a showing that has its details and competencies open. */
+bool read_portfolio_open(struct application_showing *at);
+/* A page of the entries, by kind.  NULL: the cursor names no entry. */
+json_t *read_entries(struct application_showing *at, wf_show_f *view);
+/* The list, with the number of entries that name each item. */
+json_t *read_competencies(const struct application_showing *at);
+json_t *read_unknown_competencies(const struct application_showing *at, const json_t *details);
 /* read_held_file.c: what the applicant may read of the opened log. */
 json_t *read_held_notes(const struct application_showing *at);
 json_t *read_held_emails(const struct application_showing *at);

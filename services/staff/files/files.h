@@ -2,7 +2,7 @@
 #ifndef FILES_H
 #define FILES_H
 
-#include "staff_page.h"
+#include "staff_form.h"
 
 page_f files_list, files_search, files_today;       /* files_list.c, files_today.c */
 page_f files_chosen, files_reviewers, files_assign; /* files_bulk.c */
@@ -58,6 +58,26 @@ const char *files_say_wait(struct page *page, const json_t *row);
 
 /* ---- parts of a file's pages; each adds to its model ---- */
 
+/* files_entry_form.c */
+extern const struct staff_field detail_field, description_field, edited_field, competencies_field;
+void files_start_edit(const struct staff_form *form);
+
+/* files_competencies.c.  The items of the file's list; NULL until they have come. */
+json_t *files_competencies(struct page *page);
+/* A new list of the items by area. */
+json_t *files_areas(json_t *items);
+void files_check_competencies(json_t *items, const json_t *codes);
+const char *files_read_marks(struct page *page, const json_t *items);
+/* Those that every reviewer who used the list has checked. */
+const char *files_agreed_marks(struct page *page, const json_t *file);
+/* The words, with the items that the marks leave unchecked after them. */
+const char *files_say_unmet(struct page *page, const json_t *items, const char *marks,
+                            const char *words);
+/* After files_add_evidence.  With marks, the reader can change them.  False: not yet. */
+bool files_add_competencies(struct page *page, json_t *file, const char *own_marks);
+
+/* A copy of the file's entries; NULL until all have come. */
+json_t *files_entries(struct page *page);
 bool files_add_evidence(struct page *page, json_t *file); /* false: not yet */
 /* Adds `lapses`: the person's lapsed endorsements, which a reinstatement could bring back. */
 void files_add_lapses(struct page *page, json_t *model, const char *person);

@@ -104,9 +104,13 @@ void files_decision(struct page *page)
         return;
     const json_t *approval =
         files_part(page, json_pack("{s:s s:i}", "part", "trial", "decision", APPROVE));
-    if (!files_add_evidence(page, file) || !approval)
+    const json_t *items = files_competencies(page);
+    if (!files_add_evidence(page, file) || !approval || !items)
         return;
     files_fill_verdict(page, file);
+    if (!page->web.is_post && !wf_text_in(file, "typed_words")[0])
+        wf_put_text(file, "typed_words",
+                    files_say_unmet(page, items, files_agreed_marks(page, file), ""));
     wf_put_text(file, "typed_reason", wf_text_in(file, "typed_why"));
     wf_put_text(file, "approval", files_name("approval", wf_text_in(approval, "state")));
     wf_put_text(file, "refusal", wf_text_in(approval, "refusal"));

@@ -181,8 +181,10 @@ void files_add_lapses(struct page *page, json_t *model, const char *person)
 bool files_add_evidence(struct page *page, json_t *file)
 {
     json_t *evidence = files_part(page, json_pack("{s:s}", "part", "evidence"));
-    if (!evidence)
+    json_t *entries = files_entries(page);
+    if (!evidence || !entries)
         return false;
+    wf_put(file, "entries", json_incref(entries));
     json_t *requirements = json_object_get(evidence, "requirements"),
            *exceptions = json_object_get(file, "exceptions");
     json_t *missing = json_array();

@@ -140,7 +140,8 @@ void files_file(struct page *page)
         return;
     files_add_ratings(page, file);
     files_add_story(page, file);
-    if (!files_add_evidence(page, file) || !documents_add_part(page, file) || page_is_waiting(page))
+    if (!files_add_evidence(page, file) || !files_add_competencies(page, file, NULL) ||
+        !documents_add_part(page, file) || page_is_waiting(page))
         return;
     add_rater_words(page, file);
     wf_put(file, "points", points_of(page, file));

@@ -5,6 +5,7 @@
 #include "people/people_form.h"
 
 #include "wf_names.h"
+#include "wf_payload.h"
 
 #include <glib.h>
 
@@ -19,26 +20,6 @@ enum { TEXT_MOST = 64, PERSON_NAME_MOST = 120, EMAIL_MOST = 254, FILE_DIGITS = 8
 static void read_text(struct staff_form *form, const struct staff_row *row)
 {
     wf_put_optional(form->data, row->name, staff_typed(form, row, EMAIL_MOST));
-}
-
-/* "Early Childhood" as "early-childhood" */
-static void read_words(struct staff_form *form, const struct staff_row *row)
-{
-    char *plain = g_str_to_ascii(staff_typed(form, row, TEXT_MOST), "C");
-    GString *slug = g_string_new("");
-    for (const char *at = plain; *at; at++) {
-        if (!g_ascii_isalnum(*at))
-            continue;
-        if (slug->len > 0 && !g_ascii_isalnum(at[-1]))
-            g_string_append_c(slug, '-');
-        g_string_append_c(slug, g_ascii_tolower(*at));
-    }
-    if (plain[0] && slug->len == 0)
-        page_problem(form->page, row->name,
-                     page_say(form->page, TEXT_FILL_IN, {"field", row->label}));
-    wf_put_optional(form->data, row->name, slug->str);
-    (void)g_string_free(slug, true);
-    g_free(plain);
 }
 
 static void read_figure(struct staff_form *form, const struct staff_row *row, const char *pattern,
@@ -82,7 +63,7 @@ static void read_endorsement(struct staff_form *form, const struct staff_row *ro
         return;
     wf_put_text(form->data, row->name, page_format(form->page, "%.*s", (int)(line - code), code));
     if (row->source[0])
-        wf_put_text(form->data, row->source, line + 1);
+        wf_put_optional(form->data, row->source, line + 1);
     else
         wf_put_flag(form->data, "endorsed", true);
 }
@@ -135,6 +116,12 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
     struct page *page = form->page;
     struct staff_row named = *row;
     named.field = "name";
+    /* An edit that leaves the name alone keeps the record, even if someone else has that name too. */
+    if (json_object_get(form->facts, "as_sent") && !page_field(page, "email")[0] &&
+        strcmp(page_field(page, "name"), wf_text_in(form->facts, "provider_name")) == 0) {
+        wf_put_optional(form->data, row->name, wf_text_in(form->facts, "provider_id"));
+        return;
+    }
     const char *name = staff_typed(form, &named, PERSON_NAME_MOST);
     const char *email = files_prose(page, "email", EMAIL_MOST,
                                     strcmp(row->source, "emailed") == 0 ? TEXT_ENTER_EMAIL : NULL);
@@ -301,7 +288,6 @@ static json_t *choices_of(const struct staff_form *form, const struct staff_row 
 
 static const struct staff_field rater_address_field = {read_rater_address, .input = "text"};
 static const struct staff_field rater_field = {read_rater, .section = "is_person"};
-static const struct staff_field words_field = {read_words, .input = "text"};
 static const struct staff_field number_field = {read_number, "text", .is_short = true};
 static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
 static const struct staff_field region_field = {read_region, "text", .is_short = true};
@@ -596,6 +582,8 @@ static void serve(struct page *page, const char *name, json_t *facts)
                     {"claim", wf_text_in(facts, "claim")},
                     {"route", files_name("route", wf_text_in(facts, "route"))});
         wf_put_text(facts, "back", form.row->source);
+        if (json_object_get(facts, "as_sent"))
+            files_start_edit(&form);
         staff_form_show(&form, "files_form.html");
     }
 }
@@ -654,7 +642,10 @@ void files_form(struct page *page)
     if (strcmp(page->second_id, "category") == 0 && !page->web.is_post)
         wf_put_optional(file, "refusal", wf_text_in(file, "why_category_stays"));
     wf_put_text(file, "judged", files_iso(page, (wf_date)wf_number_in(file, "judged_on")));
-    if (g_str_has_prefix(page->second_id, "paper")) /* those make a file */
+    bool edits = g_str_has_prefix(page->second_id, "edit-");
+    if (g_str_has_prefix(page->second_id, "paper") || /* those make a file */
+        (edits && (wf_flag_in(file, "dropped") ||
+                   !files_is(file, "kind_of_entry", page->second_id + strlen("edit-")))))
         page_not_found(page);
     else
         serve(page, page->second_id, file);

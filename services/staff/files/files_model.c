@@ -193,6 +193,16 @@ json_t *files_part(struct page *page, json_t *arguments)
                    page_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, page->id), arguments));
 }
 
+json_t *files_entries(struct page *page)
+{
+    bool edits = page->second_id && g_str_has_prefix(page->second_id, "edit-");
+    json_t *asked =
+        json_pack("{s:s s:s}", "part", "entries", "edited", edits ? page_field(page, "item") : "");
+    return json_object_get(dressed(page, staff_ask_list(page, WF_MESSAGE_FILE_ASKED,
+                                                        files_address(page, page->id), asked)),
+                           "rows");
+}
+
 json_t *files_open(struct page *page)
 {
     json_t *arguments = page_keep(page, json_object());

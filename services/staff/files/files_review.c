@@ -39,7 +39,18 @@ void files_review(struct page *page)
     files_add_ratings(page, file);
     if (!files_add_evidence(page, file) || !documents_add_part(page, file))
         return;
+    const json_t *items = files_competencies(page);
+    const char *marks = page->web.is_post ? files_read_marks(page, items)
+                                          : wf_text_in(json_object_get(file, "last_form"), "marks");
+    if (!files_add_competencies(page, file, marks))
+        return;
     files_fill_verdict(page, file);
+    if (page_field(page, "fill")[0])
+        wf_put_text(file, "filled_words",
+                    files_say_unmet(page, items, marks, page_field(page, "words")));
+    wf_put_flag(file, "cannot_fill",
+                page_field(page, "fill")[0] &&
+                    !strstr(wf_text_in(file, "filled_words"), TEXT_UNMET));
     wf_put_text(file, "reviews_part", page_render(page, "files_verdicts.html", file));
     files_show(page, "files_review.html", wf_text_in(file, "applicant_name"), file);
 }
@@ -85,6 +96,8 @@ static json_t *read_review(struct page *page, json_t *file, bool is_draft)
         act, "why",
         files_prose(page, "why", FILES_WHY_MOST, objects && !words[0] ? TEXT_WRITE_REASONS : NULL));
     wf_put_text(act, "reviewerId", page->person);
+    const char *marks = files_read_marks(page, files_competencies(page));
+    wf_put_optional(act, "marks", strchr(marks, '1') ? marks : "");
     return json_incref(act);
 }
 
@@ -103,6 +116,10 @@ void files_send_review(struct page *page)
     bool is_draft = page_field(page, "save")[0];
     if (!file)
         return;
+    if (page_field(page, "fill")[0]) {
+        files_review(page);
+        return;
+    }
     json_t *act = read_review(page, file, is_draft);
     if (page_is_waiting(page)) {
         json_decref(act);

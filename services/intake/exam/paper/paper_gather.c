@@ -1,12 +1,15 @@
 #include "paper_gather.h"
 
+#include "application_details.h"
 #include "conflict_tokens.h"
 #include "operator_desk.h"
 #include "paper_codec.h"
 #include "paper_key.h"
 #include "paper_redact.h"
+#include "redact_fold.h"
 #include "wf_arena.h"
 #include "wf_log.h"
+#include "wf_member.h"
 #include "wf_seal.h"
 #include "wf_staff.h"
 
@@ -108,6 +111,46 @@ static int gather_person(struct gathering *gathering, const char *id, bool write
     return 0;
 }
 
+static void learn_name(struct gathering *gathering, enum redact_kind kind, const char *name)
+{
+    /* What the dictionary cannot hold, only a person can find. */
+    if (!redact_learn(&gathering->dictionary, kind, name, kind == REDACT_PERSON))
+        gathering->without_profile = true;
+    if (kind == REDACT_PERSON)
+        conflict_of_supervisor(&gathering->tokens, name);
+    else if (kind != REDACT_PLACE)
+        conflict_of_employer(&gathering->tokens, name);
+}
+
+static void learn_entry(struct gathering *gathering, const json_t *entry)
+{
+    static const struct {
+        const char *detail;
+        enum redact_kind kind;
+    } rows[] = {{"supervisorName", REDACT_PERSON},
+                {"providerName", REDACT_PERSON},
+                {"employer", REDACT_EMPLOYER},
+                {"school", REDACT_PROGRAMME},
+                {"town", REDACT_PLACE}};
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        const char *name = wf_text_in(entry, rows[i].detail);
+        /* "Sampletown, MA" and "Ann Example, MSW" are also mentioned without what follows the comma. */
+        g_autofree char *head = g_strndup(name, strcspn(name, ","));
+        learn_name(gathering, rows[i].kind, name);
+        learn_name(gathering, rows[i].kind, head);
+    }
+}
+
+/* It comes last, so that a long portfolio crowds out no one who knows the application. */
+static int gather_portfolio(struct gathering *gathering, struct wf_error *error)
+{
+    json_auto_t *entries =
+        application_identifiers_open(gathering->intake, gathering->state->application, error);
+    for (void *at = json_object_iter(entries); at; at = json_object_iter_next(entries, at))
+        learn_entry(gathering, json_object_iter_value(at));
+    return entries ? 0 : -1;
+}
+
 static int gather_people(struct gathering *gathering, struct wf_error *error)
 {
     const struct paper_state *state = gathering->state;
@@ -120,7 +163,7 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
         if (gather_person(gathering, state->people[i].id, false, error) < 0)
             return -1;
     }
-    return 0;
+    return gather_portfolio(gathering, error);
 }
 
 /* ---- sealing and telling ---- */

@@ -57,7 +57,7 @@ static void add_roles(struct conflict_set *set, const struct team *team, const c
 {
     for (size_t i = 0; i < team->count; i++) {
         json_int_t role = wf_number_in(json_array_get(team->grants, i), "role");
-        if (role & (STAFF_COORDINATOR | STAFF_OPERATIONS) &&
+        if (role & (STAFF_COORDINATOR | STAFF_AUDITOR | STAFF_OPERATIONS) &&
             strcmp(team->cards[i].id, account) == 0)
             conflict_of_staff(set, grant_text(team, i, "association"));
     }

@@ -195,6 +195,16 @@ void conflict_of_writer(struct conflict_set *set, const struct paper_record *wri
     add_surroundings(set, writer);
 }
 
+void conflict_of_supervisor(struct conflict_set *set, const char *name)
+{
+    as_person(set, name);
+}
+
+void conflict_of_employer(struct conflict_set *set, const char *name)
+{
+    add_normal(set, EMPLOYER, "", name);
+}
+
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader)
 {
     conflict_of_companion(set, reader);

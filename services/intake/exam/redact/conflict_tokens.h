@@ -14,6 +14,9 @@ struct conflict_set {
 void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer);
 /* Adds the ID and names of someone connected with the writer. */
 void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
+/* The writer's, as an entry of their application names them. */
+void conflict_of_supervisor(struct conflict_set *set, const char *name);
+void conflict_of_employer(struct conflict_set *set, const char *name);
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
 /* What the staff of an association, or of STAFF_OPS, share with the papers they must not read. */
 void conflict_of_staff(struct conflict_set *set, const char *place);

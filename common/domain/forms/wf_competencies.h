@@ -1,0 +1,22 @@
+/* wf_competencies.h - the lists of competencies that entries name and reviewers check off: the files *.competencies
+ * beside the rating forms.  deploy/forms/network-1.competencies explains the form of one. */
+#ifndef WF_COMPETENCIES_H
+#define WF_COMPETENCIES_H
+
+#include "wf_error.h"
+#include "wf_time.h"
+
+#include <jansson.h>
+
+enum { WF_COMPETENCIES_MAX = 128 }; /* for one category and age line */
+
+/* A new array of all lists, which may be empty.  NULL: the error names the file and what to fix. */
+json_t *wf_competencies_read(const char *folders, struct wf_error *error);
+
+/* A new {version, items: [{code, area, areaTitle, text}]}, with the items in the order of their areas.  It comes from the
+ * association's own list that is in force on that day, or else from the one for everyone.  Without either, it has only
+ * empty items. */
+json_t *wf_competencies_for(const json_t *lists, const char *association, int category,
+                            int age_line, wf_date on);
+
+#endif

@@ -1,0 +1,284 @@
+#include "application_details.h"
+
+#include "erasure.h"
+#include "wf_json.h"
+#include "wf_seal.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { ENTRY_ARENA = 64 * 1024 };
+
+/* Both indexes are "<name>:<application>", with a member "<entry>/<digest>" for each entry. */
+static const char details_index[] = "details", identifiers_index[] = "identifiers";
+
+bool application_adds_entry(enum wf_message message)
+{
+    return message == WF_MESSAGE_EDUCATION_ADDED || message == WF_MESSAGE_WORK_ADDED ||
+           message == WF_MESSAGE_TRAINING_ADDED || message == WF_MESSAGE_RSC_ADDED;
+}
+
+/* ---- sealing ---- */
+
+/* The same competencies in another order, or named twice, are no change. */
+static void sort_competencies(json_t *event)
+{
+    const json_t *codes = json_object_get(event, "competencies");
+    json_auto_t *sorted = json_array();
+    for (size_t i = 0; i < json_array_size(codes); i++) {
+        json_t *code = json_array_get(codes, i);
+        size_t place = 0;
+        while (place < json_array_size(sorted) &&
+               strcmp(json_string_value(json_array_get(sorted, place)), json_string_value(code)) <
+                   0)
+            place++;
+        if (!json_equal(json_array_get(sorted, place), code))
+            (void)json_array_insert(sorted, place, code);
+    }
+    if (codes)
+        wf_put(event, "competencies", json_incref(sorted));
+}
+
+static void take_details(json_t *event, json_t *details, json_t *identifiers)
+{
+    static const struct {
+        const char *name;
+        bool identifies;
+    } rows[] = {
+#define APPLICATION_DETAIL(name, identifies) {name, identifies},
+#include "application_details.def"
+#undef APPLICATION_DETAIL
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        json_t *value = json_object_get(event, rows[i].name);
+        wf_put(details, rows[i].name, json_incref(value));
+        if (rows[i].identifies)
+            wf_put(identifiers, rows[i].name, json_incref(value));
+        (void)json_object_del(event, rows[i].name);
+    }
+}
+
+static int put_sealed(const struct intake *intake, const struct wf_about *about,
+                      const json_t *object, json_t *kept, const char *name, struct wf_error *error)
+{
+    struct wf_buffer text = {0}, sealed = {0};
+    if (json_object_size(object) > 0)
+        wf_json_dump(object, &text);
+    int result = erasure_seal(intake, about, wf_buffer_string(&text), &sealed, error);
+    wf_put_optional(kept, name, wf_buffer_string(&sealed));
+    wf_buffer_fini(&text);
+    wf_buffer_fini(&sealed);
+    return result;
+}
+
+static int seal_details(const struct intake *intake, const char *id, json_t *event,
+                        struct wf_error *error)
+{
+    json_auto_t *details = json_object(), *identifiers = json_object(), *kept = json_object();
+    struct wf_about about;
+    sort_competencies(event);
+    take_details(event, details, identifiers);
+    if (json_object_size(details) == 0)
+        return 0;
+    if (erasure_find_owner(wf_worker_store(intake->worker), "application", id, &about, error) ||
+        put_sealed(intake, &about, details, kept, "details", error) ||
+        put_sealed(intake, &about, identifiers, kept, "identifiers", error))
+        return -1;
+    wf_put(event, "kept", json_incref(kept));
+    return 0;
+}
+
+int application_details_seal(void *service, const struct wf_event_meta *meta,
+                             struct wf_bytes payload, struct wf_buffer *kept,
+                             struct wf_error *error)
+{
+    const ProtobufCMessageDescriptor *type = wf_message_row(meta->message)->descriptor;
+    char path[WF_PATH_MAX];
+    struct wf_arena arena;
+    wf_arena_init(&arena, ENTRY_ARENA);
+    const ProtobufCMessage *message = wf_unpack(type, payload, &arena);
+    json_auto_t *event = message ? wf_json_write(message) : NULL;
+    int result = event ? seal_details(service, meta->self.id, event, error)
+                       : wf_fail(error, WF_INVALID, "payload is no %s", type->short_name);
+    message = result ? NULL : wf_json_read(event, type, &arena, path, error);
+    if (message)
+        wf_pack(message, kept);
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+    return message ? 0 : -1;
+}
+
+static const void *field_of(const ProtobufCMessage *message, const char *name)
+{
+    unsigned offset =
+        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name)->offset;
+    return *(const void *const *)(const void *)((const char *)message + offset);
+}
+
+/* It only has to tell the versions of one entry apart, and an ended application has little room. */
+static int32_t digest_of(const char *sealed)
+{
+    uint8_t hash[32];
+    wf_sha256(wf_bytes_of(sealed), hash);
+    return 1 << 30 | (hash[0] & 0x3f) << 24 | hash[1] << 16 | hash[2] << 8 | hash[3];
+}
+
+void application_details_decode(const ProtobufCMessage *payload, struct application_event *event)
+{
+    const Endorse__V1__EntryKept *kept = field_of(payload, "kept");
+    if (!kept || !kept->details[0])
+        return;
+    event->details = kept->details;
+    event->identifiers = kept->identifiers;
+    event->is.entry.details = digest_of(kept->details);
+}
+
+/* ---- the working copy ---- */
+
+static char *member_of(const char *entry, int32_t digest)
+{
+    return g_strdup_printf("%s/%x", entry, (unsigned)digest);
+}
+
+static void add_member(json_t *members, const struct application_entry *entry)
+{
+    g_autofree char *member = entry->details ? member_of(entry->id, entry->details) : NULL;
+    if (member)
+        wf_put_text(members, member, entry->id);
+}
+
+/* Those that the state refers to, each with the ID of its entry. */
+static json_t *members_of(const struct application_state *state)
+{
+    json_t *members = json_object();
+    for (int32_t i = 0; i < state->entry_count; i++)
+        add_member(members, &state->entries[i]);
+    for (int32_t i = 0; i < state->held_count; i++) {
+        if (state->held[i].kind == APPLICATION_EVENT_ENTRY)
+            add_member(members, &state->held[i].is.entry);
+    }
+    return members;
+}
+
+/* An empty value drops the member. */
+static void write_row(struct wf_plan *plan, const char *index, const char *id, const char *member,
+                      const char *value)
+{
+    g_autofree char *name = g_strconcat(index, ":", id, NULL);
+    wf_plan_index(plan, &(struct wf_index){.op = value[0] ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
+                                           .name = wf_bytes_of(name),
+                                           .member = wf_bytes_of(member),
+                                           .value = wf_bytes_of(value)});
+}
+
+/* The identifiers outlast the end, since an application can be reopened, and redaction cannot search the journal. */
+void application_details_plan(struct wf_plan *plan, const struct application_event *event,
+                              const struct application_state *before,
+                              const struct application_state *after)
+{
+    const char *id = event->meta.self.id;
+    bool ends =
+        application_state_is_final(after->state) && !application_state_is_final(before->state);
+    json_auto_t *had = members_of(before), *has = members_of(after);
+    for (void *at = json_object_iter(had); at; at = json_object_iter_next(had, at)) {
+        const char *member = json_object_iter_key(at);
+        if (ends || !json_object_get(has, member))
+            write_row(plan, details_index, id, member, "");
+        if (!json_object_get(has, member))
+            write_row(plan, identifiers_index, id, member, "");
+    }
+    g_autofree char *member =
+        event->details ? member_of(event->is.entry.id, event->is.entry.details) : NULL;
+    if (!member || !json_object_get(has, member))
+        return;
+    if (!application_state_is_final(after->state))
+        write_row(plan, details_index, id, member, event->details);
+    if (event->identifiers[0])
+        write_row(plan, identifiers_index, id, member, event->identifiers);
+}
+
+/* ---- reading ---- */
+
+static void take_row(void *rows, struct wf_bytes member, struct wf_bytes value)
+{
+    (void)json_object_setn_new(rows, (const char *)member.data, member.length,
+                               json_stringn((const char *)value.data, value.length));
+}
+
+static json_t *read_rows(const struct intake *intake, const char *index, const char *id,
+                         struct wf_error *error)
+{
+    g_autofree char *name = g_strconcat(index, ":", id, NULL);
+    json_auto_t *rows = json_object();
+    return wf_store_hash(wf_worker_store(intake->worker), wf_partition(id), name, take_row, rows,
+                         error)
+               ? NULL
+               : json_incref(rows);
+}
+
+static json_t *opened(const struct intake *intake, json_t *sealed, struct wf_error *error)
+{
+    return !sealed || wf_personal_open_objects(wf_worker_store(intake->worker), intake->person_key,
+                                               sealed, error)
+               ? NULL
+               : json_incref(sealed);
+}
+
+struct search {
+    json_t *missing, *found;
+};
+
+static void offer(struct search *search, const char *member, const char *sealed)
+{
+    const char *entry = wf_text_in(search->missing, member);
+    if (entry[0])
+        wf_put_text(search->found, entry, sealed);
+    (void)json_object_del(search->missing, member);
+}
+
+static bool take_line(void *context, enum wf_message message, struct wf_bytes payload)
+{
+    struct search *search = context;
+    ProtobufCMessage *line = protobuf_c_message_unpack(wf_message_row(message)->descriptor, NULL,
+                                                       payload.length, payload.data);
+    const Endorse__V1__EntryKept *kept = line ? field_of(line, "kept") : NULL;
+    if (kept) {
+        g_autofree char *member = member_of(field_of(line, "entry_id"), digest_of(kept->details));
+        offer(search, member, kept->details);
+    }
+    protobuf_c_message_free_unpacked(line, NULL);
+    return json_object_size(search->missing) == 0;
+}
+
+json_t *application_details_open(const struct intake *intake, const char *id,
+                                 const struct application_state *state, struct wf_error *error)
+{
+    json_auto_t *missing = members_of(state), *found = json_object();
+    if (json_object_size(missing) == 0)
+        return json_incref(found);
+    json_auto_t *rows = read_rows(intake, details_index, id, error);
+    struct search search = {missing, found};
+    struct wf_error cause = {0};
+    if (!rows)
+        return NULL;
+    for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
+        offer(&search, json_object_iter_key(at), json_string_value(json_object_iter_value(at)));
+    if (json_object_size(missing) > 0 &&
+        wf_worker_find_payload(
+            intake->worker, &(struct wf_payload_search){application_adds_entry, take_line, &search},
+            &cause) &&
+        cause.code != WF_BROKEN) {
+        *error = cause;
+        return NULL;
+    }
+    return opened(intake, found, error);
+}
+
+json_t *application_identifiers_open(const struct intake *intake, const char *id,
+                                     struct wf_error *error)
+{
+    json_auto_t *rows = read_rows(intake, identifiers_index, id, error);
+    return opened(intake, rows, error);
+}

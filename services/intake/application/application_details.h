@@ -1,0 +1,29 @@
+/* application_details.h - an entry's title, employer, competencies, and the like: sealed in the journal, with a working
+ * copy in an index.  SPEC 2.25. */
+#ifndef APPLICATION_DETAILS_H
+#define APPLICATION_DETAILS_H
+
+#include "application_core.h"
+#include "intake_service.h"
+
+#include <jansson.h>
+
+bool application_adds_entry(enum wf_message message);
+/* wf_handler.seal of those messages. */
+int application_details_seal(void *service, const struct wf_event_meta *meta,
+                             struct wf_bytes payload, struct wf_buffer *kept,
+                             struct wf_error *error);
+void application_details_decode(const ProtobufCMessage *payload, struct application_event *event);
+void application_details_plan(struct wf_plan *plan, const struct application_event *event,
+                              const struct application_state *before,
+                              const struct application_state *after);
+
+/* A new object with the details of each entry under its ID, or NULL.  Those that no journal has any more are missing.
+ * Only inside the answer to a question about that application, which must fail at once on NULL. */
+json_t *application_details_open(const struct intake *intake, const char *id,
+                                 const struct application_state *state, struct wf_error *error);
+/* A new object whose members are the identifying details of the entries, or NULL. */
+json_t *application_identifiers_open(const struct intake *intake, const char *id,
+                                     struct wf_error *error);
+
+#endif

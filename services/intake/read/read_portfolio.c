@@ -1,0 +1,92 @@
+/* An application's entries with their details, and the competencies that they cover.  SPEC 15.8. */
+#include "read_view.h"
+
+#include "application_details.h"
+#include "wf_competencies.h"
+
+#include <string.h>
+
+enum { PAGE_BYTES = 64 * 1024 }; /* the fullest entry still fits the frame after that */
+
+bool read_portfolio_open(struct application_showing *at)
+{
+    const struct application_registration *registration = &at->state->registration;
+    at->details = application_details_open(at->intake, at->id, at->state, at->error);
+    at->competencies =
+        wf_competencies_for(at->intake->competencies, registration->association,
+                            registration->category, registration->age_line, registration->on);
+    return at->details != NULL;
+}
+
+json_t *read_entries(struct application_showing *at, wf_show_f *view)
+{
+    const struct application_state *state = at->state;
+    json_t *rows = json_array();
+    json_auto_t *page = at->audience == TO_PORTAL ? json_pack("{s:o s:n}", "entries", rows, "next")
+                                                  : json_pack("{s:o}", "rows", rows);
+    const char *last = at->after;
+    bool has_begun = !last[0];
+    size_t bytes = 0;
+    for (int32_t n = 0; n < ENTRY_RSC * state->entry_count; n++) {
+        int32_t kind = ENTRY_EDUCATION + n / state->entry_count, i = n % state->entry_count;
+        if (state->entries[i].kind != kind)
+            continue;
+        if (!has_begun) {
+            has_begun = strcmp(state->entries[i].id, at->after) == 0;
+            continue;
+        }
+        if (bytes >= PAGE_BYTES || (at->limit && json_array_size(rows) == at->limit)) {
+            wf_put_text(page, "next", last);
+            break;
+        }
+        json_t *row = view(at, i);
+        bytes += json_dumpb(row, NULL, 0, JSON_COMPACT);
+        (void)json_array_append_new(rows, row);
+        last = state->entries[i].id;
+    }
+    return has_begun ? json_incref(page) : NULL;
+}
+
+/* The codes of a list as the members of an object, to look each item up at once. */
+static json_t *codes_in(const json_t *details)
+{
+    const json_t *codes = json_object_get(details, "competencies");
+    json_t *set = json_object();
+    for (size_t i = 0; i < json_array_size(codes); i++)
+        wf_put_flag(set, json_string_value(json_array_get(codes, i)), true);
+    return set;
+}
+
+json_t *read_competencies(const struct application_showing *at)
+{
+    const json_t *items = json_object_get(at->competencies, "items");
+    for (size_t n = 0; n < json_array_size(items); n++)
+        wf_put_number(json_array_get(items, n), "entries", 0);
+    for (int32_t i = 0; i < at->state->entry_count; i++) {
+        const struct application_entry *entry = &at->state->entries[i];
+        json_auto_t *named =
+            codes_in(entry->withdrawn ? NULL : json_object_get(at->details, entry->id));
+        for (size_t n = 0; n < json_array_size(items); n++) {
+            json_t *item = json_array_get(items, n);
+            if (json_object_get(named, wf_text_in(item, "code")))
+                wf_put_number(item, "entries", wf_number_in(item, "entries") + 1);
+        }
+    }
+    return json_incref(at->competencies);
+}
+
+json_t *read_unknown_competencies(const struct application_showing *at, const json_t *details)
+{
+    const json_t *items = json_object_get(at->competencies, "items"),
+                 *codes = json_object_get(details, "competencies");
+    json_auto_t *unknown = json_array();
+    for (size_t i = 0; i < json_array_size(codes); i++) {
+        bool is_listed = false;
+        for (size_t n = 0; !is_listed && n < json_array_size(items); n++)
+            is_listed = json_equal(json_object_get(json_array_get(items, n), "code"),
+                                   json_array_get(codes, i));
+        if (!is_listed)
+            (void)json_array_append(unknown, json_array_get(codes, i));
+    }
+    return json_array_size(unknown) > 0 ? json_incref(unknown) : NULL;
+}

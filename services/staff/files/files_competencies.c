@@ -1,0 +1,173 @@
+/* An application's competencies: each item beside its entries, and the reviewers' marks.  A review's marks are a text
+ * with a "1" or a "0" for each item of the list. */
+#include "files.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "files_texts.def"
+
+static bool has_text(const json_t *texts, const char *text)
+{
+    for (size_t i = 0; i < json_array_size(texts); i++) {
+        if (g_strcmp0(json_string_value(json_array_get(texts, i)), text) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_marked(const char *marks, size_t place)
+{
+    return place < strlen(marks) && marks[place] == '1';
+}
+
+/* Someone who checked nothing did not use the list. */
+static bool has_marks(const json_t *review)
+{
+    return strchr(wf_text_in(review, "marks"), '1') != NULL;
+}
+
+json_t *files_competencies(struct page *page)
+{
+    return json_object_get(files_part(page, json_pack("{s:s}", "part", "competencies")), "items");
+}
+
+json_t *files_areas(json_t *items)
+{
+    json_t *areas = json_array(), *area = NULL;
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        json_t *item = json_array_get(items, i);
+        if (!files_is(area, "area", wf_text_in(item, "area"))) {
+            area = json_pack("{s:s s:s s:[]}", "area", wf_text_in(item, "area"), "area_title",
+                             wf_text_in(item, "areaTitle"), "items");
+            files_append(areas, area);
+        }
+        (void)json_array_append(json_object_get(area, "items"), item);
+        wf_put_flag(area, "has_several", json_array_size(json_object_get(area, "items")) > 1);
+        if (wf_number_in(item, "entries") == 0) {
+            wf_put_flag(area, "has_gaps", true);
+            wf_put_number(area, "gaps", wf_number_in(area, "gaps") + 1);
+        }
+        if (wf_flag_in(item, "is_checked"))
+            wf_put_flag(area, "has_checked", true);
+    }
+    return areas;
+}
+
+void files_check_competencies(json_t *items, const json_t *codes)
+{
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        json_t *item = json_array_get(items, i);
+        wf_put_flag(item, "is_checked", has_text(codes, wf_text_in(item, "code")));
+    }
+}
+
+const char *files_read_marks(struct page *page, const json_t *items)
+{
+    g_autoptr(GString) marks = g_string_new("");
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const json_t *item = json_array_get(items, i);
+        bool is_met = has_text(page_fields(page, "met"), wf_text_in(item, "code")) ||
+                      has_text(page_fields(page, "all_met"), wf_text_in(item, "area"));
+        (void)g_string_append_c(marks, is_met ? '1' : '0');
+    }
+    return page_format(page, "%s", marks->str);
+}
+
+/* ---- the request for more information ---- */
+
+const char *files_say_unmet(struct page *page, const json_t *items, const char *marks,
+                            const char *words)
+{
+    enum { ROOM_FOR_REST = 80 };
+    g_autoptr(GString) said = g_string_new(words);
+    size_t left_out = 0;
+    if (!strchr(marks, '0') || !strchr(marks, '1') || strstr(words, TEXT_UNMET))
+        return words;
+    g_string_append_printf(said, "%s%s", words[0] ? "\n\n" : "", TEXT_UNMET);
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const char *text = wf_text_in(json_array_get(items, i), "text");
+        if (is_marked(marks, i))
+            continue;
+        if (left_out > 0 || said->len + strlen(text) + ROOM_FOR_REST > FILES_WORDS_MOST)
+            left_out++;
+        else
+            g_string_append_printf(said, "\n- %s", text);
+    }
+    if (left_out > 0)
+        g_string_append_printf(
+            said, "\n%s", page_say(page, TEXT_UNMET_MORE, {"count", wf_number((int64_t)left_out)}));
+    return page_format(page, "%s", said->str);
+}
+
+const char *files_agreed_marks(struct page *page, const json_t *file)
+{
+    const json_t *reviews = json_object_get(file, "reviews");
+    char *agreed = NULL;
+    for (size_t i = 0; i < json_array_size(reviews); i++) {
+        const char *marks = wf_text_in(json_array_get(reviews, i), "marks");
+        if (!has_marks(json_array_get(reviews, i)))
+            continue;
+        agreed = agreed ? agreed : (char *)page_format(page, "%s", marks);
+        for (size_t n = 0; agreed[n]; n++)
+            agreed[n] = is_marked(marks, n) ? agreed[n] : '0';
+    }
+    return agreed ? agreed : "";
+}
+
+/* ---- the section ---- */
+
+static void add_entries(json_t *items, const json_t *entries)
+{
+    json_auto_t *by_code = json_object();
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        json_t *item = json_array_get(items, i), *covering = json_array();
+        wf_put(item, "covered_by", covering);
+        wf_put(by_code, wf_text_in(item, "code"), json_incref(covering));
+    }
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        const json_t *entry = json_array_get(entries, i),
+                     *codes = json_object_get(entry, "competencies");
+        const char *name = wf_text_in(entry, wf_text_in(entry, "title")[0] ? "title" : "text");
+        for (size_t n = 0; !wf_flag_in(entry, "dropped") && n < json_array_size(codes); n++)
+            (void)json_array_append_new(
+                json_object_get(by_code, json_string_value(json_array_get(codes, n))),
+                json_pack("{s:s s:s s:b}", "entry", wf_text_in(entry, "entry"), "name", name,
+                          "is_doubted", wf_text_in(entry, "doubt")[0] != '\0'));
+    }
+}
+
+static json_t *verdicts_on(const json_t *reviews, size_t place)
+{
+    json_t *verdicts = json_array();
+    for (size_t i = 0; i < json_array_size(reviews); i++) {
+        const json_t *review = json_array_get(reviews, i);
+        if (has_marks(review) && !wf_flag_in(review, "is_own"))
+            files_append(verdicts,
+                         json_pack("{s:s s:b}", "name", wf_text_in(review, "reviewer_name"),
+                                   "is_met", is_marked(wf_text_in(review, "marks"), place)));
+    }
+    return verdicts;
+}
+
+bool files_add_competencies(struct page *page, json_t *file, const char *own_marks)
+{
+    json_t *items = files_competencies(page);
+    size_t gaps = 0;
+    add_entries(items, json_object_get(file, "entries"));
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        json_t *item = json_array_get(items, i);
+        gaps += wf_number_in(item, "entries") == 0;
+        wf_put_flag(item, "is_checked", own_marks && is_marked(own_marks, i));
+        wf_put(item, "verdicts", verdicts_on(json_object_get(file, "reviews"), i));
+    }
+    json_t *model = page_keep(
+        page, json_pack("{s:o s:b s:b s:s}", "areas", files_areas(items), "can_mark",
+                        own_marks != NULL, "is_unused", gaps == json_array_size(items), "covered",
+                        page_say(page, TEXT_COVERED,
+                                 {"have", wf_number((int64_t)(json_array_size(items) - gaps))},
+                                 {"all", wf_number((int64_t)json_array_size(items))})));
+    wf_put_text(file, "competencies_part",
+                json_array_size(items) ? page_render(page, "files_competencies.html", model) : "");
+    return items != NULL;
+}

@@ -1,0 +1,183 @@
+#!/usr/bin/python3
+"""An entry's details and competencies, from a portal and from the workspace to a review, and after the end.
+Intake SPEC 2.25, 2.26, and 15.8."""
+import json
+
+from files_house import MASS, VIRGINIA, files_house
+from renewal_office import sees
+from story import application
+from system import wait_until
+
+TITLE = "Niños & <families>: \"Listening\" (part II)"
+STORY = "Two days on how babies say no.\n\n\tWith homework."
+TRAINING = {"entryId": "t1", "topic": "TRAINING_IMH", "hoursHundredths": 150, "completedOn": "2026-03-02"}
+DETAILS = {"title": TITLE, "presenter": "Dr. Quillfeather", "format": "TRAINING_SERIES", "description": STORY,
+           "competencies": ["safe-visits", "treating-the-pair"]}
+
+
+def send(house, case, kind, **data):
+    """Returns what became of the event."""
+    answer = house.office.door.post(case.event(f"application.{kind}", data))
+    assert answer.status == 202, answer
+    return answer.json.get("reason") or answer.json["result"]
+
+
+def entries(house, case, query=""):
+    rows, after = [], ""
+    while after is not None:
+        page = house.office.door.get(f"/v1/applications/{case.id}/entries?after={after}{query}")
+        assert page.status == 200, page
+        rows, after = rows + page.json["entries"], page.json["next"]
+    assert len({row["entryId"] for row in rows}) == len(rows)
+    return {row["entryId"]: row for row in rows}
+
+
+def covered(house, case):
+    return {item["code"]: item["entries"] for item in house.office.door.get(f"/v1/applications/{case.id}/competencies").json["items"]}
+
+
+def copies(house, case, index="details"):
+    keys = house.system.redis("keys", f"*:{index}:{case.id}").split()
+    return int(house.system.redis("hlen", keys[0])) if keys else 0
+
+
+def a_portal_sends_edits_and_reads(house):
+    case = house.draft("Noor Example")
+    before = copies(house, case)
+    assert send(house, case, "training.added", **TRAINING, **DETAILS) == "applied"
+    read = entries(house, case)["t1"]
+    assert DETAILS.items() <= read.items() and read["unknownCompetencies"] == ["treating-the-pair"], read
+    assert covered(house, case)["safe-visits"] == 1 and "treating-the-pair" not in covered(house, case)
+    assert entries(house, case, "&limit=2") == entries(house, case)
+    assert house.office.door.get(f"/v1/applications/{case.id}/entries?after=none").status == 400
+    assert send(house, case, "training.added", **TRAINING, **DETAILS) == send(house, case, "training.added", **TRAINING) == "unchanged"
+    assert send(house, case, "training.added", **TRAINING | {"hoursHundredths": 200}, title="Other") == "entry-differs"
+    assert entries(house, case)["t1"] == read
+    house.office.tell(*(case.event("application.training.added", TRAINING | {"hoursHundredths": number, "title": f"Try {number}", "replaces": True})
+                        for number in range(1, 251)))
+    read = entries(house, case)["t1"]
+    assert (read["title"], read["hoursHundredths"], "presenter" in read) == ("Try 250", 250, False), read
+    assert copies(house, case) == before + 1, "an edit leaves no earlier copy"
+    send(house, case, "training.added", **TRAINING, **DETAILS, replaces=True)
+    send(house, case, "entry.withdrawn", entryId="t1")
+    assert covered(house, case)["safe-visits"] == 0
+    send(house, case, "training.added", **TRAINING, **DETAILS)
+    return case
+
+
+def details_wait_with_their_event(house):
+    case = application(901, "portal")
+    job = {"entryId": "w1", "fromOn": "2020-01-01", "hoursPerWeek": 20, "employer": "Quince Hollow Visitors"}
+    assert send(house, case, "work.added", **job) == "held"
+    assert house.office.door.get(f"/v1/applications/{case.id}/entries").status == 404
+    house.office.tell(*case.opening())
+    assert entries(house, case)["w1"]["employer"] == job["employer"]
+    assert send(house, case, "work.added", **job) != "entry-differs"
+
+
+def the_fullest_portfolio_is_read_whole(house, robin):
+    case = house.draft("Wren Sample")
+    longest = {"title": '"' * 160, "presenter": "\\" * 160, "description": '"\n' * 999 + '""',
+               "competencies": [f"{number:032}" for number in range(128)]}
+    ids = [f"{number:064}" for number in range(200 - len(entries(house, case)))]
+    house.office.tell(*(case.event("application.training.added", TRAINING | longest | {"entryId": one}) for one in ids))
+    read = entries(house, case)
+    assert len(read) == 200 and all(longest.items() <= read[one].items() for one in ids)
+    assert sees(robin.get(case.url)).html.count('id="entry-') == 200
+
+
+def staff_enter_and_edit(house, robin, case):
+    sees(robin.get(case.url), TITLE, "Presenter or sponsor: Dr. Quillfeather", "Format: A series", "With homework.",
+         "not on this category's list: treating-the-pair", "No entry")
+    before = entries(house, case), house.read(case)["requirements"]
+    links = [link.attributes["href"] for link in robin.get(case.url).all("a") if "/do/edit-" in link.attributes["href"]]
+    assert len(links) == len(before[0])
+    for link in links:
+        sees(robin.get(link).submit("Save the changes"))
+    sees(robin.get(f"{case.url}/do/edit-training?item=t1").submit("Save the changes"), "nothing changed")
+    assert (entries(house, case), house.read(case)["requirements"]) == before
+    form = robin.get(f"{case.url}/do/edit-training?item=t1")
+    sees(form.submit("Save the changes", title="x" * 161, description="Kept as typed."), "Kept as typed.", status=422)
+    sees(form.submit("Save the changes", hoursHundredths="2.25", presenter="", competencies=["plain-talk"]), "Edited an entry")
+    read = entries(house, case)["t1"]
+    assert (read["hoursHundredths"], read["competencies"], "presenter" in read) == (225, ["plain-talk", "treating-the-pair"], False), read
+    sees(robin.get(case.url), "Robin Example edited an entry")
+    assert robin.get(f"{case.url}/do/edit-work?item=t1").status == 404
+    role = "Home Visitor II, Early Head Start (0-3)"
+    sees(robin.get(f"{case.url}/do/work").submit("Save", role=role, kind="WORK_KIND_UNSPECIFIED", paid="yes", fromOn="2022-03-01",
+                                                 hoursPerWeek="40"), role, "Work: paid, from March 1, 2022")
+
+
+def details_outlast_the_working_copy(house, robin, case):
+    before = entries(house, case)
+    send(house, case, "withdrawn")
+    assert (copies(house, case), entries(house, case)) == (0, before)
+    house.pass_time("3d")
+    house.system.doors.ctl("clock", "advance", "40d")
+    wait_until("the journal to leave Redis", lambda: not any(
+        b"training.added" in house.system.redis("--raw", "xrange", key, "-", "+", raw=True) and
+        case.id.encode() in house.system.redis("--raw", "xrange", key, "-", "+", raw=True)
+        for key in house.system.redis("keys", "{intake:*}:j*").split()))
+    assert entries(house, case) == before
+    assert json.dumps(TITLE)[1:-1] in json.dumps(house.system.doors.ctl("people", "export", case.person, "--association", MASS))
+    robin.sign_in()
+    robin.get(f"{case.url}/do/reopen").submit("Reopen it", reason="A mistake.")
+    sees(robin.get(f"{case.url}/do/edit-training?item=t1").submit("Save the changes", presenter="Ms. Later"), TITLE, "Ms. Later")
+    send(house, case, "withdrawn")
+    house.office.tell(case.event("person.erasure.requested", {"requestedOn": house.office.day(0)}, f"person/{case.person}"))
+    wait_until("the identifiers to go", lambda: copies(house, case, "identifiers") == 0 and not entries(house, case))
+
+
+def review(house, association, name):
+    case = house.submitted(name, association)
+    coordinator = house.workspace.add("coordinator", association, name="Sam Sample")
+    reviewers = [house.workspace.add("reviewer", association, name=f"{first} Reader{case.number}") for first in ("Ada", "Bo")]
+    for reviewer in reviewers:
+        enrollment = {"association": association, "category": "MHM_C", "ageLine": "IMH", "untilOn": "2199-12-31"}
+        house.office.tell(case.event("reviewer.enrolled", enrollment, f"person/{reviewer.person}"),
+                          case.event("application.reviewer.assigned", {"reviewerId": reviewer.person}))
+    return case, coordinator, *reviewers
+
+
+def reviewers_check_items_off(house):
+    case, coordinator, ada, bo = review(house, VIRGINIA, "Kai Specimen")
+    assert send(house, case, "training.added", **TRAINING, **DETAILS) == "applied", "it is dated before the submission"
+    assert send(house, case, "training.added", **TRAINING, title="Changed under review") == "submitted"
+    items = house.office.door.get(f"/v1/applications/{case.id}/competencies").json["items"]
+    unmet, areas = items[0], sorted({item["area"] for item in items} - {items[0]["area"]})
+    met = [item["code"] for item in items[1:] if item["area"] == unmet["area"]]
+    page = sees(ada.get(case.review_url), TITLE, unmet["text"])
+    sees(page.submit("Add the unchecked"), "Nothing was added")
+    page.submit("Save for later", met=met, all_met=areas)
+    page = ada.get(case.review_url)
+    assert page.fields("Send my review")["met"] == [item["code"] for item in items[1:]]
+    page = page.submit("Add the unchecked", decision="more", words="Thank you.")
+    words, = page.fields("Send my review")["words"]
+    assert words == f"Thank you.\n\nPlease show us how you meet these competencies:\n- {unmet['text']}", words
+    page.submit("Send my review")
+    assert "not checked" not in sees(bo.get(case.review_url)).text, "others' marks wait for one's own review"
+    assert sees(coordinator.get(case.url)).text.count(f"{ada.name}: not checked") == 1
+    bo.get(case.review_url).submit("Send my review", decision="more", words="I agree.")
+    house.pass_time()
+    house.letter(case.email, unmet["text"])
+
+    case, coordinator, ada, bo = review(house, MASS, "Lane Specimen")
+    for reviewer, area in (ada, "thinking"), (bo, "reflection"):
+        reviewer.get(case.review_url).submit("Send my review", decision="approve", all_met=sorted({item["area"] for item in items} - {area}))
+    words, = coordinator.get(case.url + "/decision").fields("Continue")["words"]
+    assert words.split("\n- ")[1:] == [item["text"] for item in items if item["area"] in ("thinking", "reflection")], words
+
+
+def main():
+    with files_house(settings='audit_cycle_seconds = "1"\n') as house:
+        robin = house.workspace.add("coordinator", MASS)
+        case = a_portal_sends_edits_and_reads(house)
+        details_wait_with_their_event(house)
+        the_fullest_portfolio_is_read_whole(house, robin)
+        staff_enter_and_edit(house, robin, case)
+        reviewers_check_items_off(house)
+        details_outlast_the_working_copy(house, robin, case)
+        assert not house.system.doors.ctl("dead", "list")
+
+
+main()

@@ -1,0 +1,119 @@
+/* links: wf_forms wf_import */
+/* Which list of competencies an application gets, and what a file of them is refused for. */
+#include "wf_competencies.h"
+
+#include "wf_member.h"
+
+#include <check.h>
+#include <glib.h>
+#include <glib/gstdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { FA = 1, MHS = 5, MENTOR = 7, IMH = 1, ECMH = 2, IN_2026 = 20600, IN_2027 = 20900 };
+
+#define SHIPPED WF_SOURCE_DIR "/deploy/forms"
+#define ITEM "item \"own\" { area = \"law\" text = \"Invented\" }\n"
+#define HEAD "version = 2\nfrom = \"2027-01-01\"\n"
+
+static json_t *read_with(const char *text, struct wf_error *error)
+{
+    g_autofree char *folder = g_dir_make_tmp("endorse-competencies-XXXXXX", NULL);
+    g_autofree char *path = g_strconcat(folder, "/own.competencies", NULL),
+                    *folders = g_strconcat(folder, ":" SHIPPED, NULL);
+    ck_assert(g_file_set_contents(path, text, -1, NULL));
+    json_t *lists = wf_competencies_read(folders, error);
+    ck_assert(g_remove(path) == 0 && g_rmdir(folder) == 0);
+    return lists;
+}
+
+static bool has(const json_t *lists, int category, int age_line, const char *member,
+                const char *value)
+{
+    json_auto_t *list = wf_competencies_for(lists, "MassAIMH", category, age_line, IN_2026);
+    const json_t *items = json_object_get(list, "items");
+    bool is_there = false;
+    for (size_t i = 0; i < json_array_size(items); i++)
+        is_there |= strcmp(wf_text_in(json_array_get(items, i), member), value) == 0;
+    return is_there;
+}
+
+START_TEST(items_go_by_category_and_age_line)
+{
+    struct wf_error error = {0};
+    json_auto_t *lists = wf_competencies_read(SHIPPED, &error);
+    ck_assert_msg(lists, "%s", error.text);
+    ck_assert(has(lists, MENTOR, IMH, "area", "administration"));
+    ck_assert(!has(lists, MHS, IMH, "area", "administration"));
+    ck_assert(has(lists, FA, IMH, "code", "before-birth"));
+    ck_assert(!has(lists, FA, ECMH, "code", "before-birth"));
+}
+END_TEST
+
+static const struct {
+    const char *file, *association;
+    wf_date on;
+    int version;
+} choices[] = {
+    {HEAD ITEM, "MassAIMH", IN_2026, 1},
+    {HEAD ITEM, "MassAIMH", IN_2027, 2},
+    {"association = \"VAIMH\"\n" HEAD ITEM, "MassAIMH", IN_2027, 1},
+    {"association = \"VAIMH\"\nversion = 2\nfrom = \"1999-01-01\"\n" ITEM, "VAIMH", IN_2027, 2},
+    {HEAD ITEM, "MassAIMH", 9000, 0}};
+
+START_TEST(the_own_list_in_force_comes_first)
+{
+    struct wf_error error = {0};
+    json_auto_t *lists = read_with(choices[_i].file, &error);
+    ck_assert_msg(lists, "%s", error.text);
+    json_auto_t *list =
+        wf_competencies_for(lists, choices[_i].association, FA, IMH, choices[_i].on);
+    ck_assert_int_eq(wf_number_in(list, "version"), choices[_i].version);
+}
+END_TEST
+
+static const char *const wrong[][2] = {
+    {"version = 2\n" ITEM, "from must be a date"},
+    {"from = \"2027-01-01\"\n" ITEM, "version must be"},
+    {"version = 2\nfrom = \"2000-01-01\"\n" ITEM, "on the same day"},
+    {HEAD "item \"Own\" { area = \"law\" text = \"A\" }", "a code is"},
+    {HEAD "item \"own\" { area = \"lore\" text = \"A\" }", "no area \"lore\""},
+    {HEAD "item \"own\" { area = \"law\" }", "needs a text"},
+    {HEAD "item \"own\" { area = \"law\" text = \"A\" categories = {IFA} }", "no \"IFA\""},
+    {HEAD ITEM ITEM, "own"}};
+
+START_TEST(a_mistake_is_named)
+{
+    struct wf_error error = {0};
+    ck_assert_ptr_null(read_with(wrong[_i][0], &error));
+    ck_assert_msg(strstr(error.text, wrong[_i][1]), "%s", error.text);
+}
+END_TEST
+
+START_TEST(a_category_has_a_limit)
+{
+    struct wf_error error = {0};
+    g_autoptr(GString) text = g_string_new(HEAD);
+    for (int i = 0; i < WF_COMPETENCIES_MAX; i++)
+        g_string_append_printf(text, "item \"i%d\" { area = \"law\" text = \"A\" }\n", i);
+    json_auto_t *lists = read_with(text->str, &error);
+    ck_assert_msg(lists, "%s", error.text);
+    ck_assert_ptr_null(read_with(g_string_append(text, ITEM)->str, &error));
+}
+END_TEST
+
+int main(void)
+{
+    TCase *lists = tcase_create("lists");
+    tcase_add_test(lists, items_go_by_category_and_age_line);
+    tcase_add_loop_test(lists, the_own_list_in_force_comes_first, 0, G_N_ELEMENTS(choices));
+    tcase_add_loop_test(lists, a_mistake_is_named, 0, G_N_ELEMENTS(wrong));
+    tcase_add_test(lists, a_category_has_a_limit);
+    Suite *suite = suite_create("competencies");
+    suite_add_tcase(suite, lists);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
