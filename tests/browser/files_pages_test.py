@@ -33,7 +33,7 @@ def add_transcript(visitor, case):
         file.write_bytes(pdf(size=300000))
         visitor.fill("File", str(file))
         visitor.fill("What is it?", "Transcript")
-        visitor.fill("Which entry", "Degree")
+        visitor.fill("Which entry", "Master of Arts")
         visitor.choose("official transcript")
         visitor.press("Save the document")
     visitor.sees("on file as official", file.name)

@@ -75,7 +75,8 @@ static json_t *row_of(struct page *page, const json_t *file, json_t *document)
     wf_put_text(row, "url",
                 page_format(page, "%s/%s", list_url(page), wf_text_in(row, "documentId")));
     wf_put_text(row, "kind_name", wf_label("document", kind, ""));
-    wf_put_text(row, "entry_text", wf_text_in(entry, "text"));
+    wf_put_text(row, "entry_text",
+                wf_text_in(entry, json_object_get(entry, "title") ? "title" : "text"));
     wf_put_text(row, "size_text", say_size(page, wf_number_in(row, "size")));
     wf_put_text(row, "added_day", say_day(page, wf_text_in(row, "addedOn")));
     wf_put_text(row, "deleted_day", say_day(page, wf_text_in(row, "deletedOn")));
