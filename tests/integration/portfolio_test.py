@@ -166,6 +166,10 @@ def reviewers_check_items_off(house):
         reviewer.get(case.review_url).submit("Send my review", decision="approve", all_met=sorted({item["area"] for item in items} - {area}))
     words, = coordinator.get(case.url + "/decision").fields("Continue")["words"]
     assert words.split("\n- ")[1:] == [item["text"] for item in items if item["area"] in ("thinking", "reflection")], words
+    for entry in "train-0", "train-1":
+        coordinator.get(f"{case.url}/do/edit-training?item={entry}").submit("Save the changes", hoursHundredths="1")
+    refused = coordinator.get(case.url + "/decision").submit("Continue", decision="approve", reason="It was complete.")
+    assert refused.status == 422 and "missing" in refused.text, refused
 
 
 def main():
