@@ -419,6 +419,8 @@ struct wf_verdict application_rule_registration(struct application_work *work)
         return application_refuse(reason);
     memset(after, 0, sizeof *after);
     application_forget_dates(after);
+    after->is_checked = work->event->is_checked;
+    after->registered_at = after->is_checked ? work->now : 0;
     after->registration = *wish;
     after->registration.on = on;
     after->registered_under = edition->from;
@@ -634,9 +636,6 @@ struct wf_verdict application_apply(struct application_work *work)
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     work->after->is_checked |= work->event->is_checked;
-    if (work->event->is_checked && work->event->kind == APPLICATION_EVENT_REGISTERED &&
-        !work->after->registration.association[0])
-        work->after->registered_at = work->now;
     struct wf_verdict verdict = cells[work->event->kind][work->after->state](work);
     reason =
         verdict.step == WF_APPLIED ? application_why_grant_stays(work) : APPLICATION_REASON_NONE;
