@@ -398,7 +398,7 @@ fields:
   presenter: The presenter or sponsor.
   providerEmail: The provider's email address. We send nothing to it.
   providerName: The provider's name. Only `providerId` makes hours count.
-  replaces: This event replaces the entry with that ID, with all of its details. Without this, an event for a known entry can only bring new details.
+  replaces: This event replaces the whole entry with that ID. A degree of another level needs its transcript again. Without this, the dates, hours, and codes of a known entry must be the same; if the event has a title or any other detail, its details replace all earlier ones.
   school: The college or other school.
   StandingImported.status: Leave it out for someone who is endorsed now. A lapsed endorsement can be reinstated by the usual rules.
   WorkAdded.kind: The kind of work. Leave it out for practice with families.

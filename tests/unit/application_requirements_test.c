@@ -130,6 +130,34 @@ START_TEST(a_transcript_for_each_degree)
 }
 END_TEST
 
+START_TEST(a_license_needs_proof_only_in_place_of_a_degree)
+{
+    struct wf_category_policy *rules = &script.book->associations[0].editions[0].categories[1];
+    rules->education_levels = 1 << 4 | 1 << EDUCATION_LICENSE;
+    again("checked register FA; education a; transcript a; education b licence");
+    assert_result(REQUIREMENT_TRANSCRIPTS, 1, 1, true);
+    again("checked register FA; education a bachelor; transcript a; education b licence");
+    assert_result(REQUIREMENT_TRANSCRIPTS, 2, 1, false);
+    again("register FA; education a; transcript a; education b licence");
+    assert_result(REQUIREMENT_TRANSCRIPTS, 2, 1, false);
+    rules->education_levels = 1 << 4;
+    again("checked register FA; education b licence");
+    assert_result(REQUIREMENT_TRANSCRIPTS, 0, 0, true);
+}
+END_TEST
+
+START_TEST(a_transcript_proves_only_its_own_level)
+{
+    again("checked register; education a bachelor; transcript a; drop a; education a master");
+    assert_result(REQUIREMENT_TRANSCRIPTS, 1, 0, false);
+    again("checked register; education a bachelor; transcript a; drop a; education a bachelor "
+          "2016-01-01");
+    assert_result(REQUIREMENT_TRANSCRIPTS, 1, 1, true);
+    again("register; education a bachelor; transcript a; drop a; education a master");
+    assert_result(REQUIREMENT_TRANSCRIPTS, 1, 1, true);
+}
+END_TEST
+
 START_TEST(training_counts_in_all_and_by_topic)
 {
     struct wf_category_policy *category = &script.book->associations[0].editions[0].categories[1];
@@ -576,6 +604,8 @@ int main(void)
     tcase_add_test(tests, work_counts_once_where_periods_overlap);
     tcase_add_test(tests, education_or_work_takes_either);
     tcase_add_test(tests, a_transcript_for_each_degree);
+    tcase_add_test(tests, a_license_needs_proof_only_in_place_of_a_degree);
+    tcase_add_test(tests, a_transcript_proves_only_its_own_level);
     tcase_add_test(tests, training_counts_in_all_and_by_topic);
     tcase_add_test(tests, supervision_lies_in_its_window);
     tcase_add_test(tests, hours_beyond_the_window_do_no_harm);

@@ -65,7 +65,13 @@ enum intake_outcome {
 };
 
 /* Numbers of the protocol that decisions need; application_events.c asserts that they agree. */
-enum { EDUCATION_LEVELS = 7, TOPIC_DEI = 2, TOPIC_GIVING_RSC = 3, RATER_ROLES = 8 };
+enum {
+    EDUCATION_LICENSE = 6,
+    EDUCATION_LEVELS = 7,
+    TOPIC_DEI = 2,
+    TOPIC_GIVING_RSC = 3,
+    RATER_ROLES = 8
+};
 enum { FEE_KIND_REGISTRATION = 1, FEE_KIND_PROCESSING = 2, FEE_KIND_REINSTATEMENT = 5 };
 enum {
     RATING_IS_REQUESTED = 1,

@@ -87,6 +87,21 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
                                                             : application_rule_entry(work);
 }
 
+/* A bachelor's transcript proves no master's degree.  Journals of earlier releases replay without this. */
+static void forget_transcript(struct application_state *state, const struct application_entry *was,
+                              const struct application_entry *is)
+{
+    if (!state->is_checked || was->kind != ENTRY_EDUCATION ||
+        (is->kind == was->kind && is->level == was->level))
+        return;
+    for (int32_t i = 0; i < state->transcript_count; i++) {
+        if (strcmp(state->transcripts[i].entry, was->id) != 0)
+            continue;
+        state->transcripts[i] = state->transcripts[--state->transcript_count];
+        memset(&state->transcripts[state->transcript_count], 0, sizeof state->transcripts[0]);
+    }
+}
+
 struct wf_verdict application_rule_entry(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -107,6 +122,7 @@ struct wf_verdict application_rule_entry(struct application_work *work)
     else if (strcmp(after->entries[place].provider, entry->provider) != 0 ||
              after->entries[place].provider_category != entry->provider_category)
         application_unconfirm(after, entry);
+    forget_transcript(after, &after->entries[place], entry);
     after->entries[place] = *entry;
     after->entries[place].replaces = false;
     if (differs)

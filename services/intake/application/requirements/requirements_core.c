@@ -245,6 +245,24 @@ static bool has_transcript(const struct judging *judging, const char *entry_id)
     return false;
 }
 
+/* A license has no transcript, so it needs proof only where it takes the place of a degree.  Journals of earlier
+ * releases replay with one for each entry. */
+static bool needs_transcript(const struct judging *judging, const struct application_entry *entry)
+{
+    const struct application_state *state = judging->state;
+    unsigned levels = judging_category(judging)->education_levels;
+    bool stands_in = levels >> EDUCATION_LICENSE & 1;
+    if (entry->level != EDUCATION_LICENSE || !state->is_checked)
+        return true;
+    for (int32_t i = 0; i < state->entry_count; i++) {
+        const struct application_entry *other = &state->entries[i];
+        if (judging_takes(judging, other, ENTRY_EDUCATION) && other->level != EDUCATION_LICENSE &&
+            other->until <= judging->rules->on && levels >> other->level & 1)
+            stands_in = false;
+    }
+    return stands_in;
+}
+
 /* Where no degree is required, withdrawing the only one would otherwise take the place of its transcript. */
 static void judge_withdrawn_degree(struct judging *judging)
 {
@@ -255,7 +273,7 @@ static void judge_withdrawn_degree(struct judging *judging)
     for (int32_t i = 0; i < judging->state->entry_count; i++) {
         const struct application_entry *entry = &judging->state->entries[i];
         is_missed |= entry->kind == ENTRY_EDUCATION && entry->withdrawn &&
-                     !has_transcript(judging, entry->id);
+                     needs_transcript(judging, entry) && !has_transcript(judging, entry->id);
     }
     if (is_missed)
         judging_add(judging, REQUIREMENT_DEGREE_WITHDRAWN, 1, 0);
@@ -268,7 +286,7 @@ static void judge_transcripts(struct judging *judging)
     struct requirement_result *result = judging_add(judging, REQUIREMENT_TRANSCRIPTS, 0, 0);
     for (int32_t i = 0; i < judging->state->entry_count; i++) {
         const struct application_entry *entry = &judging->state->entries[i];
-        if (!judging_takes(judging, entry, ENTRY_EDUCATION))
+        if (!judging_takes(judging, entry, ENTRY_EDUCATION) || !needs_transcript(judging, entry))
             continue;
         result->needed++;
         if (has_transcript(judging, entry->id))
