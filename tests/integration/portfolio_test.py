@@ -102,6 +102,9 @@ def staff_enter_and_edit(house, robin, case):
     read = entries(house, case)["t1"]
     assert (read["hoursHundredths"], read["competencies"], "presenter" in read) == (225, ["plain-talk", "treating-the-pair"], False), read
     sees(robin.get(case.url), "Robin Example edited an entry")
+    degree = robin.get(f"{case.url}/do/edit-education?item=edu-1")
+    assert "Official transcript on file" in sees(degree.submit("Save the changes", title="MA")).text
+    assert "Official transcript on file" not in sees(robin.get(degree.path).submit("Save the changes", level="EDUCATION_DOCTORATE")).text
     assert robin.get(f"{case.url}/do/edit-work?item=t1").status == 404
     role = "Home Visitor II, Early Head Start (0-3)"
     sees(robin.get(f"{case.url}/do/work").submit("Save", role=role, kind="WORK_KIND_UNSPECIFIED", paid="yes", fromOn="2022-03-01",
@@ -151,7 +154,9 @@ def reviewers_check_items_off(house):
     page.submit("Save for later", met=met, all_met=areas)
     page = ada.get(case.review_url)
     assert page.fields("Send my review")["met"] == [item["code"] for item in items[1:]]
-    page = page.submit("Add the unchecked", decision="more", words="Thank you.")
+    page = page.submit("Add the unchecked", decision="more", words="Thank you.", met=[item["code"] for item in items[2:]])
+    sees(page.submit("Send my review", all_met=[unmet["area"]]), "a competency that you checked as met", status=422)
+    page = page.submit("Add the unchecked", met=[item["code"] for item in items[1:]])
     words, = page.fields("Send my review")["words"]
     assert words == f"Thank you.\n\nPlease show us how you meet these competencies:\n- {unmet['text']}", words
     page.submit("Send my review")
@@ -162,9 +167,11 @@ def reviewers_check_items_off(house):
     house.letter(case.email, unmet["text"])
 
     case, coordinator, ada, bo = review(house, MASS, "Lane Specimen")
-    for reviewer, area in (ada, "thinking"), (bo, "reflection"):
-        reviewer.get(case.review_url).submit("Send my review", decision="approve", all_met=sorted({item["area"] for item in items} - {area}))
+    ada.get(case.review_url).submit("Send my review", decision="approve", all_met=["thinking"])
+    bo.get(case.review_url).submit("Send my review", decision="more", why="Gaps.", words="Tell us more.",
+                                   all_met=sorted({item["area"] for item in items} - {"thinking", "reflection"}))
     words, = coordinator.get(case.url + "/decision").fields("Continue")["words"]
+    assert words.startswith("Tell us more.\n\n"), words
     assert words.split("\n- ")[1:] == [item["text"] for item in items if item["area"] in ("thinking", "reflection")], words
     for entry in "train-0", "train-1":
         coordinator.get(f"{case.url}/do/edit-training?item={entry}").submit("Save the changes", hoursHundredths="1")

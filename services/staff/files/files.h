@@ -68,11 +68,12 @@ json_t *files_competencies(struct page *page);
 json_t *files_areas(json_t *items);
 void files_check_competencies(json_t *items, const json_t *codes);
 const char *files_read_marks(struct page *page, const json_t *items);
-/* Those that every reviewer who used the list has checked. */
-const char *files_agreed_marks(struct page *page, const json_t *file);
-/* The words, with the items that the marks leave unchecked after them. */
+/* What the reviewers who do not approve ask of the applicant: their words, and the items that they left unchecked. */
+const char *files_say_requests(struct page *page, const json_t *items, const json_t *reviews);
+bool files_asks_for_met(const json_t *items, const char *marks, const char *words);
+/* The words, with a fresh list of the items that the marks leave unchecked after them. */
 const char *files_say_unmet(struct page *page, const json_t *items, const char *marks,
-                            const char *words);
+                            const char *typed);
 /* After files_add_evidence.  With marks, the reader can change them.  False: not yet. */
 bool files_add_competencies(struct page *page, json_t *file, const char *own_marks);
 

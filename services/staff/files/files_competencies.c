@@ -76,13 +76,38 @@ const char *files_read_marks(struct page *page, const json_t *items)
 
 /* ---- the request for more information ---- */
 
+/* The words without the list that an earlier press of the button added. */
+static const char *without_list(struct page *page, const char *words)
+{
+    g_auto(GStrv) lines = g_strsplit(words, "\n", -1);
+    g_autoptr(GString) rest = g_string_new("");
+    bool is_list = false;
+    for (char **line = lines; *line; line++) {
+        is_list = g_str_has_prefix(*line, TEXT_UNMET) ||
+                  (is_list &&
+                   (g_str_has_prefix(*line, "- ") || g_str_has_prefix(*line, TEXT_UNMET_MORE)));
+        if (!is_list)
+            g_string_append_printf(rest, "%s\n", *line);
+    }
+    return page_format(page, "%s", g_strstrip(rest->str));
+}
+
+bool files_asks_for_met(const json_t *items, const char *marks, const char *words)
+{
+    bool asks = false;
+    for (size_t i = 0; strstr(words, TEXT_UNMET) && i < json_array_size(items); i++)
+        asks |= is_marked(marks, i) && strstr(words, wf_text_in(json_array_get(items, i), "text"));
+    return asks;
+}
+
 const char *files_say_unmet(struct page *page, const json_t *items, const char *marks,
-                            const char *words)
+                            const char *typed)
 {
     enum { ROOM_FOR_REST = 80 };
+    const char *words = without_list(page, typed);
     g_autoptr(GString) said = g_string_new(words);
     size_t left_out = 0;
-    if (!strchr(marks, '0') || !strchr(marks, '1') || strstr(words, TEXT_UNMET))
+    if (!strchr(marks, '0') || !strchr(marks, '1'))
         return words;
     g_string_append_printf(said, "%s%s", words[0] ? "\n\n" : "", TEXT_UNMET);
     for (size_t i = 0; i < json_array_size(items); i++) {
@@ -95,24 +120,32 @@ const char *files_say_unmet(struct page *page, const json_t *items, const char *
             g_string_append_printf(said, "\n- %s", text);
     }
     if (left_out > 0)
-        g_string_append_printf(
-            said, "\n%s", page_say(page, TEXT_UNMET_MORE, {"count", wf_number((int64_t)left_out)}));
+        g_string_append_printf(said, "\n%s", TEXT_UNMET_MORE);
     return page_format(page, "%s", said->str);
 }
 
-const char *files_agreed_marks(struct page *page, const json_t *file)
+/* Whoever approves may have checked only a few, so their blank boxes are no gaps. */
+const char *files_say_requests(struct page *page, const json_t *items, const json_t *reviews)
 {
-    const json_t *reviews = json_object_get(file, "reviews");
+    const char *said = "";
     char *agreed = NULL;
     for (size_t i = 0; i < json_array_size(reviews); i++) {
-        const char *marks = wf_text_in(json_array_get(reviews, i), "marks");
-        if (!has_marks(json_array_get(reviews, i)))
+        const json_t *review = json_array_get(reviews, i);
+        const char *marks = wf_text_in(review, "marks"), *words = wf_text_in(review, "asks");
+        if (!wf_flag_in(review, "objects"))
+            continue;
+        said = page_format(page, "%s%s%s", said, said[0] && words[0] ? "\n\n" : "", words);
+        if (!has_marks(review) || strstr(words, TEXT_UNMET))
             continue;
         agreed = agreed ? agreed : (char *)page_format(page, "%s", marks);
         for (size_t n = 0; agreed[n]; n++)
             agreed[n] = is_marked(marks, n) ? agreed[n] : '0';
     }
-    return agreed ? agreed : "";
+    /* A list that a reviewer has worded stays as it is. */
+    const char *list =
+        files_say_unmet(page, items, agreed ? agreed : "", strstr(said, TEXT_UNMET) ? "" : said);
+    return strstr(said, TEXT_UNMET) ? page_format(page, "%s%s%s", said, list[0] ? "\n\n" : "", list)
+                                    : list;
 }
 
 /* ---- the section ---- */

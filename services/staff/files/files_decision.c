@@ -110,7 +110,7 @@ void files_decision(struct page *page)
     files_fill_verdict(page, file);
     if (!page->web.is_post && !wf_text_in(file, "typed_words")[0])
         wf_put_text(file, "typed_words",
-                    files_say_unmet(page, items, files_agreed_marks(page, file), ""));
+                    files_say_requests(page, items, json_object_get(file, "reviews")));
     wf_put_text(file, "typed_reason", wf_text_in(file, "typed_why"));
     wf_put_text(file, "approval", files_name("approval", wf_text_in(approval, "state")));
     wf_put_text(file, "refusal", wf_text_in(approval, "refusal"));

@@ -45,12 +45,12 @@ void files_review(struct page *page)
     if (!files_add_competencies(page, file, marks))
         return;
     files_fill_verdict(page, file);
-    if (page_field(page, "fill")[0])
-        wf_put_text(file, "filled_words",
-                    files_say_unmet(page, items, marks, page_field(page, "words")));
-    wf_put_flag(file, "cannot_fill",
-                page_field(page, "fill")[0] &&
-                    !strstr(wf_text_in(file, "filled_words"), TEXT_UNMET));
+    if (page_field(page, "fill")[0]) {
+        const char *words = files_say_unmet(page, items, marks, page_field(page, "words"));
+        wf_put(
+            file, "filled",
+            json_pack("{s:s s:b}", "filled_words", words, "is_empty", !strstr(words, TEXT_UNMET)));
+    }
     wf_put_text(file, "reviews_part", page_render(page, "files_verdicts.html", file));
     files_show(page, "files_review.html", wf_text_in(file, "applicant_name"), file);
 }
@@ -96,7 +96,10 @@ static json_t *read_review(struct page *page, json_t *file, bool is_draft)
         act, "why",
         files_prose(page, "why", FILES_WHY_MOST, objects && !words[0] ? TEXT_WRITE_REASONS : NULL));
     wf_put_text(act, "reviewerId", page->person);
-    const char *marks = files_read_marks(page, files_competencies(page));
+    const json_t *items = files_competencies(page);
+    const char *marks = files_read_marks(page, items);
+    if (objects && files_asks_for_met(items, marks, words))
+        page_problem(page, "words", TEXT_ASKS_FOR_MET);
     wf_put_optional(act, "marks", strchr(marks, '1') ? marks : "");
     return json_incref(act);
 }
