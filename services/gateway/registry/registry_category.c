@@ -61,7 +61,8 @@ static void say_any(struct needs *needs, unsigned bits, const char *const *names
             continue;
         bool is_last = bits >> i == 1;
         if (said && is_last)
-            wf_buffer_format(&needs->words, "%s %s ", said > 1 ? "," : "",
+            wf_buffer_format(&needs->words, "%s %s ",
+                             said > 1 && !g_str_has_prefix(needs->locale, "es") ? "," : "",
                              wf_in(needs->locale, TEXT_OR));
         else if (said)
             wf_buffer_text(&needs->words, ", ");
