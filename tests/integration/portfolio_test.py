@@ -166,7 +166,10 @@ def reviewers_check_items_off(house):
     house.pass_time()
     house.letter(case.email, unmet["text"])
 
+
+def the_coordinator_starts_from_the_request(house):
     case, coordinator, ada, bo = review(house, MASS, "Lane Specimen")
+    items = house.office.door.get(f"/v1/applications/{case.id}/competencies").json["items"]
     ada.get(case.review_url).submit("Send my review", decision="approve", all_met=["thinking"])
     bo.get(case.review_url).submit("Send my review", decision="more", why="Gaps.", words="Tell us more.",
                                    all_met=sorted({item["area"] for item in items} - {"thinking", "reflection"}))
@@ -179,6 +182,22 @@ def reviewers_check_items_off(house):
     assert refused.status == 422 and "missing" in refused.text, refused
 
 
+def reviewers_see_what_changed(house):
+    case, coordinator, ada, bo = review(house, VIRGINIA, "Sage Specimen")
+    ada.get(case.review_url).submit("Send my review", decision="approve")
+    outdated = sees(bo.get(case.review_url))
+    assert "during the review" not in outdated.text
+    for entry in "train-0", "train-1":
+        form = sees(coordinator.get(f"{case.url}/do/edit-training?item={entry}"), "reviews that are already in still count")
+        form.submit("Save the changes", hoursHundredths="1")
+    page = sees(outdated.submit("Send my review", decision="approve"), "since you opened this page", status=422)
+    assert page.text.count("Changed during the review") == 2 and "during the review: What babies tell us" in page.text, page.text
+    for page in page.submit("Send my review"), coordinator.get(case.url):
+        sees(page, "But a requirement is missing")
+    house.pass_time()
+    house.letter(case.email, "more hours of training")
+
+
 def main():
     with files_house(settings='audit_cycle_seconds = "1"\n') as house:
         robin = house.workspace.add("coordinator", MASS)
@@ -187,6 +206,8 @@ def main():
         the_fullest_portfolio_is_read_whole(house, robin)
         staff_enter_and_edit(house, robin, case)
         reviewers_check_items_off(house)
+        the_coordinator_starts_from_the_request(house)
+        reviewers_see_what_changed(house)
         details_outlast_the_working_copy(house, robin, case)
         assert not house.system.doors.ctl("dead", "list")
 

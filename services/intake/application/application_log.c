@@ -49,7 +49,8 @@ static void put_object(json_t *entry, const struct application_event *event,
         put_text(entry, "person", after->raters[is->act.request - 1].id);
     else if (kind == APPLICATION_EVENT_EXCEPTION)
         put_text(entry, "item", is->exception.id);
-    else if (kind == APPLICATION_EVENT_ENTRY_WITHDRAWN)
+    else if (kind == APPLICATION_EVENT_ENTRY_WITHDRAWN || kind == APPLICATION_EVENT_ENTRY ||
+             kind == APPLICATION_EVENT_ENTRY_RESTORED)
         put_text(entry, "item", is->entry.id);
     if (((kind == APPLICATION_EVENT_NUDGE || kind == APPLICATION_EVENT_DISCOUNT) &&
          is->act.is_undone) ||

@@ -135,6 +135,20 @@ static const json_t *last_form(SHOWING *at)
     return wf_number_in(draft, "version") > wf_number_in(sent, "version") ? draft : sent;
 }
 
+/* The newest step by which staff changed this entry, or with NULL any, during the review. */
+static const json_t *amending_step(const SHOWING *at, const char *entry)
+{
+    wf_time began = application_is_with_reviewers(at->state->state) ? at->state->submitted_at : 0;
+    for (size_t i = 0; began && i < json_array_size(at->log); i++) {
+        const json_t *step = json_array_get(at->log, i);
+        if (wf_number_in(step, "at") > began &&
+            g_str_has_prefix(wf_text_in(step, "did"), "entry") &&
+            (!entry || strcmp(wf_text_in(step, "item"), entry) == 0))
+            return step;
+    }
+    return NULL;
+}
+
 static const json_t *earlier_review(SHOWING *at)
 {
     const json_t *step = NULL;

@@ -91,6 +91,9 @@ static json_t *read_review(struct page *page, json_t *file, bool is_draft)
         json_array_size(json_object_get(act, "reasons")) == 0)
         page_problem(page, "about",
                      TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one or the other */
+    const char *seen = page_field(page, "amendment");
+    if (!is_draft && seen[0] && g_ascii_strtoll(seen, NULL, 10) != wf_number_in(file, "amendment"))
+        page_problem(page, NULL, TEXT_AMENDED_MEANWHILE);
     wf_put_optional(act, "words", words);
     wf_put_text(
         act, "why",
