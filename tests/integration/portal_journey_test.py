@@ -15,6 +15,7 @@ from pathlib import Path
 
 from documented_portal import DocumentedPortal
 from system import BUILD, PATIENCE, ROOT, System, wait_until
+from uploads import pdf
 
 EXAMPLE = Path(ROOT, "deploy", "examples", "portal")
 sys.path.insert(0, str(EXAMPLE))
@@ -119,6 +120,16 @@ def check_examples(system, portal):
     assert {answer["status"] for answer in portal.call("publish", examples)["results"]} == {"duplicate"}
 
 
+def check_documents(portal):
+    for noun, listing, shelf in (("Document", "listDocuments", {"id": "A-1"}),
+                                 ("Proof", "listProof", {"id": "P-1", "association": "MassAIMH"})):
+        portal.call("upload" + noun, pdf(), documentId="d-1", kind="DOCUMENT_OTHER", **shelf)
+        for verb in ("remove", "restore"):
+            portal.call(verb + noun, documentId="d-1", **shelf)
+        assert len(portal.call(listing, **shelf)["documents"]) == 1
+        assert portal.call("download" + noun, documentId="d-1", **shelf) == pdf().decode()
+
+
 def check_reads(portal):
     """Calls every route that has not been called yet."""
     portal.send("application/early", "application.submitted", submittedOn="2026-01-05")
@@ -204,6 +215,7 @@ def main():
         check_examples(system, examples)
         walk.outcomes()
         examples.called |= walk.called
+        check_documents(examples)
         check_reads(examples)
         check_outbox(system, relayed, folder / "portal.db")
 

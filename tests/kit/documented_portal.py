@@ -9,6 +9,7 @@ import uuid
 import jsonschema
 
 from system import PATIENCE, dump
+from workspace import as_multipart
 
 
 def closed(schema):
@@ -21,8 +22,8 @@ class DocumentedPortal:
         self.url, self.token = url, token
         self.document = json.loads(self.page("/v1/openapi.json"), object_hook=closed)
         self.schemas = self.document["components"]["schemas"]
-        self.operations = {operation["operationId"]: (path, operation)
-                           for path, methods in self.document["paths"].items() for operation in methods.values()}
+        self.operations = {operation["operationId"]: (path, operation | {"method": method.upper()})
+                           for path, methods in self.document["paths"].items() for method, operation in methods.items()}
         self.called = set()
         self.types = {}
         for union in ("Event", "Outcome"):
@@ -48,10 +49,15 @@ class DocumentedPortal:
         path, operation = self.operations[name]
         assert set(parameters) <= {each["name"] for each in operation["parameters"]}, (name, parameters)
         path = re.sub(r"\{(\w+)\}", lambda match: str(parameters.pop(match[1])), path)
-        request = urllib.request.Request(f"{self.url}{path}?{urllib.parse.urlencode(parameters)}".rstrip("?"))
+        request = urllib.request.Request(f"{self.url}{path}?{urllib.parse.urlencode(parameters)}".rstrip("?"),
+                                         method=operation["method"])
         if operation["security"]:
             request.add_header("Authorization", f"Bearer {self.token}")
-        if "requestBody" in operation:
+        if isinstance(body, bytes):
+            request.data, media = as_multipart({"file": ("invented.pdf", body)})
+            assert media.split(";")[0] in operation["requestBody"]["content"], name
+            request.add_header("Content-Type", media)
+        elif "requestBody" in operation:
             media, content = list(operation["requestBody"]["content"].items())[isinstance(body, list)]
             body = content["example"] if body is None else body
             self.check(body, content["schema"])
@@ -66,7 +72,7 @@ class DocumentedPortal:
         assert answer.status in expect, (name, body, answer.status, text)
         value = json.loads(text) if media.endswith("json") else text
         documented = operation["responses"][str(answer.status)]
-        self.check(value, documented["content"][media]["schema"])
+        self.check(value, (documented["content"].get(media) or documented["content"]["*/*"])["schema"])
         assert all(header in answer.headers for header in documented.get("headers", {})), (name, answer.headers.keys())
         self.called.add(name)
         return value
