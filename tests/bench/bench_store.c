@@ -12,7 +12,7 @@ enum { STAGES = 3, HEAD = 120, JOURNAL_EXTRA = 180, ENVELOPE_EXTRA = 200 };
 struct slot {
     size_t chain;
     unsigned stage;
-    char id[24], from[48], act[48], version_text[24], mark[24];
+    char id[24], from[48], act[80], version_text[24], mark[24];
     struct wf_field puts[3];
     struct wf_outgoing outgoing;
     struct wf_entry trims[2];
