@@ -37,6 +37,9 @@ groups:
     person.residence.changed:
       does: Sets where the person lives. Some associations take applications only from their own region.
       example: {region: US-MA, country: US}
+    person.language.chosen:
+      does: Sets the language of the person's emails, `en` or `es`. Without it, they are in the association's language.
+      example: {language: es}
     person.profile.changed:
       does: Replaces the details that could identify the person in an essay. We use them to redact exam papers and to find readers' conflicts of interest.
       example: {formerNames: [Avery Sample], employers: [Example Family Center], places: [Exampleton]}

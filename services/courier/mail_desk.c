@@ -263,6 +263,8 @@ static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_pe
                "address refused");
         return false;
     }
+    if (!job->effect.mail.language[0])
+        memcpy(job->effect.mail.language, to->language, sizeof to->language);
     (void)write_return_path(courier, job->id, return_path, sizeof return_path);
     struct wf_buffer message = {0};
     struct mail_letter letter = {.id = job->id,

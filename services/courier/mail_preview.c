@@ -4,6 +4,7 @@
 #include "mail_wording.h"
 #include "wf_arena.h"
 #include "wf_json.h"
+#include "wf_people.h"
 
 #include "endorse/v1/face.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -201,6 +202,20 @@ static void show(const struct courier *courier, const Endorse__V1__LetterPreview
     g_free(tried.text);
 }
 
+/* A letter is shown in the language in which its recipient would get it. */
+static int take_language(const struct courier *courier, struct effect_mail *mail,
+                         struct wf_error *error)
+{
+    struct wf_person_card to = {.association = mail->association};
+    if (mail->language[0] || !mail->to_person[0])
+        return 0;
+    memcpy(to.id, mail->to_person, sizeof to.id);
+    int result = wf_people_read(courier->people, courier->person_key, &to, 1, error);
+    memcpy(mail->language, to.language, sizeof mail->language);
+    explicit_bzero(&to, sizeof to);
+    return result;
+}
+
 int mail_answer_preview(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
@@ -213,6 +228,9 @@ int mail_answer_preview(void *service, struct wf_worker *worker, const ProtobufC
     effect->requested = wf_worker_now(worker);
     take_request(preview, &effect->mail);
     mail_looks_forget(service);
+    /* The first look also reconnects to the store, if that is needed. */
+    if (!mail_look_of(service, mail, error) || take_language(service, &effect->mail, error))
+        return -1;
     const struct mail_look *look = mail_look_of(service, mail, error);
     if (!look)
         return -1;

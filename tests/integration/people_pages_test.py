@@ -5,6 +5,7 @@ import io
 import types
 import zipfile
 
+from own_pages import switch_on_own_pages
 from portals import HttpPortal, cloud_event, registration
 from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, figures_of, open_office, sees
 from system import wait_until
@@ -837,6 +838,25 @@ def a_check_from_a_leave_that_ran_out_has_a_way(office):
     sees(lea.follow("Enter a payment").submit("Save", amount="20", on=f"{office.year}-02-15"), "This is dated within their leave", status=422)
 
 
+def a_person_has_a_language(office):
+    name = "Luz Ejemplo"
+    office.endorse(office.row(name))
+    form = office.person(name).follow("Choose the language")
+    sees(form.submit("Save", language="fr"), "only in English", status=422)
+    sees(form.submit("Save", language="es"), "Language of emails Spanish")
+    office.person(name).follow("Correct name").submit("Correct", email="luz@other.example", reason=WHY)
+    office.advance("31m")
+    assert wait_until("a letter", lambda: office.letters(name, "correo"))
+
+
+def own_pages_are_switched(office):
+    sees(office.get("/more").follow("Applicants' pages"), "Off", "Set these first", "How to pay Not set")
+    switch_on_own_pages(office.robin, ASSOCIATION)
+    sees(office.get("/more/association").submit("Save", phone="555-0142"), "Saved")
+    sees(sees(office.get("/more/own-pages"), "Your email or phone Set").submit("Turn the pages off"), "pages are off", "Set these first")
+    sees(office.get("/record"), "Turned the applicants' pages on", "Turned the applicants' pages off")
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -866,3 +886,5 @@ if __name__ == "__main__":
         a_join_keeps_the_past_of_both_records(opened)
         a_reinstatement_takes_one_way_and_one_fee(opened)  # it moves the clock
         a_check_from_a_leave_that_ran_out_has_a_way(opened)
+        a_person_has_a_language(opened)
+        own_pages_are_switched(opened)

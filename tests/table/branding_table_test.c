@@ -28,6 +28,10 @@ static void make_branding_event(const char *verb, const char *value, bool is_sta
         event.branding.branding.inactive_list =
             strcmp(value, "shown") == 0 ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
     }
+    if (strcmp(verb, "pages") == 0) {
+        event.branding.kind = BRANDING_EVENT_PAGES;
+        event.branding.branding.has_own_pages = strcmp(value, "on") == 0;
+    }
     event.branding.keeps_logo = strcmp(verb, "logo") != 0;
     event.branding.branding.version = state.branding.version - is_stale;
     (void)g_strlcpy(event.branding.keeps_logo ? event.branding.branding.name
@@ -81,6 +85,7 @@ static void tell(const struct wf_machine *machine, struct wf_verdict verdict, GS
                         shown(state.branding.logo));
         g_string_append(out, (const char *[]){"", ", list shown",
                                               ", list hidden"}[state.branding.inactive_list]);
+        g_string_append(out, state.branding.has_own_pages ? ", pages on" : "");
     } else {
         g_string_printf(out, "draft %s, texts", shown(state.wording.draft));
         for (int32_t i = 0; i < state.wording.count; i++)

@@ -59,6 +59,7 @@ static void take_detail(void *context, struct wf_bytes member, struct wf_bytes v
     }
     if (is(member, "version"))
         branding->version = (uint32_t)strtoul(text, NULL, 10);
+    branding->has_own_pages |= is(member, "own-pages");
     if (is(member, "inactive-list"))
         branding->inactive_list =
             is(value, "shown") ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;

@@ -46,7 +46,7 @@ int wf_branding_wording(struct wf_store *intake, const char *id, struct wf_buffe
 
 /* The hash indexes that intake writes, each in the partition of the ID that follows its name. */
 #define WF_BRANDING_DETAILS                                                                        \
-    "face:details:" /* those of wf_branding_fields.def, "logo", "version", "inactive-list", "pay-text", "pay-link" */
+    "face:details:" /* those of wf_branding_fields.def, "logo", "version", "inactive-list", "own-pages", "pay-text", "pay-link" */
 #define WF_BRANDING_LOGO "face:logo:"       /* "value": the file */
 #define WF_BRANDING_WORDING "face:wording:" /* "value": the text in use; "draft": there is one */
 /* In partition 0, written by deploy/state.sh into a new store: each association whose policy had an inactive

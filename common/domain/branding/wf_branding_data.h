@@ -30,8 +30,9 @@ struct wf_branding {
     char color[WF_COLOR], dark_color[WF_COLOR];
     char logo[WF_BRANDING_TAG]; /* hexadecimal digits that change with the picture; "": no logo */
     enum wf_inactive_list
-        inactive_list; /* as read, never SHOWN without the policy's `shows_inactive` */
-    uint32_t version;  /* counts the workspace's changes */
+        inactive_list;  /* as read, never SHOWN without the policy's `shows_inactive` */
+    bool has_own_pages; /* applicants can apply and sign in at /my/<association> */
+    uint32_t version;   /* counts the workspace's changes */
 };
 
 #endif

@@ -220,13 +220,17 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
     if (count > 0)
         result = wf_store_load(intake, loads, count, error);
     for (size_t i = 0; result == 0 && i < count; i++) {
-        cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = '\0';
+        cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = cards[i].language[0] = '\0';
         cards[i].has_died = wf_fields_find(&loads[i].fields, "died") != NULL;
         cards[i].is_in_doubt = lists(&loads[i].fields, "withheld", cards[i].association);
         if (!wf_fields_find(&loads[i].fields, "name") && !wf_fields_find(&loads[i].fields, "email"))
             continue;
         if (lists(&loads[i].fields, "erased", cards[i].association))
             continue;
+        const struct wf_field *language = wf_fields_find(&loads[i].fields, "language");
+        if (language)
+            (void)snprintf(cards[i].language, sizeof cards[i].language, "%.*s",
+                           (int)language->value.length, (const char *)language->value.data);
         openings[known] = (struct opening){.load = &loads[i], .card = &cards[i]};
         key_name(openings[known++].key_name, cards[i].id);
     }

@@ -19,6 +19,7 @@ struct wf_person_card {
     const char *association; /* for which it is read, or NULL: one that erased them reads nothing */
     bool is_in_doubt; /* that association may mean someone else, and must not write to `email` */
     bool has_died;    /* no one may write to them */
+    char language[3]; /* "en" or "es" if they chose one for their letters, or "" */
     char name[WF_NAME_MAX + 1];   /* "" if unknown */
     char email[WF_EMAIL_MAX + 1]; /* "" if unknown */
     char sign_in[WF_EMAIL_MAX +

@@ -43,6 +43,7 @@ static const struct record_member head[] = {
     RECORD(32, TEXT, person_state, unreleased),
     RECORD(12, LONG, person_state, known.replaced_at),
     RECORD(33, TEXT, person_state, joined_last),
+    RECORD(40, TEXT, person_state, language),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association), RECORD(2, DATE, person_membership, until),
@@ -214,6 +215,8 @@ void person_write(const void *state, struct wf_fields *fields)
     write_sealed("name", &person->name, fields);
     write_sealed("email", &person->email, fields);
     write_erased_and_held(person, fields);
+    if (person->language[0]) /* for the courier, which does not read the head */
+        wf_fields_add(fields, wf_bytes_of("language"), wf_bytes_of(person->language));
     write_sealed("sign-in", &person->sign_in, fields);
     write_sealed("replaced", &person->known.replaced, fields);
     if (person->profile.length > 0)
@@ -304,6 +307,13 @@ static void decode_residence(struct wf_payload_reader *reader, const ProtobufCMe
         (const Endorse__V1__PersonResidenceChanged *)payload;
     PAYLOAD_FIELD(reader, event->is.residence.region, person_residence_changed, from, region);
     PAYLOAD_FIELD(reader, event->is.residence.country, person_residence_changed, from, country);
+}
+
+static void decode_language(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                            struct person_event *event)
+{
+    const Endorse__V1__PersonLanguageChosen *from = (const void *)payload;
+    PAYLOAD_FIELD(reader, event->is.language, person_language_chosen, from, language);
 }
 
 static void decode_contact(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -757,6 +767,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_ADDRESS_CHANGED] = {decode_address, PERSON_EVENT_ADDRESS,
                                            .seal = person_seal_address},
     [WF_MESSAGE_PERSON_RESIDENCE_CHANGED] = {decode_residence, PERSON_EVENT_RESIDENCE},
+    [WF_MESSAGE_PERSON_LANGUAGE_CHOSEN] = {decode_language, PERSON_EVENT_LANGUAGE},
     [WF_MESSAGE_PERSON_CONTACT_CHANGED] = {decode_contact, PERSON_EVENT_CONTACT},
     [WF_MESSAGE_PERSON_NOTED] = {decode_remark, PERSON_EVENT_REMARK},
     [WF_MESSAGE_MEMBERSHIP_VERIFIED] = {decode_membership_verified,

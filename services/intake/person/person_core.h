@@ -228,6 +228,7 @@ struct person_state {
     char unreleased[32]; /* the association of their last import, until it releases that */
     char region[12];
     char country[3];
+    char language[3];            /* of their letters; "": the association's */
     wf_time key_due;             /* ERASED: when to retry destroying the key; 0: done */
     char erasure[WF_ID_MAX + 1]; /* the event that asked for it, until the key is destroyed */
     int32_t membership_count, enrolment_count, link_count, portal_count, standing_count;
@@ -323,6 +324,7 @@ struct person_event {
             char region[12];
             char country[3];
         } residence;
+        char language[3];
         struct {
             struct person_contact texts;
             bool removes;

@@ -101,6 +101,7 @@ struct wf_verdict person_erase_all(struct person_work *work)
     memset(&after->profile, 0, sizeof after->profile);
     memset(after->region, 0, sizeof after->region);
     memset(after->country, 0, sizeof after->country);
+    memset(after->language, 0, sizeof after->language);
     memset(after->memberships, 0, sizeof after->memberships);
     memset(after->enrolments, 0, sizeof after->enrolments);
     memset(after->spans, 0, sizeof after->spans);
@@ -249,6 +250,7 @@ static void leave_to_held(struct person_work *work, const struct person_associat
     memset(&after->profile, 0, sizeof after->profile);
     memset(after->region, 0, sizeof after->region);
     memset(after->country, 0, sizeof after->country);
+    memset(after->language, 0, sizeof after->language);
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_associations(after, &others);
     if (others.count > 0)

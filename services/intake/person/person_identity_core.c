@@ -129,6 +129,18 @@ struct wf_verdict person_rule_residence(struct person_work *work)
     return wf_applied();
 }
 
+struct wf_verdict person_rule_language(struct person_work *work)
+{
+    const char *language = work->event->is.language;
+    if (person_is_kept_elsewhere(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    if (strcmp(language, "en") != 0 && strcmp(language, "es") != 0)
+        return person_refuse(PERSON_REASON_LANGUAGE_UNKNOWN);
+    person_meet(work);
+    memcpy(work->after->language, language, sizeof work->after->language);
+    return wf_applied();
+}
+
 struct wf_verdict person_rule_profile(struct person_work *work)
 {
     if (person_is_kept_elsewhere(work))

@@ -97,6 +97,8 @@ static void take_sealed(struct person_state *after, const struct person_state *s
         memcpy(after->region, said->region, sizeof after->region);
         memcpy(after->country, said->country, sizeof after->country);
     }
+    if (!after->language[0])
+        memcpy(after->language, said->language, sizeof after->language);
     if (!after->reader[0])
         memcpy(after->reader, said->reader, sizeof after->reader);
 }
@@ -236,6 +238,7 @@ static void copy(struct person_state *after, const struct person_state *said)
     after->profile = said->profile;
     memcpy(after->region, said->region, sizeof after->region);
     memcpy(after->country, said->country, sizeof after->country);
+    memcpy(after->language, said->language, sizeof after->language);
     after->membership_count = said->membership_count;
     memcpy(after->memberships, said->memberships, sizeof after->memberships);
     after->enrolment_count = said->enrolment_count;

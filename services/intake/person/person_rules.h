@@ -41,6 +41,7 @@ void person_set_address(struct person_work *work, const struct person_sealed *em
 person_rule person_rule_name;
 person_rule person_rule_address;
 person_rule person_rule_residence;
+person_rule person_rule_language;
 person_rule person_rule_profile;
 
 /* ---- person_contact_core.c ---- */

@@ -126,6 +126,9 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
     case PERSON_EVENT_ADDRESS:
         wf_buffer_text(out, is_compared ? TEXT_ADDRESS_COMPARED : TEXT_ADDRESS);
         break;
+    case PERSON_EVENT_LANGUAGE:
+        wf_buffer_text(out, TEXT_LANGUAGE);
+        break;
     case PERSON_EVENT_RESIDENCE:
         wf_buffer_text(out, TEXT_RESIDENCE);
         break;

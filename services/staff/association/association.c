@@ -14,6 +14,8 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/more/emails/{}/{}", STAFF_COORDINATOR, emails_save},
     {STAFF_GET, "/A/more/privacy/{}", READERS, privacy_form},
     {STAFF_POST, "/A/more/privacy/{}", STAFF_COORDINATOR, privacy_form},
+    {STAFF_GET, "/A/more/own-pages", READERS, own_pages_form},
+    {STAFF_POST, "/A/more/own-pages", STAFF_COORDINATOR, own_pages_form},
     {STAFF_GET, "/A/more/fees", READERS, fees_show},
     {STAFF_GET, "/A/more/fees/{}", STAFF_COORDINATOR, fees_form},
     {STAFF_POST, "/A/more/fees/{}", STAFF_COORDINATOR, fees_form},
@@ -24,6 +26,7 @@ static const struct staff_link links[] = {
     {STAFF_MORE_ASSOCIATION, 10, "/A/more/association", TEXT_BRANDING, TEXT_BRANDING_HINT},
     {STAFF_MORE_ASSOCIATION, 20, "/A/more/emails", TEXT_EMAILS, TEXT_EMAILS_HINT},
     {STAFF_MORE_ASSOCIATION, 25, "/A/more/fees", TEXT_FEES, TEXT_FEES_HINT},
+    {STAFF_MORE_ASSOCIATION, 26, "/A/more/own-pages", TEXT_OWN_PAGES, TEXT_OWN_PAGES_HINT},
     {STAFF_MORE_ASSOCIATION, 27, "/A/more/privacy/en", TEXT_PRIVACY, TEXT_PRIVACY_HINT},
     {0},
 };

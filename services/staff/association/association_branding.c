@@ -1,4 +1,4 @@
-/* The page "Name, logo, and contact". */
+/* The pages "Name, logo, and contact" and "Applicants' pages". */
 #include "association_pages.h"
 
 #include "wf_branding.h"
@@ -189,4 +189,39 @@ void branding_save(struct page *page)
     page_done(page, staff_url(page, "/more/association"),
               g_ascii_strcasecmp(readable, set.color) == 0 ? TEXT_BRANDING_SAVED
                                                            : TEXT_BRANDING_DARKENED);
+}
+
+/* ---- the applicants' pages ---- */
+
+static bool switch_own_pages(struct page *page, bool is_on)
+{
+    staff_record(page, &(struct staff_record_entry){.what = is_on ? TEXT_OWN_PAGES_ON_RECORD
+                                                                  : TEXT_OWN_PAGES_OFF_RECORD});
+    struct page_call call = {.message =
+                                 is_on ? WF_MESSAGE_OWN_PAGES_OPENED : WF_MESSAGE_OWN_PAGES_CLOSED,
+                             .data = json_object(),
+                             .to = page_format(page, "intake/face/%s", page->association)};
+    return page_act(page, &call)->is_ok;
+}
+
+void own_pages_form(struct page *page)
+{
+    struct wf_branding branding;
+    bool turns_on = strcmp(page_field(page, "pages"), "on") == 0;
+    if (page->web.is_post && (turns_on || strcmp(page_field(page, "pages"), "off") == 0) &&
+        switch_own_pages(page, turns_on)) {
+        page_done(page, staff_url(page, "/more/own-pages"),
+                  turns_on ? TEXT_OWN_PAGES_ON : TEXT_OWN_PAGES_OFF);
+        return;
+    }
+    if (page_is_waiting(page))
+        return;
+    bool is_read = read_branding(page, &branding);
+    if (!is_read)
+        page_problem(page, NULL, TEXT_BRANDING_UNREAD);
+    page_show(page, "association_own_pages.html", TEXT_OWN_PAGES,
+              json_pack("{sb sb sb sb sb}", "narrow", true, "is_known", is_read, "is_on",
+                        branding.has_own_pages, "says_how_to_pay",
+                        branding.paying.text[0] || branding.paying.link[0], "has_contact",
+                        branding.contact.email[0] || branding.contact.phone[0]));
 }

@@ -5,6 +5,7 @@
 #include "people_form.h"
 #include "wf_branding.h"
 #include "wf_category_names.h"
+#include "wf_labels.h"
 
 #include "ends_texts.def"
 
@@ -54,6 +55,15 @@ static json_t *causes(const struct staff_form *form, const struct staff_row *row
     return choices;
 }
 
+static json_t *languages(const struct staff_form *form, const struct staff_row *row)
+{
+    json_t *choices = json_array();
+    (void)form, (void)row;
+    for (const struct wf_label *one = NULL; (one = wf_label_next("language", one));)
+        add_choice(choices, one->code, one->words);
+    return choices;
+}
+
 static json_t *associations(const struct staff_form *form, const struct staff_row *row)
 {
     const struct wf_policy_book *book = form->page->book;
@@ -96,6 +106,7 @@ static json_t *all_endorsements(const struct staff_form *form, const struct staf
 }
 
 const struct staff_field cause_field = {read_choice, .choices = causes};
+const struct staff_field language_field = {read_choice, .choices = languages};
 const struct staff_field association_field = {read_choice, .choices = associations};
 const struct staff_field offered_field = {read_category, .choices = offered};
 const struct staff_field elsewhere_field = {read_category, .choices = all_endorsements};

@@ -4,6 +4,7 @@
 
 #include "files/files.h"
 #include "import_list.h"
+#include "wf_labels.h"
 
 #include "people_texts.def"
 
@@ -279,6 +280,7 @@ void person_page(struct page *page)
     add_debts(page, model);
     if (json_object_get(person, "erasesAt"))
         wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));
+    wf_put_text(model, "email_language", wf_label("language", wf_text_in(person, "language"), ""));
     wf_put_text(model, "phone", wf_text_in(person, "phone"));
     wf_put_text(model, "postal", wf_text_in(person, "postal"));
     wf_put_flag(model, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));

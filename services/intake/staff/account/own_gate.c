@@ -203,7 +203,8 @@ static bool is_bookkeeping(const struct wf_staff_request *request)
         WF_MESSAGE_RENEWAL_REMINDED,       WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN,
         WF_MESSAGE_PERSON_PROFILE_CHANGED, WF_MESSAGE_PERSON_RESIDENCE_CHANGED,
         WF_MESSAGE_PERSON_CONTACT_CHANGED, WF_MESSAGE_PERSON_NOTED,
-        WF_MESSAGE_REVIEWER_ENROLLED,      WF_MESSAGE_IMPORT_RELEASED};
+        WF_MESSAGE_REVIEWER_ENROLLED,      WF_MESSAGE_IMPORT_RELEASED,
+        WF_MESSAGE_PERSON_LANGUAGE_CHOSEN};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
         if (all[i] == message)
             return true;

@@ -29,6 +29,7 @@ static const struct record_member branding_head[] = {
     RECORD(30, TEXT, wf_branding, logo),
     RECORD(31, INT, wf_branding, version),
     RECORD(32, INT, wf_branding, inactive_list),
+    RECORD(33, BOOL, wf_branding, has_own_pages),
 };
 
 int branding_read(const struct wf_fields *fields, void *state, struct wf_error *error)
@@ -84,9 +85,14 @@ int branding_decode(void *service, const ProtobufCMessage *payload, void *event,
     bool is_shown = decided->meta.message == WF_MESSAGE_INACTIVE_LIST_SHOWN;
     if (decided->meta.message == WF_MESSAGE_FACE_SET)
         return decode_set(service, payload, event, error);
+    decided->keeps_logo = true;
+    decided->branding.has_own_pages = decided->meta.message == WF_MESSAGE_OWN_PAGES_OPENED;
+    if (decided->branding.has_own_pages || decided->meta.message == WF_MESSAGE_OWN_PAGES_CLOSED) {
+        decided->kind = BRANDING_EVENT_PAGES;
+        return 0;
+    }
     WF_ASSERT(is_shown || decided->meta.message == WF_MESSAGE_INACTIVE_LIST_HIDDEN);
     decided->kind = BRANDING_EVENT_LIST;
-    decided->keeps_logo = true;
     decided->branding.inactive_list = is_shown ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
     return 0;
 }

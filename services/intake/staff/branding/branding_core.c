@@ -35,6 +35,7 @@ static struct wf_verdict rule_set(const struct work *work)
     if (work->event->keeps_logo)
         memcpy(wanted.logo, work->before->logo, sizeof wanted.logo);
     wanted.inactive_list = work->before->inactive_list;
+    wanted.has_own_pages = work->before->has_own_pages;
     if (is_same(&wanted, work->before))
         return wf_ignored();
     if (wanted.version != work->before->version)
@@ -53,6 +54,17 @@ static struct wf_verdict rule_list(const struct work *work)
         return wf_ignored();
     *work->after = *work->before;
     work->after->inactive_list = work->event->branding.inactive_list;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_pages(const struct work *work)
+{
+    if (!wf_is_staff_of(work->event->meta.actor, work->event->meta.self.id))
+        return wf_refused(BRANDING_REASON_NOT_YOURS);
+    if (work->event->branding.has_own_pages == work->before->has_own_pages)
+        return wf_ignored();
+    *work->after = *work->before;
+    work->after->has_own_pages = work->event->branding.has_own_pages;
     return wf_applied();
 }
 

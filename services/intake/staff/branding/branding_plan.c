@@ -45,6 +45,9 @@ static int branding_plan(void *service, const void *before, const void *event,
     if (set->kind == BRANDING_EVENT_LIST)
         put(plan, WF_BRANDING_DETAILS, id, "inactive-list",
             wf_bytes_of(branding->inactive_list == WF_INACTIVE_LIST_SHOWN ? "shown" : "hidden"));
+    if (set->kind == BRANDING_EVENT_PAGES)
+        put(plan, WF_BRANDING_DETAILS, id, "own-pages",
+            wf_bytes_of(branding->has_own_pages ? "1" : ""));
     if (!set->keeps_logo)
         put(plan, WF_BRANDING_LOGO, id, "value", (struct wf_bytes){set->logo, set->logo_length});
     return 0;
@@ -102,6 +105,8 @@ static void say_branding(const void *event, const char *locale, struct wf_buffer
     (void)locale;
     if (set->kind == BRANDING_EVENT_LIST)
         wf_buffer_text(out, is_shown ? TEXT_LIST_SHOWN : TEXT_LIST_HIDDEN);
+    else if (set->kind == BRANDING_EVENT_PAGES)
+        wf_buffer_text(out, set->branding.has_own_pages ? TEXT_PAGES_ON : TEXT_PAGES_OFF);
     else
         wf_buffer_text(out, TEXT_BRANDING_SET);
 }
