@@ -28,11 +28,13 @@ enum wf_audience {
     TO_OPERATOR = 1 << 8, /* references only */
     TO_OPERATOR_LIST = 1 << 9,
     TO_RENEWING = 1 << 10, /* a person's renewal page */
+    TO_ADVISOR = 1 << 12,  /* also in their list */
     TO_PORTALS = TO_PORTAL | TO_PORTAL_LIST,
     TO_COORDINATORS = TO_COORDINATOR | TO_COORDINATOR_LIST | TO_OWN_LIST,
     TO_REVIEWERS = TO_REVIEWER | TO_REVIEWER_LIST,
     TO_OPERATORS = TO_OPERATOR | TO_OPERATOR_LIST,
-    TO_STAFF = TO_COORDINATOR | TO_REVIEWER
+    TO_STAFF = TO_COORDINATOR | TO_REVIEWER,
+    TO_READERS = TO_COORDINATOR | TO_REVIEWER | TO_ADVISOR /* of a portfolio */
 };
 
 typedef json_t *wf_show_f(void *showing, int32_t i);

@@ -23,7 +23,8 @@ enum staff_role {
     STAFF_REVIEWER = 2,
     STAFF_OPERATIONS = 4,
     STAFF_AUDITOR = 8,
-    STAFF_STAND_IN = 16 /* works as a coordinator, on the coordinators' own cases only */
+    STAFF_STAND_IN = 16, /* works as a coordinator, on the coordinators' own cases only */
+    STAFF_ADVISOR = 64   /* 32 is STAFF_FORMER */
 };
 
 static inline bool wf_is_staff(const char *actor)

@@ -101,6 +101,13 @@ groups:
       path: id string The application's ID.
       <<: *cached
       answers: {200: Competencies The list., 304: *same, 404: *unknown}
+    GET /v1/applications/{id}/advice:
+      id: getAdvice
+      title: Read the advisor's comments
+      does: Lists what the advisor wrote in the workspace, for the applicant to read. A comment decides nothing.
+      path: id string The application's ID.
+      <<: *cached
+      answers: {200: Advice The comments., 304: *same, 404: *unknown}
     GET /v1/applications:
       id: listApplications
       title: List applications
@@ -587,6 +594,13 @@ shapes:
     areaTitle string  The name of that area.
     text      string  The competency in words.
     entries   integer How many entries name it, apart from withdrawn ones.
+  Advice: |
+    comments AdvisorComment[] At most one for each section.
+  AdvisorComment: |
+    section string `education`, `work`, `training`, `rsc`, `competencies`, `documents`, or `overall`.
+    words   string The comment.
+    by      string The name of the advisor who wrote it.
+    on      date   The day of its last change.
   Fee: |
     kind        FeeKind Which fee.
     amountMinor integer The amount in cents.

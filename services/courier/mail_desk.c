@@ -21,6 +21,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "letter_texts.def"
+
 /* A letter in progress reports this often, or its attempt would count as lost and be repeated.  SPEC 2.4. */
 #define SAY_EVERY (45 * WF_SECOND)
 /* After this long without a letter leaving, status says that the relay does not answer. */
@@ -181,19 +183,31 @@ static int open_argument(struct courier *courier, const struct effect_mail *mail
     return 0;
 }
 
-/* Each reviewer's words are a paragraph. */
+/* Each reviewer's words are a paragraph, and so is each of an advisor's comments. */
 static int open_words(struct courier *courier, const struct effect_mail *mail,
                       struct wf_buffer *words, struct wf_error *error)
 {
-    static const char *const names[] = {"sealed-words", "sealed-words-2", "sealed-words-3",
-                                        "sealed-words-4"};
+    static const struct {
+        const char *name, *heading;
+    } names[] = {{"sealed-words", ""},
+                 {"sealed-words-2", ""},
+                 {"sealed-words-3", ""},
+                 {"sealed-words-4", ""},
+                 {"sealed-overall", TEXT_ON_OVERALL},
+                 {"sealed-education", TEXT_ON_EDUCATION},
+                 {"sealed-work", TEXT_ON_WORK},
+                 {"sealed-training", TEXT_ON_TRAINING},
+                 {"sealed-rsc", TEXT_ON_RSC},
+                 {"sealed-competencies", TEXT_ON_COMPETENCIES},
+                 {"sealed-documents", TEXT_ON_DOCUMENTS}};
     struct wf_buffer one = {0};
     int result = 0;
     for (size_t i = 0; result == 0 && i < G_N_ELEMENTS(names); i++) {
         wf_buffer_clear(&one);
-        result = open_argument(courier, mail, names[i], "words", &one, error);
+        result = open_argument(courier, mail, names[i].name, "words", &one, error);
         if (one.length > 0)
-            wf_buffer_format(words, "%s%s", words->length ? "\n\n" : "", wf_buffer_string(&one));
+            wf_buffer_format(words, "%s%s%s%s", words->length ? "\n\n" : "", names[i].heading,
+                             names[i].heading[0] ? "\n" : "", wf_buffer_string(&one));
     }
     wf_buffer_fini(&one);
     return result;

@@ -216,6 +216,9 @@ static void write_values(const struct courier *courier, const struct mail_letter
     if (shows_inactive)
         wf_buffer_text(&out[VALUE_INACTIVE_REGISTRY], wf_in(look->locale, TEXT_INACTIVE_REGISTRY));
     write_entry_link(courier, mail, argument_of(mail, "entry"), &out[VALUE_ENTRY_LINK]);
+    if (argument_of(mail, "reads-draft"))
+        wf_buffer_format(&out[VALUE_DRAFT_LINK], "%s/staff/%s/advising/%s", courier->staff_url,
+                         mail->association, argument_of(mail, "application"));
     write_signature(look, &out[VALUE_SIGNATURE]);
     write_contact(look, &out[VALUE_CONTACT]);
     wf_buffer_text(&out[VALUE_COORDINATOR_NAME], contact->name);

@@ -53,7 +53,8 @@ static void add_place(struct page *page, json_t *frame)
     wf_put_text(frame, "role", staff_role_name(page->is_stand_in ? STAFF_STAND_IN : page->role));
     wf_put_text(frame, "home", staff_home(page, page->association, page->role));
     wf_put_flag(frame, "finds_people",
-                page->policy && page->role != STAFF_REVIEWER && !page->is_stand_in);
+                page->policy && !(page->role & (STAFF_REVIEWER | STAFF_ADVISOR)) &&
+                    !page->is_stand_in);
     wf_put_flag(frame, "finds_numbers", !page->policy);
     json_object_set(frame, "menu", menu_of(page));
     json_object_set(frame, "alarms", run->alarms);

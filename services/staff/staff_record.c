@@ -60,7 +60,8 @@ void staff_record(struct page *page, const struct staff_record_entry *logged)
                                     .association = logged->association};
     /* Reviewers work side by side and must not hear of each other.  An import is judged anew when it is sent. */
     if (logged->about && logged->about[0] && !g_str_has_prefix(logged->about, STAFF_IMPORT) &&
-        page->web.is_post && page->role && page->role != STAFF_REVIEWER && !logged->is_independent)
+        page->web.is_post && page->role && !(page->role & (STAFF_REVIEWER | STAFF_ADVISOR)) &&
+        !logged->is_independent)
         tell_changes(page, logged->about);
 }
 

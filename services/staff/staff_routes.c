@@ -104,5 +104,7 @@ const char *staff_home(struct page *page, const char *association, unsigned role
     if (strcmp(association, STAFF_OPS) == 0)
         return "/staff/ops";
     return page_format(page, "/staff/%s/%s", association,
-                       role == STAFF_REVIEWER ? "reviews" : "today");
+                       role == STAFF_REVIEWER  ? "reviews"
+                       : role == STAFF_ADVISOR ? "advising"
+                                               : "today");
 }

@@ -48,11 +48,10 @@ const char *staff_age(struct page *page, wf_time since)
 
 const char *staff_role_name(unsigned role)
 {
-    static const char *const names[] = {[STAFF_COORDINATOR] = TEXT_COORDINATOR,
-                                        [STAFF_REVIEWER] = TEXT_REVIEWER,
-                                        [STAFF_OPERATIONS] = TEXT_OPERATIONS,
-                                        [STAFF_AUDITOR] = TEXT_AUDITOR,
-                                        [STAFF_STAND_IN] = TEXT_STAND_IN};
+    static const char *const names[] = {
+        [STAFF_COORDINATOR] = TEXT_COORDINATOR, [STAFF_REVIEWER] = TEXT_REVIEWER,
+        [STAFF_OPERATIONS] = TEXT_OPERATIONS,   [STAFF_AUDITOR] = TEXT_AUDITOR,
+        [STAFF_STAND_IN] = TEXT_STAND_IN,       [STAFF_ADVISOR] = TEXT_ADVISOR};
     return role < G_N_ELEMENTS(names) && names[role] ? names[role] : TEXT_TERMINAL;
 }
 

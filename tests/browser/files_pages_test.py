@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A file from its assignment to a decision that is taken back, and an application on paper, in a real browser."""
+"""A file from its assignment to a decision that is taken back, an application on paper, and an advisor, in a real browser."""
 import pathlib
 import tempfile
 
@@ -86,6 +86,25 @@ def look_around(visitor, case):
         visitor.press(case.name)
 
 
+def advise(visitor, house, robin, ada, draft):
+    visitor.open(f"{house.workspace.url}{draft.url}")
+    visitor.press("Assign an advisor")
+    visitor.fill("An advisor with an account", ada.name)
+    visitor.picture("files-advisor")
+    visitor.press("Assign the advisor")
+    sign_in(visitor, ada)
+    visitor.picture("files-advising")
+    visitor.press(draft.name)
+    visitor.fill("Training", "Please add a training on how babies grow.")
+    visitor.press("Save my comments")
+    visitor.sees("We email new comments")
+    visitor.picture("files-advice")
+    sign_in(visitor, robin)
+    visitor.open(f"{house.workspace.url}{draft.url}")
+    visitor.sees("a training on how babies grow")
+    visitor.picture("files-advised")
+
+
 def enter_on_paper(visitor):
     visitor.press("Applications")
     visitor.press("Enter an application")
@@ -105,7 +124,7 @@ def main():
     with files_house() as house:
         robin = house.workspace.add("coordinator", MASS)
         kai = house.workspace.add("reviewer", MASS, name="Kai Template")
-        house.draft("Lane Pattern")
+        ada = house.workspace.add("advisor", MASS, name="Ada Fixture")
         for visitor, first in zip(visitors("a file is decided"), ("Noor", "Wren", "Sage", "Jules", "Quinn", "Vale")):
             case = house.submitted(f"{first} Example", against=True)
             sign_in(visitor, robin)
@@ -117,6 +136,7 @@ def main():
             ask_for_more_and_take_it_back(visitor, case)
             look_around(visitor, case)
             enter_on_paper(visitor)
+            advise(visitor, house, robin, ada, house.draft(f"{first} Pattern"))
 
 
 main()

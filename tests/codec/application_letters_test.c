@@ -39,6 +39,7 @@ static const struct {
     {"register; @2026-07-01", "tick"},
     {"register", "extend 2026-09-30"},
     {"register; member; ethics; S: nudge; +30", "tick"},
+    {"register; advisor a1; S: advise; +30", "tick"},
     {"register", "withdraw"},
     {"in withdrawn", "reopen"},
     {"register", "sanction force"},

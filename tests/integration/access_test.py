@@ -36,7 +36,8 @@ RULES = {"2026-02-02": ["decided_by = coordinator", "reviewers = 1", "review_win
                         "leave_months_max = 24", "emeritus = true", "audit_percent = 100", "redaction_check = always"],
          f"{YEAR}-11-03": ["decided_by = reviewers"]}
 STAFF = {"coordinator": ("coordinator", HOME), "concerned": ("coordinator", HOME), "auditor": ("auditor", HOME),
-         "reviewer": ("reviewer", HOME), "unassigned": ("reviewer", HOME), "operations": ("operations", None),
+         "reviewer": ("reviewer", HOME), "unassigned": ("reviewer", HOME), "advisor": ("advisor", HOME),
+         "operations": ("operations", None),
          "overseer": ("auditor", None), **{f"other-{role}": (role, OTHER) for role in ("coordinator", "reviewer", "auditor")}}
 GROUPS = {"signed-in": STAFF, "auditors": ("auditor", "overseer")}
 PORTS = {"gateway": 0, "desk": 1, "staff": 3}
@@ -45,7 +46,7 @@ FAULTS_MOST = 20
 CASES = {"application", "person", "standing", "ratings", "account"}
 
 NAME, ADDRESS, SECRET, IDS = "Zebrawood", "quillfeather", "marzipan", r"\b(?:APP|PER|IMP)-\d+|inkwell"
-HIDDEN = {"concerned": [SECRET], "anyone": [ADDRESS, SECRET], "operations": [NAME, ADDRESS, SECRET]} | dict.fromkeys(
+HIDDEN = {"concerned": [SECRET], "advisor": [SECRET], "anyone": [ADDRESS, SECRET], "operations": [NAME, ADDRESS, SECRET]} | dict.fromkeys(
     ["portal", "coordinator", "auditor", "overseer", "reviewer", "link", "token", "redactor", "reader"], [])
 SERVED = {"200", "202", "303", "ok", "applied", "pending"}
 REFUSED = {"401", "403", "404", "410", "422", "sent-away", "refused", "denied", "not_found", "closed"}

@@ -136,7 +136,7 @@ def check_reads(portal):
     assert portal.call("getApplication", id="early")["state"] == "held"
     portal.call("getApplication", id="unknown", expect=[404])
     for row in portal.call("listApplications")["applications"]:
-        for name in ("getApplication", "listEntries", "getCompetencies"):
+        for name in ("getApplication", "listEntries", "getCompetencies", "getAdvice"):
             portal.call(name, id=row["id"])
     for association in portal.call("listAssociations")["associations"]:
         portal.call("getRequirements", association=association["id"])

@@ -1,12 +1,13 @@
 #!/usr/bin/python3
-"""An entry's details and competencies, from a portal and from the workspace to a review, and after the end.
-Intake SPEC 2.25, 2.26, and 15.8."""
+"""An entry's details and competencies, from a portal and from the workspace to an advisor and a review, and after the end.
+Intake SPEC 2.25 to 2.27, and 15.8."""
 import json
 
 from files_house import MASS, VIRGINIA, files_house
 from renewal_office import sees
-from story import application
+from story import answer_form, application
 from system import wait_until
+from uploads import upload
 
 TITLE = "Niños & <families>: \"Listening\" (part II)"
 STORY = "Two days on how babies say no.\n\n\tWith homework."
@@ -111,8 +112,74 @@ def staff_enter_and_edit(house, robin, case):
                                                  hoursPerWeek="40"), role, "Work: paid, from March 1, 2022")
 
 
+def advice(house, case):
+    return {row["section"]: row["words"] for row in house.office.door.get(f"/v1/applications/{case.id}/advice").json["comments"]}
+
+
+def assign(coordinator, case, **fields):
+    return coordinator.get(f"{case.url}/do/advisor").submit("Assign the advisor", **fields)
+
+
+def an_advisor_comments(house, robin, case):
+    ada, bo = (house.workspace.add("advisor", MASS, name=name) for name in ("Ada Adviceworth", "Bo Adviceworth"))
+    url = f"/staff/{MASS}/advising/{case.id}"
+    sees(ada.get(f"/staff/{MASS}"), "No draft is with you now")
+    sees(assign(robin, case), "Please choose an advisor", status=422)
+    sees(assign(robin, case, name="Cy Elsewhere", email="cy@elsewhere.example"), "Gets emails only")
+    assert "/advising/" not in house.letter("cy@elsewhere.example", "You are now the advisor")
+    sees(assign(robin, case, advisor=bo.account), "Reads the draft here")
+    stale = sees(bo.get(url))
+    assign(robin, case, name="Ada", email=ada.email.upper())
+    sees(stale.submit("Save my comments", on_work="Too late."), "not with you now", "Too late.", status=404)
+    sees(bo.get(f"/staff/{MASS}"), "No draft is with you now")
+    house.letter(ada.email, url)
+
+    assert upload(house.office.door, f"applications/{case.id}", "d-1").status < 300
+    robin.get(case.url).submit("Save the note", note="Only for staff.")
+    robin.get(f"{case.url}/do/drop?item=train-2").submit("Take", reason="Only for staff.")
+    page = sees(ada.get(f"/staff/{MASS}").follow(case.name), TITLE, "Requirements", "No entry", "transcript.pdf")
+    assert "Only for staff" not in page.text and "Every family's own way" not in page.text
+    assert (ada.get(f"{url}/documents/d-1").status, bo.get(f"{url}/documents/d-1").status) == (200, 404)
+    sees(page.submit("Save my comments", on_work="x" * 1401, on_overall="Kept as typed."), "Kept as typed.", status=422)
+    page = sees(page.submit("Save my comments", on_work="Name the ages.", on_rsc="A slip.", on_training="First try."), "Saved.")
+    house.pass_time("20m")
+    page = page.submit("Save my comments", on_rsc="", on_training=STORY)
+    sees(page.submit("Save my comments"), "nothing changed")
+    assert advice(house, case) == {"work": "Name the ages.", "training": STORY}
+    sees(robin.get(case.url), "The advisor's comments", "Name the ages.", "Ada Adviceworth,")
+    house.pass_time("20m")
+    assert not house.letters(case.email, "Your advisor commented"), "each change starts the wait anew"
+    house.pass_time("11m")
+    letter = house.letter(case.email, "Your advisor commented")
+    assert "On your work: Name the ages. On your training: Two days" in letter and "slip" not in letter, letter
+    ada.get(url).submit("Save my comments", on_overall="Nearly there.")
+    house.pass_time()
+    assert "Name the ages" not in house.letter(case.email, "Nearly there.")
+    assert len(house.letters(case.email, "Your advisor commented")) == 2
+    return ada
+
+
+def an_advisor_learns_nothing_of_ratings(house, robin, ada):
+    """Two drafts that differ only in their ratings look the same."""
+    rated, bare = house.draft("Vale Specimen"), house.draft("Vale Specimen")
+    rated.raters[2].recommends = False
+    for rater in rated.raters:
+        answer_form(house.link_of(rater.email), rater)
+    house.system.wait_quiet()
+    texts = []
+    for case in rated, bare:
+        assign(robin, case, advisor=ada.account)
+        texts.append(sees(ada.get(f"/staff/{MASS}/advising/{case.id}")).text.replace(f"Rater {case.number}-", ""))
+    assert texts[0] == texts[1], texts
+    house.office.tell(*rated.submission())
+    sees(ada.get(f"/staff/{MASS}/advising/{rated.id}"), "not with you now", status=404)
+    own = house.workspace.add("advisor", MASS, name="Val Other", email=f"applicant{bare.number}@home.example")
+    assign(robin, bare, advisor=own.account)
+    assert own.get(f"/staff/{MASS}/advising/{bare.id}").status == 403
+
+
 def details_outlast_the_working_copy(house, robin, case):
-    before = entries(house, case)
+    before, comments = entries(house, case), advice(house, case)
     send(house, case, "withdrawn")
     assert (copies(house, case), entries(house, case)) == (0, before)
     house.pass_time("3d")
@@ -121,14 +188,16 @@ def details_outlast_the_working_copy(house, robin, case):
         b"training.added" in house.system.redis("--raw", "xrange", key, "-", "+", raw=True) and
         case.id.encode() in house.system.redis("--raw", "xrange", key, "-", "+", raw=True)
         for key in house.system.redis("keys", "{intake:*}:j*").split()))
-    assert entries(house, case) == before
-    assert json.dumps(TITLE)[1:-1] in json.dumps(house.system.doors.ctl("people", "export", case.person, "--association", MASS))
+    assert (entries(house, case), advice(house, case)) == (before, comments)
+    copy = json.dumps(house.system.doors.ctl("people", "export", case.person, "--association", MASS))
+    assert json.dumps(TITLE)[1:-1] in copy and "Nearly there." in copy
     robin.sign_in()
     robin.get(f"{case.url}/do/reopen").submit("Reopen it", reason="A mistake.")
     sees(robin.get(f"{case.url}/do/edit-training?item=t1").submit("Save the changes", presenter="Ms. Later"), TITLE, "Ms. Later")
     send(house, case, "withdrawn")
     house.office.tell(case.event("person.erasure.requested", {"requestedOn": house.office.day(0)}, f"person/{case.person}"))
     wait_until("the identifiers to go", lambda: copies(house, case, "identifiers") == 0 and not entries(house, case))
+    assert not advice(house, case)
 
 
 def review(house, association, name):
@@ -205,6 +274,7 @@ def main():
         details_wait_with_their_event(house)
         the_fullest_portfolio_is_read_whole(house, robin)
         staff_enter_and_edit(house, robin, case)
+        an_advisor_learns_nothing_of_ratings(house, robin, an_advisor_comments(house, robin, case))
         reviewers_check_items_off(house)
         the_coordinator_starts_from_the_request(house)
         reviewers_see_what_changed(house)

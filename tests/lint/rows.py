@@ -194,6 +194,7 @@ def members_read():
     made |= {f"is_{name}" for name in re.findall(r'\bFORM\("(\w+)"', own)}  # staff_form_open
     for path in sorted(pathlib.Path("services/staff/files").rglob("*.[ch]*")):
         who = "TO_REVIEWER" if re.fullmatch(r"files_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
+        who = "TO_ADVISOR" if re.fullmatch(r"files_advis?\w+\.html", path.name) else who
         declared = {name for _, name, audiences in members("application") if re.search(who, " ".join(audiences))}
         read = re.findall(r"{{[#^&]?(?!typed_|error_|invalid_)(\w+)}}" if path.suffix == ".html" else READING, path.read_text())
         for name in sorted(set(read) - declared - made - OF_FORMS):

@@ -31,9 +31,10 @@ static const char *const words[] = {
     "unpay", "refund", "undecide", "undecide v2", "reopen", "unpart", "extend", "extend 2028-06-30",
     "except", "except x2 - t1", "unexcept", "S: register", "S: rule approve", "S: rule more",
     "S: review approve", "S: review defer v2", "S: undo", "S: undo none v1", "S: recall",
-    "S: nudge", "S: resend", "S: discount", "S: restore", "S: drop t1", "S: unextend",
-    "S: assign v2", "S: submit", "X: rule defer", "sanction force", "former statement", "answer",
-    "answer", "answer force", "against 1", "active", "undecide -", "objected r6",
+    "S: nudge", "S: advise", "S: advise a1 3 two", "S: advise a1 0 -", "S: resend", "S: discount",
+    "S: restore", "S: drop t1", "S: unextend", "S: assign v2", "S: submit", "X: rule defer",
+    "sanction force", "former statement", "answer", "answer", "answer force", "against 1", "active",
+    "undecide -", "objected r6",
     /* the likely way on, so that walks get far */
     "register", "register", "ethics", "agreement", "fee", "training t1", "member",
     "rater r1 supervisor endorsed", "report 1", "submit", "assign v1", "enrolled v1",
@@ -184,6 +185,7 @@ static void assert_step(const struct application_script *script,
             before->told_bar != after->told_bar ||
             before->grant.is_awaited != after->grant.is_awaited ||
             mails <= is_about_someone + lacks_transfer + (before->nudged_at != after->nudged_at) +
+                         (before->advice_at != after->advice_at) +
                          (before->remind_at > after->remind_at) + unreached(before) -
                          unreached(after) ||
             (told && (before->state != after->state || before->emerging != after->emerging ||

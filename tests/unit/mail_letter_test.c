@@ -71,6 +71,7 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
                               .ethics = &ethics,
                               .public_url = "https://e.example",
                               .desk_url = "https://desk.example",
+                              .staff_url = "https://staff.example",
                               .mail_from = mail_from,
                               .mail_address = "office@endorse.example"};
     ck_assert_msg(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error) &&
@@ -204,8 +205,6 @@ static const char *const unlinked[] = {
     "registration-confirmation",
     /* It asks for nothing, and the link of the request still works. */
     "rating-thanks",
-    /* No page shows an advisor the application. */
-    "advisor-update",
     /* Records go to the coordinator by email, and no page shows an audit. */
     "audit-started", "renewal-audit", "audit-failed", "audit-withdrawn", "audit-cleared",
     /* No page shows a sanction, and only the coordinator can change one. */

@@ -29,11 +29,10 @@ uint32_t wf_account_link_number(const uint8_t random[static 4], bool is_printed)
     return number << 1 | (is_printed ? STAFF_LINK_PRINTED : 0);
 }
 
-static const char *const codes[] = {[STAFF_COORDINATOR] = "coordinator",
-                                    [STAFF_REVIEWER] = "reviewer",
-                                    [STAFF_OPERATIONS] = "operations",
-                                    [STAFF_AUDITOR] = "auditor",
-                                    [STAFF_STAND_IN] = "stand-in"};
+static const char *const codes[] = {
+    [STAFF_COORDINATOR] = "coordinator", [STAFF_REVIEWER] = "reviewer",
+    [STAFF_OPERATIONS] = "operations",   [STAFF_AUDITOR] = "auditor",
+    [STAFF_STAND_IN] = "stand-in",       [STAFF_ADVISOR] = "advisor"};
 
 const char *wf_role_code(uint32_t role)
 {
@@ -43,7 +42,7 @@ const char *wf_role_code(uint32_t role)
 uint32_t wf_role_of(const char *code)
 {
     for (uint32_t role = 1; role < G_N_ELEMENTS(codes); role <<= 1) {
-        if (strcmp(code, codes[role]) == 0)
+        if (g_strcmp0(code, codes[role]) == 0)
             return role;
     }
     return 0;

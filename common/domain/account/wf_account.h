@@ -14,7 +14,7 @@
 #define STAFF_ERASURE_WAIT (30 * WF_MINUTE) /* in which it can be undone */
 
 enum {
-    STAFF_ANY_ROLE = 31,
+    STAFF_ANY_ROLE = 31 | STAFF_ADVISOR,
     STAFF_FORMER = 32 /* in a question about the team: those whose last role has ended */,
     STAFF_NAMES_MOST = 160 /* in one answer */,
     STAFF_LINK_PRINTED = 1 /* bit of its number */

@@ -181,6 +181,11 @@ void serve_entries(struct page *page)
     serve_part(page, "entries", "after limit");
 }
 
+void serve_advice(struct page *page)
+{
+    serve_part(page, "advice", "");
+}
+
 void serve_competencies(struct page *page)
 {
     serve_part(page, "competencies", "");

@@ -105,6 +105,7 @@ static const struct record_member head[] = {
     RECORD(119, LONG, application_state, registered_at),
     RECORD(120, LONG, application_state, submitted_at),
     RECORD(121, BOOL, application_state, was_resident),
+    RECORD(130, LONG, application_state, advice_at),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),
@@ -198,6 +199,11 @@ static const struct record_member reviewer[] = {
     RECORD(17, LONG, application_reviewer, drafted_at),
     RECORD(18, TEXT, application_reviewer, words),
 };
+static const struct record_member advice[] = {
+    RECORD(1, INT, application_advice, digest), RECORD(2, INT, application_advice, on),
+    RECORD(3, TEXT, application_advice, by),    RECORD(4, BOOL, application_advice, is_news),
+    RECORD(5, TEXT, application_advice, words),
+};
 static const struct record_member ruling[] = {
     RECORD(1, INT, application_ruling, decision),  RECORD(2, INT, application_ruling, on),
     RECORD(3, INT, application_ruling, answer_by), RECORD(4, TEXT, application_ruling, actor),
@@ -273,6 +279,8 @@ static const struct record_collection collections[] = {
                       foretold, NULL),
     RECORD_COLLECTION("reviewer", application_state, reviewer_count, reviewers,
                       APPLICATION_REVIEWERS, reviewer, NULL),
+    RECORD_COLLECTION("advice", application_state, advice_count, advice, APPLICATION_SECTIONS,
+                      advice, NULL),
     RECORD_COLLECTION("provider", application_state, provider_count, providers,
                       APPLICATION_PROVIDERS, provider, NULL),
     RECORD_COLLECTION("span", application_state, span_count, spans, APPLICATION_SPANS, span, NULL),

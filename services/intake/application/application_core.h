@@ -27,6 +27,7 @@ enum {
     APPLICATION_MISTAKEN = 24,   /* portals and associations that one person's record refuses */
     APPLICATION_EXCEPTIONS = 24,
     APPLICATION_OPPOSED = 8,
+    APPLICATION_SECTIONS = 7,                  /* on which an advisor comments */
     APPLICATION_SENTENCE = WF_SEALED_MAX(200), /* bytes in the reason for a correction */
     APPLICATION_WORDS = 2880,                  /* bytes of staff's sealed words */
     APPLICATION_VOICES =
@@ -208,6 +209,15 @@ struct application_reviewer {
     char words[APPLICATION_WORDS + 1]; /* for the applicant's letter, sealed */
 };
 
+/* An advisor's comment on one section.  SPEC 2.27 */
+struct application_advice {
+    int32_t digest; /* of the sealed words; 0: there is no comment */
+    wf_date on;
+    char by[WF_ID_MAX + 1];            /* an account */
+    bool is_news;                      /* for the letter that waits, or else for the last one */
+    char words[APPLICATION_WORDS + 1]; /* sealed.  After the end, only the journal has them */
+};
+
 /* A decision recorded in the workspace.  SPEC 2.18 */
 struct application_ruling {
     int32_t decision;      /* DECIDES_... */
@@ -315,6 +325,10 @@ union application_content {
         bool is_undone;
         bool makes_way; /* a discounted rating on paper, for a new one of the same rater */
     } act;
+    struct application_advising {
+        char advisor[WF_ID_MAX + 1];
+        int32_t section, digest;
+    } advice;
     struct application_submission submission;
     struct application_correction correction;
     struct application_exception exception;
@@ -468,6 +482,9 @@ struct application_state {
     wf_date emerging_until; /* its last day; WF_NO_DATE: no end */
     wf_time emerging_ends;  /* 0: none */
     char advisor[WF_ID_MAX + 1];
+    wf_time advice_at;    /* when the applicant is told of new comments; 0: there are none */
+    int32_t advice_count; /* up to the last section that has had a comment */
+    struct application_advice advice[APPLICATION_SECTIONS];
     char ethics[APPLICATION_CODE + 1];
     wf_date ethics_on;
     char agreement[APPLICATION_CODE + 1];
@@ -574,6 +591,7 @@ enum application_mail_id {
     X(NOT_NEEDED, "application-not-needed")                                                        \
     X(NO_TRANSFER, "application-no-transfer")                                                      \
     X(RATER, "application-rater")                                                                  \
+    X(ADVICE, "application-advice")                                                                \
     X(ADVISOR_ASSIGNED, "advisor-assigned")                                                        \
     X(ADVISOR_UPDATE, "advisor-update")
 #define X(symbol, name) APPLICATION_MAIL_##symbol,

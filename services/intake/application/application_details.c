@@ -5,6 +5,7 @@
 #include "wf_seal.h"
 
 #include "endorse/v1/events.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
 #include <string.h>
@@ -118,7 +119,7 @@ static const void *field_of(const ProtobufCMessage *message, const char *name)
 }
 
 /* It only has to tell the versions of one entry apart, and an ended application has little room. */
-static int32_t digest_of(const char *sealed)
+int32_t application_digest(const char *sealed)
 {
     uint8_t hash[32];
     wf_sha256(wf_bytes_of(sealed), hash);
@@ -132,7 +133,7 @@ void application_details_decode(const ProtobufCMessage *payload, struct applicat
         return;
     event->details = kept->details;
     event->identifiers = kept->identifiers;
-    event->is.entry.details = digest_of(kept->details);
+    event->is.entry.details = application_digest(kept->details);
 }
 
 /* ---- the working copy ---- */
@@ -243,13 +244,37 @@ static bool take_line(void *context, enum wf_message message, struct wf_bytes pa
     struct search *search = context;
     ProtobufCMessage *line = protobuf_c_message_unpack(wf_message_row(message)->descriptor, NULL,
                                                        payload.length, payload.data);
-    const Endorse__V1__EntryKept *kept = line ? field_of(line, "kept") : NULL;
-    if (kept) {
-        g_autofree char *member = member_of(field_of(line, "entry_id"), digest_of(kept->details));
+    const Endorse__V1__FileAct *act = message == WF_MESSAGE_FILE_ACT ? (const void *)line : NULL;
+    const Endorse__V1__EntryKept *kept = line && !act ? field_of(line, "kept") : NULL;
+    if (act && act->kept) {
+        g_autofree char *member = member_of(act->item_id, application_digest(act->kept->words));
+        offer(search, member, act->kept->words);
+    } else if (kept) {
+        g_autofree char *member =
+            member_of(field_of(line, "entry_id"), application_digest(kept->details));
         offer(search, member, kept->details);
     }
     protobuf_c_message_free_unpacked(line, NULL);
     return json_object_size(search->missing) == 0;
+}
+
+static bool has_words(enum wf_message message)
+{
+    return application_adds_entry(message) || message == WF_MESSAGE_FILE_ACT;
+}
+
+/* A line that no journal has any more is no failure. */
+static int search_journal(const struct intake *intake, struct search *search,
+                          struct wf_error *error)
+{
+    struct wf_error cause = {0};
+    if (json_object_size(search->missing) == 0 ||
+        !wf_worker_find_payload(
+            intake->worker, &(struct wf_payload_search){has_words, take_line, search}, &cause) ||
+        cause.code == WF_BROKEN)
+        return 0;
+    *error = cause;
+    return -1;
 }
 
 json_t *application_details_open(const struct intake *intake, const char *id,
@@ -260,20 +285,11 @@ json_t *application_details_open(const struct intake *intake, const char *id,
         return json_incref(found);
     json_auto_t *rows = read_rows(intake, details_index, id, error);
     struct search search = {missing, found};
-    struct wf_error cause = {0};
     if (!rows)
         return NULL;
     for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
         offer(&search, json_object_iter_key(at), json_string_value(json_object_iter_value(at)));
-    if (json_object_size(missing) > 0 &&
-        wf_worker_find_payload(
-            intake->worker, &(struct wf_payload_search){application_adds_entry, take_line, &search},
-            &cause) &&
-        cause.code != WF_BROKEN) {
-        *error = cause;
-        return NULL;
-    }
-    return opened(intake, found, error);
+    return search_journal(intake, &search, error) ? NULL : opened(intake, found, error);
 }
 
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
@@ -281,4 +297,33 @@ json_t *application_identifiers_open(const struct intake *intake, const char *id
 {
     json_auto_t *rows = read_rows(intake, identifiers_index, id, error);
     return opened(intake, rows, error);
+}
+
+/* ---- an advisor's comments ---- */
+
+const char *const application_sections[APPLICATION_SECTIONS] = {
+    "education", "work", "training", "rsc", "competencies", "documents", "overall"};
+
+int32_t application_section_named(const char *code)
+{
+    int32_t place = APPLICATION_SECTIONS - 1;
+    while (place >= 0 && strcmp(application_sections[place], code) != 0)
+        place--;
+    return place;
+}
+
+json_t *application_advice_find(const struct intake *intake, const struct application_state *state,
+                                struct wf_error *error)
+{
+    json_auto_t *missing = json_object(), *found = json_object();
+    for (int32_t i = 0; i < state->advice_count; i++) {
+        const struct application_advice *advice = &state->advice[i];
+        g_autofree char *member = member_of(application_sections[i], advice->digest);
+        if (advice->words[0])
+            wf_put_text(found, application_sections[i], advice->words);
+        else if (advice->digest)
+            wf_put_text(missing, member, application_sections[i]);
+    }
+    return search_journal(intake, &(struct search){missing, found}, error) ? NULL
+                                                                           : json_incref(found);
 }

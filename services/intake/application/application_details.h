@@ -26,4 +26,14 @@ json_t *application_details_open(const struct intake *intake, const char *id,
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
                                      struct wf_error *error);
 
+/* Tells the versions of a sealed text apart, and is never 0. */
+int32_t application_digest(const char *sealed);
+
+/* The codes of the sections on which an advisor comments, by their stored place.  SPEC 2.27 */
+extern const char *const application_sections[APPLICATION_SECTIONS];
+int32_t application_section_named(const char *code); /* -1: there is none */
+/* Like application_details_open, with the words of each comment under its section.  They are still sealed. */
+json_t *application_advice_find(const struct intake *intake, const struct application_state *state,
+                                struct wf_error *error);
+
 #endif

@@ -2,6 +2,7 @@
  * services/courier/templates_application.def lists the arguments of each.  SPEC 7. */
 #include "application_words.h"
 
+#include "application_details.h"
 #include "application_judge.h"
 #include "application_outcomes.h"
 #include "outcome_plan.h"
@@ -12,6 +13,7 @@
 #include "wf_locale.h"
 #include "wf_say.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "application_texts.def"
@@ -183,6 +185,17 @@ static void put_sent_back(struct draft *draft)
         put(draft, names[i], words[i]);
     if (!draft->state->portal[0])
         put(draft, "by-hand", TEXT_SEND_TO_US);
+}
+
+/* The courier puts the comments into `words`, each under its heading. */
+static void put_advice(struct draft *draft)
+{
+    put(draft, "sealed-words", "");
+    for (int32_t i = 0; i < draft->state->advice_count; i++) {
+        g_autofree char *name = g_strconcat("sealed-", application_sections[i], NULL);
+        if (draft->state->advice[i].is_news)
+            put(draft, name, draft->state->advice[i].words);
+    }
 }
 
 static wf_date due_after(const struct draft *draft, wf_date due)
@@ -479,6 +492,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
             put_state(draft);
         if (application_is_draft(state->state))
             put_missing(draft);
+        break;
+    case APPLICATION_MAIL_ADVICE:
+        put_advice(draft);
         break;
     case APPLICATION_MAIL_ADVISOR_ASSIGNED:
         put_questions(draft);

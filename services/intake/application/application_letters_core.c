@@ -28,7 +28,8 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
     if (mail == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
         requirements_bar(after) == BAR_NOT_NEEDED)
         return; /* it would promise a decision that will not come */
-    if (after->registration.imported && after->round == 0 && mail != APPLICATION_MAIL_CONFIRMATION)
+    if (after->registration.imported && after->round == 0 &&
+        mail != APPLICATION_MAIL_CONFIRMATION && mail != APPLICATION_MAIL_ADVICE)
         return; /* an imported application is quiet until it is submitted here */
     if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
         !after->registration.returning)

@@ -105,7 +105,9 @@ void application_log_plan(const struct application_news *news,
 {
     const struct application_state *before = news->before;
     json_t *entry = json_object();
-    if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news)) {
+    /* The log outlasts the end, so it has no room for an advisor's comments. */
+    if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news) &&
+        event->kind != APPLICATION_EVENT_ADVICE) {
         bool edits = event->kind == APPLICATION_EVENT_ENTRY && event->is.entry.replaces;
         put_text(entry, "did", edits ? "entry-edited" : application_event_name(event->kind));
         put_text(entry, "by", wf_staff_account(event->meta.actor));

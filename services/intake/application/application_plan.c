@@ -1,9 +1,11 @@
 /* Turns an application's effects into messages.  SPEC 2. */
 #include "application_plan.h"
 
+#include "account.h"
 #include "application_codec.h"
 #include "application_details.h"
 #include "application_exam_plan.h"
+#include "application_judge.h"
 #include "application_list.h"
 #include "application_outcomes.h"
 #include "application_retention.h"
@@ -17,6 +19,7 @@
 #include "read_staff.h"
 #include "requirements_core.h"
 #include "wf_arena.h"
+#include "wf_member.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -25,7 +28,7 @@
 
 struct planning {
     struct outcome_plan outcomes;
-    const struct intake *intake;
+    struct intake *intake;
     const struct application_event *event;
     const struct application_state *after;
     const char *id; /* of the application */
@@ -247,6 +250,20 @@ static void look_again(const struct planning *planning, const struct application
 
 /* ---- courier ---- */
 
+/* Whether the advisor can open the draft in the workspace.  If the roles cannot be read, their letter has no link. */
+static bool advisor_reads(const struct planning *planning)
+{
+    const struct application_state *state = planning->after;
+    if (!planning->intake->worker || !application_is_draft(state->state))
+        return false;
+    json_auto_t *team = account_team(planning->intake, state->registration.association,
+                                     STAFF_ADVISOR, &(struct wf_error){0});
+    bool reads = false;
+    for (size_t i = 0; i < json_array_size(team); i++)
+        reads |= strcmp(wf_text_in(json_array_get(team, i), "person"), state->advisor) == 0;
+    return reads;
+}
+
 static void mail(struct planning *planning, const struct application_effect *effect)
 {
     enum { ARGUMENTS = 16 }; /* the courier's limit */
@@ -258,6 +275,8 @@ static void mail(struct planning *planning, const struct application_effect *eff
     const char *name;
     json_t *value;
     char id[33];
+    if (letter.to == planning->after->advisor && advisor_reads(planning))
+        wf_put_text(letter.arguments, "reads-draft", "yes");
     json_object_foreach(letter.arguments, name, value)
     {
         WF_ASSERT(message.n_arguments < ARGUMENTS);

@@ -2,6 +2,7 @@
 #include "application_staff.h"
 
 #include "application_codec.h"
+#include "application_details.h"
 #include "application_judge.h"
 #include "erasure.h"
 #include "wf_arena.h"
@@ -131,6 +132,14 @@ static void fill_entry(struct wf_payload_reader *reader, const Endorse__V1__File
     PAYLOAD_FIELD(reader, event->is.entry.id, file_act, from, entry_id);
 }
 
+static void fill_advice(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                        struct application_event *event)
+{
+    PAYLOAD_FIELD(reader, event->is.advice.advisor, file_act, from, reviewer_id);
+    event->is.advice.section = application_section_named(from->item_id);
+    event->is.advice.digest = event->words ? application_digest(event->words) : 0;
+}
+
 #define KIND(name) ENDORSE__V1__FILE_ACT_KIND__FILE_##name
 static const struct act_row {
     Endorse__V1__FileActKind kind;
@@ -144,6 +153,7 @@ static const struct act_row {
     {KIND(DRAFT), false, APPLICATION_EVENT_DRAFT, fill_act},
     {KIND(UNDO), false, APPLICATION_EVENT_UNDO, fill_act},
     {KIND(NOTE), false, APPLICATION_EVENT_NOTE, fill_act},
+    {KIND(ADVISE), false, APPLICATION_EVENT_ADVICE, fill_advice},
     {KIND(REMIND), false, APPLICATION_EVENT_NUDGE, fill_act},
     {KIND(REMIND), true, APPLICATION_EVENT_NUDGE, fill_act},
     {KIND(RESEND), false, APPLICATION_EVENT_RESEND, fill_act},
@@ -171,6 +181,8 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
     (void)service;
     if ((from->kind == KIND(DECIDE) || from->kind == KIND(REVIEW)) && !from->decision)
         return wf_fail(error, WF_INVALID, "decision is missing");
+    if (from->kind == KIND(ADVISE) && application_section_named(from->item_id) < 0)
+        return wf_fail(error, WF_INVALID, "item_id is no section");
     if (!from->kept || strlen(from->kept->words) > APPLICATION_WORDS)
         return wf_fail(error, WF_INVALID, "words is unsealed or too long");
     application_decode_check(payload, decoded);
@@ -229,7 +241,8 @@ static bool is_private(const struct application_news *news, const struct applica
         return strcmp(news->after->pending.reviewer, event->is.act.decision.reviewer) == 0;
     return kind == APPLICATION_EVENT_RULING || kind == APPLICATION_EVENT_RECALL ||
            kind == APPLICATION_EVENT_UNDO || kind == APPLICATION_EVENT_DRAFT ||
-           kind == APPLICATION_EVENT_NOTE || kind == APPLICATION_EVENT_NUDGE;
+           kind == APPLICATION_EVENT_NOTE || kind == APPLICATION_EVENT_NUDGE ||
+           kind == APPLICATION_EVENT_ADVICE;
 }
 
 static void tell_act(const struct application_news *news, const struct application_event *event)

@@ -2,6 +2,7 @@
 #include "application_rules.h"
 
 #include "application_judge.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
@@ -175,6 +176,53 @@ struct wf_verdict application_rule_nudge(struct application_work *work)
     return wf_applied();
 }
 
+/* ---- an advisor's comments.  SPEC 2.27 ---- */
+
+struct wf_verdict application_rule_advice(struct application_work *work)
+{
+    const struct application_advising *said = &work->event->is.advice;
+    struct application_state *after = work->after;
+    struct application_advice *advice = &after->advice[said->section];
+    const char *by = wf_staff_account(work->event->meta.actor), *words = work->event->words;
+    if (!after->advisor[0] || strcmp(said->advisor, after->advisor) != 0)
+        return application_refuse(APPLICATION_REASON_NOT_ADVISOR);
+    if (said->digest == advice->digest)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    for (int32_t i = 0; after->advice_at == 0 && i < after->advice_count; i++)
+        after->advice[i].is_news = false;
+    memset(advice, 0, sizeof *advice);
+    after->advice_at = work->now + APPLICATION_HOLD;
+    if (!words)
+        return wf_applied();
+    advice->digest = said->digest;
+    advice->on = application_today(work);
+    advice->is_news = true;
+    memcpy(advice->by, by, strlen(by));
+    memcpy(advice->words, words, strlen(words));
+    if (after->advice_count <= said->section)
+        after->advice_count = said->section + 1;
+    return wf_applied();
+}
+
+static void send_advice(struct application_work *work)
+{
+    bool has_news = false;
+    for (int32_t i = 0; i < work->after->advice_count; i++)
+        has_news |= work->after->advice[i].is_news;
+    work->after->advice_at = 0;
+    if (has_news)
+        application_mail(work, APPLICATION_MAIL_ADVICE, WF_NO_DATE);
+}
+
+/* Advice comes too late for a draft that is gone, and an ended application has no room for its words. */
+static void mind_advice(struct application_state *after)
+{
+    if (!application_is_draft(after->state))
+        after->advice_at = 0;
+    for (int32_t i = 0; application_state_is_final(after->state) && i < after->advice_count; i++)
+        memset(after->advice[i].words, 0, sizeof after->advice[i].words);
+}
+
 /* ---- timers ---- */
 
 /* A portal keeps the time of the reviewers that it assigns. */
@@ -199,6 +247,7 @@ void application_set_staff_timers(struct application_work *work)
 {
     if (work->after->state != work->before->state)
         work->after->nudge_at = 0; /* it was meant for the stage that has ended */
+    mind_advice(work->after);
     for (int32_t i = 0; i < work->after->reviewer_count; i++)
         time_review(work, i);
 }
@@ -206,6 +255,8 @@ void application_set_staff_timers(struct application_work *work)
 wf_time application_next_staff_timer(const struct application_state *state)
 {
     wf_time next = state->nudge_at != 0 ? state->nudge_at : WF_NEVER;
+    if (state->advice_at != 0 && state->advice_at < next)
+        next = state->advice_at;
     for (int32_t i = 0; i < state->reviewer_count; i++) {
         wf_time at = state->reviewers[i].remind_at;
         if (at != 0 && at < next)
@@ -219,6 +270,8 @@ void application_fire_staff_timers(struct application_work *work)
     struct application_state *after = work->after;
     if (after->nudge_at != 0 && after->nudge_at <= work->now)
         send_reminder(work);
+    if (after->advice_at != 0 && after->advice_at <= work->now)
+        send_advice(work);
     for (int32_t i = 0; i < after->reviewer_count; i++) {
         struct application_reviewer *reviewer = &after->reviewers[i];
         if (reviewer->remind_at == 0 || reviewer->remind_at > work->now)

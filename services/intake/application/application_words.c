@@ -418,6 +418,9 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_NOTE:
         wf_buffer_text(out, TEXT_NOTE);
         break;
+    case APPLICATION_EVENT_ADVICE:
+        wf_say(out, TEXT_ADVICE, {"id", is->advice.advisor});
+        break;
     case APPLICATION_EVENT_NUDGE:
         wf_buffer_text(out, is->act.is_undone ? TEXT_NUDGE_UNDONE : TEXT_NUDGE);
         break;

@@ -18,7 +18,8 @@ struct visit {
     struct intake *intake;
     struct wf_documents_of of;
     const char *portal, *staff_of; /* who asks: one of these is "" */
-    const char *reviewer;          /* NULL unless a reviewer asks */
+    const char *reviewer;          /* NULL unless a reviewer or an advisor asks */
+    unsigned role;                 /* which of the two; an act does not say */
     const char *entry;             /* that a new document names, or NULL */
 
     struct wf_about about; /* for whom names and keys are sealed */
@@ -36,8 +37,10 @@ static int admit_to_application(struct visit *visit, const struct application_st
     const struct application_registration *registration = &state->registration;
     bool is_theirs = visit->portal[0] ? read_is_portal(state->portal, visit->portal)
                                       : strcmp(registration->association, visit->staff_of) == 0;
-    if (!registration->person[0] || !is_theirs ||
-        (visit->reviewer && !read_reviewer_of(state, visit->reviewer)))
+    bool is_assigned = !visit->reviewer ||
+                       (visit->role != STAFF_ADVISOR && read_reviewer_of(state, visit->reviewer)) ||
+                       (visit->role != STAFF_REVIEWER && read_is_advisor(state, visit->reviewer));
+    if (!registration->person[0] || !is_theirs || !is_assigned)
         return refuse(error);
     (void)g_strlcpy(visit->about.application, visit->of.application, WF_ID_MAX + 1);
     (void)g_strlcpy(visit->about.person, registration->person, WF_ID_MAX + 1);
@@ -231,14 +234,15 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     json_auto_t *asked = json_loads(question->json, 0, NULL), *answer = json_object();
     const char *view = wf_text_in(asked, "view");
     bool is_upload = strcmp(view, "coming") == 0;
-    unsigned roles =
-        STAFF_COORDINATOR | (is_upload ? 0 : STAFF_REVIEWER) | (view[0] ? 0 : STAFF_AUDITOR);
+    unsigned assigned = STAFF_REVIEWER | STAFF_ADVISOR;
+    unsigned roles = STAFF_COORDINATOR | (is_upload ? 0 : assigned) | (view[0] ? 0 : STAFF_AUDITOR);
     struct visit visit = {.intake = service,
                           .of = {wf_text_in(asked, "application"), wf_text_in(asked, "person"),
                                  wf_text_in(asked, "association")},
                           .portal = question->role ? "" : wf_text_in(asked, "portal"),
                           .staff_of = question->role & roles ? question->association : "",
-                          .reviewer = question->role == STAFF_REVIEWER ? question->person : NULL};
+                          .reviewer = question->role & assigned ? question->person : NULL,
+                          .role = question->role};
     (void)worker;
     if (admit(&visit, id, error))
         return -1;

@@ -188,7 +188,7 @@ int erasure_texts_answer(void *service, struct wf_worker *worker, const Protobuf
     const struct intake *intake = service;
     struct wf_about about = {0};
     (void)id, (void)state;
-    if (question->role == STAFF_REVIEWER || question->role == STAFF_OPERATIONS)
+    if (question->role & (STAFF_REVIEWER | STAFF_ADVISOR | STAFF_OPERATIONS))
         return wf_fail(error, WF_DENIED, "these reasons are not yours to read");
     (void)g_strlcpy(about.association, question->association, sizeof about.association);
     return wf_personal_reveal_text(wf_worker_store(worker), intake->person_key, &about,

@@ -233,6 +233,20 @@ static void say_codes(const json_t *codes, struct wf_buffer *text)
         wf_buffer_format(text, "%s%s", i ? ", " : "", json_string_value(json_array_get(codes, i)));
 }
 
+static json_t *advice_of(SHOWING *at)
+{
+    json_t *advice = at->has_failed ? NULL : read_advice(at);
+    at->has_failed = !advice;
+    return advice;
+}
+
+/* Even a count of ratings can tell what a rater answered. */
+static bool is_confidential(enum requirement_id id)
+{
+    return requirement_row(id)->of == REQUIREMENT_OF_RATERS || id == REQUIREMENT_SANCTION ||
+           id == REQUIREMENT_STATEMENT;
+}
+
 static const char *ethics_version(const SHOWING *at)
 {
     const struct wf_ethics *code =
@@ -442,10 +456,12 @@ static json_t *portfolio_view(SHOWING *at, enum read_part part)
 
 json_t *application_view(struct application_showing at, enum read_part part)
 {
-    static wf_show_f *const views[] = {
-        [READ_HEAD] = head_view, [READ_EVIDENCE] = evidence_view, [READ_LOG] = log_view};
+    static wf_show_f *const views[] = {[READ_HEAD] = head_view,
+                                       [READ_EVIDENCE] = evidence_view,
+                                       [READ_LOG] = log_view,
+                                       [READ_ADVICE] = advice_view};
     struct requirement_list list;
-    if (part == READ_EVIDENCE || (part == READ_ENTRIES && at.audience & TO_STAFF))
+    if (part == READ_EVIDENCE || (part == READ_ENTRIES && at.audience & TO_READERS))
         judge_for_staff(&at, &list);
     if (part == READ_HEAD && at.audience == TO_PORTAL)
         judge_for_portal(&at, &list);

@@ -149,7 +149,9 @@ int read_application(void *service, struct wf_worker *worker, const ProtobufCMes
                              reply, error);
     if (g_strcmp0(part, "entries") == 0)
         return reply_with_entries(at, asked, reply);
-    json_t *object = application_view(at, part ? READ_COMPETENCIES : READ_HEAD);
+    json_t *object = application_view(at, !part                         ? READ_HEAD
+                                          : strcmp(part, "advice") == 0 ? READ_ADVICE
+                                                                        : READ_COMPETENCIES);
     return object ? wf_read_reply(object, NULL, reply, error) : -1;
 }
 

@@ -109,12 +109,20 @@ const struct application_reviewer *read_reviewer_of(const struct application_sta
     return application_is_with_reviewers(state->state) ? found : NULL;
 }
 
+bool read_is_advisor(const struct application_state *state, const char *person)
+{
+    return application_is_draft(state->state) && state->advisor[0] && !state->is_mistaken &&
+           strcmp(state->advisor, person) == 0;
+}
+
 static bool may_read(struct application_showing *file)
 {
     const Endorse__V1__StaffQuestion *question = file->asked->question;
     const struct application_state *state = file->state;
     if (!state || strcmp(state->registration.association, question->association) != 0)
         return false;
+    if (question->role == STAFF_ADVISOR)
+        return read_is_advisor(state, question->person);
     if (question->role != STAFF_REVIEWER)
         return true;
     file->own = read_reviewer_of(state, question->person);
@@ -130,6 +138,7 @@ static const struct part {
              {"evidence", READ_EVIDENCE, false},
              {"entries", READ_ENTRIES, false},
              {"competencies", READ_COMPETENCIES, false},
+             {"advice", READ_ADVICE, false},
              {"log", READ_LOG, false},
              {"held", READ_HEAD, true},
              {"held-entries", READ_ENTRIES, true},
@@ -138,16 +147,17 @@ static const struct part {
 static json_t *part_json(struct application_showing *file)
 {
     const char *part = wf_text_in(file->asked->arguments, "part");
+    bool is_advisor = file->asked->question->role == STAFF_ADVISOR;
     if (!may_read(file)) {
         (void)wf_fail(file->error, WF_NOT_FOUND, "no such application");
         return NULL;
     }
-    if (strcmp(part, "trial") == 0 && !file->own)
+    if (strcmp(part, "trial") == 0 && !file->own && !is_advisor)
         return trial_json(file);
     const struct part *row = parts;
     while (row->name && strcmp(row->name, part) != 0)
         row++;
-    if (!row->name || (file->own && (row->is_copy || row->part == READ_LOG))) {
+    if (!row->name || ((file->own || is_advisor) && (row->is_copy || row->part == READ_LOG))) {
         (void)wf_fail(file->error, WF_INVALID, "there is no such part");
         return NULL;
     }
@@ -158,7 +168,10 @@ static json_t *part_json(struct application_showing *file)
         return NULL;
     g_autofree struct read_brief *brief = read_brief_new(file->policy, file->state, file->now);
     struct application_showing at = *file;
-    at.audience = is_copy ? TO_APPLICANT : file->own ? TO_REVIEWER : TO_COORDINATOR;
+    at.audience = is_copy      ? TO_APPLICANT
+                  : file->own  ? TO_REVIEWER
+                  : is_advisor ? TO_ADVISOR
+                               : TO_COORDINATOR;
     at.brief = brief;
     at.place = read_place_of(file->asked, brief);
     at.after = wf_text_in(file->asked->arguments, "after");

@@ -390,6 +390,12 @@ static bool view_reviews(struct listing *listing, const struct row *row)
            own->decided_on > wf_date_add_months(listing->asked->today, -12);
 }
 
+static bool view_advised(struct listing *listing, const struct row *row)
+{
+    return row->brief->advisor[0] && row->own != OWN_TIED &&
+           strcmp(row->brief->advisor, listing->asked->question->person) == 0;
+}
+
 static bool view_figures(struct listing *listing, const struct row *row)
 {
     static const char *const events[] = {"applied",  "reapplied", "endorsed",
@@ -408,10 +414,12 @@ static bool view_figures(struct listing *listing, const struct row *row)
     return false;
 }
 
-/* NULL: there is no such view.  A reviewer has only their own list. */
+/* NULL: there is no such view.  A reviewer or an advisor has only their own list. */
 static view_f *view_of(const struct read_asked *asked)
 {
     const char *view = wf_text_in(asked->arguments, "view");
+    if (asked->question->role == STAFF_ADVISOR)
+        return view[0] ? NULL : view_advised;
     if (!view[0] || strcmp(view, "list") == 0)
         return asked->question->role == STAFF_REVIEWER ? view_reviews : view_list;
     if (asked->question->role == STAFF_REVIEWER)
@@ -467,6 +475,8 @@ static json_t *row_json(const struct listing *listing, const struct row *row)
         at.audience = TO_REVIEWER_LIST;
         at.listed = own_review(asked, row->brief);
     }
+    if (asked->question->role == STAFF_ADVISOR)
+        at.audience = TO_ADVISOR;
     return application_view(at, READ_HEAD);
 }
 

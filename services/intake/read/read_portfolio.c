@@ -3,8 +3,13 @@
 
 #include "application_details.h"
 #include "wf_competencies.h"
+#include "wf_people.h"
+#include "wf_personal.h"
 
+#include <glib.h>
 #include <string.h>
+
+#include "read_texts.def"
 
 enum { PAGE_BYTES = 64 * 1024 }; /* the fullest entry still fits the frame after that */
 
@@ -89,4 +94,37 @@ json_t *read_unknown_competencies(const struct application_showing *at, const js
             (void)json_array_append(unknown, json_array_get(codes, i));
     }
     return json_array_size(unknown) > 0 ? json_incref(unknown) : NULL;
+}
+
+/* Adds nothing once an erasure has destroyed the key. */
+static int add_advice(const struct application_showing *at, int32_t section, const char *sealed,
+                      json_t *list)
+{
+    const struct application_advice *advice = &at->state->advice[section];
+    struct wf_store *store = wf_worker_store(at->intake->worker);
+    struct wf_person_card card = {0};
+    struct wf_buffer words = {0};
+    (void)g_strlcpy(card.id, advice->by, sizeof card.id);
+    bool has_failed = wf_personal_open(store, at->intake->person_key, sealed, &words, at->error) ||
+                      wf_people_read(store, at->intake->person_key, &card, 1, at->error);
+    if (words.length > 0)
+        (void)json_array_append_new(list, json_pack("{s:s s:s s:s s:o}", "section",
+                                                    application_sections[section], "words",
+                                                    wf_buffer_string(&words), "by",
+                                                    card.name[0] ? card.name : TEXT_FORMER_ADVISOR,
+                                                    "on", json_date(advice->on)));
+    wf_buffer_fini(&words);
+    return has_failed ? -1 : 0;
+}
+
+json_t *read_advice(const struct application_showing *at)
+{
+    json_auto_t *found = application_advice_find(at->intake, at->state, at->error),
+                *list = json_array();
+    for (int32_t i = 0; i < at->state->advice_count; i++) {
+        const char *sealed = wf_text_in(found, application_sections[i]);
+        if (sealed[0] && add_advice(at, i, sealed, list))
+            return NULL;
+    }
+    return found ? json_incref(list) : NULL;
 }

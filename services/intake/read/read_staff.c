@@ -14,7 +14,7 @@ int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMess
         .association = wf_policy_association(intake->policy.book, question->association),
         .now = wf_worker_now(intake->worker)};
     if (!asked->association ||
-        !(question->role & (STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_AUDITOR)))
+        !(question->role & (STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_ADVISOR | STAFF_AUDITOR)))
         return wf_fail(error, WF_NOT_FOUND, "no such association");
     asked->today = wf_policy_local_date(intake->policy.book, asked->association, asked->now);
     asked->arguments = json_loads(question->json, 0, NULL);

@@ -15,6 +15,8 @@ read_answer_f read_one_file, read_files;
 /* A reviewer reads a file only while it is in review with them.  NULL: it is not. */
 const struct application_reviewer *read_reviewer_of(const struct application_state *state,
                                                     const char *person);
+/* An advisor reads a file only while it is with the applicant. */
+bool read_is_advisor(const struct application_state *state, const char *person);
 /* Within a plan: keeps the lists up to date. */
 void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, const char *id,
                      const struct application_state *before, const struct application_state *after,
@@ -55,6 +57,8 @@ struct read_brief {
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
     char troubled[WF_ID_MAX + 1]; /* the last who was not reached or did not answer */
     char claimed[WF_ID_MAX + 1];  /* the first provider whose category only the application gives */
+    char advisor[WF_ID_MAX + 1];  /* while it is with the applicant */
+    wf_date advised_on;           /* their last comment; 0: none */
     int32_t bar;                  /* requirements_bar */
     bool is_mistaken;             /* it is open, and its applicant's ID is someone else's */
     wf_date registered_under;

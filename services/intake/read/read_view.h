@@ -34,7 +34,7 @@ struct application_showing {
     struct wf_buffer text;
     bool has_failed;
 };
-enum read_part { READ_HEAD, READ_EVIDENCE, READ_LOG, READ_ENTRIES, READ_COMPETENCIES };
+enum read_part { READ_HEAD, READ_EVIDENCE, READ_LOG, READ_ADVICE, READ_ENTRIES, READ_COMPETENCIES };
 /* A new object, or NULL with the error set if the store failed. */
 json_t *application_view(struct application_showing at, enum read_part part);
 
@@ -48,6 +48,9 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view);
 /* The list, with the number of entries that name each item. */
 json_t *read_competencies(const struct application_showing *at);
 json_t *read_unknown_competencies(const struct application_showing *at, const json_t *details);
+/* The advisor's comments as a new list of {section, words, by, on}.  It needs only `intake`, `state`, and `error`, and
+ * only works inside the answer to a question about that application, which must fail at once on NULL. */
+json_t *read_advice(const struct application_showing *at);
 /* read_held_file.c: what the applicant may read of the opened log. */
 json_t *read_held_notes(const struct application_showing *at);
 json_t *read_held_emails(const struct application_showing *at);

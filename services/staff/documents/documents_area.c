@@ -16,11 +16,12 @@ static bool is_of_person(struct page *page)
 static struct wf_document_visit documents_of(struct page *page)
 {
     bool is_person = is_of_person(page);
-    return (struct wf_document_visit){.page = page,
-                                      .of = {is_person ? "" : page->id, is_person ? page->id : "",
-                                             is_person ? page->association : ""},
-                                      .portal = "",
-                                      .reviewer = page->role == STAFF_REVIEWER ? page->person : ""};
+    return (struct wf_document_visit){
+        .page = page,
+        .of = {is_person ? "" : page->id, is_person ? page->id : "",
+               is_person ? page->association : ""},
+        .portal = "",
+        .reviewer = page->role & (STAFF_REVIEWER | STAFF_ADVISOR) ? page->person : ""};
 }
 
 static const char *owner_url(struct page *page)
@@ -270,6 +271,7 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/applications/{}/documents/{}/restore", STAFF_COORDINATOR, documents_change},
     {STAFF_POST, "/A/applications/{}/documents/{}/official", STAFF_COORDINATOR, documents_official},
     {STAFF_GET, "/A/reviews/{}/documents/{}", STAFF_REVIEWER, documents_download},
+    {STAFF_GET, "/A/advising/{}/documents/{}", STAFF_ADVISOR, documents_download},
     {STAFF_GET, "/A/people/{}/documents", READERS, documents_page},
     {STAFF_DOCUMENT, "/A/people/{}/documents", STAFF_COORDINATOR, documents_upload},
     {STAFF_GET, "/A/people/{}/documents/{}", STAFF_COORDINATOR, documents_download},

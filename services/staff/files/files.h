@@ -12,6 +12,7 @@ page_f files_decision, files_check, files_record, files_correction,
 page_f files_reviews, files_review, files_send_review, files_undo_review,
     files_hand_back;                              /* files_review.c */
 page_f files_form, files_paper, files_supervisor; /* files_form.c */
+page_f files_advising, files_advise;              /* files_advice.c */
 
 enum { FILES_WHY_MOST = 4000, FILES_WORDS_MOST = 1400 }; /* bytes, as in fields.def */
 #define FILES_HOLD (30 * WF_MINUTE)
@@ -76,6 +77,9 @@ const char *files_say_unmet(struct page *page, const json_t *items, const char *
                             const char *typed);
 /* After files_add_evidence.  With marks, the reader can change them.  False: not yet. */
 bool files_add_competencies(struct page *page, json_t *file, const char *own_marks);
+
+/* files_advice.c.  Adds the advisor's comments, and whether the advisor can write any. */
+void files_add_advice(struct page *page, json_t *file);
 
 /* A copy of the file's entries; NULL until all have come. */
 json_t *files_entries(struct page *page);

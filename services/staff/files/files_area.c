@@ -33,12 +33,16 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/reviews/{}", STAFF_REVIEWER, files_send_review},
     {STAFF_POST, "/A/reviews/{}/undo", STAFF_REVIEWER, files_undo_review},
     {STAFF_POST, "/A/reviews/{}/back", STAFF_REVIEWER, files_hand_back},
+    {STAFF_GET, "/A/advising", STAFF_ADVISOR, files_advising},
+    {STAFF_GET, "/A/advising/{}", STAFF_ADVISOR, files_advise},
+    {STAFF_POST, "/A/advising/{}", STAFF_ADVISOR, files_advise},
     {0},
 };
 
 static const struct staff_link links[] = {
     {STAFF_MENU, 20, "/A/applications", TEXT_APPLICATIONS, NULL},
     {STAFF_MENU, 20, "/A/reviews", TEXT_MY_FILES, NULL},
+    {STAFF_MENU, 20, "/A/advising", TEXT_MY_APPLICANTS, NULL},
     {0},
 };
 

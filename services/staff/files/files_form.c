@@ -138,6 +138,29 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
         form->id = page_format(page, "%s", wf_text_in(form->data, row->name));
 }
 
+/* Someone who has the role gets the draft, also if their address is typed. */
+static void read_advisor(struct staff_form *form, const struct staff_row *row)
+{
+    struct page *page = form->page;
+    const json_t *team = staff_colleagues(page, STAFF_ADVISOR), *found = NULL;
+    const char *chosen = page_field(page, "advisor"), *email = page_field(page, "email");
+    bool is_typed = email[0] || page_field(page, "name")[0];
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        const json_t *one = json_array_get(team, i);
+        if (files_is(one, "person", chosen) ||
+            g_ascii_strcasecmp(wf_text_in(one, "email"), email) == 0)
+            found = one;
+    }
+    if (chosen[0] && is_typed)
+        page_problem(page, "advisor", TEXT_ONE_ADVISOR);
+    else if (found)
+        wf_put_text(form->data, row->name, wf_text_in(found, "person"));
+    else if (is_typed)
+        read_person(form, row);
+    else
+        page_problem(page, "advisor", TEXT_CHOOSE_ADVISOR);
+}
+
 static const json_t *known_of(const struct staff_form *form)
 {
     return json_object_get(json_object_get(form->facts, "entered_person"), "known");
@@ -294,6 +317,7 @@ static const struct staff_field region_field = {read_region, "text", .is_short =
 static const struct staff_field choice_field = {read_choice, .choices = choices_of};
 static const struct staff_field endorsement_field = {read_endorsement, .choices = choices_of};
 static const struct staff_field person_field = {read_person, .section = "is_person"};
+static const struct staff_field advisor_field = {read_advisor, .section = "is_person"};
 
 static const struct staff_row rows[] = {
 #include "files_forms.def"
@@ -631,10 +655,23 @@ static void add_item(struct page *page, json_t *file)
         wf_put_text(file, "rater_email", staff_email(page, wf_text_in(file, "rater_id")));
 }
 
+static bool add_advisors(struct page *page, json_t *file)
+{
+    const json_t *team = staff_colleagues(page, STAFF_ADVISOR);
+    json_t *advisors = json_array();
+    for (size_t i = 0; i < json_array_size(team); i++)
+        files_append(advisors,
+                     json_pack("{s:s s:s}", "value", wf_text_in(json_array_get(team, i), "person"),
+                               "label", wf_text_in(json_array_get(team, i), "name")));
+    wf_put(file, "advisors", advisors);
+    return team != NULL;
+}
+
 void files_form(struct page *page)
 {
     json_t *file = files_open(page);
-    if (!file || !files_add_evidence(page, file))
+    if (!file || !files_add_evidence(page, file) ||
+        (strcmp(page->second_id, "advisor") == 0 && !add_advisors(page, file)))
         return;
     add_item(page, file);
     wf_put_flag(file, "offers_refund",

@@ -152,8 +152,10 @@ const char *files_address(struct page *page, const char *id)
 
 const char *files_url(struct page *page, const char *rest)
 {
-    return staff_url(page, "/%s/%s%s", page->role == STAFF_REVIEWER ? "reviews" : "applications",
-                     page->id, rest);
+    const char *area = page->role == STAFF_REVIEWER  ? "reviews"
+                       : page->role == STAFF_ADVISOR ? "advising"
+                                                     : "applications";
+    return staff_url(page, "/%s/%s%s", area, page->id, rest);
 }
 
 /* Answers are kept from run to run, so a page gets a copy. */
@@ -169,7 +171,7 @@ static json_t *dressed(struct page *page, const json_t *answer)
 /* Tells intake who may review here, so that it finds the files of a reviewer whose role has ended.  False: not yet. */
 static bool add_reviewers(struct page *page, json_t *arguments)
 {
-    if (page->role == STAFF_REVIEWER)
+    if (page->role & (STAFF_REVIEWER | STAFF_ADVISOR))
         return true;
     const json_t *colleagues = staff_colleagues(page, STAFF_REVIEWER);
     json_t *reviewers = json_object();

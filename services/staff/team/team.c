@@ -8,7 +8,8 @@
 static unsigned roles_here(const struct page *page)
 {
     return STAFF_AUDITOR |
-           (page->policy ? STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_STAND_IN : STAFF_OPERATIONS);
+           (page->policy ? STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_ADVISOR | STAFF_STAND_IN
+                         : STAFF_OPERATIONS);
 }
 
 static json_t *member_model(struct page *page, json_t *member)
@@ -63,6 +64,7 @@ static const char *role_choices(struct page *page, unsigned roles)
     for (unsigned role = 1; role <= STAFF_AUDITOR; role <<= 1)
         wf_put_flag(model, wf_role_code(role), roles & role);
     wf_put_flag(model, "stand_in", roles & STAFF_STAND_IN);
+    wf_put_flag(model, "advisor", roles & STAFF_ADVISOR);
     return page_render(page, "team_roles.html", model);
 }
 
@@ -114,10 +116,11 @@ static const char *association_without_coordinator(struct page *page, const char
 static const char *person_field(struct page *page, const char *account, unsigned role)
 {
     const char *person = page_field(page, "person");
-    const json_t *other = other_with(page, account, STAFF_REVIEWER, "person", person);
+    const json_t *other =
+        other_with(page, account, role & (STAFF_REVIEWER | STAFF_ADVISOR), "person", person);
     if (person[0] && !wf_id_is_valid(person))
         page_problem(page, "person", TEXT_BAD_PERSON);
-    else if (other && role == STAFF_REVIEWER)
+    else if (other)
         page_problem(page, "person",
                      page_say(page, TEXT_PERSON_TAKEN, {"name", wf_text_in(other, "name")}));
     return person;

@@ -676,6 +676,16 @@ ACTING(nudge, NUDGE)
 ACTING(resend, RESEND)
 ACTING(discount, DISCOUNT)
 ACTING(unextend, EXTENSION_UNDONE)
+/* advise [advisor] [section] [words, or - for none] */
+static void verb_advise(const struct words *words, struct application_event *event)
+{
+    const char *said = word_or(words, 3, "one");
+    event->kind = APPLICATION_EVENT_ADVICE;
+    copy_word(event->is.advice.advisor, words, 1, "a1");
+    event->is.advice.section = atoi(word_or(words, 2, "0"));
+    event->words = said[0] == '-' ? NULL : said[0] == 'o' ? "sealed-one" : "sealed-two";
+    event->is.advice.digest = event->words ? said[0] : 0;
+}
 static void verb_restore(const struct words *words, struct application_event *event)
 {
     event->kind = APPLICATION_EVENT_ENTRY_RESTORED;
@@ -748,6 +758,7 @@ static const struct {
     {"looked", verb_looked, false},
     {"note", verb_note, false},
     {"nudge", verb_nudge, false},
+    {"advise", verb_advise, false},
     {"resend", verb_resend, false},
     {"discount", verb_discount, false},
     {"unextend", verb_unextend, false},

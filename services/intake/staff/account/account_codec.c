@@ -173,9 +173,9 @@ static int add_witnesses(struct intake *intake, const struct wf_event_meta *meta
 {
     const char *actor = wf_staff_account(meta->actor);
     bool denies = act->kind == KIND(UNTIE) && strcmp(actor, meta->self.id) == 0;
-    bool opens_files = act->kind == KIND(GRANT) && act->role != STAFF_REVIEWER &&
-                       wf_is_staff_of(meta->actor, act->association) &&
-                       strcmp(act->association, STAFF_OPS) != 0;
+    bool opens_files =
+        act->kind == KIND(GRANT) && !(act->role & (STAFF_REVIEWER | STAFF_ADVISOR)) &&
+        wf_is_staff_of(meta->actor, act->association) && strcmp(act->association, STAFF_OPS) != 0;
     char here[STAFF_PLACE_MAX + 1];
     struct own own;
     if (!denies && !opens_files)

@@ -146,7 +146,8 @@ static bool fits_its_place(const struct work *work)
         return grant->role == STAFF_OPERATIONS || grant->role == STAFF_AUDITOR;
     return wf_policy_association(work->policy->book, grant->association) &&
            (grant->role == STAFF_COORDINATOR || grant->role == STAFF_REVIEWER ||
-            grant->role == STAFF_AUDITOR || grant->role == STAFF_STAND_IN);
+            grant->role == STAFF_AUDITOR || grant->role == STAFF_STAND_IN ||
+            grant->role == STAFF_ADVISOR);
 }
 
 static struct wf_verdict rule_grant(struct work *work)

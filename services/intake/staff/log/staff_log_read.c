@@ -195,7 +195,7 @@ int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMes
                               .undone = undone};
     int result = 0;
     (void)worker;
-    if (strcmp(id, question->association) != 0 || question->role == STAFF_REVIEWER)
+    if (strcmp(id, question->association) != 0 || question->role & (STAFF_REVIEWER | STAFF_ADVISOR))
         return wf_fail(error, WF_DENIED, "this record is not yours");
     json_t *after = json_object_get(asked, "after");
     if (json_unpack(asked, "{s?s, s?s, s?I, s?I, s?I, s?I}", "word", &reading.word, "about",

@@ -1,0 +1,130 @@
+/* An advisor's pages: their applicants, and one draft with their comments.  Intake SPEC 2.27. */
+#include "files.h"
+
+#include "documents/documents_area.h"
+
+#include "files_texts.def"
+
+void files_advising(struct page *page)
+{
+    json_t *rows = json_object_get(files_ask_list(page, json_object()), "rows");
+    if (rows)
+        page_show(page, "files_advising.html", TEXT_MY_APPLICANTS,
+                  json_pack("{s:O s:b}", "drafts", staff_sorted(page, rows, "applicant_name"),
+                            "has_drafts", json_array_size(rows) > 0));
+}
+
+/* The page's own sections have the codes as their anchors, so the fields have other names. */
+static json_t *blank_sections(struct page *page)
+{
+    json_t *sections = page_keep(page, files_choices("section", ""));
+    for (size_t i = 0; i < json_array_size(sections); i++) {
+        json_t *section = json_array_get(sections, i);
+        wf_put_text(section, "field", page_format(page, "on_%s", wf_text_in(section, "value")));
+    }
+    return sections;
+}
+
+/* A row for each section, with its comment if it has one.  NULL: not yet. */
+static json_t *sections_of(struct page *page)
+{
+    const json_t *comments =
+        json_object_get(files_part(page, json_pack("{s:s}", "part", "advice")), "comments");
+    json_t *sections = blank_sections(page);
+    for (size_t i = 0; i < json_array_size(sections); i++) {
+        json_t *section = json_array_get(sections, i);
+        const json_t *comment = files_find(comments, "section", json_object_get(section, "value"));
+        wf_date on = WF_NO_DATE;
+        wf_put_text(section, "comment", wf_text_in(comment, "words"));
+        wf_put_text(section, "author", wf_text_in(comment, "by"));
+        wf_put_text(section, "written",
+                    wf_date_parse(wf_text_in(comment, "on"), &on) ? staff_day(page, on) : "");
+    }
+    return comments ? sections : NULL;
+}
+
+void files_add_advice(struct page *page, json_t *file)
+{
+    json_t *advisor = json_object_get(file, "advisor_id");
+    if (!advisor)
+        return;
+    json_t *sections = sections_of(page);
+    bool has_advice = false;
+    for (size_t i = 0; i < json_array_size(sections); i++)
+        has_advice |= wf_text_in(json_array_get(sections, i), "comment")[0] != '\0';
+    wf_put(file, "sections", json_incref(sections));
+    wf_put_flag(file, "has_advice", has_advice);
+    wf_put_flag(file, "advisor_reads",
+                files_find(staff_colleagues(page, STAFF_ADVISOR), "person", advisor));
+}
+
+/* A letter's link outlives the draft, and a form can too.  The page is the same for one that was never theirs. */
+static json_t *open_draft(struct page *page)
+{
+    const struct page_answer *answer =
+        page_query(page, &(struct page_call){.message = WF_MESSAGE_FILE_ASKED,
+                                             .to = files_address(page, page->id),
+                                             .number = 1,
+                                             .is_optional = true});
+    if (answer->reply != WF_REPLY_NOT_FOUND)
+        return answer->has_come ? files_open(page) : NULL;
+    json_t *sections = blank_sections(page);
+    for (size_t i = 0; page->web.is_post && i < json_array_size(sections); i++) {
+        json_t *section = json_array_get(sections, i);
+        wf_put_text(section, "comment", page_field(page, wf_text_in(section, "field")));
+    }
+    page_show_status(page, 404, "files_advice_gone.html", TEXT_DRAFT_GONE,
+                     json_pack("{s:b s:O}", "narrow", true, "sections", sections));
+    return NULL;
+}
+
+/* Sends an act for each comment that has changed.  True: all went through. */
+static bool save(struct page *page, json_t *sections)
+{
+    json_t *acts = page_keep(page, json_array());
+    for (size_t i = 0; i < json_array_size(sections); i++) {
+        json_t *section = json_array_get(sections, i);
+        const char *name = wf_text_in(section, "field");
+        if (json_array_size(page_fields(page, name)) == 0)
+            continue;
+        const char *words = files_prose(page, name, FILES_WORDS_MOST, NULL);
+        if (!files_is(section, "comment", words))
+            files_append(acts, json_pack("{s:s s:s s:s s:s*}", "kind", "FILE_ADVISE", "reviewerId",
+                                         page->person, "itemId", wf_text_in(section, "value"),
+                                         "words", words[0] ? words : NULL));
+        wf_put_text(section, "comment", words);
+    }
+    if (json_array_size(acts) > 0)
+        files_log(page, (struct staff_record_entry){.what = TEXT_DID_ADVISE});
+    for (size_t i = 0; i < json_array_size(acts); i++) {
+        if (!page_act(page, &(struct page_call){.message = WF_MESSAGE_FILE_ACT,
+                                                .to = files_address(page, page->id),
+                                                .data = json_incref(json_array_get(acts, i)),
+                                                .number = g_str_hash(
+                                                    wf_text_in(json_array_get(acts, i), "itemId"))})
+                 ->is_ok)
+            return false;
+    }
+    page_done(page, files_url(page, ""),
+              json_array_size(acts) > 0 ? TEXT_ADVICE_SAVED : TEXT_NOTHING_CHANGED);
+    return true;
+}
+
+void files_advise(struct page *page)
+{
+    json_t *file = open_draft(page);
+    json_t *sections = file ? sections_of(page) : NULL;
+    if (!sections || (page->web.is_post && save(page, sections)) || page_is_waiting(page))
+        return;
+    wf_put_flag(file, "is_advisor", true);
+    if (!files_add_evidence(page, file) || !documents_add_part(page, file) ||
+        !files_add_competencies(page, file, NULL))
+        return;
+    for (size_t i = 0; i < json_array_size(sections); i++) {
+        json_t *section = json_array_get(sections, i);
+        wf_put_text(section, "problem", page_error_of(page, wf_text_in(section, "field")));
+        wf_put_text(section, "marks", page_invalid_of(page, wf_text_in(section, "field")));
+    }
+    wf_put(file, "sections", json_incref(sections));
+    files_show(page, "files_advice.html", wf_text_in(file, "applicant_name"), file);
+}
