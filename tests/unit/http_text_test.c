@@ -86,10 +86,11 @@ static int route(enum wf_http_method method, const char *path, struct http_param
 
 START_TEST(routes_are_found)
 {
-    struct http_params params;
+    struct http_params params = {{"stale", "stale"}};
     char path[300];
     ck_assert_int_eq(route(WF_HTTP_GET, "/", &params), 0);
     ck_assert_int_eq(route(WF_HTTP_HEAD, "/rate/abc", &params), 1);
+    ck_assert_str_eq(params.values[1], "");
     ck_assert_str_eq(params.values[0], "abc");
     ck_assert_int_eq(route(WF_HTTP_POST, "/rate/abc", &params), 2);
     ck_assert_int_eq(route(WF_HTTP_GET, "/rate/abc/questions", &params), 3);

@@ -175,6 +175,8 @@ static bool segment_matches(const char *pattern, size_t pattern_length, const ch
 static bool path_matches(const char *pattern, const char *path, struct http_params *params)
 {
     unsigned used = 0;
+    for (unsigned i = 0; i < HTTP_PARAMS_MAX; i++)
+        params->values[i][0] = '\0';
     while (*pattern == '/' && *path == '/') {
         size_t pattern_length = strcspn(++pattern, "/");
         size_t length = strcspn(++path, "/");
