@@ -7,7 +7,7 @@
 enum {
     EFFECT_ATTEMPTS_MOST = 9, /* refusals of us do not count.  SPEC 2.3. */
     EFFECT_MISSING_MOST = 3,  /* attempts without an address.  SPEC 2.5. */
-    EFFECT_ARGUMENTS_MOST = 16,
+    EFFECT_ARGUMENTS_MOST = 20,
     EFFECT_NAME_MAX = 48,    /* of a template or an argument */
     EFFECT_VALUE_MAX = 3000, /* of an argument: a whole list in words */
     EFFECT_DETAIL_MAX = 39,

@@ -123,17 +123,37 @@ static void write_public_links(const struct courier *courier, const struct mail_
     }
 }
 
+/* A portal keeps its own applications, and an advisor has no use for the applicant's page. */
+static bool leads_to_own_page(const struct mail_letter *letter)
+{
+    const struct effect_mail *mail = &letter->effect->mail;
+    return letter->look->branding.has_own_pages && mail->has_no_portal &&
+           !g_str_has_prefix(mail->template_name, "advisor-");
+}
+
 /* Every letter to an applicant gets its places from here: where to go on, and where to start anew. */
-static void write_applicant_places(const struct mail_letter *letter,
+static void write_applicant_places(const struct courier *courier, const struct mail_letter *letter,
                                    struct wf_buffer out[static VALUE_COUNT])
 {
     const struct effect_mail *mail = &letter->effect->mail;
-    const struct wf_contact *contact = &letter->look->branding.contact;
-    if (mail->has_no_portal)
-        wf_buffer_text(&out[VALUE_HOW_TO_ADD], wf_in(letter->look->locale, TEXT_HOW_TO_ADD));
-    else
+    const struct mail_look *look = letter->look;
+    const struct wf_contact *contact = &look->branding.contact;
+    if (leads_to_own_page(letter)) {
+        g_autofree char *id = g_uri_escape_string(mail->asker.id, NULL, FALSE);
+        wf_buffer_format(&out[VALUE_OWN_PAGE_LINK], "%s/my/%s/applications/%s", courier->public_url,
+                         mail->association, id);
+        wf_buffer_text(&out[VALUE_APPLICATION_LINK], wf_buffer_string(&out[VALUE_OWN_PAGE_LINK]));
+        wf_buffer_text(&out[VALUE_HOW_TO_ADD], wf_in(look->locale, TEXT_ADD_ON_OWN_PAGE));
+    } else if (mail->has_no_portal) {
+        wf_buffer_text(&out[VALUE_HOW_TO_ADD], wf_in(look->locale, TEXT_HOW_TO_ADD));
+    } else {
         write_portal_link(contact->application_url, mail, &out[VALUE_APPLICATION_LINK]);
-    write_portal_link(contact->new_application_url, mail, &out[VALUE_NEW_APPLICATION_LINK]);
+    }
+    if (look->branding.has_own_pages && !contact->new_application_url[0])
+        wf_buffer_format(&out[VALUE_NEW_APPLICATION_LINK], "%s/my/%s/start", courier->public_url,
+                         mail->association);
+    else
+        write_portal_link(contact->new_application_url, mail, &out[VALUE_NEW_APPLICATION_LINK]);
 }
 
 static void write_signature(const struct mail_look *look, struct wf_buffer *out)
@@ -225,7 +245,7 @@ static void write_values(const struct courier *courier, const struct mail_letter
     wf_buffer_text(&out[VALUE_COORDINATOR_PHONE], contact->phone);
     wf_buffer_text(&out[VALUE_COORDINATOR_EMAIL], contact->email);
     wf_buffer_text(&out[VALUE_WEBSITE], contact->website);
-    write_applicant_places(letter, out);
+    write_applicant_places(courier, letter, out);
     if (argument_of(mail, "by-application"))
         write_way_to_apply(letter, out);
     else if (contact->renewal_url[0])
@@ -254,9 +274,26 @@ static void write_argument(const char *value, const char *locale, struct wf_buff
     wf_date date;
     bool is_date = strlen(value) == WF_DATE_TEXT - 1 && wf_date_parse(value, &date);
     g_auto(GStrv) lines = g_strsplit(is_date ? wf_day(locale, date) : value, "\n", -1);
-    for (char **line = lines; *line; line++)
-        wf_buffer_format(out, "%s%s", line == lines ? "" : "\n",
-                         **line ? wf_in(locale, *line) : "");
+    for (char **line = lines; *line; line++) {
+        const char *dash = g_str_has_prefix(*line, "- ") ? "- " : "";
+        wf_buffer_format(out, "%s%s%s", line == lines ? "" : "\n", dash,
+                         wf_in(locale, *line + strlen(dash)));
+    }
+}
+
+/* The names of categories stay English in a Spanish letter, but the article before them and the "and" between them do
+ * not.  A name is known to end where its abbreviation does. */
+static void write_categories_in_spanish(const char *value, struct wf_buffer *out)
+{
+    g_auto(GStrv) names = g_regex_split_simple("^an? |(?<=\\))(?:,? and |, )", value, 0, 0);
+    wf_say_list_in("es", out, (const char *const *)names, g_strv_length(names));
+}
+
+static bool names_categories(const char *argument)
+{
+    return g_strv_contains(
+        (const char *const[]){"category", "categories", "still-held", "not-covered", NULL},
+        argument);
 }
 
 /* It follows the list that asks for the fee, so that an association's own email texts have it too. */
@@ -280,8 +317,13 @@ static void add_arguments(const struct mail_letter *letter, struct mail_filled *
     for (int32_t i = 0; i < filled->mail.argument_count && i < EFFECT_ARGUMENTS_MOST; i++) {
         const struct effect_argument *argument = &filled->mail.arguments[i];
         bool is_opened = letter->words && strcmp(argument->name, "sealed-words") == 0;
-        write_argument(is_opened ? letter->words : value_in(locale, &filled->mail, argument),
-                       locale, &filled->texts[filled->count]);
+        const char *value = is_opened ? letter->words : value_in(locale, &filled->mail, argument);
+        if (strcmp(argument->name, "by-hand") == 0 && leads_to_own_page(letter))
+            value = TEXT_ANSWER_ON_OWN_PAGE;
+        if (g_str_has_prefix(locale, "es") && names_categories(argument->name))
+            write_categories_in_spanish(value, &filled->texts[filled->count]);
+        else
+            write_argument(value, locale, &filled->texts[filled->count]);
         add_how_to_pay(letter->look, &filled->mail, argument->name, &filled->texts[filled->count]);
         filled->values[filled->count++].name = is_opened ? "words" : argument->name;
     }

@@ -121,6 +121,7 @@ static void take_request(const Endorse__V1__LetterPreview *preview, struct effec
         (void)g_strlcpy(mail->association, from->association, sizeof mail->association);
         (void)g_strlcpy(mail->to_person, from->to_person_id, sizeof mail->to_person);
         (void)g_strlcpy(mail->language, from->language, sizeof mail->language);
+        mail->has_no_portal = from->has_no_portal;
         for (size_t i = 0; i < from->n_arguments; i++)
             add_argument(mail, from->arguments[i]->name, from->arguments[i]->value);
     }

@@ -34,7 +34,7 @@ void standing_items_say(struct standing_items *items, struct wf_buffer *sentence
         if (lines != NULL)
             wf_buffer_format(lines, "%s- %s", i > 0 ? "\n" : "", parts[i]);
     }
-    wf_say_list(sentence, parts, items->count);
+    wf_say_list_in(items->language, sentence, parts, items->count);
     while (items->count > 0)
         wf_buffer_fini(&items->rows[--items->count]);
 }
@@ -166,6 +166,7 @@ static void list_form(struct standing_items *items, const struct standing_case *
     const char *text = words.length > 0 ? TEXT_FORM_ATTESTING : TEXT_FORM;
     if (lacking != 0 && lacking != about->designations) {
         struct standing_items some = standing_category_items(at, (uint16_t)lacking);
+        some.language = items->language;
         standing_items_say(&some, &categories, NULL);
         text = words.length > 0 ? TEXT_FORM_FOR_ATTESTING : TEXT_FORM_FOR;
     }

@@ -65,7 +65,7 @@ static void put_items(struct letter *letter, struct standing_items items)
         put_text(letter, "owes-fee", "yes");
 }
 
-/* For a letter that has a Spanish text. */
+/* Only the courier knows the reader's language, so every list goes along in Spanish too. */
 static void put_spanish_items(struct letter *letter, struct standing_items items)
 {
     struct wf_buffer sentence = {0};
@@ -113,6 +113,7 @@ static void fill_open(struct letter *letter)
     wf_date deadline = today <= mail->due ? mail->due : mail->until;
     put_date(letter, "due_on", today <= deadline ? deadline : 0);
     put_items(letter, standing_renewal_items(letter->at, mail, NULL));
+    put_spanish_items(letter, standing_renewal_items(letter->at, mail, "es"));
     if (today <= mail->listed_until)
         put_date(letter, "listed-until", mail->listed_until);
     if (today > deadline && mail->template == STANDING_MAIL_RECEIVED)
@@ -136,7 +137,6 @@ static void fill_reopened(struct letter *letter)
                                          [STANDING_LOST_DATE] = TEXT_CAUSE_WRONG_DATE,
                                          [STANDING_LOST_MEMBERSHIP] = TEXT_CAUSE_NO_MEMBERSHIP};
     fill_open(letter);
-    put_spanish_items(letter, standing_renewal_items(letter->at, letter->mail, "es"));
     put_text(letter, "cause", causes[letter->first->reopened.lost]);
 }
 
@@ -146,8 +146,7 @@ static void fill_late(struct letter *letter)
     put_date(letter, mail->template == STANDING_MAIL_LATE ? "lapsed_on" : "due_on", mail->due);
     put_date(letter, "until_on", mail->until);
     put_items(letter, standing_renewal_items(letter->at, mail, NULL));
-    if (mail->template == STANDING_MAIL_LATE)
-        put_spanish_items(letter, standing_renewal_items(letter->at, mail, "es"));
+    put_spanish_items(letter, standing_renewal_items(letter->at, mail, "es"));
     if ((mail->missing & WF_NEED_FEE) != 0)
         put_late_fee(letter);
     if ((mail->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
@@ -341,6 +340,7 @@ static void fill_return(struct letter *letter)
 {
     put_date(letter, "until_on", letter->mail->until);
     put_items(letter, standing_return_items(letter->at, NULL));
+    put_spanish_items(letter, standing_return_items(letter->at, "es"));
 }
 
 static void fill_leave(struct letter *letter)

@@ -1,11 +1,13 @@
-/* links: intake_kit wf_intake wf_intake_core wf_courier wf_policy wf_wire wf_port wf_base PkgConfig::GLIB */
+/* links: intake_kit wf_intake wf_intake_core wf_courier wf_language wf_policy wf_wire wf_port wf_base PkgConfig::GLIB */
 /* Every letter of an application as its reader gets it, with the story's sentences beside it, against
  * told/application_letters.txt.  TOLD_WRITE=1 writes that file: read the difference.  Intake SPEC 7. */
 #include "application_script.h"
 #include "application_words.h"
 #include "effect_core.h"
 #include "mail_template.h"
+#include "wf_language.h"
 #include "wf_locale.h"
+#include "wf_member.h"
 
 #include <check.h>
 #include <glib.h>
@@ -59,6 +61,31 @@ static const struct {
 static struct application_script script;
 static struct mail_templates *templates;
 
+/* Each argument in words has a Spanish twin that differs, or consists of lines that the courier can translate. */
+static void check_spanish(const struct application_letter *letter)
+{
+    static const char *const names[] = {
+        "application",       "category",      "age-line", "designation",   "owes-fee",
+        "other-association", "other-contact", "feedback", "feedback-more", NULL};
+    const char *name;
+    json_t *value;
+    json_object_foreach(letter->arguments, name, value)
+    {
+        g_autofree char *twin = g_strconcat(name, "-es", NULL);
+        const char *english = json_string_value(value),
+                   *spanish = wf_text_in(letter->arguments, twin);
+        g_auto(GStrv) lines = g_strsplit(english, "\n", -1);
+        if (g_strv_contains(names, name) || g_str_has_suffix(name, "-es") ||
+            g_str_has_prefix(name, "sealed-") || wf_date_parse(english, &(wf_date){0}))
+            continue;
+        for (char **line = lines; *line; line++) {
+            const char *text = *line + strspn(*line, "- ");
+            ck_assert_msg(spanish[0] ? !strstr(spanish, text) : wf_in("es", text) != text,
+                          "%s: %s has no Spanish for: %s", letter->template_name, name, text);
+        }
+    }
+}
+
 /* Fills the template as the courier does, which takes exactly the arguments of the template's row. */
 static void write_letter(const struct application_effect *effect, struct wf_buffer *out)
 {
@@ -96,6 +123,7 @@ static void write_letter(const struct application_effect *effect, struct wf_buff
     }
     ck_assert_msg(taken == json_object_size(letter.arguments),
                   "%s has an argument that its row lacks", row->name);
+    check_spanish(&letter);
     mail_template_render(row, values, count, &subject, &body);
     wf_buffer_format(out, "Subject: %s\n\n%s\n", wf_buffer_string(&subject),
                      wf_buffer_string(&body));
@@ -160,6 +188,19 @@ START_TEST(a_list_that_is_too_long_says_so)
 }
 END_TEST
 
+START_TEST(an_entry_is_described_in_spanish)
+{
+    struct wf_buffer out = {0};
+    application_script_reset(&script);
+    application_script_play(&script, "register; training t1 2450");
+    application_describe_entry(&script.state.entries[0], "es-US", &out);
+    ck_assert_msg(g_regex_match_simple("^Capacitación: 24.5 horas en salud .* el \\d+ de ",
+                                       wf_buffer_string(&out), 0, 0),
+                  "%s", wf_buffer_string(&out));
+    wf_buffer_fini(&out);
+}
+END_TEST
+
 static void setup(void)
 {
     struct wf_error error = {0};
@@ -181,6 +222,7 @@ int main(void)
     tcase_add_unchecked_fixture(tests, setup, teardown);
     tcase_add_test(tests, letters_say_what_people_need);
     tcase_add_test(tests, a_list_that_is_too_long_says_so);
+    tcase_add_test(tests, an_entry_is_described_in_spanish);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -236,7 +236,7 @@ START_TEST(spec_6_mails_say_what_is_missing)
     ck_assert_str_eq(note->about, "opened");
     const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "renewal-opened");
-    ck_assert_uint_eq(mail->n_arguments, 8);
+    ck_assert_uint_eq(mail->n_arguments, 9);
     ck_assert_str_eq(mail->arguments[4]->name, "owes-fee");
     ck_assert_str_eq(mail->arguments[1]->name, "due_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2025-12-31");

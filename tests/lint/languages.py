@@ -10,6 +10,9 @@ STRINGS = rf"((?:\s*{STRING})+)"
 MARKED = re.compile(r"\[\[(.*?)\]\]", re.S)
 SAME_IN_BOTH = {"Endorse", "English", "Español", "LinkedIn"}
 ORIGIN = re.compile(r"model-made|read by ", re.I)
+APPLICANTS_LABELS = "state|requirement|fee|degree|work|format|topic|role|document"
+TRANSLATED_LETTERS = ("rating", "registry", "application", "registration", "exam-feedback", "renewal", "audit", "standing",
+                      "leave", "sanction", "reinstatement", "retirement")
 
 
 def joined(strings):
@@ -23,6 +26,8 @@ def skeleton(text):
 
 def texts_of(path):
     content = path.read_text()
+    if path.name == "labels.def":
+        return re.findall(rf'^WF_LABEL\("(?:{APPLICANTS_LABELS})", "[^"]*", "(.*)"\)', content, re.M)
     if path.suffix == ".def":
         return [joined(text) for text in re.findall(rf"^\w+\((?:\s*(?:\w+|{STRING}),)+{STRINGS}\)", content, re.M)]
     if path.suffix == ".conf":
@@ -72,7 +77,7 @@ def coverage(spanish, covered):
 
 def letters():
     folder = pathlib.Path("deploy/mail")
-    names = {path.name for pattern in ("rating-*.txt", "registry-*.txt", "es/*.txt") for path in folder.glob(pattern)}
+    names = {path.name for start in (*TRANSLATED_LETTERS, "es/") for path in folder.glob(f"{start}*.txt")}
     for name in sorted(names):
         english, spanish = folder / name, folder / "es" / name
         if not (english.exists() and spanish.exists()):

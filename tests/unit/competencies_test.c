@@ -90,6 +90,20 @@ START_TEST(a_mistake_is_named)
 }
 END_TEST
 
+START_TEST(a_list_is_read_in_spanish_where_it_has_that)
+{
+    json_auto_t *lists = read_with(HEAD ITEM, &(struct wf_error){0});
+    json_auto_t *shipped = wf_competencies_in(lists, "es-US", "MassAIMH", FA, IMH, IN_2026);
+    json_auto_t *own = wf_competencies_in(lists, "es-US", "MassAIMH", FA, IMH, IN_2027);
+    const json_t *first = json_array_get(json_object_get(shipped, "items"), 0);
+    ck_assert(g_str_has_prefix(wf_text_in(first, "text"), "Sabe lo que"));
+    ck_assert_str_eq(wf_text_in(first, "areaTitle"), "Fundamentos teóricos");
+    ck_assert_str_eq(wf_text_in(json_array_get(json_object_get(own, "items"), 0), "text"),
+                     "Invented");
+    ck_assert(has(lists, FA, IMH, "areaTitle", "Thinking"));
+}
+END_TEST
+
 START_TEST(a_category_has_a_limit)
 {
     struct wf_error error = {0};
@@ -109,6 +123,7 @@ int main(void)
     tcase_add_loop_test(lists, the_own_list_in_force_comes_first, 0, G_N_ELEMENTS(choices));
     tcase_add_loop_test(lists, a_mistake_is_named, 0, G_N_ELEMENTS(wrong));
     tcase_add_test(lists, a_category_has_a_limit);
+    tcase_add_test(lists, a_list_is_read_in_spanish_where_it_has_that);
     Suite *suite = suite_create("competencies");
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);

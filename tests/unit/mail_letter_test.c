@@ -42,6 +42,7 @@ static const struct {
 
 static const char *mail_from = "office@endorse.example";
 static const char *recipient = "";
+static bool has_own_pages;
 static char folder[] = "/tmp/endorse-letter-XXXXXX";
 
 static void put(const char *name, const char *head, const char *text, const char *tail)
@@ -81,6 +82,7 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
     struct mail_look look;
     struct mail_letter letter = {"e", effect, "a@mail.example", recipient, "", &look, NULL, false};
     mail_look_standard(&courier, &effect->mail, &look);
+    look.branding.has_own_pages = has_own_pages;
     ck_assert(mail_letter_write(&courier, &letter, &message));
     GString *unwrapped = g_string_new(wf_buffer_string(&message));
     (void)g_string_replace(unwrapped, "=\r\n", "", 0);
@@ -249,6 +251,67 @@ START_TEST(every_letter_leads_somewhere)
 }
 END_TEST
 
+START_TEST(an_applicant_without_a_portal_is_led_to_their_own_page)
+{
+    static struct effect effect;
+    char name[EFFECT_NAME_MAX + 1];
+    bool optional;
+    effect = thanks;
+    effect.mail.has_no_portal = true;
+    (void)g_strlcpy(effect.mail.template_name, rows[_i / 2].name, sizeof effect.mail.template_name);
+    strcpy(effect.mail.language, _i % 2 ? "es" : "en");
+    for (const char *at = rows[_i / 2].arguments;
+         mail_template_next_argument(&at, name, sizeof name, &optional);)
+        add_argument(&effect, name, strcmp(name, "by-hand") == 0 ? "Send it to us." : "x");
+    if (!g_regex_match_simple("^(application-|exam-feedback)", effect.mail.template_name, 0, 0))
+        return;
+    g_autofree char *off = message_of(&effect, "", NULL);
+    has_own_pages = true;
+    g_autofree char *on = message_of(&effect, "", NULL);
+    effect.mail.has_no_portal = false;
+    g_autofree char *of_portal = message_of(&effect, "", NULL);
+    has_own_pages = false;
+    ck_assert_msg(strstr(on, "https://e.example/my/X/applications/a-1\r\n") &&
+                      !g_regex_match_simple("Send it to us|We entered|ingresamos", on, 0, 0),
+                  "%s (%s)", effect.mail.template_name, effect.mail.language);
+    ck_assert(!strstr(off, "/my/") && !strstr(of_portal, "/my/X/applications"));
+}
+END_TEST
+
+START_TEST(a_new_application_starts_on_our_pages_unless_a_portal_takes_it)
+{
+    static struct effect lapse;
+    lapse = thanks;
+    add_argument(&lapse, "by-application", "yes");
+    has_own_pages = true;
+    check_letter(&lapse, "", "{{renewal-link}} {{how-to-apply}}.\n{{renewal-link}}",
+                 "\r\n\r\nhttps://e.example/my/X/start\r\n");
+    check_letter(&thanks, "new_application_url = \"https://p.example/new\"\n",
+                 "{{new-application-link}}", "https://p.example/new\r\n");
+    has_own_pages = false;
+}
+END_TEST
+
+static const char *const in_spanish[][4] = {
+    {"application-deferred", "category", "an Infant Family Specialist (IFS)", "como Infant Family"},
+    {"application-deferred", "reasons", "- not enough work experience\n- own words",
+     "- experiencia laboral insuficiente\r\n- own words"},
+    {"renewal-opened", "categories", "Early (E), Mentor, Policy (M), and Infant (I)",
+     "como Early (E), Mentor, Policy (M) e Infant (I)."},
+    {"renewal-opened", "categories", "Infant (I) and Child and Family Worker",
+     "como Infant (I) y Child and Family Worker."},
+};
+
+START_TEST(only_names_stay_english_in_a_spanish_letter)
+{
+    static struct effect effect;
+    effect = thanks;
+    (void)g_strlcpy(effect.mail.template_name, in_spanish[_i][0], sizeof effect.mail.template_name);
+    add_argument(&effect, in_spanish[_i][1], in_spanish[_i][2]);
+    check_letter(&effect, "language = es\n", NULL, in_spanish[_i][3]);
+}
+END_TEST
+
 START_TEST(a_letter_says_what_the_policy_has)
 {
     check_letter(&thanks, letters[_i].keys, letters[_i].text, letters[_i].written);
@@ -370,6 +433,11 @@ int main(void)
     tcase_add_test(cases, nothing_starts_where_only_a_talk_can_help);
     tcase_add_test(cases, an_endorsement_leads_to_its_questions_and_its_entry);
     tcase_add_loop_test(cases, every_letter_leads_somewhere, 0, 2 * G_N_ELEMENTS(rows));
+    tcase_add_loop_test(cases, an_applicant_without_a_portal_is_led_to_their_own_page, 0,
+                        2 * G_N_ELEMENTS(rows));
+    tcase_add_test(cases, a_new_application_starts_on_our_pages_unless_a_portal_takes_it);
+    tcase_add_loop_test(cases, only_names_stay_english_in_a_spanish_letter, 0,
+                        G_N_ELEMENTS(in_spanish));
     tcase_add_loop_test(cases, a_letter_says_what_the_policy_has, 0, G_N_ELEMENTS(letters));
     tcase_add_loop_test(cases, a_letter_is_dated_the_day_of_what_it_tells, 0, 3);
     tcase_add_loop_test(cases, an_older_letter_reads_whole, 0, G_N_ELEMENTS(older));

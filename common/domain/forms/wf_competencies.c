@@ -3,26 +3,30 @@
 #include "form_file.h"
 #include "wf_conf_folder.h"
 #include "wf_form.h"
+#include "wf_language.h"
 #include "wf_member.h"
+#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 
+#include <glib.h>
 #include <string.h>
+
+#include "competency_texts.def"
 
 enum { TEXT_MOST = 200 };
 
-/* The names of the areas are from allianceaimh.org/competency-guidelines, and the last from iecmhc.org/crosswalk. */
 static const struct {
     const char *code, *title;
-} areas[] = {{"theory", "Theoretical Foundations"},
-             {"law", "Law, Regulation, and Agency Policy"},
-             {"systems", "Systems Expertise"},
-             {"direct-service", "Direct Service Skills"},
-             {"working-with-others", "Working with Others"},
-             {"communicating", "Communicating"},
-             {"thinking", "Thinking"},
-             {"reflection", "Reflection"},
-             {"administration", "Administration"}};
+} areas[] = {{"theory", TEXT_AREA_THEORY},
+             {"law", TEXT_AREA_LAW},
+             {"systems", TEXT_AREA_SYSTEMS},
+             {"direct-service", TEXT_AREA_DIRECT_SERVICE},
+             {"working-with-others", TEXT_AREA_WORKING_WITH_OTHERS},
+             {"communicating", TEXT_AREA_COMMUNICATING},
+             {"thinking", TEXT_AREA_THINKING},
+             {"reflection", TEXT_AREA_REFLECTION},
+             {"administration", TEXT_AREA_ADMINISTRATION}};
 enum { AREAS = sizeof areas / sizeof areas[0] };
 
 static bool has_bit(const json_t *item, const char *name, int bit)
@@ -31,26 +35,29 @@ static bool has_bit(const json_t *item, const char *name, int bit)
     return bits == 0 || (bits >> bit & 1) != 0;
 }
 
-static json_t *items_for(const json_t *list, int category, int age_line)
+static json_t *items_for(const json_t *list, const char *locale, int category, int age_line)
 {
     const json_t *all = json_object_get(list, "items");
+    bool is_spanish = g_strcmp0(wf_language_known(locale), "es") == 0;
     json_t *items = json_array();
     for (size_t area = 0; area < AREAS; area++) {
         for (size_t i = 0; i < json_array_size(all); i++) {
             const json_t *item = json_array_get(all, i);
+            const char *text = is_spanish && json_object_get(item, "es") ? "es" : "text";
             if (strcmp(wf_text_in(item, "area"), areas[area].code) == 0 &&
                 has_bit(item, "categories", category) && has_bit(item, "age_lines", age_line))
-                (void)json_array_append_new(
-                    items, json_pack("{s:s s:s s:s s:s}", "code", wf_text_in(item, "code"), "area",
-                                     areas[area].code, "areaTitle", areas[area].title, "text",
-                                     wf_text_in(item, "text")));
+                (void)json_array_append_new(items, json_pack("{s:s s:s s:s s:s}", "code",
+                                                             wf_text_in(item, "code"), "area",
+                                                             areas[area].code, "areaTitle",
+                                                             wf_in(locale, areas[area].title),
+                                                             "text", wf_text_in(item, text)));
         }
     }
     return items;
 }
 
-json_t *wf_competencies_for(const json_t *lists, const char *association, int category,
-                            int age_line, wf_date on)
+json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *association,
+                           int category, int age_line, wf_date on)
 {
     const json_t *own = NULL, *common = NULL;
     for (size_t i = 0; i < json_array_size(lists); i++) {
@@ -64,7 +71,13 @@ json_t *wf_competencies_for(const json_t *lists, const char *association, int ca
     }
     const json_t *list = own ? own : common;
     return json_pack("{s:O* s:o}", "version", json_object_get(list, "version"), "items",
-                     items_for(list, category, age_line));
+                     items_for(list, locale, category, age_line));
+}
+
+json_t *wf_competencies_for(const json_t *lists, const char *association, int category,
+                            int age_line, wf_date on)
+{
+    return wf_competencies_in(lists, NULL, association, category, age_line, on);
 }
 
 /* ---- the files ---- */
@@ -100,7 +113,7 @@ static bool is_too_long(const json_t *list)
     bool is = false;
     for (unsigned category = 1; category < endorse__v1__category__descriptor.n_values; category++) {
         for (unsigned line = 1; line < endorse__v1__age_line__descriptor.n_values; line++) {
-            json_auto_t *items = items_for(list, (int)category, (int)line);
+            json_auto_t *items = items_for(list, NULL, (int)category, (int)line);
             is |= json_array_size(items) > WF_COMPETENCIES_MAX;
         }
     }
@@ -134,6 +147,43 @@ static int read_list(cfg_t *file, json_t *lists, struct wf_error *error)
     return json_array_append(lists, list);
 }
 
+static int take_spanish(cfg_t *file, const json_t *items, struct wf_error *error)
+{
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        json_t *item = json_array_get(items, i);
+        const char *code = wf_text_in(item, "code");
+        cfg_t *section = cfg_gettsec(file, "item", code);
+        const char *text = section ? cfg_getstr(section, "text") : "";
+        if (!text[0] || strlen(text) > TEXT_MOST ||
+            json_object_set_new(item, "es", json_string(text)))
+            return wf_conf_wrong(section ? section : file, error,
+                                 "item \"%s\" needs a text of 1 to %d bytes", code, TEXT_MOST);
+    }
+    if (cfg_size(file, "item") != json_array_size(items))
+        return wf_conf_wrong(file, error, "it has an item that the English list lacks");
+    return 0;
+}
+
+/* Only the folder of the list itself counts, since an association's own list may have the shipped one's name. */
+static int read_spanish(const json_t *list, const char *english, const char *name,
+                        struct wf_error *error)
+{
+    static cfg_opt_t item_options[] = {CFG_STR("text", "", CFGF_NONE), CFG_END()};
+    static const cfg_opt_t options[] = {
+        CFG_SEC("item", item_options, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES), CFG_END()};
+    static const struct wf_conf_kind kind = {options, NULL};
+    g_autofree char *folder = g_path_get_dirname(english);
+    g_autofree char *path = g_build_filename(folder, "es", name, NULL);
+    cfg_t *file = NULL;
+    if (!g_file_test(path, G_FILE_TEST_EXISTS))
+        return 0;
+    if (wf_conf_file_read(path, path, &kind, NULL, &file, error))
+        return -1;
+    int result = take_spanish(file, json_object_get(list, "items"), error);
+    (void)cfg_free(file);
+    return result;
+}
+
 static int read_file(void *lists, const char *path, const char *name, struct wf_error *error)
 {
     static cfg_opt_t item_options[] = {CFG_STR("area", "", CFGF_NONE),
@@ -146,12 +196,13 @@ static int read_file(void *lists, const char *path, const char *name, struct wf_
         CFG_SEC("item", item_options, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES), CFG_END()};
     static const struct wf_conf_kind kind = {options, NULL};
     cfg_t *file = NULL;
-    (void)name;
     if (wf_conf_file_read(path, path, &kind, NULL, &file, error))
         return -1;
     int result = read_list(file, lists, error);
     (void)cfg_free(file);
-    return result;
+    return result
+               ? -1
+               : read_spanish(json_array_get(lists, json_array_size(lists) - 1), path, name, error);
 }
 
 json_t *wf_competencies_read(const char *folders, struct wf_error *error)

@@ -18,5 +18,8 @@ json_t *wf_competencies_read(const char *folders, struct wf_error *error);
  * empty items. */
 json_t *wf_competencies_for(const json_t *lists, const char *association, int category,
                             int age_line, wf_date on);
+/* The same in the language of a locale.  The items of a list without a translation stay English. */
+json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *association,
+                           int category, int age_line, wf_date on);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "language_assets.h"
 #include "wf_policy.h"
+#include "wf_say.h"
 
 #include <glib.h>
 #include <string.h>
@@ -55,6 +56,21 @@ const char *wf_in(const char *locale, const char *english)
             low = middle + 1;
     }
     return english;
+}
+
+void wf_say_list_in(const char *locale, struct wf_buffer *out, const char *const *parts,
+                    size_t count)
+{
+    if (!is_spanish(locale)) {
+        wf_say_list(out, parts, count);
+        return;
+    }
+    for (size_t i = 0, begin = out->length; i < count; i++) {
+        const char *and = g_ascii_tolower(parts[i][0]) == 'i' ? " e " : " y ";
+        if (out->length > begin && parts[i][0])
+            wf_buffer_text(out, i + 1 < count ? ", " : and);
+        wf_buffer_text(out, parts[i]);
+    }
 }
 
 void wf_language_template(const char *locale, struct wf_bytes text, struct wf_buffer *out)

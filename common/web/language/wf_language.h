@@ -17,6 +17,9 @@ struct wf_association;
 
 /* The translation, or `english` itself if there is none.  A NULL locale is English. */
 const char *wf_in(const char *locale, const char *english);
+/* As wf_say_list(), which is English: "a, b y c".  No part may be NULL. */
+void wf_say_list_in(const char *locale, struct wf_buffer *out, const char *const *parts,
+                    size_t count);
 /* Appends a template with each [[text]] translated and its brackets removed. */
 void wf_language_template(const char *locale, struct wf_bytes text, struct wf_buffer *out);
 

@@ -10,15 +10,20 @@
 #include "wf_category_names.h"
 #include "wf_exam_form.h"
 #include "wf_fees.h"
+#include "wf_language.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 
 #include <glib.h>
 #include <string.h>
 
-#include "application_texts.def"
+#include "applicant_texts.def"
 
 enum { VALUE_MAX = 3000 }; /* the courier refuses a longer argument */
+
+/* Only the courier knows the reader's language.  It translates fixed sentences, and what is put together here also goes
+ * along as "<name>-es". */
+#define SPANISH "es-US"
 
 struct draft {
     const struct intake_policy *policy;
@@ -120,6 +125,9 @@ static void put_missing(struct draft *draft)
     }
     requirements_say_missing(draft->state, &list, &draft->text);
     put_text(draft, "missing");
+    memcpy(list.locale, SPANISH, sizeof SPANISH);
+    requirements_say_missing(draft->state, &list, &draft->text);
+    put_text(draft, "missing-es");
     for (int32_t i = 0; i < list.count; i++) {
         if (!list.results[i].met && requirement_row(list.results[i].id)->of == REQUIREMENT_OF_FEES)
             put(draft, "owes-fee", "yes");
@@ -172,11 +180,9 @@ static void put_sent_back(struct draft *draft)
     const char *words[APPLICATION_VOICES];
     int32_t voices = application_words_told(draft->state, words);
     /* A ruling always has words, but its preview gets them only afterward. */
-    if (put_reasons(draft, voices > 0 || draft->state->ruling.decision != DECIDES_NOTHING)) {
-        wf_buffer_text(&draft->text, TEXT_RATINGS_LOW);
-        if (application_waived_any(draft->state))
-            wf_buffer_format(&draft->text, " %s", TEXT_RATINGS_WAIVED);
-    }
+    if (put_reasons(draft, voices > 0 || draft->state->ruling.decision != DECIDES_NOTHING))
+        wf_buffer_text(&draft->text, application_waived_any(draft->state) ? TEXT_RATINGS_LOW_WAIVED
+                                                                          : TEXT_RATINGS_LOW);
     put_text(draft, "ratings");
     put_missing(draft);
     put_day(draft, "ratings-until", ratings_valid_through(draft));
@@ -266,17 +272,18 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
 /* ---- exam results: never the number of readers, and never a reader's own words.  SPEC 2.10 ---- */
 
 /* `score` is in hundredths.  `most` is 0 if no result arrived, `mark` is 0 if it is not known. */
-static void say_part(struct wf_buffer *out, const char *text, int32_t part, int32_t score,
-                     int32_t most, int32_t mark)
+static void say_part(struct wf_buffer *out, const char *locale, const char *text, int32_t part,
+                     int32_t score, int32_t most, int32_t mark)
 {
-    wf_say(out, text, {"result", part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED},
+    wf_say(out, wf_in(locale, text),
+           {"result", wf_in(locale, part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED)},
            {"score", wf_hundredths(score, "", "")}, {"most", most ? wf_number(most) : ""},
            {"mark", most && mark ? wf_number(mark) : ""});
     if (!most && part != EXAM_PASSED)
-        wf_buffer_format(out, " %s", TEXT_PART_ABSENT);
+        wf_buffer_format(out, " %s", wf_in(locale, TEXT_PART_ABSENT));
 }
 
-static void put_parts(struct draft *draft)
+static void put_parts(struct draft *draft, const char *name, const char *locale)
 {
     const struct application_exam *exam = &draft->state->exam;
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
@@ -284,28 +291,39 @@ static void put_parts(struct draft *draft)
     /* The form's scoring rules decide part two.  The policy's mark is stated only if it explains the result. */
     if ((exam->score_hundredths >= percent * exam->most) != (exam->part_two == EXAM_PASSED))
         percent = 0;
-    say_part(&draft->text, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
+    say_part(&draft->text, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
              edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
     wf_buffer_text(&draft->text, "\n");
-    say_part(&draft->text, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->most,
-             percent);
-    put_text(draft, "parts");
+    say_part(&draft->text, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths,
+             exam->most, percent);
+    put_text(draft, name);
+}
+
+static const struct wf_exam_form *form_of(const struct draft *draft)
+{
+    const struct intake_policy *policy = draft->policy;
+    return policy->forms ? wf_exam_form_named(policy->forms, draft->state->exam.form) : NULL;
+}
+
+static void put_criteria(struct draft *draft, const char *name, const char *locale)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    const struct wf_exam_form *form = form_of(draft);
+    for (int32_t i = 0; i < exam->criterion_count; i++) {
+        const struct application_criterion *criterion = &exam->criteria[i];
+        int32_t place = form ? wf_exam_criterion_find(form, criterion->id) : -1;
+        wf_say(next_item(draft), wf_in(locale, TEXT_CRITERION),
+               {"title", place >= 0 ? form->criteria[place].title : criterion->id},
+               {"score", wf_hundredths(criterion->hundredths, "", "")},
+               {"most", wf_number(criterion->most)});
+    }
+    put_text(draft, name);
 }
 
 static void put_feedback(struct draft *draft)
 {
     const struct application_exam *exam = &draft->state->exam;
-    const struct wf_exam_form *form =
-        draft->policy->forms ? wf_exam_form_named(draft->policy->forms, exam->form) : NULL;
-    for (int32_t i = 0; i < exam->criterion_count; i++) {
-        const struct application_criterion *criterion = &exam->criteria[i];
-        int32_t place = form ? wf_exam_criterion_find(form, criterion->id) : -1;
-        wf_say(next_item(draft), TEXT_CRITERION,
-               {"title", place >= 0 ? form->criteria[place].title : criterion->id},
-               {"score", wf_hundredths(criterion->hundredths, "", "")},
-               {"most", wf_number(criterion->most)});
-    }
-    put_text(draft, "criteria");
+    const struct wf_exam_form *form = form_of(draft);
     bool is_second = false; /* the comments may take two arguments */
     for (int32_t i = 0; form && i < exam->comment_count; i++) {
         int32_t place = wf_exam_comment_find(form, exam->comments[i].code);
@@ -323,20 +341,21 @@ static void put_feedback(struct draft *draft)
     put_text(draft, "feedback-more");
 }
 
-static void put_retake(struct draft *draft)
+static void put_retake(struct draft *draft, const char *next, const char *notice,
+                       const char *locale)
 {
     const struct application_exam *exam = &draft->state->exam;
     const struct wf_edition *edition = edition_on(draft, draft->today);
     wf_say(&draft->text,
-           exam->part_one == EXAM_PASSED   ? TEXT_RETAKE_TWO
-           : exam->part_two == EXAM_PASSED ? TEXT_RETAKE_ONE
-                                           : TEXT_RETAKE_BOTH,
-           {"date", wf_day(application_locale(draft->policy, draft->state), exam->retake_from)});
-    put_text(draft, "next");
-    put_day(draft, "retake-until", draft->state->eligible_until);
+           wf_in(locale, exam->part_one == EXAM_PASSED   ? TEXT_RETAKE_TWO
+                         : exam->part_two == EXAM_PASSED ? TEXT_RETAKE_ONE
+                                                         : TEXT_RETAKE_BOTH),
+           {"date", wf_day(locale, exam->retake_from)});
+    put_text(draft, next);
     if (edition && edition->exam_retake_notice_days > 0)
-        put(draft, "retake-notice",
-            wf_counted(edition->exam_retake_notice_days, TEXT_DAY, TEXT_DAYS));
+        put(draft, notice,
+            wf_counted(edition->exam_retake_notice_days, wf_in(locale, TEXT_DAY),
+                       wf_in(locale, TEXT_DAYS)));
 }
 
 /* Offers only the kinds of appeal that would still be accepted. */
@@ -365,14 +384,19 @@ static void put_exam(struct draft *draft)
     const struct application_exam *exam = &draft->state->exam;
     bool passed = exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED;
     put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
-    put_parts(draft);
+    put_parts(draft, "parts", NULL);
+    put_parts(draft, "parts-es", SPANISH);
+    put_criteria(draft, "criteria", NULL);
+    put_criteria(draft, "criteria-es", SPANISH);
     put_feedback(draft);
     if (passed) {
         put(draft, "congratulations", TEXT_CONGRATULATIONS);
         put(draft, "next",
             requirements_bar(draft->state) == SANCTION_NONE ? TEXT_EXAM_DONE : TEXT_EXAM_PAUSED);
     } else {
-        put_retake(draft);
+        put_retake(draft, "next", "retake-notice", application_locale(draft->policy, draft->state));
+        put_retake(draft, "next-es", "retake-notice-es", SPANISH);
+        put_day(draft, "retake-until", draft->state->eligible_until);
         put_appeal(draft);
     }
 }

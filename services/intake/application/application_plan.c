@@ -266,7 +266,7 @@ static bool advisor_reads(const struct planning *planning)
 
 static void mail(struct planning *planning, const struct application_effect *effect)
 {
-    enum { ARGUMENTS = 16 }; /* the courier's limit */
+    enum { ARGUMENTS = 20 }; /* the courier's limit */
     struct application_letter letter =
         application_letter(&planning->intake->policy, planning->id, planning->after, effect,
                            wf_plan_now(planning->outcomes.plan));

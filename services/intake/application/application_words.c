@@ -5,6 +5,7 @@
 #include "application_outcomes.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
+#include "wf_language.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 #include "wf_sector.h"
@@ -12,6 +13,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "applicant_texts.def"
 #include "application_texts.def"
 
 /* The text for a number of the protocol, which counts from 1; "" if there is none. */
@@ -51,7 +53,7 @@ void application_say_category(const struct wf_edition *edition, int32_t category
                {"name", name});
 }
 
-void application_say_reason(const char *code, struct wf_buffer *out)
+void application_say_reason_in(const char *code, const char *locale, struct wf_buffer *out)
 {
     static const struct wf_value usual[] = {{"training-short", TEXT_WHY_TRAINING},
                                             {"rsc-short", TEXT_WHY_RSC},
@@ -68,7 +70,7 @@ void application_say_reason(const char *code, struct wf_buffer *out)
                                             {REASON_RATING, TEXT_WHY_RATING}};
     for (size_t i = 0; i < G_N_ELEMENTS(usual); i++) {
         if (strcmp(code, usual[i].name) == 0) {
-            wf_buffer_text(out, usual[i].value);
+            wf_buffer_text(out, wf_in(locale, usual[i].value));
             return;
         }
     }
@@ -77,18 +79,29 @@ void application_say_reason(const char *code, struct wf_buffer *out)
     g_free(words);
 }
 
-static void list_reason(const char *code, struct wf_buffer *list)
+void application_say_reason(const char *code, struct wf_buffer *out)
+{
+    application_say_reason_in(code, NULL, out);
+}
+
+static void list_reason(const char *code, const char *locale, struct wf_buffer *list)
 {
     if (list->length)
         wf_buffer_text(list, "; ");
-    application_say_reason(code, list);
+    application_say_reason_in(code, locale, list);
+}
+
+void application_say_reasons_in(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                                const char *locale, struct wf_buffer *list)
+{
+    for (int i = 0; i < APPLICATION_REASONS && codes[i][0]; i++)
+        list_reason(codes[i], locale, list);
 }
 
 void application_say_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
                              struct wf_buffer *list)
 {
-    for (int i = 0; i < APPLICATION_REASONS && codes[i][0]; i++)
-        list_reason(codes[i], list);
+    application_say_reasons_in(codes, NULL, list);
 }
 
 /* ---- what happened ---- */
@@ -137,26 +150,30 @@ static void say_entry(const struct application_entry *entry, bool is_event, cons
     const char *rsc_filed = entry->peer ? TEXT_FILED_PEER : TEXT_FILED_RSC;
     const char *from = wf_day(locale, entry->from);
     const char *until = wf_day(locale, entry->until);
-    const char *hours = wf_hundredths(entry->hours_hundredths, TEXT_HOUR, TEXT_HOURS);
+    const char *hours =
+        wf_hundredths(entry->hours_hundredths, wf_in(locale, TEXT_HOUR), wf_in(locale, TEXT_HOURS));
     char *slug = words_of(entry->slug);
     if (entry->kind == ENTRY_EDUCATION)
-        wf_say(out, is_event ? TEXT_EDUCATION : TEXT_FILED_EDUCATION, {"entry", entry->id},
-               {"degree", NTH(degrees, entry->level)}, {"field", slug}, {"date", until});
+        wf_say(out, wf_in(locale, is_event ? TEXT_EDUCATION : TEXT_FILED_EDUCATION),
+               {"entry", entry->id}, {"degree", wf_in(locale, NTH(degrees, entry->level))},
+               {"field", slug}, {"date", until});
     else if (entry->kind == ENTRY_WORK)
         wf_say(out,
-               is_event  ? TEXT_WORK
-               : slug[0] ? TEXT_FILED_WORK
-                         : TEXT_FILED_JOB,
-               {"entry", entry->id}, {"pay", entry->paid ? TEXT_PAID : TEXT_UNPAID}, {"from", from},
-               {"until", until}, {"role", slug}, {"kind", NTH(kinds, entry->level)},
+               wf_in(locale, is_event  ? TEXT_WORK
+                             : slug[0] ? TEXT_FILED_WORK
+                                       : TEXT_FILED_JOB),
+               {"entry", entry->id}, {"pay", wf_in(locale, entry->paid ? TEXT_PAID : TEXT_UNPAID)},
+               {"from", from}, {"until", until}, {"role", slug},
+               {"kind", wf_in(locale, NTH(kinds, entry->level))},
                {"families", entry->families ? wf_number(entry->families) : ""},
                {"hours", entry->hours_per_week ? wf_number(entry->hours_per_week) : ""});
     else if (entry->kind == ENTRY_TRAINING)
-        wf_say(out, is_event ? TEXT_TRAINING : TEXT_FILED_TRAINING, {"entry", entry->id},
-               {"hours", hours}, {"topic", NTH(topics, entry->level)}, {"date", until});
+        wf_say(out, wf_in(locale, is_event ? TEXT_TRAINING : TEXT_FILED_TRAINING),
+               {"entry", entry->id}, {"hours", hours},
+               {"topic", wf_in(locale, NTH(topics, entry->level))}, {"date", until});
     else
-        wf_say(out, is_event ? rsc_added : rsc_filed, {"entry", entry->id}, {"hours", hours},
-               {"from", from}, {"until", until}, {"person", entry->provider});
+        wf_say(out, wf_in(locale, is_event ? rsc_added : rsc_filed), {"entry", entry->id},
+               {"hours", hours}, {"from", from}, {"until", until}, {"person", entry->provider});
     g_free(slug);
 }
 
@@ -175,14 +192,14 @@ static void say_fee(const char *text, const struct application_fee *fee, const c
         out, text, {"date", wf_day(locale, fee->paid_on)},
         {"refund", fee->refunded_minor ? wf_money(locale, fee->currency, fee->refunded_minor) : ""},
         {"refunded-on", fee->refunded_minor ? wf_day(locale, fee->refunded_on) : ""},
-        {"fee", NTH(fees, fee->kind)}, {"payment", fee->payment},
+        {"fee", wf_in(locale, NTH(fees, fee->kind))}, {"payment", fee->payment},
         {"amount", wf_money(locale, fee->currency, fee->amount_minor)});
 }
 
 void application_describe_fee(const struct application_fee *fee, const char *locale,
                               struct wf_buffer *out)
 {
-    say_fee(TEXT_FILED_FEE, fee, locale, out);
+    say_fee(wf_in(locale, TEXT_FILED_FEE), fee, locale, out);
 }
 
 static void say_rater(const char *text, const struct application_rating_change *change,
@@ -542,7 +559,7 @@ void application_say_waiting_with(const struct intake_policy *policy,
     wf_date last = state->due ? application_day(policy, state, state->due - 1) : WF_NO_DATE;
     struct wf_buffer reasons = {0};
     for (size_t i = 0; i < json_array_size(codes); i++)
-        list_reason(json_string_value(json_array_get(codes, i)), &reasons);
+        list_reason(json_string_value(json_array_get(codes, i)), NULL, &reasons);
     wf_say(out, waiting_text(policy, state),
            {"since", wf_day(locale, application_day(policy, state, state->since))},
            {"essays", wf_day(locale, state->exam.essays_on)}, {"last", wf_day(locale, last)},

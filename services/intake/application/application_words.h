@@ -23,7 +23,11 @@ void application_say_category(const struct wf_edition *edition, int32_t category
 void application_say_reason(const char *code, struct wf_buffer *out);
 void application_say_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
                              struct wf_buffer *list);
-/* Append a piece of evidence as it stands in a file, without IDs. */
+/* The same in the language of a locale. */
+void application_say_reason_in(const char *code, const char *locale, struct wf_buffer *out);
+void application_say_reasons_in(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                                const char *locale, struct wf_buffer *list);
+/* Append a piece of evidence as it stands in a file, without IDs, in the language of the locale. */
 void application_describe_entry(const struct application_entry *entry, const char *locale,
                                 struct wf_buffer *out);
 void application_describe_fee(const struct application_fee *fee, const char *locale,

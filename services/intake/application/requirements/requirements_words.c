@@ -2,6 +2,7 @@
 
 #include "outcome_plan.h"
 #include "wf_category_names.h"
+#include "wf_language.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 
@@ -118,15 +119,20 @@ const char *requirements_role_name(int32_t role)
     return role > 0 && role < RATER_ROLES ? names[role] : "";
 }
 
-void requirements_say_roles(uint16_t roles, struct wf_buffer *out)
+void requirements_say_roles_in(uint16_t roles, const char *locale, struct wf_buffer *out)
 {
     for (int32_t role = 1; role < RATER_ROLES; role++) {
         if (!(roles >> role & 1))
             continue;
         if (out->length)
-            wf_buffer_format(out, " %s ", TEXT_ROLE_OR);
-        wf_buffer_text(out, requirements_role_name(role));
+            wf_buffer_format(out, " %s ", wf_in(locale, TEXT_ROLE_OR));
+        wf_buffer_text(out, wf_in(locale, requirements_role_name(role)));
     }
+}
+
+void requirements_say_roles(uint16_t roles, struct wf_buffer *out)
+{
+    requirements_say_roles_in(roles, NULL, out);
 }
 
 struct unit {
@@ -163,9 +169,10 @@ static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requireme
     const char *lacking =
         strcmp(rule->unit, "minor-units") == 0
             ? wf_money(list->locale, list->currency, wf_judged_short(rule))
-            : wf_hundredths(wf_judged_short(rule) * unit->hundredths, unit->one, unit->many);
-    requirements_say_roles(list->results[place].roles, &roles);
-    wf_say(out, items[list->results[place].id], {"short", lacking},
+            : wf_hundredths(wf_judged_short(rule) * unit->hundredths,
+                            wf_in(list->locale, unit->one), wf_in(list->locale, unit->many));
+    requirements_say_roles_in(list->results[place].roles, list->locale, &roles);
+    wf_say(out, wf_in(list->locale, items[list->results[place].id]), {"short", lacking},
            {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
            {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
            {"roles", wf_buffer_string(&roles)});
@@ -192,11 +199,13 @@ static void say_result(const Endorse__V1__JudgedRule *rule, const struct require
     const struct requirement_result *result = &list->results[place];
     struct wf_buffer lack = {0};
     if (rule->met) {
-        wf_buffer_text(out, result->exception ? TEXT_IS_WAIVED : requirement_row(result->id)->text);
+        wf_buffer_text(out,
+                       wf_in(list->locale, result->exception ? TEXT_IS_WAIVED
+                                                             : requirement_row(result->id)->text));
         return;
     }
     say_lack(rule, list, place, &lack);
-    wf_say(out, TEXT_IS_MISSING, {"item", wf_buffer_string(&lack)});
+    wf_say(out, wf_in(list->locale, TEXT_IS_MISSING), {"item", wf_buffer_string(&lack)});
     wf_buffer_fini(&lack);
 }
 
@@ -288,8 +297,9 @@ void requirements_tell(json_t *data, const struct application_state *state,
     json_t *doubts = json_array();
     for (size_t i = 0; i < judgement->n_doubts && i < budget / DOUBT_BYTES; i++)
         (void)json_array_append_new(
-            doubts, wf_judged_doubt_json(judgement->doubts[i],
-                                         requirement_doubt_row(list->doubts[i].why)->text));
+            doubts, wf_judged_doubt_json(
+                        judgement->doubts[i],
+                        wf_in(list->locale, requirement_doubt_row(list->doubts[i].why)->text)));
     wf_put(data, "requirements", rules_json(judgement, state, list, budget));
     wf_put(data, "notCounted", doubts);
     wf_judgement_free(judgement);

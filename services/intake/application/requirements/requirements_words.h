@@ -1,5 +1,6 @@
 /* requirements_words.h - judged requirements become a Judgement message.  The journal keeps it, and the JSON for portals
- * and operators and the lists in letters are made from it.  SPEC 4.4. */
+ * and operators and the lists in letters are made from it.  Sentences are in the language of the list's `locale`,
+ * which a caller may change after judging.  SPEC 4.4. */
 #ifndef REQUIREMENTS_WORDS_H
 #define REQUIREMENTS_WORDS_H
 
@@ -25,5 +26,6 @@ void requirements_say_missing(const struct application_state *state,
 const char *requirements_role_name(int32_t role);
 /* Fills an empty buffer from bits by RaterRole: "a colleague or a supervisee". */
 void requirements_say_roles(uint16_t roles, struct wf_buffer *out);
+void requirements_say_roles_in(uint16_t roles, const char *locale, struct wf_buffer *out);
 
 #endif
