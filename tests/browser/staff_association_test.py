@@ -104,12 +104,21 @@ def publish_privacy(visitor, system):
     visitor.sees("The standard text is in use")
 
 
+def open_the_applicants_pages(visitor):
+    visitor.press("More")
+    visitor.press("Applicants' pages")
+    visitor.picture("own-pages")
+    visitor.press("Turn the pages on")
+    visitor.sees("pages are on.")
+
+
 def journey(visitor, robin, system, relay):
     name = f"First Years & Families <{visitor.variant.name}>"
     visitor.open(robin.link())
     visitor.press("Sign in")
     set_the_branding(visitor, name)
     if not visitor.variant.javascript:
+        open_the_applicants_pages(visitor)
         publish_privacy(visitor, system)
     reword(visitor)
     mail = next_request(system, relay)
@@ -160,7 +169,7 @@ def every_text_has_a_preview(robin):
     assert len(paths) > 40
     for path in paths:
         assert 'id="preview"' in robin.get(path).html, robin.get(path)
-    for path in ("exam-reader-link/en", "application-expired/es", "rating-request/fr", "nothing/en"):
+    for path in ("exam-reader-link/en", "advisor-assigned/es", "rating-request/fr", "nothing/en"):
         assert robin.get(f"{MORE}/emails/{path}").status == 404, path
 
 
