@@ -380,6 +380,8 @@ fields:
   fieldOfStudy: The field of study, in the applicant's words.
   form: The name of the exam form.
   ReaderQualification.form: The exam form. Leave it out for every form of the category.
+  ActivityAdded.format: The format of the training.
+  ActivityAdded.replaces: This event replaces the whole entry with that ID, which you must be allowed to withdraw. A renewal that then lacks hours opens again. Without this, the dates, hours, and codes of a known entry must be the same; if the event has a title or any other detail, its details replace all earlier ones.
   TrainingAdded.format: The format of the training.
   formerNames: Earlier names.
   frequency: How often the sessions were held.

@@ -138,6 +138,14 @@ groups:
       path: id string The person's ID.
       <<: *cached
       answers: {200: Person The person., 304: *same, 404: *unknown}
+    GET /v1/people/{id}/hours:
+      id: listHours
+      title: Read a person's hours
+      does: Lists their hours for renewals with titles and descriptions, the newest first, whoever entered them. It is empty until you have shown that you mean this person. A page of long entries can have fewer than `limit`.
+      path: id string The person's ID.
+      query: +Paging
+      <<: *cached
+      answers: {200: HoursPage One page., 304: *same, 404: *unknown}
     GET /v1/people:
       id: listPeople
       title: List people
@@ -585,6 +593,27 @@ shapes:
     competencies?        string[] The codes that the entry names.
     unknownCompetencies? string[] Those of them that are not on this application's list.
     detailsLost?         boolean The entry had details, but its journal line cannot be found. Tell your operator.
+  HoursPage: |
+    hours DetailedHours[] The entries.
+    +Page
+  DetailedHours: |
+    activityId          string         The entry's ID.
+    fromOn              date           The first day.
+    untilOn             date           The last day.
+    topic?              TrainingTopic  The topic of the training.
+    trainingHundredths? integer        Hours of training times 100.
+    rscHundredths?      integer        Hours of reflective supervision times 100.
+    peer?               boolean        It was peer supervision.
+    reviewing?          boolean        The hours were earned by advising or reviewing.
+    isOthers            boolean        Another association entered it, so you cannot edit or withdraw it.
+    providerId?         string         The provider's ID, unless another association entered it.
+    title?              string         The title of the training.
+    presenter?          string         The presenter or sponsor.
+    format?             TrainingFormat The format of the training.
+    providerName?       string         The provider's name. Only `providerId` makes hours count.
+    frequency?          string         How often the sessions were held.
+    description?        string         What it was about.
+    competencies?       string[]       The codes that the entry names.
   Competencies: |
     version? integer      The version of the list. It is missing if the association has none.
     items    Competency[] The competencies, by area.

@@ -192,6 +192,7 @@ READING(activity, ActivityAdded)
     activity->rsc_hundredths = from->rsc_hundredths;
     activity->peer = from->peer;
     activity->reviewing = from->reviewing;
+    event->replaces = from->replaces;
     activity->provider_named = from->provider_id[0] != '\0';
     READ_DAY(reader, activity->from, from, from_on);
     READ_DAY(reader, activity->until, from, until_on);

@@ -434,6 +434,7 @@ struct standing_event {
     bool is_bounced;        /* MAIL */
     bool spares_changed;    /* IMPORT_WITHDRAWN, and an IMPORTED that allows for it */
     bool gives_back;        /* false in facts of earlier releases, whose undo gave less back */
+    bool replaces;          /* ACTIVITY: its figures were edited */
     bool corrects_date;     /* MEMBER_ENDED: the date on record was wrong */
     bool undoes_import;     /* what is withdrawn came with an import that is undone */
     bool is_audited;        /* GRANTED: the transfer left an open or failed audit behind */

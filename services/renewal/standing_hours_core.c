@@ -64,14 +64,48 @@ static void insert(struct standing *standing, const struct standing_activity *ac
     activities[place] = *activity;
 }
 
-/* Intake sends an entry again when it learns more about the provider. */
+static bool has_same_figures(const struct standing_activity *a, const struct standing_activity *b)
+{
+    return a->topic == b->topic && a->training_hundredths == b->training_hundredths &&
+           a->rsc_hundredths == b->rsc_hundredths && a->from == b->from && a->until == b->until &&
+           a->peer == b->peer && a->reviewing == b->reviewing &&
+           a->provider_named == b->provider_named;
+}
+
+/* An edit is judged as a withdrawal and a new entry in one step, so a renewal that still has its hours stays complete.
+ * An exception was granted for the figures that it replaces. */
+static struct wf_verdict replace(struct standing_work *work, int32_t place)
+{
+    struct standing *after = work->after;
+    const struct standing_activity *activity = &work->event->activity,
+                                   was = after->activities[place];
+    drop(after, place);
+    insert(after, activity);
+    for (int32_t i = after->exception_count; i-- > 0;) {
+        if (strcmp(after->exceptions[i].entry, was.id) == 0 && !has_same_figures(&was, activity))
+            standing_drop_exception(after, i);
+    }
+    if (work->association != NULL) {
+        standing_audit_mind(work, &was);
+        standing_audit_mind(work, activity);
+        standing_judge_last(work, STANDING_LOST_HOURS);
+        standing_try(work);
+    }
+    return wf_applied();
+}
+
+/* Intake sends an entry again when it is edited, and when it learns more about the provider. */
 struct wf_verdict standing_activity_keep(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing_activity *activity = &work->event->activity;
     int32_t place = find(after, activity->id);
     if (place >= 0) {
-        if (after->activities[place].provider_categories == activity->provider_categories)
+        const struct standing_activity *kept = &after->activities[place];
+        if (work->event->replaces && (!has_same_figures(kept, activity) ||
+                                      kept->provider_categories != activity->provider_categories))
+            return replace(work, place);
+        if (kept->provider_categories == activity->provider_categories)
             return wf_ignored();
         after->activities[place].provider_categories = activity->provider_categories;
         if (work->association != NULL)

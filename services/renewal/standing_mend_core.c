@@ -767,7 +767,7 @@ static bool is_requirement(const char *code)
     return false;
 }
 
-static void drop_exception(struct standing *standing, int32_t place)
+void standing_drop_exception(struct standing *standing, int32_t place)
 {
     struct standing_exception *exceptions = standing->exceptions;
     standing->exception_count--;
@@ -802,7 +802,7 @@ struct wf_verdict standing_except(struct standing_work *work)
         wf_date due = after->exceptions[i].due;
         if (after->exception_count == STANDING_EXCEPTIONS_MAX && due != after->cycle.due &&
             due != after->last.due && !standing_forgives_return(after, &after->exceptions[i]))
-            drop_exception(after, i);
+            standing_drop_exception(after, i);
     }
     if (after->exception_count == STANDING_EXCEPTIONS_MAX)
         return standing_refuse(STANDING_BECAUSE_EXCEPTIONS_FULL);
@@ -823,7 +823,7 @@ struct wf_verdict standing_withdraw_exception(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_EXCEPTION_UNKNOWN);
     if (strcmp(work->after->exceptions[place].requirement, "renewal-fee") == 0)
         mind_refunds(work, work->after->exceptions[place].due);
-    drop_exception(work->after, place);
+    standing_drop_exception(work->after, place);
     standing_judge_last(work, STANDING_LOST_EXCEPTION);
     return wf_applied();
 }

@@ -334,6 +334,7 @@ struct wf_verdict standing_extend(struct standing_work *work);
 struct wf_verdict standing_withdraw_extension(struct standing_work *work);
 struct wf_verdict standing_except(struct standing_work *work);
 struct wf_verdict standing_withdraw_exception(struct standing_work *work);
+void standing_drop_exception(struct standing *standing, int32_t place);
 /* Reopens a renewal that depended on something just withdrawn. */
 void standing_judge_last(struct standing_work *work, enum standing_loss lost);
 /* Called after each step: does the same for what was withdrawn while a designation was inactive, once it is back. */

@@ -200,11 +200,16 @@ static json_t *doubts_by_entry(SHOWING *at, wf_show_f *view)
     return doubts;
 }
 
+/* Each with the sum of its figures, by which import_hours_lag() sees that an edit has yet to come. */
 static json_t *hours_known(const struct standing *standing)
 {
     json_t *ids = json_object();
-    for (int32_t i = 0; i < standing->activity_count; i++)
-        wf_put_flag(ids, standing->activities[i].id, true);
+    for (int32_t i = 0; i < standing->activity_count; i++) {
+        const struct standing_activity *one = &standing->activities[i];
+        wf_put_number(ids, one->id,
+                      (int64_t)one->training_hundredths + one->rsc_hundredths + one->from +
+                          one->until + one->topic);
+    }
     return ids;
 }
 

@@ -14,7 +14,7 @@ from system import skip
 FIRST = ["Avery", "Blake", "Casey", "Devon", "Emery", "Finley", "Harper", "Jules", "Kai", "Lane"]
 LAST = ["Example", "Specimen", "Mockup", "Fixture", "Pattern"]
 SPANISH = {"Add hours": "Agregar horas", "diversity": "diversidad", "Number of hours": "Número de horas",
-           "First day": "Primer día", "Save these hours": "Guardar estas horas", "15 of 15": "15 de 15",
+           "Title": "Título", "First day": "Primer día", "Save these hours": "Guardar estas horas", "15 of 15": "15 de 15",
            "I have read": "Leí el Código", "No licensing board": "Ninguna junta", "I completed": "Completé",
            "Send my renewal": "Enviar mi renovación", "Check the box": "Marque la casilla",
            "nothing more to fill in": "nada más que completar", "This link does not work": "Este enlace no funciona"}
@@ -69,6 +69,7 @@ def act_by_hand(office, robin, name, other):
     for link, fields, button, result in [
             ("Enter a membership", {"Member through": office.due}, "Save", "membership is saved"),
             ("Enter hours", {"Number": "3", "First day": f"{office.year}-03-02"}, "Save", "hours are saved"),
+            ("Edit the hours", {"Title": "Sleep in the first year", "Presenter": "Example Institute"}, "Save", "changes are saved"),
             ("Enter a renewal", {}, "Save", "renewal is saved"),
             ("Remove the renewal form", reason, "Remove", "undone"),
             ("Remove the hours", reason, "Remove", "undone"),
@@ -116,13 +117,14 @@ def renew(office, visitor, name):
     visitor.open(office.link(name))
     visitor.press(said("Add hours"))
     visitor.choose(said("diversity"))
+    visitor.fill(said("Title"), "Noticing our own assumptions")
     visitor.fill(said("Number of hours"), "15")
     visitor.fill(said("First day"), f"{office.year}-03-02")
     visitor.picture("renew-hours")
     with visitor.offline():
         visitor.press(said("Save these hours"))
     visitor.reload()
-    visitor.sees(said("15 of 15"))
+    visitor.sees(said("15 of 15"), "Noticing our own")
     visitor.picture("renew")
     visitor.choose(said("I have read"))
     visitor.choose(said("I completed"))

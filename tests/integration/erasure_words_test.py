@@ -188,6 +188,10 @@ def work_on_her_standing(system, robin, case):
     system.wait_quiet()
     system.publish(case.event("standing.exception.granted", {"exceptionId": "x2", "association": ASSOCIATION, "requirement": "renewal-fee",
                                                              "decidedBy": "c1", "reason": word("exception_granted.reason")}, subject))
+    with noting(shared):
+        details = {camel(field): word(f"{message}.{field}") for message, field, *rest in ROWS if message == "activity_added" and rest[-1] == "OWN_SEAL"}
+    system.publish(case.event("renewal.activity.added", {"activityId": "h1", "topic": "TRAINING_IMH", "trainingHundredths": 100,
+                                                         "fromOn": cast.day(3), "untilOn": cast.day(3)} | details, subject))
     for people in [case.person], [case.person, other], [*crowd, case.person]:
         form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - min(len(people), 3)), reason=word("deed.reason")))
         assert "more time" in form.text.lower(), form

@@ -179,7 +179,14 @@ def check_own_renewal(office):
                         ({"supervisor": "No One"}, "cannot find"), ({"supervisor": BLAKE}, "your own name")]:
         kept = sees(hours.submit("Save", **supervision | wrong), said, status=422).fields("Save")
         assert all(kept[name] == [value] for name, value in (supervision | wrong).items()), kept
-    sees(sees(hours.submit("Save", topic="Training", amount="2", **days), "2 of 15").submit("Remove"), "removed")
+    words = {"title": "Play & <repair>", "presenter": "Example Institute", "format": "TRAINING_SERIES", "description": "Four\nevenings"}
+    sees(hours.submit("Save", topic="Training", amount="2", **days, title="x" * 161), "too long", status=422)
+    edit = sees(hours.submit("Save", topic="Training", amount="2", **days, **words), "2 of 15", words["title"], "Institute · A series").follow("Edit")
+    assert all(edit.fields("Save")[name] == [value] for name, value in (words | days | {"topic": "Training", "amount": "2"}).items()), edit.fields("Save")
+    edited = sees(edit.submit("Save", amount="2.5", title="Play and repair", presenter=""), "2.5 of 15", "Play and repair", "Four evenings")
+    assert "Institute" not in edited.text and edited.text.count("Remove") == 1, edited
+    sees(edited.submit("Remove"), "removed")
+    sees(edit.submit("Save"), "You cannot edit these hours", "0 of 15")
     for _ in range(2):
         sees(hours.submit("Save", topic="Training", amount="7", **days), "7 of 15")
     for topic, amount in ("Training", "7"), ("diversity", "1"):
@@ -189,7 +196,7 @@ def check_own_renewal(office):
     assert counted.text.count("Remove") == 3, counted.text
     hours.submit("Save", **supervision, supervisor="placeholder rowan")
     office.system.wait_quiet()
-    page = sees(page.member.get(link), "15 of 15", "12 of 12", MENTOR)
+    page = sees(page.member.get(link).follow("Edit").submit("Save", frequency="monthly"), "15 of 15", "12 of 12", MENTOR + " · monthly")
     sees(page.submit("Send my renewal", truth="yes"), "sign the Code of Ethics", "statement on sanctions", status=422)
     for _ in range(2):
         sees(page.submit("Send my renewal", **all_boxes(page)), "nothing more to fill in")
@@ -200,7 +207,7 @@ def check_lists_of_facts(office):
     day = f"{office.year}-10-02"
     lists = {"memberships": [["Name", "Member through"], [BLAKE, office.due], [CASEY, office.due]],
              "payments": [["Name", "Amount", "Date"], [BLAKE, "$25.00", day], [AVERY, "25", day], ["No One", "25", day]],
-             "hours": [["Name", "Title", "Kind", "Hours", "Date"], *([CASEY, title, "Training", "2", day] for title in "AB")]}
+             "hours": [["Name", "Title", "Kind", "Hours", "Date"], *([CASEY, title, "Training", "2", day] for title in ("A\n" + "é" * 99, "B"))]}
     for kind, rows in lists.items():
         trial = sees(office.trial(*rows, kind=kind), f"For the record of {rows[1][0]} ({email_of(rows[1][0])})")
         if kind == "payments":
@@ -208,10 +215,16 @@ def check_lists_of_facts(office):
         sees(trial.submit("Import 2 rows"), "2 rows imported")
         sees(office.trial(*rows, kind=kind), "nothing to import", "already on record")
     office.system.wait_quiet()
-    page = sees(office.person(CASEY), "4 of 15 hours")
+    page = sees(office.person(CASEY), "4 of 15 hours", "A " + "é" * 79 + " Training")
     sees(stranger(office).get(office.link(BLAKE)), "Your endorsement is up to date")
     entry = page.named("a", "Remove").attributes["href"].partition("=")[2]
     sees(stranger(office).send(office.link(CASEY), {"remove": entry}), "We cannot take this here", status=422)
+    sees(stranger(office).get(f"{office.link(CASEY)}/hours?entry={entry}"), "You cannot edit these hours")
+    edit = page.follow("Edit the hours")
+    assert (edit.fields("Save")["title"], edit.fields("Save")["on"]) == (["B"], [day]), edit.fields("Save")
+    edit = sees(edit.submit("Save", title="Bedtimes", amount="3"), "5 of 15 hours", "Bedtimes Training, 3 hours").follow("Edit the hours")
+    sees(edit.submit("Save", amount="2"), "4 of 15 hours", "Hours corrected")
+    sees(office.robin.get(page.path + "/download/file"), "Bedtimes")
 
 
 def check_links(office):
@@ -680,6 +693,7 @@ def a_join_asks_about_alike_entries(office):
         office.system.wait_quiet()
         page = office.get(f"/people/{stays}").text
         assert (page.count("Remove the payment"), page.count("Remove the hours")) == left, page
+        assert "Afternoon: Feeding" in page and ("Morning: Sleep" in page) == (hours == "both"), page
 
 
 def a_join_shows_who_rated(office):

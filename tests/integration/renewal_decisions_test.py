@@ -2,10 +2,13 @@
 """What a renewal brings to the coordinator, from the portal's event to the page and the letter: an unknown Code of
 Ethics, attested hours that fall short, divided hours, a new installation's inactive registry, changed fees, and a late
 check."""
+import contextlib
+import json
 import re
 import types
 import uuid
 
+from owners import Owners
 from portals import HttpPortal, cloud_event, fetch
 from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, figures_of, open_office, sees
 from system import wait_until
@@ -253,12 +256,53 @@ def check_withdrawn_fees_complete_a_renewal(office):
     assert not is_counted()
 
 
+def check_hours_have_details(office):
+    """The longest details also reach a record through one that has ended in it, and the list then takes several pages."""
+    person, ended = "p-details", "p-details-ended"
+    figures = {"topic": "TRAINING_IMH", "trainingHundredths": 150, "fromOn": f"{office.year}-01-05", "untilOn": f"{office.year}-01-05"}
+    longest = {"title": '"' * 160, "presenter": '"' * 160, "format": "TRAINING_SERIES", "providerName": '"' * 120, "frequency": '"' * 100,
+               "description": '"' * 2000, "competencies": [f"c{number:031}" for number in range(128)]}
+
+    def add(to, entry, **data):
+        event = cloud_event(uuid.uuid4().hex, "renewal.activity.added", f"person/{to}", activityId=entry, **figures | data)
+        answer = office.portal.post(event).json
+        return answer.get("reason") or answer["result"]
+
+    def hours():
+        office.system.wait_quiet()
+        return {one.pop("activityId"): one for one in office.portal.listed(f"people/{person}/hours")}
+
+    assert add(person, "a", title="Sleep") == add(person, "a", title="Feeding", presenter="Example Institute") == "applied"
+    assert (add(person, "a"), add(person, "a", trainingHundredths=200)) == ("unchanged", "activity-differs")
+    assert add(person, "a", untilOn="2001-01-01", replaces=True) == "dates-reversed"
+    assert hours() == {"a": figures | {"title": "Feeding", "presenter": "Example Institute", "isOthers": False}}
+    assert add(person, "a", trainingHundredths=200, title="Play", replaces=True) == add(ended, "a", title="Grief") == "applied"
+    tell(office, person, "membership.verified", association=ASSOCIATION, untilOn="2040-12-31")
+    assert add(person, "supervision", trainingHundredths=0, rscHundredths=100, title="Group") == "applied"
+    with contextlib.closing(Owners(office.system)) as owners:
+        asker = types.SimpleNamespace(association=ASSOCIATION, account=office.robin.account, person="", role="coordinator")
+        trainings = json.loads(owners.ask(asker, "PEOPLE_READ", "intake", {"view": "trainings", "person": person}).payload)
+    assert trainings == {"rows": [{"entryId": "a", "topic": "TRAINING_IMH", "hoursHundredths": 200, "completedOn": figures["untilOn"], "title": "Play"}]}
+    tell(office, person, "renewal.activity.withdrawn", activityId="supervision", reason=WHY)
+    tell(office, person, "person.joined", otherPersonId=ended, reason=WHY)
+    office.system.wait_quiet()
+    for number in range(8):
+        add(ended, f"long-{number}", **longest)
+    kept = hours()
+    assert sorted(one["title"] for one in kept.values()) == ['"' * 160] * 8 + ["Grief", "Play"], kept.keys()
+    assert kept["long-0"] == figures | longest | {"isOthers": False} and "presenter" not in kept["a"]
+    assert office.portal.get(f"/v1/people/{person}/hours").json["next"]
+    assert office.portal.get(f"/v1/people/{person}/hours?after=none").status == 400
+    assert office.system.redis("HLEN", *office.system.redis("KEYS", f"*:hours:{person}").split()).strip() == "2"
+
+
 def main():
     with open_office() as office:
         office.system.add_portal("office", ASSOCIATION, "RIAIMH")
         office.portal = HttpPortal(office.system, "office")
         _, robin = endorse(office, "MassAIMH", DEVON, office.due)
         check_divided_hours_and_unknown_code(office)
+        check_hours_have_details(office)
         change_fees(office)
         check_short_hours_are_audited(office)
         office.advance("120d")

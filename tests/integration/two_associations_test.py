@@ -144,8 +144,9 @@ def check_each_has_its_own_part_of_a_shared_person(system, relay, east, west):
         system.wait_quiet()
         return json.dumps([each for each in side.portal.get("/v1/outcomes?limit=500").json["outcomes"] if each["subject"] == f"person/{key}"])
 
-    def hours(side, key):
-        return side.tell("renewal.activity.added", "person/both", activityId=key, topic="TRAINING_IMH", trainingHundredths=300, fromOn=day(9), untilOn=day(9))
+    def hours(side, key, **details):
+        return side.tell("renewal.activity.added", "person/both", activityId=key, topic="TRAINING_IMH", trainingHundredths=300, fromOn=day(9), untilOn=day(9),
+                         **details)
 
     def withdraw(side, key):
         return side.tell("renewal.activity.withdrawn", "person/both", activityId=key, reason="Entered twice")
@@ -181,6 +182,9 @@ def check_each_has_its_own_part_of_a_shared_person(system, relay, east, west):
     assert "Virginia" in told.text and "Massachusetts" not in told.text, told.text
 
     assert hours(east, "of-east") == hours(west, "of-west") == "applied"
+    assert hours(west, "of-east", title="Sleep") == hours(east, "of-west", title="Sleep", replaces=True) == "other-portal"
+    assert hours(west, "of-west", title="Sleep") == "applied"
+    assert [(each.get("title"), each["isOthers"]) for each in east.portal.listed("people/both/hours")] == [("Sleep", True), (None, False)]
     assert withdraw(west, "of-east") == withdraw(east, "of-west") == "other-portal"
     page = west.get("/people/both").html
     assert "entry=of-west" in page and "entry=of-east" not in page

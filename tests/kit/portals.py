@@ -98,7 +98,7 @@ class HttpPortal:
         while after is not None:
             answer = self.get(f"/v1/{name}?after={after}" + (f"&{query}" if query else ""))
             assert answer.status == 200, answer
-            rows += answer.json[name]
+            rows += answer.json[name.rpartition("/")[2]]
             after = answer.json["next"]
         return rows
 

@@ -16,7 +16,7 @@ FILES = {str(path): without_comments(path.read_text()) for top in ("common", "se
          for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
 PRODUCT = r"(common|services)/.*\.c"
 APPLICATION = "services/intake/application/application"
-ENTRIES = {"education_added", "work_added", "training_added", "rsc_added"}
+ENTRIES = {"education_added", "work_added", "training_added", "rsc_added", "activity_added"}
 # Fields of events that only the journal keeps.
 JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "erasure_requested.requested_on",
                 "reviewer_withdrawn.reason", "appeal_requested.requested_on", "renewal_withdrawn.reason",

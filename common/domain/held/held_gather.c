@@ -179,9 +179,18 @@ json_t *wf_held_gather(const struct wf_held_source *source)
         add_acts(&gathering, id);
     }
     json_auto_t *notes = head ? ask_notes(&gathering) : NULL;
+    json_auto_t *hours =
+        json_array_size(json_object_get(json_object_get(head, "person"), "hours")) > 0
+            ? ask_rows(&gathering, WF_MESSAGE_PEOPLE_READ, "intake",
+                       json_pack("{s:s s:s}", "view", "held-hours", "person", source->person))
+            : NULL;
     if (!gathering.is_whole)
         return NULL;
     json_t *held = json_deep_copy(head);
+    for (size_t i = 0, count = json_array_size(hours); i < count;
+         i++) /* the copy has the oldest first */
+        (void)json_array_set(json_object_get(json_object_get(held, "person"), "hours"), i,
+                             json_array_get(hours, count - 1 - i));
     (void)json_object_del(held, "records");
     if (json_array_size(notes) > 0)
         (void)json_object_set(json_object_get(held, "person"), "notes", notes);

@@ -1,8 +1,10 @@
 #include "import_acts.h"
 
 #include "import_reading.h"
+#include "wf_json.h"
 #include "wf_member.h"
 #include "wf_people.h"
+#include "wf_text.h"
 #include "wf_validate.h"
 
 #include <stdio.h>
@@ -357,6 +359,50 @@ void import_hours_read(struct import_hours *typed, struct import_row *row)
         row->provider = typed->supervisor;
 }
 
+json_t *import_hours_typed(const json_t *entry)
+{
+    int64_t training = wf_number_in(entry, "training"), rsc = wf_number_in(entry, "rsc");
+    wf_date from = (wf_date)wf_number_in(entry, "from"),
+            until = (wf_date)wf_number_in(entry, "until");
+    char amount[32];
+    if (!entry || (training > 0 && rsc > 0))
+        return NULL;
+    (void)g_snprintf(amount, sizeof amount, "%.10g", (double)(training + rsc) / 100);
+    return json_pack("{s:s s:s s:o s:o s:s}", "topic",
+                     import_topic_name(import_topic_of((int32_t)wf_number_in(entry, "topic"),
+                                                       wf_flag_in(entry, "peer"),
+                                                       wf_flag_in(entry, "reviewing"))),
+                     "amount", amount, "from", json_date(from), "until",
+                     until > from ? json_date(until) : json_string(""), "supervisor",
+                     wf_text_in(entry, "provider"));
+}
+
+void import_hours_event(const ProtobufCMessage *figures, const json_t *entry, json_t *data)
+{
+    (void)json_object_update_new(data, wf_json_write(figures));
+    if (!entry)
+        return;
+    wf_put_flag(data, "replaces", true);
+    wf_put(data, "providerName", json_incref(json_object_get(entry, "providerName")));
+    wf_put(data, "competencies", json_incref(json_object_get(entry, "competencies")));
+}
+
+bool import_hours_lag(const json_t *hours, const json_t *known)
+{
+    for (size_t i = 0; i < json_array_size(hours); i++) {
+        const json_t *one = json_array_get(hours, i),
+                     *sum = json_object_get(known, wf_text_in(one, "id"));
+        if (!sum ? i == 0
+                 : wf_flag_in(one, "isEdited") &&
+                       json_integer_value(sum) !=
+                           wf_number_in(one, "training") + wf_number_in(one, "rsc") +
+                               wf_number_in(one, "from") + wf_number_in(one, "until") +
+                               wf_number_in(one, "topic"))
+            return true;
+    }
+    return false;
+}
+
 bool import_has_part(const struct import_row *row, enum import_part part)
 {
     if (row->questions || row->is_left_out)
@@ -436,6 +482,22 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     fee->paid_on = act->on;
 }
 
+/* A cell can have line breaks and any length, and a title must never keep its hours out. */
+static void fill_title(struct import_act *act, const char *cell)
+{
+    size_t length = 0;
+    for (const char *at = cell; at && *at; at = g_utf8_next_char(at)) {
+        size_t size = (size_t)(g_utf8_next_char(at) - at);
+        if (strnlen(at, size) < size || length + size >= sizeof act->title)
+            break;
+        bool is_readable = wf_text_is_readable(at, size, false);
+        memcpy(act->title + length, is_readable ? at : " ", is_readable ? size : 1);
+        length += is_readable ? size : 1;
+    }
+    act->title[length] = '\0';
+    act->payload.hours.title = g_strstrip(act->title);
+}
+
 static void fill_hours(struct import_act *act, const struct import_row *row,
                        const struct import_terms *terms)
 {
@@ -449,6 +511,7 @@ static void fill_hours(struct import_act *act, const struct import_row *row,
     endorse__v1__activity_added__init(hours);
     act->message = WF_MESSAGE_ACTIVITY_ADDED;
     hours->activity_id = act->id;
+    fill_title(act, row->title);
     hours->topic = topics[row->topic];
     hours->peer = row->topic == IMPORT_PEER;
     hours->reviewing = row->topic == IMPORT_REVIEWING;

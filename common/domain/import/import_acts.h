@@ -4,6 +4,7 @@
 
 #include "import_list.h"
 #include "wf_messages.h"
+#include "wf_payload.h"
 #include "wf_policy.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -80,6 +81,14 @@ struct import_hours {
 };
 /* Makes a row of the form, and notes its faults.  The row has a `provider` if the caller must look one up. */
 void import_hours_read(struct import_hours *typed, struct import_row *row);
+/* An entry of intake's view "hours" as that form would have it: a new {topic, amount, from, until, supervisor}.  NULL if
+ * it has both training and supervision, which only a portal can send. */
+json_t *import_hours_typed(const json_t *entry);
+/* Adds the figures of the act to the details that a form has read.  If the form edits an `entry` (else NULL), the event
+ * replaces it, and keeps the details that no form asks for. */
+void import_hours_event(const ProtobufCMessage *figures, const json_t *entry, json_t *data);
+/* True while renewal, whose "hoursKnown" are `known`, lacks the newest of intake's hours or an edit. */
+bool import_hours_lag(const json_t *hours, const json_t *known);
 
 enum import_part {
     IMPORT_PART_NAME,
@@ -119,6 +128,7 @@ struct import_act {
         Endorse__V1__ActivityAdded hours;
     } payload;
     char on[WF_DATE_TEXT], until[WF_DATE_TEXT], id[WF_ID_MAX + 1];
+    char title[WF_MOST_activity_added_title + 1];
 };
 void import_act_fill(struct import_act *act, const struct import_row *row, enum import_part part,
                      const struct import_terms *terms);

@@ -1,4 +1,4 @@
-/* A corrected list has a transaction or a training again, with other facts.  No reference or title is stored, but an
+/* A corrected list has a transaction or a training again, with other facts.  No reference or title is compared, but an
  * entry's ID comes from it.  So the row's reference with the entry's facts gives that ID if they are the same. */
 #include "import_entries.h"
 

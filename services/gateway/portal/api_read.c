@@ -15,7 +15,7 @@ struct reading {
     struct page *page;
     const char *parameters; /* that the query may have */
     const char *not_found;  /* NULL: it is an association that is not found */
-    const char *part;       /* of an application; NULL: its head */
+    const char *part;       /* of an application or a person; NULL: its head */
     bool is_list;
     int64_t limit;
     Endorse__V1__PortalRead question;
@@ -216,6 +216,15 @@ void serve_person(struct page *page)
     }
     (void)json_object_set(person, "renewals", renewals);
     send_body(page, revealed(page, "", person));
+}
+
+void serve_hours(struct page *page)
+{
+    struct reading reading = {.page = page,
+                              .parameters = "after limit",
+                              .not_found = TEXT_NO_SUCH_PERSON,
+                              .part = "hours"};
+    send_body(page, read_case(&reading, WF_MESSAGE_READ_PERSON, "person"));
 }
 
 /* ---- lists ---- */

@@ -8,6 +8,9 @@
 
 #define RENEW_OWN "own-" /* begins the ID of hours that people entered, and so may remove */
 
+/* The details that the form for hours asks: X(field) */
+#define RENEW_DETAILS(X) X(title) X(presenter) X(frequency) X(description)
+
 /* What one run of a page knows. */
 struct renewal {
     struct page *page;
@@ -16,6 +19,8 @@ struct renewal {
     const struct wf_association *association; /* may be NULL */
     wf_date today;
     const json_t *person, *standing; /* as intake and renewal tell them */
+    const json_t *hours;             /* the person's, with their details */
+    const json_t *edited;            /* the one of them that the form is for, or NULL */
     const json_t *again;             /* of hours that were typed: import_ask_alike() */
     unsigned status;                 /* of the page, if not the usual one */
     bool has_applied;                /* for reinstatement, so `standing` is empty */
@@ -27,5 +32,6 @@ void renew_show_request(struct renewal *renewal);
 bool renew_lacks(const struct renewal *renewal, const char *requirement);
 bool renew_can_send(const struct renewal *renewal);
 bool renew_can_remove(const struct renewal *renewal, const json_t *entry);
+bool renew_can_edit(const struct renewal *renewal, const json_t *entry);
 
 #endif

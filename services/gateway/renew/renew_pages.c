@@ -37,6 +37,20 @@ bool renew_can_remove(const struct renewal *renewal, const json_t *entry)
            g_str_has_prefix(wf_text_in(entry, "id"), RENEW_OWN);
 }
 
+/* The hours of a renewal that has been judged, which an audit asks about, are from before `hoursFrom`. */
+bool renew_can_edit(const struct renewal *renewal, const json_t *entry)
+{
+    json_auto_t *typed = import_hours_typed(entry);
+    return typed && renew_can_remove(renewal, entry);
+}
+
+static void put_format(json_t *model, const char *format)
+{
+    wf_put_flag(model, "is_single", strcmp(format, "TRAINING_SINGLE") == 0);
+    wf_put_flag(model, "is_series", strcmp(format, "TRAINING_SERIES") == 0);
+    wf_put_flag(model, "is_conference", strcmp(format, "TRAINING_CONFERENCE") == 0);
+}
+
 static void put_day(const struct renewal *renewal, json_t *model, const char *name, int64_t date)
 {
     wf_put_text(model, name, date != 0 ? wf_day(renewal->page->web.locale, (wf_date)date) : "");
@@ -133,6 +147,13 @@ static json_t *entry_model(const struct renewal *renewal, const json_t *entry)
                 counted > 0 ? wf_hundredths(counted, wf_in(locale, TEXT_RENEW_HOUR),
                                             wf_in(locale, TEXT_RENEW_HOURS))
                             : "");
+    if (!wf_text_in(entry, "provider")[0])
+        wf_put_text(model, "supervisor", wf_text_in(entry, "providerName"));
+#define X(name) wf_put_text(model, #name, wf_text_in(entry, #name));
+    RENEW_DETAILS(X)
+#undef X
+    put_format(model, wf_text_in(entry, "format"));
+    wf_put_flag(model, "can_edit", renew_can_edit(renewal, entry));
     put_day(renewal, model, "from", from);
     put_day(renewal, model, "until", until > from ? until : 0);
     return model;
@@ -140,7 +161,7 @@ static json_t *entry_model(const struct renewal *renewal, const json_t *entry)
 
 static void put_entries(const struct renewal *renewal, json_t *model)
 {
-    const json_t *hours = json_object_get(renewal->person, "hours");
+    const json_t *hours = renewal->hours;
     json_t *entries = json_array();
     for (size_t i = 0; i < json_array_size(hours); i++) {
         if (wf_number_in(json_array_get(hours, i), "until") >=
@@ -260,8 +281,7 @@ void renew_show_overview(struct renewal *renewal)
 
 static void put_alike(const struct renewal *renewal, json_t *model)
 {
-    const json_t *hours = json_object_get(renewal->person, "hours"),
-                 *alike = json_object_get(renewal->again, "alike");
+    const json_t *hours = renewal->hours, *alike = json_object_get(renewal->again, "alike");
     if (!alike)
         return;
     json_t *entries = json_array();
@@ -282,18 +302,28 @@ static void put_alike(const struct renewal *renewal, json_t *model)
 void renew_show_hours(struct renewal *renewal)
 {
     g_autofree char *fresh = g_uuid_string_random();
-    json_t *topics = json_array();
+    struct page *page = renewal->page;
+    json_auto_t *typed = page->web.is_post ? NULL : import_hours_typed(renewal->edited);
+    const char *chosen = typed ? wf_text_in(typed, "topic") : page_field(page, "topic"),
+               *field = NULL;
+    json_t *topics = json_array(), *value = NULL;
     for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++) {
         const char *name = import_topic_name(topic);
-        (void)json_array_append_new(topics,
-                                    json_pack("{s:s s:s s:b s:b}", "value", name, "label",
-                                              wf_in(renewal->page->web.locale, name), "is_chosen",
-                                              strcmp(name, page_field(renewal->page, "topic")) == 0,
-                                              "is_training", topic < IMPORT_SUPERVISION));
+        (void)json_array_append_new(topics, json_pack("{s:s s:s s:b s:b}", "value", name, "label",
+                                                      wf_in(renewal->page->web.locale, name),
+                                                      "is_chosen", strcmp(name, chosen) == 0,
+                                                      "is_training", topic < IMPORT_SUPERVISION));
     }
     json_t *model =
         json_pack("{s:o s:s}", "topics", topics, "form",
                   renewal->page->web.is_post ? page_field(renewal->page, "form") : fresh);
+#define X(name) wf_put_text(typed, #name, wf_text_in(renewal->edited, #name));
+    RENEW_DETAILS(X)
+#undef X
+    json_object_foreach(typed, field, value)
+        wf_put(model, page_format(page, "typed_%s", field), json_incref(value));
+    put_format(model, typed ? wf_text_in(renewal->edited, "format") : page_field(page, "format"));
+    wf_put_text(model, "entry", page_field(page, "entry"));
     put_dates(renewal, model);
     put_alike(renewal, model);
     show(renewal, "renew_hours.html", model);

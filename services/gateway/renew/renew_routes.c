@@ -3,7 +3,9 @@
 
 #include "import_entries.h"
 #include "wf_json.h"
+#include "wf_labels.h"
 #include "wf_people.h"
+#include "wf_slice.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -120,10 +122,8 @@ void serve_renew_request(struct page *page)
 /* Hours that were just saved reach renewal a moment after the person's record. */
 static bool lags(const struct renewal *renewal)
 {
-    const char *newest =
-        wf_text_in(json_array_get(json_object_get(renewal->person, "hours"), 0), "id");
-    return strcmp(page_field(renewal->page, "done"), "hours") == 0 && newest[0] &&
-           !wf_flag_in(json_object_get(renewal->standing, "hoursKnown"), newest);
+    return strcmp(page_field(renewal->page, "done"), "hours") == 0 &&
+           import_hours_lag(renewal->hours, json_object_get(renewal->standing, "hoursKnown"));
 }
 
 /* A request beside an open application would ask for the fee again, so the page then has nothing to send. */
@@ -148,6 +148,29 @@ static bool read_standing(struct renewal *renewal)
     } while (answer && lags(renewal) && ++call.number < CATCH_UP_TRIES);
     mind_application(renewal);
     return answer != NULL;
+}
+
+static json_t *ask_slice(void *renewal, enum wf_message message, const char *to, json_t *arguments)
+{
+    const struct page_answer *answer = settled(
+        renewal,
+        page_query(((struct renewal *)renewal)->page,
+                   &(struct page_call){
+                       .message = message, .to = to, .data = arguments, .is_optional = true}));
+    return answer ? answer->json : NULL;
+}
+
+static bool read_hours(struct renewal *renewal)
+{
+    renewal->hours = json_object_get(renewal->person, "hours");
+    if (json_array_size(renewal->hours) > 0)
+        renewal->hours = json_object_get(
+            page_keep(renewal->page,
+                      wf_slices_ask(
+                          ask_slice, renewal, WF_MESSAGE_PEOPLE_READ, "intake",
+                          json_pack("{s:s s:s}", "view", "hours", "person", person_of(renewal)))),
+            "rows");
+    return renewal->hours != NULL;
 }
 
 static bool refuse_link(struct renewal *renewal, unsigned status)
@@ -186,8 +209,9 @@ static bool open_link(struct page *page, struct renewal *renewal)
         lead_to_sent(renewal);
         return false;
     }
-    return wf_renew_link_is_valid(&link, email, page->web.now) ? read_standing(renewal)
-                                                               : refuse_link(renewal, 410);
+    return wf_renew_link_is_valid(&link, email, page->web.now)
+               ? read_hours(renewal) && read_standing(renewal)
+               : refuse_link(renewal, 410);
 }
 
 /* ---- hours ---- */
@@ -195,12 +219,23 @@ static bool open_link(struct page *page, struct renewal *renewal)
 static json_t *ask_owner(void *renewal, enum wf_message owner, const char *view, json_t *arguments)
 {
     wf_put_text(arguments, "view", view);
-    const struct page_answer *answer = settled(
-        renewal,
-        page_query(((struct renewal *)renewal)->page,
-                   &(struct page_call){
-                       .message = owner, .to = "intake", .data = arguments, .is_optional = true}));
-    return answer ? answer->json : NULL;
+    return ask_slice(renewal, owner, "intake", arguments);
+}
+
+static const json_t *find_hours(const struct renewal *renewal, const char *id)
+{
+    for (size_t i = 0; i < json_array_size(renewal->hours); i++) {
+        if (strcmp(wf_text_in(json_array_get(renewal->hours, i), "id"), id) == 0)
+            return json_array_get(renewal->hours, i);
+    }
+    return NULL;
+}
+
+static void read_detail(struct page *page, json_t *details, const char *name, size_t most)
+{
+    if (strlen(page_field(page, name)) > most)
+        page_problem(page, name, TEXT_RENEW_TOO_LONG);
+    wf_put_optional(details, name, page_field(page, name));
 }
 
 /* True if nothing like these hours is on record, or the person has said that they are others. */
@@ -220,7 +255,7 @@ static bool are_new(struct renewal *renewal, struct import_row *hours, const cha
 }
 
 /* The same form with the same entries has the same ID, so it counts once. */
-static void save_hours(struct renewal *renewal, struct import_row *hours)
+static void save_hours(struct renewal *renewal, struct import_row *hours, json_t *details)
 {
     static const struct {
         const char *code, *field, *sentence;
@@ -235,11 +270,14 @@ static void save_hours(struct renewal *renewal, struct import_row *hours)
         g_strconcat(page_field(renewal->page, "form"), event.id, hours->provider_id, NULL);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, entries, -1);
     (void)g_snprintf(event.id, sizeof event.id, RENEW_OWN "%.24s", digest);
+    if (renewal->edited)
+        (void)g_strlcpy(event.id, wf_text_in(renewal->edited, "id"), sizeof event.id);
     if (!are_new(renewal, hours, event.id))
         return;
+    import_hours_event(&event.payload.base, renewal->edited, details);
     const struct page_answer *answer = act(
         renewal, person_of(renewal),
-        (struct page_call){.message = WF_MESSAGE_OWN_HOURS_ADDED, .payload = &event.payload.base});
+        (struct page_call){.message = WF_MESSAGE_OWN_HOURS_ADDED, .data = json_incref(details)});
     if (answer && answer->is_ok)
         lead_back(renewal, "hours");
     if (!answer || answer->is_ok)
@@ -251,6 +289,11 @@ static void save_hours(struct renewal *renewal, struct import_row *hours)
 
 static void find_supervisor(struct renewal *renewal, const char *name, struct import_row *hours)
 {
+    if (strcmp(name, wf_text_in(renewal->edited, "provider")) == 0) {
+        (void)g_strlcpy(hours->provider_id, wf_text_in(renewal->edited, "providerId"),
+                        sizeof hours->provider_id);
+        return;
+    }
     const struct page_answer *found = ask_people(renewal, "provider", "find", name);
     int64_t count = found ? wf_number_in(found->json, "count") : 0;
     if (count == 1)
@@ -288,16 +331,30 @@ static void add_hours(struct renewal *renewal)
     }
     if (strlen(typed.supervisor) > WF_EMAIL_MAX)
         page_problem(page, "supervisor", TEXT_RENEW_NO_SUPERVISOR);
+    json_t *details = page_keep(page, json_object());
+#define X(name) read_detail(page, details, #name, WF_MOST_activity_added_##name);
+    RENEW_DETAILS(X)
+#undef X
+    if (wf_label("format", page_field(page, "format"), NULL))
+        wf_put_text(details, "format", page_field(page, "format"));
     if (!page_has_problems(page) && hours.provider)
         find_supervisor(renewal, hours.provider, &hours);
     if (!page_has_problems(page))
-        save_hours(renewal, &hours);
+        save_hours(renewal, &hours, details);
 }
 
 void serve_renew_hours(struct page *page)
 {
     struct renewal renewal;
-    if (open_link(page, &renewal) && page->web.is_post)
+    bool is_open = open_link(page, &renewal);
+    if (is_open && page_field(page, "entry")[0]) {
+        renewal.edited = find_hours(&renewal, page_field(page, "entry"));
+        if (!renew_can_edit(&renewal, renewal.edited)) {
+            lead_back(&renewal, "unedited");
+            return;
+        }
+    }
+    if (is_open && page->web.is_post)
         add_hours(&renewal);
     renew_show_hours(&renewal);
 }
@@ -305,11 +362,7 @@ void serve_renew_hours(struct page *page)
 static void remove_hours(struct renewal *renewal, const char *id)
 {
     Endorse__V1__ActivityWithdrawn event = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
-    const json_t *hours = json_object_get(renewal->person, "hours"), *entry = NULL;
-    for (size_t i = 0; i < json_array_size(hours); i++) {
-        if (strcmp(wf_text_in(json_array_get(hours, i), "id"), id) == 0)
-            entry = json_array_get(hours, i);
-    }
+    const json_t *entry = find_hours(renewal, id);
     event.activity_id = (char *)id;
     event.reason = (char *)TEXT_RENEW_REMOVED_BY_OWNER;
     if (entry && !renew_can_remove(renewal, entry))

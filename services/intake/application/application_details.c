@@ -74,7 +74,7 @@ static int put_sealed(const struct intake *intake, const struct wf_about *about,
     return result;
 }
 
-static int seal_details(const struct intake *intake, const char *id, json_t *event,
+static int seal_details(const struct intake *intake, const struct wf_address *self, json_t *event,
                         struct wf_error *error)
 {
     json_auto_t *details = json_object(), *identifiers = json_object(), *kept = json_object();
@@ -83,7 +83,9 @@ static int seal_details(const struct intake *intake, const char *id, json_t *eve
     take_details(event, details, identifiers);
     if (json_object_size(details) == 0)
         return 0;
-    if (erasure_find_owner(wf_worker_store(intake->worker), "application", id, &about, error) ||
+    if (strcmp(self->kind, "application") != 0) /* redaction reads only applications */
+        (void)json_object_clear(identifiers);
+    if (erasure_find_owner(wf_worker_store(intake->worker), self->kind, self->id, &about, error) ||
         put_sealed(intake, &about, details, kept, "details", error) ||
         put_sealed(intake, &about, identifiers, kept, "identifiers", error))
         return -1;
@@ -101,7 +103,7 @@ int application_details_seal(void *service, const struct wf_event_meta *meta,
     wf_arena_init(&arena, ENTRY_ARENA);
     const ProtobufCMessage *message = wf_unpack(type, payload, &arena);
     json_auto_t *event = message ? wf_json_write(message) : NULL;
-    int result = event ? seal_details(service, meta->self.id, event, error)
+    int result = event ? seal_details(service, &meta->self, event, error)
                        : wf_fail(error, WF_INVALID, "payload is no %s", type->short_name);
     message = result ? NULL : wf_json_read(event, type, &arena, path, error);
     if (message)
@@ -163,9 +165,8 @@ static json_t *members_of(const struct application_state *state)
     return members;
 }
 
-/* An empty value drops the member. */
-static void write_row(struct wf_plan *plan, const char *index, const char *id, const char *member,
-                      const char *value)
+void application_details_write(struct wf_plan *plan, const char *index, const char *id,
+                               const char *member, const char *value)
 {
     g_autofree char *name = g_strconcat(index, ":", id, NULL);
     wf_plan_index(plan, &(struct wf_index){.op = value[0] ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
@@ -186,18 +187,18 @@ void application_details_plan(struct wf_plan *plan, const struct application_eve
     for (void *at = json_object_iter(had); at; at = json_object_iter_next(had, at)) {
         const char *member = json_object_iter_key(at);
         if (ends || !json_object_get(has, member))
-            write_row(plan, details_index, id, member, "");
+            application_details_write(plan, details_index, id, member, "");
         if (!json_object_get(has, member))
-            write_row(plan, identifiers_index, id, member, "");
+            application_details_write(plan, identifiers_index, id, member, "");
     }
     g_autofree char *member =
         event->details ? member_of(event->is.entry.id, event->is.entry.details) : NULL;
     if (!member || !json_object_get(has, member))
         return;
     if (!application_state_is_final(after->state))
-        write_row(plan, details_index, id, member, event->details);
+        application_details_write(plan, details_index, id, member, event->details);
     if (event->identifiers[0])
-        write_row(plan, identifiers_index, id, member, event->identifiers);
+        application_details_write(plan, identifiers_index, id, member, event->identifiers);
 }
 
 /* ---- reading ---- */
@@ -208,8 +209,8 @@ static void take_row(void *rows, struct wf_bytes member, struct wf_bytes value)
                                json_stringn((const char *)value.data, value.length));
 }
 
-static json_t *read_rows(const struct intake *intake, const char *index, const char *id,
-                         struct wf_error *error)
+json_t *application_details_rows(const struct intake *intake, const char *index, const char *id,
+                                 struct wf_error *error)
 {
     g_autofree char *name = g_strconcat(index, ":", id, NULL);
     json_auto_t *rows = json_object();
@@ -219,7 +220,8 @@ static json_t *read_rows(const struct intake *intake, const char *index, const c
                : json_incref(rows);
 }
 
-static json_t *opened(const struct intake *intake, json_t *sealed, struct wf_error *error)
+json_t *application_details_opened(const struct intake *intake, json_t *sealed,
+                                   struct wf_error *error)
 {
     return !sealed || wf_personal_open_objects(wf_worker_store(intake->worker), intake->person_key,
                                                sealed, error)
@@ -283,20 +285,22 @@ json_t *application_details_open(const struct intake *intake, const char *id,
     json_auto_t *missing = members_of(state), *found = json_object();
     if (json_object_size(missing) == 0)
         return json_incref(found);
-    json_auto_t *rows = read_rows(intake, details_index, id, error);
+    json_auto_t *rows = application_details_rows(intake, details_index, id, error);
     struct search search = {missing, found};
     if (!rows)
         return NULL;
     for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
         offer(&search, json_object_iter_key(at), json_string_value(json_object_iter_value(at)));
-    return search_journal(intake, &search, error) ? NULL : opened(intake, found, error);
+    return search_journal(intake, &search, error)
+               ? NULL
+               : application_details_opened(intake, found, error);
 }
 
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
                                      struct wf_error *error)
 {
-    json_auto_t *rows = read_rows(intake, identifiers_index, id, error);
-    return opened(intake, rows, error);
+    json_auto_t *rows = application_details_rows(intake, identifiers_index, id, error);
+    return application_details_opened(intake, rows, error);
 }
 
 /* ---- an advisor's comments ---- */

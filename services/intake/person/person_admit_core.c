@@ -159,7 +159,7 @@ enum person_reason_id person_admit(const struct person_state *state,
     if (person_is_mistaken(state, actor, association))
         return PERSON_REASON_DIFFERENT_PERSON;
     bool may = true;
-    switch (needs[event->kind]) {
+    switch (person_edits_hours(state, event) ? NEEDS_SAY : needs[event->kind]) {
     case NEEDS_RECORD:
         may = is_staff ? speaks_for_any(state, event) : person_may_keep(state, event);
         if (event->kind == PERSON_EVENT_JOINING && strcmp(state->keeper, actor) != 0)

@@ -372,7 +372,9 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
                               error)
             : read_record(checking->intake, &person_machine, id, checking->person, error))
         return -1;
-    if (is_plain(checking, actor, message))
+    bool may_edit = message == WF_MESSAGE_ACTIVITY_ADDED &&
+                    person_find_activity(checking->person, text_of(event, "activity_id")) >= 0;
+    if (!may_edit && is_plain(checking, actor, message))
         return 0;
     (void)g_snprintf(ruled, sizeof ruled, "portal/%s", text_of(event, "portal"));
     if (look_up(checking, message == WF_MESSAGE_PERSON_RULED ? ruled : actor, error))

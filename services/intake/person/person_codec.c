@@ -1,11 +1,13 @@
 /* A person's stored fields and events.  Stored numbers and names must never change. */
 #include "person_codec.h"
 
+#include "application_details.h"
 #include "operator_seal.h"
 #include "paper_key.h"
 #include "person_belonging_core.h"
 #include "person_check.h"
 #include "person_death_plan.h"
+#include "person_details.h"
 #include "person_link_rows.h"
 #include "person_seal.h"
 #include "record_collection.h"
@@ -92,6 +94,7 @@ static const struct record_member activity_rows[] = {
     RECORD(9, TEXT, person_activity, provider),    RECORD(10, BOOL, person_activity, is_asked),
     RECORD(11, INT, person_activity, categories),  RECORD(12, BOOL, person_activity, is_followed),
     RECORD(13, BOOL, person_activity, is_keepers), RECORD(14, TEXT, person_activity, association),
+    RECORD(15, LONG, person_activity, details),    RECORD(16, BOOL, person_activity, is_edited),
 };
 static const struct record_member span_rows[] = {
     RECORD(1, TEXT, person_span, association), RECORD(2, INT, person_span, category),
@@ -527,6 +530,11 @@ static void decode_activity(struct wf_payload_reader *reader, const ProtobufCMes
     PAYLOAD_DATE(reader, activity->from, from, from_on);
     PAYLOAD_DATE(reader, activity->until, from, until_on);
     PAYLOAD_FIELD(reader, activity->provider, activity_added, from, provider_id);
+    event->is.hours.replaces = from->replaces;
+    if (!from->kept || !from->kept->details[0])
+        return;
+    PAYLOAD_TEXT(reader, event->is.hours.details, from->kept, details);
+    activity->details = person_details_digest(from->kept->details);
 }
 
 static void decode_verified(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -821,7 +829,8 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_RENEWAL_SIGNATURE_ACCEPTED] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_RENEWAL_SIGNATURE_REFUSED] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_OWN_HOURS_ADDED] = {decode_activity, PERSON_EVENT_ACTIVITY,
-                                    .as = WF_MESSAGE_ACTIVITY_ADDED},
+                                    .as = WF_MESSAGE_ACTIVITY_ADDED,
+                                    .seal = application_details_seal},
     [WF_MESSAGE_OWN_HOURS_WITHDRAWN] = {decode_activity_withdrawn, PERSON_EVENT_ACTIVITY_WITHDRAWN,
                                         .as = WF_MESSAGE_ACTIVITY_WITHDRAWN},
     [WF_MESSAGE_LEAVE_STARTED] = {decode_leave, PERSON_EVENT_STANDING_FACT},
@@ -835,7 +844,8 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
                                           PERSON_EVENT_VERIFIED_WITHDRAWN},
     [WF_MESSAGE_ACTIVITY_WITHDRAWN] = {decode_activity_withdrawn, PERSON_EVENT_ACTIVITY_WITHDRAWN},
     [WF_MESSAGE_ENDORSEMENT_VERIFIED] = {decode_verified, PERSON_EVENT_VERIFIED},
-    [WF_MESSAGE_ACTIVITY_ADDED] = {decode_activity, PERSON_EVENT_ACTIVITY},
+    [WF_MESSAGE_ACTIVITY_ADDED] = {decode_activity, PERSON_EVENT_ACTIVITY,
+                                   .seal = application_details_seal},
     [WF_MESSAGE_TRANSFERRED] = {decode_transferred, PERSON_EVENT_TRANSFERRED},
     [WF_MESSAGE_ERASURE_REQUESTED] = {decode_erasure, PERSON_EVENT_ERASURE},
     [WF_MESSAGE_ERASURE_REPEATED] = {decode_scheduled, PERSON_EVENT_ERASURE},

@@ -38,7 +38,8 @@ enum {
     PERSON_SPANS = 24, /* as many as PersonFacts can carry */
     PERSON_NOTE = 12 * 1024,
     PERSON_DATA = 2048,
-    PERSON_TYPE = 65, /* texts of a refusal, with the NUL */
+    PERSON_RAW = 16 * 1024, /* the longest event, with its texts sealed */
+    PERSON_TYPE = 65,       /* texts of a refusal, with the NUL */
     PERSON_CODE = 33,
     PERSON_TEXT = 201,
     /* The worst case is an erasure, or a new standing that gets all hours. */
@@ -139,6 +140,8 @@ struct person_activity {
     bool is_followed;     /* the provider tells whenever that changes */
     bool is_keepers;      /* the keeper entered it */
     char association[32]; /* or else whose staff or portal did; empty: the person, or not known */
+    int64_t details;      /* a digest of its sealed title and the like; 0: it has none */
+    bool is_edited;       /* its figures were replaced, so renewal may have others */
 };
 struct person_span { /* a period of endorsement; category 0: vetted by the association */
     char association[32];
@@ -311,7 +314,7 @@ struct person_event {
         char from[32], to[32], sender[WF_ID_MAX + 1];
     } transfer;
     uint32_t raw_size;
-    uint8_t raw[PERSON_PROFILE + 256]; /* an external event, packed for forwarding */
+    uint8_t raw[PERSON_RAW]; /* an external event, packed for forwarding */
     union {
         struct person_sealed sealed; /* NAME, ADDRESS */
         struct person_profile profile;
@@ -390,6 +393,11 @@ struct person_event {
             bool is_undone;
         } erasure;
         struct person_activity activity;
+        struct { /* the rest of ACTIVITY */
+            struct person_activity activity;
+            bool replaces;
+            char details[PERSON_RAW]; /* sealed */
+        } hours;
         struct person_span verified; /* VERIFIED; VERIFIED_WITHDRAWN omits `until` */
         struct {
             char activity[WF_ID_MAX + 1];
@@ -475,6 +483,10 @@ const char *person_state_name(enum person_state_id state);
 extern const struct wf_reason person_reasons[PERSON_REASON_COUNT];
 
 bool person_is_portal(const char *actor);
+/* Returns the index of the entry of hours with this ID, or -1. */
+int32_t person_find_activity(const struct person_state *state, const char *id);
+/* True if the event would change an entry of hours that is on record. */
+bool person_edits_hours(const struct person_state *state, const struct person_event *event);
 /* True if an operator imported the person for this association, or for any if it is NULL. */
 bool person_is_imported(const struct person_state *state, const char *association);
 /* True if an exam reader's links and sessions end, because one of their addresses has changed. */

@@ -27,7 +27,7 @@ void person_pass_activities(struct person_work *work, const char *association)
     }
 }
 
-static int32_t find_activity(const struct person_state *state, const char *id)
+int32_t person_find_activity(const struct person_state *state, const char *id)
 {
     for (int32_t i = 0; i < state->activity_count; i++) {
         if (strcmp(state->activities[i].id, id) == 0)
@@ -41,6 +41,20 @@ static bool is_same(const struct person_activity *a, const struct person_activit
     return a->topic == b->topic && a->training == b->training && a->rsc == b->rsc &&
            a->peer == b->peer && a->reviewing == b->reviewing && a->from == b->from &&
            a->until == b->until && strcmp(a->provider, b->provider) == 0;
+}
+
+/* Without `replaces`, only the details can change, and an event without any leaves them. */
+bool person_edits_hours(const struct person_state *state, const struct person_event *event)
+{
+    const struct person_activity *told = &event->is.activity;
+    int32_t place =
+        event->kind == PERSON_EVENT_ACTIVITY ? person_find_activity(state, told->id) : -1;
+    if (place < 0)
+        return false;
+    const struct person_activity *kept = &state->activities[place];
+    if (event->is.hours.replaces)
+        return !is_same(kept, told) || kept->details != told->details;
+    return is_same(kept, told) && told->details && kept->details != told->details;
 }
 
 static bool may_add(const struct person_work *work)
@@ -79,12 +93,19 @@ static bool may_withdraw(const struct person_work *work, const struct person_act
     return may;
 }
 
-/* The same provider's hours of the same days would count twice. */
-static bool overlaps(const struct person_state *state, const struct person_activity *activity)
+static struct wf_verdict refuse_foreign(const struct person_work *work)
+{
+    return person_refuse(wf_is_staff(work->event->meta.actor) ? PERSON_REASON_OTHER_ASSOCIATION
+                                                              : PERSON_REASON_OTHER_PORTAL);
+}
+
+/* The same provider's hours of the same days would count twice.  The entry at `replaced` is left out. */
+static bool overlaps(const struct person_state *state, const struct person_activity *activity,
+                     int32_t replaced)
 {
     for (int32_t i = 0; i < state->activity_count && activity->provider[0]; i++) {
         const struct person_activity *other = &state->activities[i];
-        if (other->rsc > 0 && strcmp(other->provider, activity->provider) == 0 &&
+        if (i != replaced && other->rsc > 0 && strcmp(other->provider, activity->provider) == 0 &&
             other->from <= activity->until && activity->from <= other->until)
             return true;
     }
@@ -111,11 +132,12 @@ enum person_reason_id person_hours_fault(const struct person_activity *activity,
 }
 
 static enum person_reason_id implausible(const struct person_work *work,
-                                         const struct person_activity *activity)
+                                         const struct person_activity *activity, int32_t replaced)
 {
     enum person_reason_id fault =
         person_hours_fault(activity, work->event->meta.self.id, work->now);
-    if (fault == PERSON_REASON_NONE && activity->rsc > 0 && overlaps(work->after, activity))
+    if (fault == PERSON_REASON_NONE && activity->rsc > 0 &&
+        overlaps(work->after, activity, replaced))
         return PERSON_REASON_ACTIVITY_OVERLAPS;
     return fault;
 }
@@ -187,18 +209,42 @@ void person_follow_providers(struct person_work *work)
     }
 }
 
+/* The entry keeps its place, and stays with whoever entered it.  Renewal hears only of new figures. */
+static struct wf_verdict edit(struct person_work *work, int32_t place)
+{
+    const struct person_activity *told = &work->event->is.activity;
+    struct person_activity *kept = &work->after->activities[place], was = *kept;
+    if (!may_withdraw(work, kept))
+        return refuse_foreign(work);
+    kept->details = told->details;
+    if (is_same(kept, told))
+        return wf_applied();
+    enum person_reason_id reason = implausible(work, told, place);
+    if (reason != PERSON_REASON_NONE)
+        return person_refuse(reason);
+    *kept = *told;
+    kept->is_edited = true;
+    kept->is_keepers = was.is_keepers;
+    memcpy(kept->association, was.association, sizeof kept->association);
+    leave_provider(work, was.provider);
+    ask_or_pass(work, place);
+    return wf_applied();
+}
+
 struct wf_verdict person_rule_activity(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_activity *activity = &work->event->is.activity;
     if (!may_add(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    int32_t place = find_activity(after, activity->id);
+    int32_t place = person_find_activity(after, activity->id);
+    if (person_edits_hours(after, work->event))
+        return edit(work, place);
     if (place >= 0)
         return is_same(&after->activities[place], activity)
                    ? wf_applied()
                    : person_refuse(PERSON_REASON_ACTIVITY_DIFFERS);
-    enum person_reason_id reason = implausible(work, activity);
+    enum person_reason_id reason = implausible(work, activity, -1);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
     if (after->activity_count == PERSON_ACTIVITIES)
@@ -218,8 +264,8 @@ struct wf_verdict person_rule_activity(struct person_work *work)
 static bool is_there(const struct person_work *work, const struct person_activity *activity)
 {
     const struct person_state *state = work->after;
-    int32_t alike = 0, place = find_activity(state, activity->id);
-    if (activity->rsc > 0 && overlaps(state, activity))
+    int32_t alike = 0, place = person_find_activity(state, activity->id);
+    if (activity->rsc > 0 && overlaps(state, activity, -1))
         return true;
     for (int32_t i = 0; i < state->activity_count; i++)
         alike += is_same(&state->activities[i], activity);
@@ -232,10 +278,25 @@ static bool is_there(const struct person_work *work, const struct person_activit
     return alike > 0;
 }
 
+/* Of hours that count once, only the record that ends may have had the title. */
+static void take_details(struct person_state *state, const struct person_activity *activity)
+{
+    for (int32_t i = 0; i < state->activity_count; i++) {
+        if (!state->activities[i].details && is_same(&state->activities[i], activity)) {
+            state->activities[i].details = activity->details;
+            return;
+        }
+    }
+}
+
 void person_take_activity(struct person_work *work, const struct person_activity *activity)
 {
     struct person_state *after = work->after;
-    if (is_there(work, activity) || strcmp(activity->provider, work->event->meta.self.id) == 0)
+    if (is_there(work, activity)) {
+        take_details(after, activity);
+        return;
+    }
+    if (strcmp(activity->provider, work->event->meta.self.id) == 0)
         return;
     if (after->activity_count == PERSON_ACTIVITIES)
         drop_old_activities(work);
@@ -243,7 +304,7 @@ void person_take_activity(struct person_work *work, const struct person_activity
         return; /* as many hours as any renewal needs */
     struct person_activity *taken = &after->activities[after->activity_count];
     *taken = *activity;
-    for (unsigned number = 2; find_activity(after, taken->id) >= 0; number++)
+    for (unsigned number = 2; person_find_activity(after, taken->id) >= 0; number++)
         wf_id_numbered(activity->id, number, taken->id);
     ask_or_pass(work, after->activity_count++);
 }
@@ -251,14 +312,13 @@ void person_take_activity(struct person_work *work, const struct person_activity
 struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 {
     struct person_state *after = work->after;
-    int32_t place = find_activity(after, work->event->is.withdrawn.activity);
+    int32_t place = person_find_activity(after, work->event->is.withdrawn.activity);
     if (place < 0)
         return person_refuse(PERSON_REASON_ACTIVITY_UNKNOWN);
     if (!may_add(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (!may_withdraw(work, &after->activities[place]))
-        return person_refuse(wf_is_staff(work->event->meta.actor) ? PERSON_REASON_OTHER_ASSOCIATION
-                                                                  : PERSON_REASON_OTHER_PORTAL);
+        return refuse_foreign(work);
     const struct person_activity *one = &after->activities[place];
     if (!wf_is_bulk_step(work->event->meta.actor,
                          work->event->meta.message_id)) /* an import's Undo */
@@ -313,7 +373,7 @@ struct wf_verdict person_rule_provider_asked(struct person_work *work)
 static struct wf_verdict hear_once(struct person_work *work)
 {
     struct person_state *after = work->after;
-    int32_t place = find_activity(after, work->event->is.told.activity);
+    int32_t place = person_find_activity(after, work->event->is.told.activity);
     if (place < 0 || !after->activities[place].is_asked)
         return wf_ignored();
     after->activities[place].is_asked = false;

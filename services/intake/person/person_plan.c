@@ -9,6 +9,7 @@
 #include "person_belonging_core.h"
 #include "person_codec.h"
 #include "person_death_plan.h"
+#include "person_details.h"
 #include "person_directory.h"
 #include "person_log.h"
 #include "person_staff_core.h"
@@ -428,6 +429,7 @@ static void person_pass_hours(struct person_planning *person, const struct perso
     data.from_on = from;
     data.until_on = until;
     data.provider_id = (char *)activity->provider;
+    data.replaces = activity->is_edited;
     wf_pack(&data.base, &packed);
     send_to(person, effect->association, WF_MESSAGE_ACTIVITY_ADDED, wf_buffer_bytes(&packed),
             person->event->kind == PERSON_EVENT_ACTIVITY, activity->categories);
@@ -1019,6 +1021,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     tell_progress(&planning, list);
     person_registry_plan(before, after, told->meta.self.id, plan);
     person_directory_plan(plan, told->meta.self.id, before, after);
+    person_details_plan(plan, told, before, after);
     person_log_plan(plan, told, before, after, list);
     read_index_person(plan, told->meta.self.id, before, after);
     return 0;

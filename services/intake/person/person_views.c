@@ -422,6 +422,51 @@ static json_t *view_held(void *context, const json_t *asked, struct wf_error *er
     return read_held_person(viewing->intake, viewing->association, id, viewing->state, error);
 }
 
+/* If the entry at the cursor was withdrawn meanwhile, the list begins again. */
+static json_t *hours_of(const struct viewing *viewing, const json_t *asked,
+                        enum wf_audience audience, bool only_trainings, struct wf_error *error)
+{
+    const struct person_entry *entry = page_entry(viewing, wf_text_in(asked, "person"));
+    const char *after = wf_text_in(asked, "after");
+    if (!entry) {
+        (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
+        return NULL;
+    }
+    if (load_state(viewing, entry->id, error))
+        return NULL;
+    bool is_anew = after[0] && person_find_activity(viewing->state, after) < 0;
+    struct person_showing at = {
+        .audience = audience,
+        .id = entry->id,
+        .state = viewing->state,
+        .intake = viewing->intake,
+        .association = viewing->association,
+        .is_open = audience == TO_APPLICANT ? person_entry_is_open_to(entry, viewing->association)
+                                            : is_open(viewing, entry)};
+    json_t *slice = person_hours_view(at, only_trainings, is_anew ? "" : after, 0, error);
+    if (slice && is_anew)
+        wf_put_flag(slice, "isAnew", true);
+    return slice;
+}
+
+/* "hours" {person}: a list of the hours that "one" has, with their details */
+static json_t *view_hours(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    return hours_of(viewing, asked, TO_COORDINATOR, false, error);
+}
+
+/* "held-hours" {person}: the same for their copy */
+static json_t *view_held_hours(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    return hours_of(viewing, asked, TO_APPLICANT, false, error);
+}
+
+/* "trainings" {person}: a list of their trainings, each as the data of a TrainingAdded */
+static json_t *view_trainings(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    return hours_of(viewing, asked, TO_COORDINATOR, true, error);
+}
+
 /* ---- whom a typed name means ---- */
 
 /* Only people on a public registry, or whom this association verified, can be found this way.  An exact name also finds
@@ -676,6 +721,9 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                                            {"doubles", view_doubles},
                                            {"one", view_one},
                                            {"held", view_held},
+                                           {"hours", view_hours},
+                                           {"held-hours", view_held_hours},
+                                           {"trainings", view_trainings},
                                            {"erasures", view_erasures},
                                            {"provider", view_provider},
                                            {"match", view_match},

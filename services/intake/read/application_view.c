@@ -227,7 +227,7 @@ static int64_t carried_over(const struct application_state *state,
     return rest;
 }
 
-static void say_codes(const json_t *codes, struct wf_buffer *text)
+void read_say_codes(const json_t *codes, struct wf_buffer *text)
 {
     for (size_t i = 0; i < json_array_size(codes); i++)
         wf_buffer_format(text, "%s%s", i ? ", " : "", json_string_value(json_array_get(codes, i)));

@@ -4,10 +4,14 @@
 #include "person_belonging_core.h"
 #include "person_cards.h"
 #include "person_check.h"
+#include "person_details.h"
 #include "person_directory.h"
 #include "person_plan.h"
 #include "wf_category_names.h"
 #include "wf_json.h"
+#include "wf_labels.h"
+
+#include "endorse/v1/events.pb-c.h"
 
 #include <glib.h>
 #include <string.h>
@@ -33,7 +37,21 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
 {
     struct person_associations keeper_serves;
     person_served_by(at->intake, at->state->keeper, &keeper_serves);
-    return person_manages_hours(at->state, hours, at->association, &keeper_serves);
+    if (!at->portal)
+        return person_manages_hours(at->state, hours, at->association, &keeper_serves);
+    bool does = false;
+    for (size_t i = 0; i < at->portal->n_associations; i++)
+        does |= person_manages_hours(at->state, hours, at->portal->associations[i], &keeper_serves);
+    return does;
+}
+
+static json_t *codes_in_a_line(const json_t *codes)
+{
+    struct wf_buffer line = {0};
+    read_say_codes(codes, &line);
+    json_t *text = line.length ? json_string(wf_buffer_string(&line)) : NULL;
+    wf_buffer_fini(&line);
+    return text;
 }
 
 /* The one date that this association's rules go by. */
@@ -111,6 +129,33 @@ static json_t *claims(const struct person_state *person, enum person_finding fin
 json_t *person_view(struct person_showing at)
 {
     return head_view(&at, 0);
+}
+
+/* Whoever may mean someone else by the ID gets no details. */
+json_t *person_hours_view(struct person_showing at, bool only_trainings, const char *after,
+                          size_t limit, struct wf_error *error)
+{
+    int32_t i = after[0] ? person_find_activity(at.state, after) : at.state->activity_count;
+    if (i < 0) {
+        (void)wf_fail(error, WF_INVALID, "%s", TEXT_NOT_HOURS);
+        return NULL;
+    }
+    json_auto_t *details = at.details =
+        at.is_open ? person_details_open(at.intake, at.id, at.state, error) : json_object();
+    if (!details)
+        return NULL;
+    json_t *rows = json_array(), *slice = at.portal ? json_pack("{s:o s:n}", "hours", rows, "next")
+                                                    : json_pack("{s:o}", "rows", rows);
+    for (size_t bytes = 0; i-- > 0;) {
+        if (bytes >= READ_PAGE_BYTES || (limit && json_array_size(rows) == limit)) {
+            wf_put_text(slice, "next", at.state->activities[i + 1].id);
+            break;
+        }
+        json_t *row = only_trainings ? training_view(&at, i) : hours_view(&at, i);
+        bytes += row ? json_dumpb(row, NULL, 0, JSON_COMPACT) : 0;
+        (void)json_array_append_new(rows, row);
+    }
+    return slice;
 }
 
 void person_show(const void *state, struct wf_buffer *json)

@@ -27,6 +27,8 @@ const char *read_parameter(const Endorse__V1__PortalRead *asked, const char *nam
 bool read_matches(const Endorse__V1__PortalRead *asked, const char *name, const json_t *value);
 /* True if a parameter has a value that nothing can match.  The reply then says what would be right. */
 bool read_refuses(const Endorse__V1__PortalRead *asked, struct wf_buffer *reply);
+/* Replies that `after` is wrong if the error is WF_INVALID, and otherwise fails with it. */
+int read_refuses_cursor(const struct wf_error *error, const char *text, struct wf_buffer *reply);
 /* The name of an enum's value; NULL for 0 or an unknown number. */
 json_t *read_name(const ProtobufCEnumDescriptor *descriptor, int32_t number);
 /* The names of the values whose bits are set. */

@@ -116,18 +116,11 @@ static json_t *held_json(const struct intake_policy *policy, const char *portal,
 static int reply_with_entries(struct application_showing at, const Endorse__V1__PortalRead *asked,
                               struct wf_buffer *reply)
 {
-    Endorse__V1__PortalReadAnswer refusal = ENDORSE__V1__PORTAL_READ_ANSWER__INIT;
     at.after = asked->after;
     at.limit = asked->limit;
     json_t *page = application_view(at, READ_ENTRIES);
-    if (page)
-        return wf_read_reply(page, NULL, reply, at.error);
-    if (at.error->code != WF_INVALID)
-        return -1;
-    refusal.wrong_parameter = (char *)"after";
-    refusal.text = (char *)TEXT_NOT_AN_ENTRY;
-    wf_pack(&refusal.base, reply);
-    return 0;
+    return page ? wf_read_reply(page, NULL, reply, at.error)
+                : read_refuses_cursor(at.error, TEXT_NOT_AN_ENTRY, reply);
 }
 
 int read_application(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

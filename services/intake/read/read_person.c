@@ -3,6 +3,7 @@
 
 #include "intake_machines.h"
 #include "person_belonging_core.h"
+#include "person_check.h"
 #include "person_plan.h"
 
 #include <string.h>
@@ -73,12 +74,39 @@ static json_t *person_json(const struct intake_policy *policy, const Endorse__V1
                                                .is_erased = is_erased_for(person, asked)});
 }
 
+/* A portal that has not shown that it means this person gets none of their hours. */
+static int reply_with_hours(struct intake *intake, const Endorse__V1__PortalRead *asked,
+                            const char *id, const struct person_state *person,
+                            struct wf_buffer *reply, struct wf_error *error)
+{
+    struct person_associations keeper_serves;
+    bool is_open = read_is_portal(person->keeper, asked->portal);
+    if (person_check_refresh(intake, error))
+        return -1;
+    person_served_by(intake, person->keeper, &keeper_serves);
+    for (size_t i = 0; i < asked->n_associations; i++)
+        is_open |= person_tie_to(person, asked->associations[i], &keeper_serves) >= PERSON_ENTERED;
+    struct person_showing at = {.audience = TO_PORTAL,
+                                .id = id,
+                                .state = person,
+                                .portal = asked,
+                                .intake = intake,
+                                .is_open = true};
+    json_t *slice = is_open && !is_erased_for(person, asked)
+                        ? person_hours_view(at, false, asked->after, asked->limit, error)
+                        : json_pack("{s:[] s:n}", "hours", "next");
+    return slice ? wf_read_reply(slice, NULL, reply, error)
+                 : read_refuses_cursor(error, error->text, reply);
+}
+
 int read_person(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                 const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
 {
     const struct intake *intake = service;
     const Endorse__V1__PortalRead *asked = (const Endorse__V1__PortalRead *)payload;
     (void)worker;
+    if (read_parameter(asked, "part") && state && is_own(state, asked->portal))
+        return reply_with_hours(service, asked, id, state, reply, error);
     return wf_read_reply(person_json(&intake->policy, asked, id, state), NULL, reply, error);
 }
 

@@ -11,8 +11,6 @@
 
 #include "read_texts.def"
 
-enum { PAGE_BYTES = 64 * 1024 }; /* the fullest entry still fits the frame after that */
-
 bool read_portfolio_open(struct application_showing *at)
 {
     const struct application_registration *registration = &at->state->registration;
@@ -40,7 +38,7 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
             has_begun = strcmp(state->entries[i].id, at->after) == 0;
             continue;
         }
-        if (bytes >= PAGE_BYTES || (at->limit && json_array_size(rows) == at->limit)) {
+        if (bytes >= READ_PAGE_BYTES || (at->limit && json_array_size(rows) == at->limit)) {
             wf_put_text(page, "next", last);
             break;
         }

@@ -29,6 +29,17 @@ bool read_matches(const Endorse__V1__PortalRead *asked, const char *name, const 
     return !wanted || g_strcmp0(wanted, json_string_value(value)) == 0;
 }
 
+int read_refuses_cursor(const struct wf_error *error, const char *text, struct wf_buffer *reply)
+{
+    Endorse__V1__PortalReadAnswer refusal = ENDORSE__V1__PORTAL_READ_ANSWER__INIT;
+    if (error->code != WF_INVALID)
+        return -1;
+    refusal.wrong_parameter = (char *)"after";
+    refusal.text = (char *)text;
+    wf_pack(&refusal.base, reply);
+    return 0;
+}
+
 json_t *read_name(const ProtobufCEnumDescriptor *descriptor, int32_t number)
 {
     const ProtobufCEnumValue *value = protobuf_c_enum_descriptor_get_value(descriptor, number);

@@ -7,8 +7,11 @@
 
 /* A new reference to the member, or NULL. */
 json_t *read_member(const json_t *object, const char *name);
+enum { READ_PAGE_BYTES = 64 * 1024 }; /* the fullest entry still fits the frame after that */
 
 /* ---- application_view.c ---- */
+
+void read_say_codes(const json_t *codes, struct wf_buffer *text);
 
 struct application_showing {
     enum wf_audience audience;
@@ -70,8 +73,13 @@ struct person_showing {
     const struct wf_edition *edition; /* for the copy */
     json_t
         *opened; /* of person_opened.h; for the copy, also {ids, registryChoices} and the profile */
+    json_t *details; /* the view's own: of each entry of hours */
 };
 json_t *person_view(struct person_showing at);
+/* A slice of the hours with their details, newest first, or only of the trainings.  It goes on after the entry with the
+ * ID `after`, and `limit` 0 is as many as fit.  NULL: see the error, which is WF_INVALID if there is no such entry. */
+json_t *person_hours_view(struct person_showing at, bool only_trainings, const char *after,
+                          size_t limit, struct wf_error *error);
 /* read_held_person.c: the head of a person's copy (wf_held.h).  It needs a fresh directory.  NULL: see the error. */
 json_t *read_held_person(struct intake *intake, const char *association, const char *id,
                          const struct person_state *state, struct wf_error *error);

@@ -30,6 +30,8 @@ void people_split(struct page *page, const char *text, GPtrArray *ids);
 json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t most);
 /* Everything about one person, or {"joinedTo"}. */
 json_t *people_one(struct page *page, const char *id);
+/* Adds their titles and other details to the hours of such a person.  False: they have not come. */
+bool people_open_hours(struct page *page, json_t *person);
 /* The same, as it would be if the other record had ended in theirs. */
 json_t *people_joined(struct page *page, const char *id, const char *other, bool same_payments,
                       bool same_hours);

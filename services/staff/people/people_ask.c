@@ -1,3 +1,4 @@
+#include "import_acts.h"
 #include "import_trial.h"
 
 #include "endorse/v1/staff.pb-c.h"
@@ -95,10 +96,8 @@ static bool lags(const json_t *person, const json_t *standing)
 {
     const json_t *hours = json_object_get(person, "hours"),
                  *known = json_object_get(standing, "hoursKnown");
-    const char *newest = wf_text_in(json_array_get(hours, 0), "id");
     return json_array_size(json_object_get(standing, "endorsements")) > 0 &&
-           ((newest[0] && !wf_flag_in(known, newest)) ||
-            json_object_size(known) > json_array_size(hours) ||
+           (import_hours_lag(hours, known) || json_object_size(known) > json_array_size(hours) ||
             wf_number_in(person, "diedOn") != wf_number_in(standing, "deathKnown"));
 }
 
@@ -129,6 +128,16 @@ json_t *people_one(struct page *page, const char *id)
     json_t *whole =
         standing ? page_keep(page, json_copy(page_keep(page, merged(person, standing)))) : NULL;
     return whole && open_reasons(page, whole, id) ? whole : NULL;
+}
+
+bool people_open_hours(struct page *page, json_t *person)
+{
+    if (json_array_size(json_object_get(person, "hours")) == 0)
+        return true;
+    const json_t *list =
+        staff_ask_list(page, WF_MESSAGE_PEOPLE_READ, "intake",
+                       json_pack("{s:s s:s}", "view", "hours", "person", wf_text_in(person, "id")));
+    return list && json_object_set(person, "hours", json_object_get(list, "rows")) == 0;
 }
 
 bool people_has_died(struct page *page, const char *id)

@@ -93,6 +93,18 @@ static void read_kind(struct staff_form *form, const struct staff_row *row)
     (void)with_kind(form->page, form->data, page_field(form->page, row->source));
 }
 
+static void read_format(struct staff_form *form, const struct staff_row *row)
+{
+    detail_field.read(form, row);
+}
+
+static json_t *formats(const struct staff_form *form, const struct staff_row *row)
+{
+    (void)form;
+    return files_choices(row->name, "");
+}
+
+static const struct staff_field format_field = {read_format, .choices = formats};
 static const struct staff_field name_field = {read_name, .input = "text"};
 static const struct staff_field email_field = {read_email, .input = "email"};
 static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
@@ -132,25 +144,29 @@ static bool send_hours(struct staff_form *form, struct page_call call)
     struct import_row row;
     struct import_act event;
     const char *problem = NULL;
-    json_decref(call.data);
+    const json_t *edited = json_object_get(form->facts, "edited");
+    page_keep(page, call.data);
     import_hours_read(&typed, &row);
     for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
         if (typed.faults[i] && problems[i].name)
             page_problem(page, problems[i].name, problems[i].value);
     }
-    const char *id = row.provider ? people_supervisor(page, row.provider, &problem) : NULL;
+    const char *id = !row.provider ? NULL
+                     : strcmp(row.provider, wf_text_in(edited, "provider")) == 0
+                         ? wf_text_in(edited, "providerId")
+                         : people_supervisor(page, row.provider, &problem);
     if (id && !id[0])
         page_problem(page, "supervisor", problem);
     if (page_has_problems(page) || page_is_waiting(page))
         return false;
     (void)g_strlcpy(row.provider_id, id ? id : "", sizeof row.provider_id);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
-    (void)g_strlcpy(row.whose.entry, page->web.form_id, sizeof row.whose.entry);
+    (void)g_strlcpy(row.whose.entry, edited ? wf_text_in(edited, "id") : page->web.form_id,
+                    sizeof row.whose.entry);
     people_ask_again(form, false, &row);
     import_act_fill(&event, &row, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
-    return staff_form_act(
-               form, (struct page_call){.message = call.message, .payload = &event.payload.base})
-        ->is_ok;
+    import_hours_event(&event.payload.base, edited, json_incref(call.data));
+    return staff_form_act(form, call)->is_ok;
 }
 
 /* A form that is short of hours is kept, and the person's page says what it lacks. */
@@ -312,11 +328,9 @@ static void add_removed(struct page *page, json_t *facts, const json_t *person)
 static json_t *facts_of(struct page *page, json_t *person)
 {
     const json_t *needs = json_object_get(person, "needs");
-    json_t *facts = page_keep(page, people_row_model(page, person)), *topics = json_array();
-    for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++)
-        (void)json_array_append_new(topics, json_string(import_topic_name(topic)));
-    (void)json_object_update_new(facts, json_pack("{s:o s:o s:O}", "topics", topics, "forms",
-                                                  forms_model(page, person), "record", person));
+    json_t *facts = page_keep(page, people_row_model(page, person));
+    (void)json_object_update_new(
+        facts, json_pack("{s:o s:O}", "forms", forms_model(page, person), "record", person));
     wf_put_flag(facts, "has_standing", holds_endorsement(person));
     wf_put_flag(facts, "has_request", payment_request_of(person).is_open);
     wf_put_flag(facts, "is_shared", wf_flag_in(person, "isShared"));
@@ -332,6 +346,34 @@ static json_t *facts_of(struct page *page, json_t *person)
     wf_put_text(facts, "currency", wf_policy_edition(page->policy, page->today)->currency);
     people_ends_facts(page, facts, person);
     return facts;
+}
+
+/* False: the hours to edit have not come, or there are none such. */
+static bool start_hours(const struct staff_form *form, json_t *person)
+{
+    struct page *page = form->page;
+    json_t *typed = NULL;
+    if (strcmp(form->row->name, "edit-hours") == 0) {
+        if (!people_open_hours(page, person))
+            return false;
+        json_t *entry = (json_t *)files_find(json_object_get(person, "hours"), "id",
+                                             json_object_get(form->facts, "entry"));
+        typed = wf_flag_in(entry, "isOthers") ? NULL : import_hours_typed(entry);
+        if (!typed)
+            return false;
+        wf_put_text(typed, "on", wf_text_in(typed, "from"));
+        (void)json_object_update_missing(typed, entry);
+        wf_put(form->facts, "as_entered", typed);
+        wf_put(form->facts, "edited", json_incref(entry));
+    }
+    json_t *topics = json_array();
+    for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++)
+        (void)json_array_append_new(
+            topics, json_pack("{s:s s:b}", "topic", import_topic_name(topic), "is_as_entered",
+                              strcmp(import_topic_name(topic), wf_text_in(typed, "topic")) == 0));
+    wf_put(form->facts, "topics", topics);
+    wf_put_flag(form->facts, "asks_topic", true);
+    return true;
 }
 
 static bool carry_out(struct staff_form *form)
@@ -359,7 +401,8 @@ void person_act_page(struct page *page)
         return;
     struct staff_form form = {page, facts_of(page, person), "person", page->id,
                               .send = people_send};
-    if (!staff_form_open(&form, rows, page->second_id)) {
+    if (!staff_form_open(&form, rows, page->second_id) ||
+        (form.row[1].send == send_hours && !start_hours(&form, person))) {
         page_not_found(page);
     } else if (carry_out(&form)) {
         page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")),

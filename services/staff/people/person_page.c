@@ -3,7 +3,7 @@
 #include "person_payment.h"
 
 #include "files/files.h"
-#include "import_list.h"
+#include "import_acts.h"
 #include "wf_labels.h"
 
 #include "people_texts.def"
@@ -111,17 +111,26 @@ json_t *people_hours_model(struct page *page, const json_t *person, const json_t
                                               wf_flag_in(entry, "reviewing"));
     const json_t *doubt = json_object_get(json_object_get(person, "notCounted"), id);
     int32_t counted = people_int(doubt, "counted");
-    return json_pack("{s:s s:s s:s s:s s:s s:s s:s s:s s:b}", "counted",
-                     counted ? wf_hundredths(counted, TEXT_HOUR, TEXT_HOURS) : "", "entry", id,
-                     "label", import_topic_name(topic), "amount",
-                     wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"),
-                                   TEXT_HOUR, TEXT_HOURS),
-                     "from", people_day(page, entry, "from"), "until",
-                     people_int(entry, "until") > people_int(entry, "from")
-                         ? people_day(page, entry, "until")
-                         : "",
-                     "supervisor", wf_text_in(entry, "provider"), "doubt",
-                     wf_text_in(doubt, "text"), "is_others", wf_flag_in(entry, "isOthers"));
+    json_auto_t *typed = import_hours_typed(entry);
+    json_t *model = json_pack(
+        "{s:s s:s s:s s:s s:s s:s s:s s:s s:b}", "counted",
+        counted ? wf_hundredths(counted, TEXT_HOUR, TEXT_HOURS) : "", "entry", id, "label",
+        import_topic_name(topic), "amount",
+        wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"), TEXT_HOUR,
+                      TEXT_HOURS),
+        "from", people_day(page, entry, "from"), "until",
+        people_int(entry, "until") > people_int(entry, "from") ? people_day(page, entry, "until")
+                                                               : "",
+        "supervisor", wf_text_in(entry, "provider"), "doubt", wf_text_in(doubt, "text"),
+        "is_others", wf_flag_in(entry, "isOthers"));
+    wf_put_flag(model, "can_edit", typed != NULL);
+    wf_put_text(model, "hours_title", wf_text_in(entry, "title"));
+    wf_put_text(model, "presenter", wf_text_in(entry, "presenter"));
+    wf_put_text(model, "format", wf_label("format", wf_text_in(entry, "format"), ""));
+    wf_put_text(model, "provider_name", wf_text_in(entry, "providerName"));
+    wf_put_text(model, "frequency", wf_text_in(entry, "frequency"));
+    wf_put_text(model, "description", wf_text_in(entry, "description"));
+    return model;
 }
 
 json_t *people_waiver_model(struct page *page, const json_t *person, const json_t *waiver)
@@ -266,7 +275,7 @@ static void add_debts(struct page *page, json_t *model)
 
 void person_page(struct page *page)
 {
-    const json_t *person = people_one(page, page->id);
+    json_t *person = people_one(page, page->id);
     json_t *files = people_files_by(page, "person", page->id);
     if (!person || !files)
         return;
@@ -274,6 +283,8 @@ void person_page(struct page *page)
         page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "joinedTo")), NULL);
         return;
     }
+    if (!people_open_hours(page, person))
+        return;
     json_t *model = person_model(page, person);
     wf_put(model, "files", json_copy(files));
     add_ended(page, model, person);

@@ -117,6 +117,8 @@ static bool read_hours(struct reading *reading, const char *word)
         activity->rsc_hundredths = hundredths(follow(reading));
     } else if (strcmp(word, "peer") == 0) {
         activity->peer = true;
+    } else if (strcmp(word, "replaces") == 0) {
+        reading->event->replaces = true;
     } else if (strcmp(word, "reviewing") == 0) {
         activity->reviewing = true;
     } else if (strcmp(word, "by") == 0) {

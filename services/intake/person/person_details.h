@@ -1,0 +1,19 @@
+/* person_details.h - the titles and other details of a person's hours.  They are sealed and kept as those of an
+ * application's entries are (application_details.h).  SPEC 3.5. */
+#ifndef PERSON_DETAILS_H
+#define PERSON_DETAILS_H
+
+#include "intake_service.h"
+#include "person_core.h"
+
+#include <jansson.h>
+
+/* What an entry refers to its sealed details by. */
+int64_t person_details_digest(const char *sealed);
+void person_details_plan(struct wf_plan *plan, const struct person_event *event,
+                         const struct person_state *before, const struct person_state *after);
+/* A new object with the details of each entry under its ID, or NULL. */
+json_t *person_details_open(const struct intake *intake, const char *id,
+                            const struct person_state *state, struct wf_error *error);
+
+#endif
