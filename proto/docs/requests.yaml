@@ -266,6 +266,29 @@ groups:
       query: on? date The day whose rules you want. The default is today.
       <<: *cached
       answers: {200: AssociationRules The rules., 304: *same, 404: *unknown}
+    GET /v1/associations/{association}/fit:
+      id: findCategory
+      title: Find someone's category
+      does: |
+        Says which categories fit what someone tells you, by the rules that judge an application today. Nothing is stored, and a figure that you leave out is 0.
+        It assumes that work and supervision continue through today, that the hours of supervision are spread evenly, and that their one provider qualifies. Please tell the person so.
+      path: *association
+      query: |
+        ageLine                  AgeLine        The ages of the children.
+        education?               EducationLevel Their highest degree or credential.
+        sinceEducationMonths?    integer        The months since they finished it. Send it with `education`.
+        workMonths?              integer        Months of paid work.
+        volunteerMonths?         integer        Other months, of supervised volunteer work.
+        families?                integer        The families served in that work.
+        leadershipMonths?        integer        Months in a leadership role.
+        givingRscMonths?         integer        Months of providing reflective supervision.
+        trainingHundredths?      integer        All hours of training times 100.
+        diversityHundredths?     integer        Of those, on diversity, equity, and inclusion.
+        givingRscHundredths?     integer        Of those, on providing reflective supervision.
+        rscHundredths?           integer        Hours of reflective supervision received times 100.
+        rscAboutGivenHundredths? integer        Of those, about the supervision that they provide.
+        rscMonths?               integer        The months that those hours span, up to 60. Send it with `rscHundredths`.
+      answers: {200: Fit The categories on offer., 404: *unknown}
 
   Webhooks:
     GET /v1/webhook:
@@ -778,6 +801,28 @@ shapes:
     emerging                boolean          Emerging status is on offer.
     exam?                   ExamRules        The exam.
     renewal                 RenewalHours     The hours that a renewal needs.
+  Fit: |
+    association string        The association's ID.
+    on          date          Today, at the association.
+    edition     string        The edition that judged.
+    currency    string        The currency of all fees.
+    categories  CategoryFit[] The categories on offer for that age range.
+  CategoryFit: |
+    category              Category      The category of endorsement.
+    name                  string        Its full name.
+    fits                  boolean       The education, work, and hours are enough.
+    fitsEmerging          boolean       They are enough for emerging status, where that is on offer.
+    missing               string[]      What they lack of these, in words for the person.
+    alsoNeeded            UnaskedRule[] The other requirements, which are not judged.
+    exam                  boolean       The category has an exam.
+    holdsOneOf            Category[]    They must already hold one of these, if any.
+    rscProviderCategories Category[]    Who may provide reflective supervision.
+    fees                  Fee[]         Its fees.
+  UnaskedRule: |
+    requirement string  Its [code](/docs/reasons).
+    text        string  The rule in words.
+    unit        string  What `needed` counts.
+    needed      integer How much is needed.
   CategoryName: |
     ageLine      AgeLine The age range.
     name         string  The full name.

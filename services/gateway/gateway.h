@@ -134,6 +134,10 @@ void gateway_show_message(struct page *page, unsigned status, const char *headin
 
 /* ---- for the handlers ---- */
 
+/* The association in the address, if this site serves it.  The page is then that association's.  Otherwise it answers, and
+ * returns NULL. */
+const struct wf_association *gateway_open_association(struct page *page);
+
 /* The association's rules in force today. */
 const struct wf_edition *gateway_edition(const struct gateway *gateway,
                                          const struct wf_association *association);

@@ -1,5 +1,6 @@
 /* The home page, an association's page, the page on privacy, files, and health.  GATEWAY 4.10. */
 
+#include "apply_find.h"
 #include "gateway_assets.h"
 #include "http_asset.h"
 #include "registry_pages.h"
@@ -83,7 +84,7 @@ static json_t *offered_category(const struct wf_edition *edition, int category, 
     return row;
 }
 
-void serve_association(struct page *page)
+const struct wf_association *gateway_open_association(struct page *page)
 {
     const struct gateway *gateway = page->gateway;
     const struct wf_association *association =
@@ -91,19 +92,30 @@ void serve_association(struct page *page)
     if (association && !is_served(gateway, association))
         ask_served(page);
     if (!registry_is_ready(page))
-        return;
+        return NULL;
     if (!association || (gateway->served && !is_served(gateway, association))) {
         gateway_show_message(page, 404, TEXT_NOT_FOUND, TEXT_SEE_HOME_PAGE, NULL);
-        return;
+        return NULL;
     }
     gateway_page_for(page, association);
-    const struct wf_edition *edition = gateway_edition(gateway, association);
+    return association;
+}
+
+void serve_association(struct page *page)
+{
+    const struct wf_association *association = gateway_open_association(page);
+    if (!association)
+        return;
+    const struct wf_edition *edition = gateway_edition(page->gateway, association);
+    const json_t *fees = find_ask_fees(page, edition->age_lines >> 1 & 1 ? 1 : 2);
     const struct wf_contact *contact = &page->frame.branding->contact;
     json_t *categories = json_array(), *model = json_object();
     for (int category = 1; category < WF_CATEGORIES; category++) {
         json_t *row = offered_category(edition, category, page->web.locale);
-        if (row)
-            (void)json_array_append_new(categories, row);
+        if (!row)
+            continue;
+        wf_put(row, "fees", find_fees_model(page, fees, category));
+        (void)json_array_append_new(categories, row);
     }
     wf_put(model, "categories", categories);
     wf_put_text(model, "id", association->id);

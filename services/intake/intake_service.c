@@ -337,6 +337,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_READ_PERSON, &person_machine, NULL, read_person},
     {WF_MESSAGE_READ_PEOPLE, NULL, NULL, read_people},
     {WF_MESSAGE_READ_REQUIREMENTS, NULL, NULL, read_requirements},
+    {WF_MESSAGE_FIT_ASKED, NULL, NULL, read_fit},
     {WF_MESSAGE_REVIEWER_ASKED, &application_machine, NULL, portal_reviewer_answer},
     {WF_MESSAGE_BADGE_ASKED, &person_machine, NULL, badge_answer},
     {WF_MESSAGE_BADGE_DOCUMENT_ASKED, NULL, NULL, badge_document_answer},

@@ -132,12 +132,27 @@ def searches_on_a_website(house, visitor):
         visitor.driver.switch_to.default_content()
 
 
+def finds_a_category(house, visitor):
+    _ = words_of(visitor)
+    visitor.open(f"{house.system.http}/association/{BY_PLACE}")
+    visitor.picture("association")
+    visitor.press(_("Find my category"))
+    visitor.picture("find")
+    visitor.choose(_("Pregnancy to 36 months"))
+    for label, text in (("Years of paid work with these children or their families", "3"), ("Hours of training, in total", "32"),
+                        ("Hours of reflective supervision or consultation that you received", "18"), ("Over how many months?", "12")):
+        visitor.fill(_(label), text)
+    press_offline(visitor, _("Show my categories"))
+    visitor.sees(_("Your education, work, and hours fit"), _("These need more"))
+    visitor.picture("find-answer")
+
+
 def main():
     with Browser(skip) as browser, registry_house() as house:
         maria, *_ = house.endorse(BY_PLACE, "María Ejemplo", "Maria Ejemplo", "Marta Ejemplo", "Nguyễn Thị Mẫu")
         for visitor in visitors("a parent finds someone", browser=browser, spanish=True):
             finds_and_prints(house, visitor, maria)
-        for journey in (checks_and_follows, adds_a_town, searches_on_a_website):
+        for journey in (checks_and_follows, adds_a_town, searches_on_a_website, finds_a_category):
             for visitor in visitors(journey.__name__, browser=browser, spanish=True):
                 journey(house, visitor)
 

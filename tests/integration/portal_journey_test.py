@@ -140,6 +140,7 @@ def check_reads(portal):
             portal.call(name, id=row["id"])
     for association in portal.call("listAssociations")["associations"]:
         portal.call("getRequirements", association=association["id"])
+        assert portal.call("findCategory", association=association["id"], ageLine="IMH", workMonths=24)["categories"]
     portal.call("listHours", id="P-1")
     portal.call("getRatings", id="A-1", reviewer="reviewer-1")
     entry = portal.call("getRegistry", association="MassAIMH", name="Avery Example P-")["entries"][-1]

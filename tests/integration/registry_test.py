@@ -9,6 +9,8 @@ import re
 import signal
 import urllib.parse
 
+from own_pages import switch_on_own_pages
+from portals import HttpPortal
 from registry_house import BY_NUMBER, BY_PLACE, COPYRIGHT, SPANISH, TRADEMARK, registry_house
 from system import wait_until
 from workspace import Workspace
@@ -254,6 +256,45 @@ def categories_are_explained(house, specialist):
     assert "2020, the association" not in house.get(early.path).says("At least 48 hours", "while still completing").text
 
 
+def categories_are_found(house):
+    """Of a Mental Health Specialist's 50 hours of supervision, only those after the degree and within 24 months count."""
+    path = f"/association/{BY_PLACE}/find"
+    answers = {"ages": "IMH", "education": "EDUCATION_MASTER", "since": "5", "work": "3", "training": "33", "diversity": "3",
+               "supervision": "60", "months": "36"}
+
+    def find(**changes):
+        return house.get(f"{path}?{urllib.parse.urlencode(answers | changes)}")
+
+    def fitting(page):
+        return re.findall(r'<h3 lang="en">Infant ([^<]+)', page.body.decode().partition('id="also"')[0])
+
+    assert path.encode() in house.get(f"/association/{BY_PLACE}").body
+    house.get(path).says("Find my category", "we do not store your answers")
+    page = find().says("10 more hours of reflective supervision (you have 40 of 50)", "within 24 months", "We have not checked", "Processing fee")
+    assert fitting(page) == ["Family Associate", "Family Specialist"] and b"/my/" not in page.body, page.text
+    assert b'"IMH" checked' in page.body and b'"EDUCATION_MASTER" selected' in page.body
+    assert "Mental Health Specialist" in fitting(find(months="24"))
+    assert "Mental Health Specialist" not in fitting(find(months="24", since="1"))
+    assert fitting(find(education="", work="1", volunteer="1", supervision="")) == ["Family Associate"]
+    find(education="", work="1.9", supervision="").says("No category fits yet", "2 more months of work experience")
+    find(lang="es").says("Encontrar mi categoría", "10 horas más")
+    for wrong, said in [({"ages": ""}, "Choose the ages"), ({"work": "-1"}, "from 0 to 100"), ({"months": "1.5"}, "whole number"),
+                        ({"months": ""}, "number of months"), ({"since": ""}, "how many years ago"), ({"diversity": "34"}, "must include")]:
+        assert b'value="60"' in find(**wrong).says(said, status=422).body
+    house.get("/association/CoAIMH/find").says("Page not found", status=404)
+    switch_on_own_pages(Workspace(house.system), BY_PLACE)
+    wait_until("the way to start", lambda: f"/my/{BY_PLACE}/start?category=FS-IMH".encode() in find().body)
+
+    house.system.add_portal("finder", BY_PLACE)
+    portal = HttpPortal(house.system, "finder")
+    route = f"/v1/associations/{BY_PLACE}/fit?ageLine=IMH&workMonths=36&trainingHundredths=3000&rscHundredths=2000"
+    family, specialist, *_ = portal.get(route + "&rscMonths=12").json["categories"]
+    assert family["fits"] and specialist["missing"] == ["4 more hours of reflective supervision (you have 20 of 24)"], specialist
+    assert {"membership", "ratings"} <= {one["requirement"] for one in specialist["alsoNeeded"]}
+    assert [portal.get(route + rest).json["field"] for rest in ("", "&rscMonths=61", "&education=PHD")] == ["rscMonths", "rscMonths", "education"]
+    assert portal.get(route.replace(BY_PLACE, SPANISH)).status == 404
+
+
 def main():
     with registry_house() as house:
         maria, namesake, worldly, unprintable, marta = house.endorse(
@@ -263,6 +304,7 @@ def main():
         elsewhere, = house.endorse(SPANISH, "Maria Dummy")
         only_served_associations_are_listed(house)
         categories_are_explained(house, maria)
+        categories_are_found(house)
         half_a_registry_denies_nobody(house, marta)
         one_search_covers_all(house)
         addresses_work_as_browsers_send_them(house, marta)

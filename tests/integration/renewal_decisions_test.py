@@ -157,6 +157,7 @@ def check_everyone_names_the_same_fee(office):
     assert (fees["FEE_REGISTRATION"], fees["FEE_RENEWAL"], rules["payUrl"]) == (3350, 4500, "https://pay.example.org/fees"), rules
     assert "FEE_LATE" not in fees and rules["howToPay"].split() == HOW_TO_PAY.split(), rules
     assert [each["needed"] for each in own["requirements"] if each["requirement"] == "registration-fee"] == [3350], own
+    sees(Member(types.SimpleNamespace(port=system.port)).get(f"/association/{ASSOCIATION}"), "Registration fee $33.50", "Renewal fee $45")
     fees = office.get("/more/fees").follow("Change fees").submit("Save", reason=WHY, **{"from": f"{office.year + 1}-07-01", "fee-3-0": "70"})
     sees(fees, "Family Associate $33.50 $50 $70", f"it covers is the one due December 31, {office.year + 1}")
     sees(fees.follow("Withdraw").submit("Withdraw", reason=WHY), "Family Associate $33.50 $50 $45")

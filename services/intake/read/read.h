@@ -11,7 +11,11 @@
 typedef int read_answer_f(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error);
-read_answer_f read_application, read_applications, read_person, read_people, read_requirements;
+read_answer_f read_application, read_applications, read_person, read_people, read_requirements,
+    read_fit;
+
+/* The fees of a category for someone who asks on that day. */
+json_t *read_fees(const struct wf_association *association, wf_date on, int32_t category);
 
 /* Maintains the index from which read_people lists. */
 void read_index_person(struct wf_plan *plan, const char *id, const struct person_state *before,

@@ -82,12 +82,11 @@ static json_t *names_json(const struct rules *rules, int32_t category)
     return names;
 }
 
-static json_t *fees_json(const struct rules *rules, int32_t category)
+json_t *read_fees(const struct wf_association *association, wf_date on, int32_t category)
 {
     json_t *fees = json_array();
     for (enum wf_fee_kind kind = WF_FEE_REGISTRATION; kind < WF_FEE_KINDS; kind++) {
-        struct wf_fee_case at =
-            wf_fee_case_on(rules->association, &rules->association->fees, kind, rules->on);
+        struct wf_fee_case at = wf_fee_case_on(association, &association->fees, kind, on);
         int64_t minor = wf_fee_of(&at, kind, category).minor;
         if (minor == 0)
             continue;
@@ -135,7 +134,7 @@ static json_t *category_json(const struct rules *rules, int32_t category)
     json_t *object = json_object();
     wf_put(object, "category", json_category(category));
     wf_put(object, "names", names_json(rules, category));
-    wf_put(object, "fees", fees_json(rules, category));
+    wf_put(object, "fees", read_fees(rules->association, rules->on, category));
     wf_put(object, "requirements", requirements_json(rules, category));
     wf_put(object, "educationLevels",
            read_names(&endorse__v1__education_level__descriptor, own->education_levels));

@@ -1,0 +1,356 @@
+/* "Find my category", for people and for portals.  Intake judges, and nothing is stored.  GATEWAY 4.11. */
+#include "apply_find.h"
+
+#include "api.h"
+#include "import_list.h"
+#include "registry_pages.h"
+#include "wf_category_names.h"
+#include "wf_locale.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include "apply_find_api_texts.def"
+#include "apply_find_texts.def"
+
+enum { FEES_PATIENCE_MS = 500, NEAR_MISSING = 2 /* a category that lacks more is folded up */ };
+enum unit { WHOLE = 1, YEARS = 12, HOURS = 100 }; /* a portal's units in one that is typed */
+
+enum figure_id {
+#define FIGURE(name, ...) FIGURE_##name,
+#include "apply_find.def"
+#undef FIGURE
+    FIGURES
+};
+static const struct figure {
+    const char *name;
+    int32_t most;
+    const char *field;
+    enum unit unit;
+    const char *part, *label, *hint;
+} figures[FIGURES] = {
+#define FIGURE(name, most, field, unit, part, label, hint, matters)                                \
+    {#name, most, field, unit, part, label, hint},
+#include "apply_find.def"
+#undef FIGURE
+};
+
+/* ---- the question ---- */
+
+/* Bits by figure: those that decide anything at the association. */
+static unsigned figures_that_matter(const struct wf_edition *edition)
+{
+    unsigned bits = 0;
+    for (const struct wf_category_policy *own = edition->categories + 1;
+         own < edition->categories + WF_CATEGORIES; own++) {
+#define FIGURE(name, most, field, unit, part, label, hint, matters)                                \
+    bits |= (unsigned)(own->offered && (matters)) << FIGURE_##name;
+#include "apply_find.def"
+#undef FIGURE
+    }
+    return bits;
+}
+
+static int64_t said_of(const json_t *said, enum figure_id id)
+{
+    return wf_number_in(said, figures[id].name);
+}
+
+/* The first figure that the others need or contradict, with what a person is told.  NULL: there is none. */
+static const struct figure *find_fault(const struct wf_edition *edition, const json_t *said,
+                                       const char **sentence)
+{
+    const struct {
+        bool is_so;
+        enum figure_id id;
+        const char *sentence;
+    } faults[] = {
+        {figures_that_matter(edition) >> FIGURE_sinceEducationMonths & 1 &&
+             json_object_get(said, "education") &&
+             !json_object_get(said, figures[FIGURE_sinceEducationMonths].name),
+         FIGURE_sinceEducationMonths, TEXT_FIND_ENTER_SINCE},
+        {said_of(said, FIGURE_diversityHundredths) + said_of(said, FIGURE_givingRscHundredths) >
+             said_of(said, FIGURE_trainingHundredths),
+         FIGURE_trainingHundredths, TEXT_FIND_TRAINING_PARTS},
+        {said_of(said, FIGURE_rscAboutGivenHundredths) > said_of(said, FIGURE_rscHundredths),
+         FIGURE_rscHundredths, TEXT_FIND_RSC_PARTS},
+        {said_of(said, FIGURE_rscHundredths) && !said_of(said, FIGURE_rscMonths), FIGURE_rscMonths,
+         TEXT_FIND_ENTER_MONTHS}};
+    for (size_t i = 0; i < G_N_ELEMENTS(faults); i++) {
+        *sentence = faults[i].sentence;
+        if (faults[i].is_so)
+            return &figures[faults[i].id];
+    }
+    return NULL;
+}
+
+static bool take_age_line(json_t *said, const struct wf_edition *edition, const char *code)
+{
+    int line = wf_age_line_find(code);
+    wf_put_text(said, "ageLine", wf_age_line_code(line));
+    return line && edition->age_lines >> line & 1;
+}
+
+static bool take_education(json_t *said, const char *code)
+{
+    const ProtobufCEnumValue *level = protobuf_c_enum_descriptor_get_value_by_name(
+        &endorse__v1__education_level__descriptor, code);
+    if (level && level->value)
+        wf_put_text(said, "education", code);
+    return !code[0] || (level && level->value);
+}
+
+static const struct page_answer *ask(struct page *page, const struct wf_association *association,
+                                     json_t *said, wf_time patience)
+{
+    wf_put_text(said, "association", association->id);
+    wf_put_optional(said, "locale", page->web.locale);
+    return page_query(page, &(struct page_call){.message = WF_MESSAGE_FIT_ASKED,
+                                                .to = "intake",
+                                                .data = json_incref(said),
+                                                .patience = patience,
+                                                .is_optional = true});
+}
+
+/* ---- for portals ---- */
+
+static bool read_parameters(struct page *page, const struct wf_edition *edition, json_t *said)
+{
+    const char *sentence = NULL;
+    if (!take_age_line(said, edition, page_field(page, "ageLine")))
+        return api_refuse(page, 400, TEXT_FIT_BAD_AGE_LINE, "ageLine", "invalid");
+    if (!take_education(said, page_field(page, "education")))
+        return api_refuse(page, 400, TEXT_FIT_BAD_EDUCATION, "education", "invalid");
+    for (const struct figure *one = figures; one < figures + FIGURES; one++) {
+        int64_t number = -1;
+        const char *rule =
+            page_say(page, TEXT_FIT_BAD_NUMBER, {"most", page_format(page, "%d", one->most)});
+        if (!api_number(page, one->name, 0, one->most, rule, &number))
+            return false;
+        if (number >= 0)
+            wf_put_number(said, one->name, number);
+    }
+    const struct figure *wrong = find_fault(edition, said, &sentence);
+    return !wrong || api_refuse(page, 400, TEXT_FIT_DISAGREES, wrong->name, "invalid");
+}
+
+void serve_fit(struct page *page)
+{
+    static const char names[] = "ageLine education"
+#define FIGURE(name, ...) " " #name
+#include "apply_find.def"
+#undef FIGURE
+        ;
+    const struct wf_association *association =
+        wf_policy_association(page->gateway->policies, page->web.params.values[0]);
+    json_t *said = page_keep(page, json_object());
+    if (!api_query_only(page, names) || !api_admit(page, 1, PORTAL_CREDIT, NULL))
+        return;
+    if (!association || !portal_may_speak_for(page->place, association->id)) {
+        (void)api_refuse(page, 404, TEXT_FIT_NO_ASSOCIATION, NULL, "not-found");
+        return;
+    }
+    if (!read_parameters(page, gateway_edition(page->gateway, association), said))
+        return;
+    const struct page_answer *answer = ask(page, association, said, 0);
+    if (answer->is_ok && answer->json)
+        api_send(page, 200, json_incref(answer->json));
+    else if (answer->has_come)
+        (void)api_busy(page, 503, GATEWAY_ASK_MS, NULL);
+}
+
+/* ---- fees ---- */
+
+const json_t *find_ask_fees(struct page *page, int age_line)
+{
+    json_t *said = page_keep(page, json_pack("{s:s}", "ageLine", wf_age_line_code(age_line)));
+    return registry_may_ask(page) ? ask(page, page->frame.policy, said, FEES_PATIENCE_MS)->json
+                                  : NULL;
+}
+
+static const json_t *find_row(const json_t *rows, const char *member, const char *value)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (strcmp(wf_text_in(json_array_get(rows, i), member), value) == 0)
+            return json_array_get(rows, i);
+    }
+    return NULL;
+}
+
+json_t *find_fees_model(struct page *page, const json_t *answer, int category)
+{
+    static const struct wf_value kinds[] = {{"FEE_REGISTRATION", TEXT_FIND_REGISTRATION_FEE},
+                                            {"FEE_PROCESSING", TEXT_FIND_PROCESSING_FEE},
+                                            {"FEE_RENEWAL", TEXT_FIND_RENEWAL_FEE}};
+    const json_t *told =
+        find_row(json_object_get(answer, "categories"), "category", wf_category_code(category));
+    json_t *rows = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        const json_t *fee = find_row(json_object_get(told, "fees"), "kind", kinds[i].name);
+        if (fee)
+            (void)json_array_append_new(
+                rows,
+                json_pack("{s:s s:s}", "what", wf_in(page->web.locale, kinds[i].value), "words",
+                          wf_money(page->web.locale, wf_text_in(answer, "currency"),
+                                   wf_number_in(fee, "amountMinor"))));
+    }
+    return rows;
+}
+
+/* ---- for people ---- */
+
+static void read_figure(struct page *page, const struct figure *one, json_t *said)
+{
+    const char *typed = page_field(page, one->field);
+    int64_t hundredths = import_hundredths(typed), number = hundredths * one->unit / 100;
+    bool is_zero = typed[0] && !typed[strspn(typed, "0.,")];
+    if (!typed[0])
+        return;
+    if ((hundredths || is_zero) && number <= one->most &&
+        (one->unit != WHOLE || hundredths % 100 == 0))
+        wf_put_number(said, one->name, number);
+    else
+        page_problem(page, one->field,
+                     page_say(page,
+                              wf_in(page->web.locale, one->unit == WHOLE ? TEXT_FIND_ENTER_WHOLE
+                                                                         : TEXT_FIND_ENTER_NUMBER),
+                              {"most", page_format(page, "%d", one->most / (int)one->unit)}));
+}
+
+static json_t *read_form(struct page *page, const struct wf_edition *edition)
+{
+    json_t *said = page_keep(page, json_object());
+    unsigned asked = figures_that_matter(edition);
+    const char *sentence = NULL;
+    if (!take_age_line(said, edition, page_field(page, "ages")))
+        page_problem(page, "ages", TEXT_FIND_CHOOSE_AGES);
+    if (!take_education(said, page_field(page, "education")))
+        page_problem(page, "education", TEXT_FIND_CHOOSE_EDUCATION);
+    for (int i = 0; i < FIGURES; i++) {
+        if (asked >> i & 1)
+            read_figure(page, &figures[i], said);
+    }
+    const struct figure *wrong =
+        page_has_problems(page) ? NULL : find_fault(edition, said, &sentence);
+    if (wrong)
+        page_problem(page, wrong->field, sentence);
+    return said;
+}
+
+static void put_form(struct page *page, const struct wf_edition *edition, const json_t *said,
+                     json_t *model)
+{
+    unsigned asked = figures_that_matter(edition);
+    for (int i = 0; i < FIGURES; i++) {
+        const struct figure *one = &figures[i];
+        const char *typed = page_field(page, one->field);
+        if (!(asked >> i & 1))
+            continue;
+        if (!json_object_get(model, one->part))
+            wf_put(model, one->part, json_pack("{s:[]}", "figures"));
+        json_t *part = json_object_get(model, one->part);
+        wf_put_flag(part, "is_used", wf_flag_in(part, "is_used") || typed[0]);
+        (void)json_array_append_new(
+            json_object_get(part, "figures"),
+            json_pack("{s:s s:s s:s s:s s:s s:s}", "field", one->field, "label",
+                      wf_in(page->web.locale, one->label), "hint",
+                      one->hint[0] ? wf_in(page->web.locale, one->hint) : "", "typed", typed,
+                      "problem", page_error_of(page, one->field), "marks",
+                      page_invalid_of(page, one->field)));
+    }
+    bool has_infants = edition->age_lines >> 1 & 1, has_older = edition->age_lines >> 2 & 1;
+    int line = wf_age_line_find(page_field(page, "ages"));
+    wf_put_flag(model, "has_infants", has_infants);
+    wf_put_flag(model, "has_older", has_older);
+    wf_put_flag(model, "chose_infants", line == 1 || !has_older);
+    wf_put_flag(model, "chose_older", line == 2 || !has_infants);
+    wf_put_flag(model, page_format(page, "chose_%s", wf_text_in(said, "education")), true);
+}
+
+static json_t *titles_of(const struct wf_edition *edition, const json_t *codes, int line)
+{
+    json_t *titles = json_array_size(codes) ? json_array() : NULL;
+    for (size_t i = 0; i < json_array_size(codes); i++) {
+        int category = wf_category_find(json_string_value(json_array_get(codes, i)));
+        (void)json_array_append_new(titles,
+                                    json_string(wf_category_title(edition, category, line)));
+    }
+    return titles ? json_pack("{s:o}", "titles", titles) : NULL;
+}
+
+static json_t *category_model(struct page *page, const struct wf_edition *edition,
+                              const json_t *answer, json_t *told, const json_t *said)
+{
+    int category = wf_category_find(wf_text_in(told, "category")),
+        line = wf_age_line_find(wf_text_in(said, "ageLine"));
+    const struct wf_category_policy *own = &edition->categories[category];
+    const json_t *others = json_object_get(told, "alsoNeeded");
+    json_t *model = registry_category_model(edition, category, line, page->web.locale);
+    bool has_supervision = own->rsc_hundredths && said_of(said, FIGURE_rscHundredths);
+    (void)json_object_update(model, told);
+    wf_put_text(model, "code",
+                page_format(page, "%s-%s", wf_category_code(category), wf_age_line_code(line)));
+    wf_put(model, "base", titles_of(edition, json_object_get(told, "holdsOneOf"), line));
+    wf_put_flag(model, "is_far", json_array_size(json_object_get(told, "missing")) > NEAR_MISSING);
+    wf_put_flag(model, "has_supervision", has_supervision);
+    wf_put(model, "providers",
+           titles_of(edition, json_object_get(told, "rscProviderCategories"), line));
+    wf_put_flag(model, "is_after_degree", own->work_after_degree);
+    wf_put_flag(model, "is_supervised_after_degree", has_supervision && own->rsc_after_degree);
+    if (own->rsc_months_max && has_supervision &&
+        said_of(said, FIGURE_rscMonths) > own->rsc_months_max)
+        wf_put_number(model, "within", own->rsc_months_max);
+    if (find_row(others, "requirement", "ratings"))
+        wf_put_number(model, "ratings",
+                      wf_number_in(find_row(others, "requirement", "ratings"), "needed"));
+    wf_put(model, "fees", find_fees_model(page, answer, category));
+    return model;
+}
+
+static json_t *answer_model(struct page *page, const struct wf_edition *edition,
+                            const json_t *answer, const json_t *said)
+{
+    const json_t *categories = json_object_get(answer, "categories"),
+                 *others = json_object_get(json_array_get(categories, 0), "alsoNeeded");
+    json_t *fitting = json_array(), *lacking = json_array();
+    for (size_t i = 0; i < json_array_size(categories); i++) {
+        json_t *told = json_array_get(categories, i);
+        (void)json_array_append_new(wf_flag_in(told, "fits") ? fitting : lacking,
+                                    category_model(page, edition, answer, told, said));
+    }
+    json_t *model = json_pack("{s:b s:b s:o s:o s:b}", "has_fitting", json_array_size(fitting) > 0,
+                              "has_lacking", json_array_size(lacking) > 0, "fitting", fitting,
+                              "lacking", lacking, "needs_cohort", edition->cohorts);
+    for (size_t i = 0; i < json_array_size(others); i++) {
+        const char *flag =
+            page_format(page, "needs_%s", wf_text_in(json_array_get(others, i), "requirement"));
+        wf_put_flag(model, g_strdelimit((char *)flag, "-", '_'), true);
+    }
+    return model;
+}
+
+void serve_find(struct page *page)
+{
+    const struct wf_association *association = gateway_open_association(page);
+    if (!association)
+        return;
+    const struct wf_edition *edition = gateway_edition(page->gateway, association);
+    const struct page_answer *answer = NULL;
+    json_t *model = json_pack("{s:s}", "id", association->id);
+    json_t *said = json_object_get(page->web.fields, "education") ? read_form(page, edition) : NULL;
+    bool asks = said && !page_has_problems(page);
+    if (asks && registry_may_ask(page))
+        answer = ask(page, association, said, 0);
+    if (answer && answer->is_ok && answer->json)
+        wf_put(model, "answer", answer_model(page, edition, answer->json, said));
+    else if (asks)
+        page_problem(page, "send", TEXT_FIND_AWAY);
+    wf_put_flag(model, "has_own_pages", page->frame.branding->has_own_pages);
+    put_form(page, edition, said, model);
+    page->frame.style = "apply_find.css";
+    page->frame.is_unlisted = said != NULL;
+    page_show_status(page,
+                     !page_has_problems(page) ? 200
+                     : asks                   ? 503
+                                              : 422,
+                     "apply_find.html", TEXT_FIND_TITLE, model);
+}

@@ -1,0 +1,221 @@
+/* Which categories fit what someone says of themselves.  It makes up an application of that, and the rules that judge
+ * real ones judge it.  Nothing is stored.  SPEC 15.9. */
+#include "read.h"
+
+#include "application_judge.h"
+#include "intake_service.h"
+#include "outcome_plan.h"
+#include "requirements_words.h"
+#include "wf_category_names.h"
+#include "wf_views.h"
+
+#include <glib.h>
+
+enum { MONTHS_MOST = 1200, RSC_MONTHS_MOST = 60, AMOUNT_MOST = 1000000, TOPIC_OTHER = 1 };
+static const char provider[] = "provider";
+
+struct fitting {
+    const struct intake_policy *policy;
+    const struct wf_association *association;
+    const struct wf_edition *edition;
+    const json_t *said;
+    const char *locale;
+    wf_time now;
+    wf_date today;
+    int32_t age_line;
+    struct application_state *state;
+};
+
+/* ---- the application ---- */
+
+static int32_t said(const struct fitting *at, const char *name, int32_t most)
+{
+    return (int32_t)CLAMP(wf_number_in(at->said, name), 0, most);
+}
+
+/* The first day of a period of so many months that ends today. */
+static wf_date months_ago(const struct fitting *at, int32_t months)
+{
+    return wf_date_add_months(at->today + 1, -months);
+}
+
+static struct application_entry *add(const struct fitting *at, enum application_entry_kind kind,
+                                     int32_t level, wf_date from, wf_date until)
+{
+    struct application_entry *entry = &at->state->entries[at->state->entry_count++];
+    *entry = (struct application_entry){
+        .kind = (uint8_t)kind, .level = level, .from = from, .until = until};
+    (void)g_snprintf(entry->id, sizeof entry->id, "%d", at->state->entry_count);
+    return entry;
+}
+
+/* It ended `ago` months before today. */
+static void add_work(const struct fitting *at, int32_t kind, int32_t months, int32_t ago,
+                     int32_t families)
+{
+    if (months == 0)
+        return;
+    wf_date after = months_ago(at, ago);
+    struct application_entry *entry =
+        add(at, ENTRY_WORK, kind, wf_date_add_months(after, -months), after - 1);
+    entry->paid = kind != WORK_IS_VOLUNTEER;
+    entry->families = families;
+}
+
+static void add_background(const struct fitting *at)
+{
+    const ProtobufCEnumValue *level = protobuf_c_enum_descriptor_get_value_by_name(
+        &endorse__v1__education_level__descriptor, wf_text_in(at->said, "education"));
+    int32_t paid = said(at, "workMonths", MONTHS_MOST),
+            families = said(at, "families", AMOUNT_MOST);
+    wf_date finished = months_ago(at, said(at, "sinceEducationMonths", MONTHS_MOST));
+    if (level && level->value)
+        (void)add(at, ENTRY_EDUCATION, level->value, WF_NO_DATE, MIN(finished, at->today));
+    add_work(at, WORK_IS_PRACTICE, paid, 0, families);
+    add_work(at, WORK_IS_VOLUNTEER, said(at, "volunteerMonths", MONTHS_MOST), paid,
+             paid ? 0 : families);
+    add_work(at, WORK_IS_GIVING_RSC, said(at, "givingRscMonths", MONTHS_MOST), 0, 0);
+    add_work(at, WORK_IS_LEADERSHIP, said(at, "leadershipMonths", MONTHS_MOST), 0, 0);
+}
+
+static void add_training(const struct fitting *at)
+{
+    int32_t rest = said(at, "trainingHundredths", AMOUNT_MOST);
+    int32_t diversity = said(at, "diversityHundredths", rest),
+            giving = said(at, "givingRscHundredths", rest - diversity);
+    add(at, ENTRY_TRAINING, TOPIC_DEI, WF_NO_DATE, at->today)->hours_hundredths = diversity;
+    add(at, ENTRY_TRAINING, TOPIC_GIVING_RSC, WF_NO_DATE, at->today)->hours_hundredths = giving;
+    add(at, ENTRY_TRAINING, TOPIC_OTHER, WF_NO_DATE, at->today)->hours_hundredths =
+        rest - diversity - giving;
+}
+
+/* An entry for each month, since an entry counts only if all of it lies within the months that count together. */
+static void add_monthly(const struct fitting *at, int64_t hours, bool is_about_given)
+{
+    int32_t months = said(at, "rscMonths", RSC_MONTHS_MOST);
+    wf_date first = months_ago(at, months);
+    for (int32_t i = 0; i < months && hours > 0; i++) {
+        struct application_entry *entry = add(at, ENTRY_RSC, 0, wf_date_add_months(first, i),
+                                              wf_date_add_months(first, i + 1) - 1);
+        entry->hours_hundredths = (int32_t)(hours * (i + 1) / months - hours * i / months);
+        entry->about_given = is_about_given;
+        memcpy(entry->provider, provider, sizeof provider);
+    }
+}
+
+/* No one was asked about the provider, so this one qualifies for everything, and the answer says who does. */
+static void add_supervision(const struct fitting *at)
+{
+    int32_t hours = said(at, "rscHundredths", AMOUNT_MOST),
+            about = said(at, "rscAboutGivenHundredths", hours);
+    add_monthly(at, hours - about, false);
+    add_monthly(at, about, true);
+    for (int32_t category = 1; category < WF_CATEGORIES; category++) {
+        struct application_span *span = &at->state->spans[at->state->span_count++];
+        *span = (struct application_span){.category = category, .until = WF_NO_DATE};
+        memcpy(span->person, provider, sizeof provider);
+    }
+}
+
+/* ---- the answer ---- */
+
+static bool was_asked(enum requirement_id id)
+{
+    return requirement_row(id)->of == REQUIREMENT_OF_ENTRIES && id != REQUIREMENT_TRANSCRIPTS &&
+           id != REQUIREMENT_RSC_PROVIDERS;
+}
+
+/* Takes the requirements that no one was asked about out of the list.  They are named, but not judged. */
+static json_t *take_others(struct requirement_list *list)
+{
+    json_t *others = json_array();
+    int32_t kept = 0;
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct requirement_result *result = &list->results[i];
+        const struct requirement_row *row = requirement_row(result->id);
+        if (was_asked(result->id))
+            list->results[kept++] = *result;
+        else if (result->needed > 0)
+            (void)json_array_append_new(
+                others, json_pack("{s:s s:s s:s s:I}", "requirement", row->code, "text", row->text,
+                                  "unit", row->unit, "needed", (json_int_t)result->needed));
+    }
+    list->count = kept;
+    return others;
+}
+
+static json_t *missing_json(const struct fitting *at, const struct requirement_list *list)
+{
+    struct wf_buffer text = {0};
+    json_t *items = json_array();
+    requirements_say_missing(at->state, list, &text);
+    g_auto(GStrv) lines = g_strsplit(wf_buffer_string(&text), "\n", 0);
+    for (char **line = lines; *line; line++)
+        (void)json_array_append_new(items, json_string(*line + strlen("- ")));
+    wf_buffer_fini(&text);
+    return items;
+}
+
+static json_t *category_json(const struct fitting *at, int32_t category)
+{
+    const struct wf_category_policy *own = &at->edition->categories[category];
+    struct requirement_list list;
+    at->state->registration.category = category;
+    if (!application_judge_on(at->policy, at->state, at->today, at->now, &list))
+        return NULL;
+    if (at->locale[0])
+        (void)g_strlcpy(list.locale, at->locale, sizeof list.locale);
+    json_t *object = json_object(), *others = take_others(&list);
+    wf_put(object, "category", json_category(category));
+    wf_put_text(object, "name", wf_category_title(at->edition, category, at->age_line));
+    wf_put_flag(object, "fits", requirements_met(&list));
+    wf_put_flag(object, "fitsEmerging",
+                own->emerging && requirements_met_but(&list, own->emerging_without));
+    wf_put(object, "missing", missing_json(at, &list));
+    wf_put(object, "alsoNeeded", others);
+    wf_put_flag(object, "exam", application_has_exam(at->association, at->state, at->edition));
+    wf_put(object, "holdsOneOf", read_names(&endorse__v1__category__descriptor, own->holds_one_of));
+    wf_put(object, "rscProviderCategories",
+           read_names(&endorse__v1__category__descriptor, own->rsc_provider_categories));
+    wf_put(object, "fees", read_fees(at->association, at->today, category));
+    return object;
+}
+
+static json_t *fit_json(struct fitting *at)
+{
+    struct application_registration *registration = &at->state->registration;
+    json_t *categories = json_array();
+    registration->on = at->today;
+    registration->age_line = at->age_line = wf_age_line_find(wf_text_in(at->said, "ageLine"));
+    memcpy(registration->association, at->association->id, sizeof registration->association);
+    add_background(at);
+    add_training(at);
+    add_supervision(at);
+    for (int32_t category = 1; category < WF_CATEGORIES; category++) {
+        if (wf_policy_offers(at->edition, category, at->age_line))
+            (void)json_array_append_new(categories, category_json(at, category));
+    }
+    return json_pack("{s:s s:o s:s s:s s:o}", "association", at->association->id, "on",
+                     json_date(at->today), "edition", at->edition->name, "currency",
+                     at->edition->currency, "categories", categories);
+}
+
+int read_fit(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+             const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+{
+    json_auto_t *asked = json_loads(((const Endorse__V1__StaffQuestion *)payload)->json, 0, NULL);
+    struct fitting at = {.policy = &((const struct intake *)service)->policy,
+                         .said = asked,
+                         .locale = wf_text_in(asked, "locale"),
+                         .now = wf_worker_now(worker)};
+    (void)id, (void)state;
+    at.association = wf_policy_association(at.policy->book, wf_text_in(asked, "association"));
+    if (!at.association)
+        return wf_fail(error, WF_NOT_FOUND, "there is no such association");
+    at.today = wf_policy_local_date(at.policy->book, at.association, at.now);
+    at.edition = wf_policy_edition(at.association, at.today);
+    at.state = g_new0(struct application_state, 1);
+    int result = wf_view_reply(fit_json(&at), reply, error);
+    g_free(at.state);
+    return result;
+}
