@@ -90,13 +90,16 @@ static void put_words_told(json_t *entry, const struct application_news *news)
         (void)json_array_append_new(json_object_get(entry, "told"), json_string(words[i]));
 }
 
-/* A draft replaces the reviewer's last one. */
+/* A draft replaces the reviewer's last one.  The step that replaces an advisor is never overwritten. */
 static void keep(const struct application_news *news, const struct application_event *event,
                  json_t *entry)
 {
     g_autofree char *member = event->kind == APPLICATION_EVENT_DRAFT
                                   ? g_strconcat("draft:", event->is.act.decision.reviewer, NULL)
                                   : NULL;
+    if (json_object_get(entry, "former_advisor"))
+        member = g_strdup_printf("advisor:%" G_GUINT64_FORMAT,
+                                 (guint64)wf_plan_version(news->outcomes->plan));
     wf_steps_put(news->outcomes->plan, "file", event->meta.self.id, member, LOG_STEPS, entry);
 }
 
@@ -126,6 +129,9 @@ void application_log_plan(const struct application_news *news,
         put_text(entry, "left", application_state_name(before->state));
         wf_put_number(entry, "since", before->since);
     }
+    if (event->kind == APPLICATION_EVENT_ADVISOR &&
+        strcmp(before->advisor, news->after->advisor) != 0)
+        put_text(entry, "former_advisor", before->advisor);
     put_letters(entry, news->effects, event);
     put_words_told(entry, news);
     if (json_object_size(entry) > 0)

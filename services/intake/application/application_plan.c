@@ -16,9 +16,11 @@
 #include "intake_service.h"
 #include "intake_watch.h"
 #include "outcome_plan.h"
+#include "person_core.h"
 #include "read_staff.h"
 #include "requirements_core.h"
 #include "wf_arena.h"
+#include "wf_current.h"
 #include "wf_member.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -248,6 +250,30 @@ static void look_again(const struct planning *planning, const struct application
                      &message.base);
 }
 
+/* Whoever can read this portfolio from now on must lose a paper that the applicant wrote for another.  SPEC 12.1 */
+static int touch_papers(const struct planning *planning, const struct application_state *before,
+                        struct wf_error *error)
+{
+    const struct application_state *after = planning->after;
+    Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
+    bool has_new_reader = after->reviewer_count > before->reviewer_count ||
+                          strcmp(after->advisor, before->advisor) != 0 ||
+                          !before->registration.person[0];
+    if (!has_new_reader || !after->registration.person[0] || after->removed_on ||
+        !planning->intake->worker)
+        return 0;
+    g_autofree struct person_state *person = g_malloc(sizeof *person);
+    if (wf_current_read(planning->intake->worker, &person_machine, holder(after), person, error))
+        return error->code == WF_BROKEN ? 0 : -1;
+    message.person_id = (char *)holder(after);
+    for (int32_t i = 0; i < person->link_count; i++) {
+        if (person->links[i].role == LINKED_PAPER)
+            wf_plan_send(planning->outcomes.plan, WF_MESSAGE_PERSON_TOUCHED_PAPER,
+                         person->links[i].application, &message.base);
+    }
+    return 0;
+}
+
 /* ---- courier ---- */
 
 /* Whether the advisor can open the draft in the workspace.  If the roles cannot be read, their letter has no link. */
@@ -410,7 +436,7 @@ static int application_plan(void *service, const void *before, const void *event
     application_record(plan, &planning.intake->policy, planning.after, list);
     application_list_plan(plan, planning.id, before, planning.after);
     intake_watch_application(plan, before, planning.after);
-    return 0;
+    return touch_papers(&planning, before, error);
 }
 
 const struct wf_machine application_machine = {

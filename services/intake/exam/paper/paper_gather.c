@@ -1,13 +1,19 @@
 #include "paper_gather.h"
 
 #include "application_details.h"
+#include "application_staff.h"
 #include "conflict_tokens.h"
+#include "intake_machines.h"
 #include "operator_desk.h"
+#include "own_case.h"
 #include "paper_codec.h"
 #include "paper_key.h"
 #include "paper_redact.h"
+#include "person_directory.h"
+#include "read_staff.h"
 #include "redact_fold.h"
 #include "wf_arena.h"
+#include "wf_current.h"
 #include "wf_log.h"
 #include "wf_member.h"
 #include "wf_seal.h"
@@ -151,6 +157,72 @@ static int gather_portfolio(struct gathering *gathering, struct wf_error *error)
     return entries ? 0 : -1;
 }
 
+/* ---- whoever could read a portfolio of the writer.  SPEC 12.1 ---- */
+
+static int gather_reader(struct gathering *gathering, const char *id, struct wf_error *error)
+{
+    struct paper_record record;
+    if (!id[0])
+        return 0;
+    if (paper_record_open(gathering->intake, own_continued(gathering->intake, id), &record, error) <
+        0)
+        return -1;
+    conflict_of_id(&gathering->tokens, id);
+    conflict_of_companion(&gathering->tokens, &record);
+    conflict_of_email(&gathering->tokens, record.card.email);
+    redact_learn_companion(&gathering->dictionary, &record);
+    paper_record_close(&record);
+    return 0;
+}
+
+static int gather_readers_of(struct gathering *gathering, const char *id, struct wf_error *error)
+{
+    struct wf_worker *worker = gathering->intake->worker;
+    g_autofree struct application_state *state = g_malloc(sizeof *state);
+    json_auto_t *log = json_array();
+    if (wf_current_read(worker, &application_machine, id, state, error) ||
+        application_log_read(wf_worker_store(worker), id, log, error))
+        return -1;
+    conflict_of_staff(&gathering->tokens, state->registration.association);
+    int result = gather_reader(gathering, state->advisor, error);
+    for (int32_t i = 0; result == 0 && i < state->reviewer_count; i++)
+        result = gather_reader(gathering, state->reviewers[i].id, error);
+    for (size_t i = 0; result == 0 && i < json_array_size(log); i++)
+        result =
+            gather_reader(gathering, wf_text_in(json_array_get(log, i), "former_advisor"), error);
+    return result;
+}
+
+struct search {
+    const struct intake *intake;
+    const char *writer;
+    GPtrArray *applications;
+};
+
+static void take_application(void *context, const char *id, const struct read_brief *brief)
+{
+    const struct search *search = context;
+    if (strcmp(own_continued(search->intake, brief->applicant), search->writer) == 0)
+        g_ptr_array_add(search->applications, g_strdup(id));
+}
+
+/* An application that has ended is no longer linked to the writer, so the lists are searched. */
+static int gather_readers(struct gathering *gathering, struct wf_error *error)
+{
+    struct intake *intake = gathering->intake;
+    g_autoptr(GPtrArray) applications = g_ptr_array_new_with_free_func(g_free);
+    if (person_directory_refresh(intake, error) < 0)
+        return -1;
+    struct search search = {intake, own_continued(intake, gathering->state->person), applications};
+    int result = 0;
+    for (int32_t i = 0; result == 0 && i < intake->policy.book->count; i++)
+        result = read_files_each(intake, intake->policy.book->associations[i].id, take_application,
+                                 &search, error);
+    for (guint i = 0; result == 0 && i < applications->len; i++)
+        result = gather_readers_of(gathering, applications->pdata[i], error);
+    return result;
+}
+
 static int gather_people(struct gathering *gathering, struct wf_error *error)
 {
     const struct paper_state *state = gathering->state;
@@ -163,7 +235,7 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
         if (gather_person(gathering, state->people[i].id, false, error) < 0)
             return -1;
     }
-    return gather_portfolio(gathering, error);
+    return gather_readers(gathering, error) < 0 ? -1 : gather_portfolio(gathering, error);
 }
 
 /* ---- sealing and telling ---- */

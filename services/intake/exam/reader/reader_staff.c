@@ -4,7 +4,6 @@
 #include "reader_codec.h"
 #include "wf_arena.h"
 #include "wf_log.h"
-#include "wf_member.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -13,65 +12,47 @@
 
 /* ---- who is staff ---- */
 
-struct team {
-    json_t *grants;
-    struct wf_person_card *cards; /* of each grant's account */
-    size_t count;
-};
-
-static const char *grant_text(const struct team *team, size_t i, const char *name)
+static bool is_account_of(const struct account_member *member, const struct wf_person_card *person)
 {
-    return json_string_value(json_object_get(json_array_get(team->grants, i), name));
+    return account_tie_of(&member->state, person->id) == ACCOUNT_TIED ||
+           (person->email[0] && g_ascii_strcasecmp(member->card.email, person->email) == 0) ||
+           (person->sign_in[0] && g_ascii_strcasecmp(member->card.email, person->sign_in) == 0);
 }
 
-/* Close it after a failure too. */
-static int team_open(struct intake *intake, struct team *team, struct wf_error *error)
+/* No one forgets a portfolio when their role ends.  Applications know a reviewer or an advisor by the account's ID, or
+ * by one that is tied to it. */
+static void add_account(struct conflict_set *set, const struct account_member *member)
 {
-    team->grants = account_team(intake, "", STAFF_ANY_ROLE, error);
-    team->count = json_array_size(team->grants);
-    team->cards = g_new0(struct wf_person_card, team->count + 1);
-    if (!team->grants)
-        return -1;
-    for (size_t i = 0; i < team->count; i++)
-        (void)g_strlcpy(team->cards[i].id, grant_text(team, i, "account"),
-                        sizeof team->cards[i].id);
-    return wf_people_read(wf_worker_store(intake->worker), intake->person_key, team->cards,
-                          team->count, error);
-}
-
-static void team_close(struct team *team)
-{
-    explicit_bzero(team->cards, team->count * sizeof *team->cards);
-    g_free(team->cards);
-    json_decref(team->grants);
-}
-
-static bool is_granted_to(const struct team *team, size_t i, const struct wf_person_card *person)
-{
-    return strcmp(grant_text(team, i, "person"), person->id) == 0 ||
-           (person->email[0] && g_ascii_strcasecmp(team->cards[i].email, person->email) == 0) ||
-           (person->sign_in[0] && g_ascii_strcasecmp(team->cards[i].email, person->sign_in) == 0);
-}
-
-static void add_roles(struct conflict_set *set, const struct team *team, const char *account)
-{
-    for (size_t i = 0; i < team->count; i++) {
-        json_int_t role = wf_number_in(json_array_get(team->grants, i), "role");
-        if (role & (STAFF_COORDINATOR | STAFF_AUDITOR | STAFF_OPERATIONS) &&
-            strcmp(team->cards[i].id, account) == 0)
-            conflict_of_staff(set, grant_text(team, i, "association"));
+    enum { READ_PORTFOLIOS = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR };
+    const struct account_state *account = &member->state;
+    for (int32_t i = 0; i < account->grant_count; i++) {
+        if (account->grants[i].role & (READ_PORTFOLIOS | STAFF_OPERATIONS))
+            conflict_of_staff(set, account->grants[i].association);
+    }
+    for (int32_t i = 0; i < account->former_count; i++) {
+        if (account->former[i].roles & READ_PORTFOLIOS)
+            conflict_of_staff(set, account->former[i].association);
+    }
+    conflict_of_id(set, member->card.id);
+    for (int32_t i = 0; i < account->grant_count; i++)
+        conflict_of_id(set, account->grants[i].person);
+    for (int32_t i = 0; i < account->tie_count; i++) {
+        if (account->ties[i].kind == ACCOUNT_TIED)
+            conflict_of_id(set, account->ties[i].person);
     }
 }
 
-static int add_tokens(struct intake *intake, const struct team *team, const char *person,
+/* The accounts come in the order of their IDs, so that the same tokens compare as equal. */
+static int add_tokens(struct intake *intake, GHashTable *team, const char *person,
                       struct conflict_set *set, struct wf_error *error)
 {
     struct paper_record record;
     if (paper_record_open(intake, person, &record, error) < 0)
         return -1;
-    for (size_t i = 0; i < team->count; i++) {
-        if (is_granted_to(team, i, &record.card))
-            add_roles(set, team, team->cards[i].id);
+    g_autoptr(GList) ids = g_list_sort(g_hash_table_get_keys(team), (GCompareFunc)strcmp);
+    for (const GList *id = ids; id; id = id->next) {
+        if (is_account_of(g_hash_table_lookup(team, id->data), &record.card))
+            add_account(set, g_hash_table_lookup(team, id->data));
     }
     conflict_of_reader(set, &record);
     paper_record_close(&record);
@@ -81,10 +62,8 @@ static int add_tokens(struct intake *intake, const struct team *team, const char
 int reader_tokens(struct intake *intake, const char *person, struct conflict_set *set,
                   struct wf_error *error)
 {
-    struct team team;
-    bool failed = team_open(intake, &team, error) || add_tokens(intake, &team, person, set, error);
-    team_close(&team);
-    return failed ? -1 : 0;
+    GHashTable *team = account_members(intake, error);
+    return team ? add_tokens(intake, team, person, set, error) : -1;
 }
 
 /* ---- when roles change ---- */
@@ -116,7 +95,7 @@ void reader_touch(const struct intake *intake, const char *reader, char *person,
     wf_buffer_fini(&packed);
 }
 
-static int recheck_one(struct intake *intake, const struct team *team, const char *reader,
+static int recheck_one(struct intake *intake, GHashTable *team, const char *reader,
                        struct wf_error *error)
 {
     struct reader_state state = {0};
@@ -134,7 +113,7 @@ static int recheck_one(struct intake *intake, const struct team *team, const cha
 }
 
 /* One that cannot be read does not stop the others. */
-static int recheck_all(struct intake *intake, const struct team *team, struct wf_error *error)
+static int recheck_all(struct intake *intake, GHashTable *team, struct wf_error *error)
 {
     g_auto(GStrv) readers = reader_index(intake, READER_INDEX, error);
     int result = readers ? 0 : -1;
@@ -145,13 +124,9 @@ static int recheck_all(struct intake *intake, const struct team *team, struct wf
 
 void reader_recheck(struct intake *intake, const char *reader)
 {
-    struct team team;
     struct wf_error error = {0};
-    int result = team_open(intake, &team, &error);
-    if (result == 0)
-        result = reader ? recheck_one(intake, &team, reader, &error)
-                        : recheck_all(intake, &team, &error);
-    if (result < 0)
+    GHashTable *team = account_members(intake, &error);
+    if (!team || (reader ? recheck_one(intake, team, reader, &error)
+                         : recheck_all(intake, team, &error)) < 0)
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
-    team_close(&team);
 }

@@ -185,6 +185,17 @@ void conflict_of_companion(struct conflict_set *set, const struct paper_record *
     each_name(set, person, as_person);
 }
 
+void conflict_of_id(struct conflict_set *set, const char *id)
+{
+    add_exact(set, PERSON, id);
+}
+
+void conflict_of_email(struct conflict_set *set, const char *email)
+{
+    g_autofree char *folded = g_ascii_strdown(email, -1);
+    add_exact(set, ADDRESS, folded);
+}
+
 void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer)
 {
     add_exact(set, AUTHOR, writer->card.id);

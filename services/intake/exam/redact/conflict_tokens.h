@@ -14,6 +14,8 @@ struct conflict_set {
 void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer);
 /* Adds the ID and names of someone connected with the writer. */
 void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
+void conflict_of_id(struct conflict_set *set, const char *id);       /* of a person or an account */
+void conflict_of_email(struct conflict_set *set, const char *email); /* without its domain */
 /* The writer's, as an entry of their application names them. */
 void conflict_of_supervisor(struct conflict_set *set, const char *name);
 void conflict_of_employer(struct conflict_set *set, const char *name);

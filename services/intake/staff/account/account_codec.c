@@ -66,7 +66,8 @@ static const struct record_member tie[] = {
     RECORD(1, TEXT, account_tie, person),
     RECORD(2, INT, account_tie, kind),
 };
-static const struct record_member place[] = {RECORD(1, TEXT, account_place, association)};
+static const struct record_member place[] = {RECORD(1, TEXT, account_place, association),
+                                             RECORD(2, INT, account_place, roles)};
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("tie", account_state, tie_count, ties, ACCOUNT_TIES, tie, NULL),
     RECORD_COLLECTION("former", account_state, former_count, former, ACCOUNT_GRANTS, place, NULL),
@@ -241,6 +242,7 @@ static int pack_with_coordinators(struct intake *intake, const struct wf_event_m
                        ACCOUNT_COORDINATORS);
     if (act.kind == KIND(GRANT))
         act.given_by = (char *)wf_staff_account(meta->actor);
+    act.keeps_role = act.kind == KIND(END);
     act.coordinators = (char **)ids->pdata;
     act.n_coordinators = ids->len;
     wf_pack(&act.base, kept);
@@ -298,6 +300,7 @@ int account_decode(void *service, const ProtobufCMessage *payload, void *event,
     to->grant.role = act->role;
     to->is_concerned = act->is_concerned;
     to->is_alone = act->is_alone;
+    to->keeps_role = act->keeps_role;
     to->is_quiet = act->is_quiet;
     to->is_reminder = act->is_reminder;
     to->is_over = act->is_over;

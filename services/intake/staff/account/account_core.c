@@ -201,13 +201,16 @@ static void forget_marks_here(const struct work *work, struct account_mark *mark
 static void remember_place(const struct work *work)
 {
     struct account_state *after = work->after;
-    for (int32_t i = 0; i < after->former_count; i++) {
-        if (is_here(work, after->former[i].association))
-            return;
-    }
-    if (after->former_count < ACCOUNT_GRANTS)
-        memcpy(after->former[after->former_count++].association, work->event->grant.association,
-               sizeof after->former[0].association);
+    int32_t place = 0;
+    while (place < after->former_count && !is_here(work, after->former[place].association))
+        place++;
+    if (place == ACCOUNT_GRANTS)
+        return;
+    after->former_count += place == after->former_count;
+    memcpy(after->former[place].association, work->event->grant.association,
+           sizeof after->former[0].association);
+    if (work->event->keeps_role)
+        after->former[place].roles |= work->event->grant.role;
 }
 
 static struct wf_verdict rule_end(struct work *work)

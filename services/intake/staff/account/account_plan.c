@@ -140,7 +140,8 @@ static int account_plan(void *service, const void *before, const void *event,
         account_team_touch(plan, act->meta.self.id);
     bool destroys_key = ((const struct account_effects *)effects)->destroys_key;
     wf_time erased_at = destroys_key ? ((const struct account_state *)after)->erased_at : 0;
-    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END || destroys_key)
+    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END ||
+        act->kind == ACCOUNT_EVENT_TIE || act->kind == ACCOUNT_EVENT_UNTIE || destroys_key)
         wf_plan_perform(plan, &erased_at, sizeof erased_at);
     write_to_account(&outcomes, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++) {
@@ -177,7 +178,7 @@ static void destroy_key(struct intake *intake, const struct wf_address *account,
 
 void account_perform(struct intake *intake, const struct wf_address *account, const void *job)
 {
-    wf_time erased_at = *(const wf_time *)job; /* 0: only a role has changed */
+    wf_time erased_at = *(const wf_time *)job; /* 0: only a role or a tie has changed */
     if (erased_at)
         destroy_key(intake, account, erased_at);
     reader_recheck(intake, NULL);
