@@ -82,12 +82,13 @@ def main():
     parser.add_argument("sizes", metavar="SIZE", type=int, nargs="*", default=[1000], help="ended applications (default 1000)")
     parser.add_argument("--journals", metavar="N", type=int, default=sys.maxsize,
                         help="only the first N get a journal, which saves most of the time and disk space")
+    parser.add_argument("--small", action="store_true", help="seven entries, in place of a full portfolio")
     options = parser.parse_args()
     if min(options.sizes) < 1000 or options.journals < 1:
         parser.error("SIZE must be at least 1000, and N at least 1")
     with kit.System(settings=SETTINGS + 'redis_memory_mib = "2048"\n') as system:
         with contextlib.redirect_stdout(sys.stderr):
-            model = live_one(system)
+            model = live_one(system, is_full=not options.small)
         before, done = used(system), 0
         for size in sorted(options.sizes):
             journals = min(size, options.journals)

@@ -166,6 +166,34 @@ START_TEST(held_events_keep_all_they_say)
 }
 END_TEST
 
+START_TEST(an_ended_portfolio_is_folded_and_damage_to_it_is_an_error)
+{
+    struct application_script script;
+    struct application_state *read = calloc(1, sizeof *read);
+    struct wf_fields fields = {0};
+    struct wf_error error = {0};
+    ck_assert_ptr_nonnull(read);
+    application_script_open(&script);
+    application_script_play(&script, "register; training t1; training t2; fee; withdraw");
+    application_write(&script.state, &fields);
+    ck_assert_msg(wf_fields_find(&fields, "entry:001"), "one without details stays as released");
+    script.state.entries[0].details = 1;
+    wf_fields_clear(&fields);
+    application_write(&script.state, &fields);
+    ck_assert_uint_eq(fields.count, 2);
+    ck_assert_int_eq(application_read(&fields, read, &error), 0);
+    ck_assert_mem_eq(read, &script.state, sizeof *read);
+    struct wf_bytes folded = wf_fields_find(&fields, "folded")->value;
+    ((uint8_t *)folded.data)[folded.length / 2] ^= 1;
+    memset(read, 0, sizeof *read);
+    ck_assert_int_lt(application_read(&fields, read, &error), 0);
+    ck_assert_int_eq(error.code, WF_BROKEN);
+    wf_fields_fini(&fields);
+    application_script_close(&script);
+    free(read);
+}
+END_TEST
+
 START_TEST(a_gap_in_a_list_is_an_error)
 {
     struct application_script script;
@@ -202,6 +230,7 @@ int main(void)
                         (int)(sizeof broken / sizeof broken[0]));
     tcase_add_test(tests, noise_is_survived);
     tcase_add_test(tests, held_events_keep_all_they_say);
+    tcase_add_test(tests, an_ended_portfolio_is_folded_and_damage_to_it_is_an_error);
     tcase_add_test(tests, a_gap_in_a_list_is_an_error);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

@@ -504,7 +504,7 @@ def check_all(system, hook, bodies):
     system.wait_quiet()
     wait_until("the registry to follow", lambda: "Ysolde" not in visitor(system).get(f"/registry/{ASSOCIATION}").html)
     assert_gone(set(words), tour())
-    assert not stored(system.state) and not any("document:" in system.redis("HKEYS", key) for key in system.redis("KEYS", "*:a:documents:*").split())
+    assert not stored(system.state) and not any("folded" in system.redis("HKEYS", key) for key in system.redis("KEYS", "*:a:documents:*").split())
     assert not system.redis("KEYS", "*:s:watcher:*") and not system.redis("KEYS", f"*:s:account:{member.account}")
     assert not system.redis("KEYS", "*:s:ratings:*") and not system.redis("KEYS", f"*:s:person:{file.person}")
     assert any(letter.to == "otto@home.example" for letter in mailbox_reader.letters(system.state)), "others lost their emails"

@@ -143,9 +143,9 @@ def an_advisor_comments(house, robin, case):
     sees(page.submit("Save my comments", on_work="x" * 1401, on_overall="Kept as typed."), "Kept as typed.", status=422)
     page = sees(page.submit("Save my comments", on_work="Name the ages.", on_rsc="A slip.", on_training="First try."), "Saved.")
     house.pass_time("20m")
-    page = page.submit("Save my comments", on_rsc="", on_training=STORY)
+    page = page.submit("Save my comments", on_rsc="", on_training=STORY, on_documents="Long. " * 200)
     sees(page.submit("Save my comments"), "nothing changed")
-    assert advice(house, case) == {"work": "Name the ages.", "training": STORY}
+    assert advice(house, case) == {"work": "Name the ages.", "training": STORY, "documents": ("Long. " * 200).strip()}
     sees(robin.get(case.url), "The advisor's comments", "Name the ages.", "Ada Adviceworth,")
     house.pass_time("20m")
     assert not house.letters(case.email, "Your advisor commented"), "each change starts the wait anew"
@@ -182,6 +182,8 @@ def details_outlast_the_working_copy(house, robin, case):
     before, comments = entries(house, case), advice(house, case)
     send(house, case, "withdrawn")
     assert (copies(house, case), entries(house, case)) == (0, before)
+    key, = house.system.redis("keys", f"*:a:application:{case.id}").split()
+    assert "entry:" not in house.system.redis("hkeys", key) and house.system.redis("object", "encoding", key) == "listpack"
     house.pass_time("3d")
     house.system.doors.ctl("clock", "advance", "40d")
     wait_until("the journal to leave Redis", lambda: not any(

@@ -7,17 +7,23 @@ import ctypes.util
 import functools
 import hashlib
 import os
+import random
 import re
 import subprocess
 
+from portals import HttpPortal
 from story import application, endorse
 from system import wait_until
+from uploads import upload
+from workspace import Workspace
+
+import cast
 
 PORTAL, MODEL, SERVICES = "bench", "7391", ("intake", "reference", "renewal", "courier")
 DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 SETTINGS = 'sandbox = "yes"\naudit_cycle_seconds = "1"\njournal_days = "1"\naudit_reread_lines = "0"\n'
 PREVIOUS, CHAIN = b"\x9a\x01\x20", b"\xa2\x01\x20"  # fields 19 and 20 of a JournalLine, 32 bytes each
-BATCH = 10000  # copies whose journals are in Redis at once, 300 MB
+BATCH_BYTES = 300 * 10**6  # of the journals that are in Redis at once
 
 sodium = ctypes.CDLL(ctypes.util.find_library("sodium"))
 
@@ -126,6 +132,9 @@ class Model:
             value = pairs(read(self.system, "HGETALL", key)) if kind == "hash" else self.system.redis("GET", key, raw=True)[:-1]
             self.rows.append((service.encode(), rest, rest.rpartition(b":")[2], None, value))
         owners = {row[2] for row in self.rows}
+        for key in self.system.redis("--scan", "--pattern", "{intake:*}:a:documents:*").split():
+            shelf = key[-32:-5].encode() + b"-" + self.code  # its ID is a hash, so the copies' shelves only take up room
+            self.rows.append((b"intake", b"a:documents:" + shelf, shelf, None, pairs(read(self.system, "HGETALL", key))))
         for key in self.system.redis("--scan", "--pattern", "{*}:[xtla]*").split("\n"):
             if MODEL not in key and ":x:z:held:" not in key:  # receipts expire
                 self.take_shared(key, owners)
@@ -207,10 +216,37 @@ def used(system):
     return int(re.search(r"used_memory:(\d+)", system.redis("INFO", "memory"))[1])
 
 
-def live_one(system, association="MassAIMH", region="US-MA"):
+def fill_portfolio(system, case):
+    """100 entries with words, four documents, and an advisor's longest comment on each section.  IDs are as our pages make them."""
+    cast.TODAY = system.doors.today()
+    opening = case.opening()
+    entries = [event for event in opening if event["type"].endswith(".added.v1")]
+    models = {event["type"].split(".")[-3]: event["data"] for event in entries}
+    advisor = Workspace(system).add("advisor", case.association)
+    opening.append(case.event("application.advisor.assigned", {"advisorId": advisor.account}))
+    for number, kind in enumerate((["work"] * 4 + ["rsc"] * 4 + ["training"] * 100)[:100 - len(entries)]):
+        varied = {"work": {"employer": f"Sampletown Center {number}", "fromOn": cast.day(3000 + 90 * number)},
+                  "rsc": {"hoursHundredths": 100 * number, "fromOn": cast.day(600 - 9 * number)},
+                  "training": {"hoursHundredths": 25 * random.randint(4, 32), "completedOn": cast.day(random.randint(130, 3000))}}[kind]
+        opening.append(case.event(f"application.{kind}.added", models[kind] | varied | {
+            "entryId": os.urandom(6).hex(), "description": f"What entry {number} was about. " * 8}))
+    system.doors.publish(PORTAL, opening)
+    case.opening = list  # it has been published
+    for number in range(4):
+        assert upload(HttpPortal(system, PORTAL), f"applications/{case.id}", os.urandom(16).hex(),
+                      name=f"Certificate of training {number}.pdf", query="kind=DOCUMENT_CERTIFICATE").status < 300
+    page = advisor.get(f"/staff/{case.association}/advising/{case.id}")
+    comments = {name: "Say more. " * 139 + name[:9] for name in page.fields("Save my comments") if name.startswith("on_")}
+    assert "Saved" in page.submit("Save my comments", **comments).text
+
+
+def live_one(system, association="MassAIMH", region="US-MA", is_full=False):
     """The system needs SETTINGS."""
     system.add_portal(PORTAL, association)
-    endorse(system, application(int(MODEL), PORTAL, association=association, region=region))
+    case = application(int(MODEL), PORTAL, association=association, region=region)
+    if is_full:
+        fill_portfolio(system, case)
+    endorse(system, case)
     system.wait_quiet()
     model = Model(system, association)
     model.take_lines()
@@ -227,9 +263,10 @@ def fill(system, model, done, size, journals):
     if done:  # a journal is trimmed from its front, so the lines of the last measurement must be old too
         system.doors.ctl("clock", "advance", "2d")
     system.redis("CONFIG", "SET", "appendfsync", "no")  # until the restart, which comes before any timing
-    for first in range(done, size, BATCH):
+    batch = BATCH_BYTES // sum(len(line) for _, _, line in model.lines)
+    for first in range(done, size, batch):
         redis.open()
-        for number in range(first, min(size, first + BATCH)):
+        for number in range(first, min(size, first + batch)):
             model.write(redis, number, number < journals)
         redis.close()
         copied(system)

@@ -1,7 +1,14 @@
 #include "record_collection.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <zlib.h>
+
+/* It has the size of its content, and then that content through zlib: for each item, the name of its field, a NUL, the
+ * size of its record, and the record.  A size is three bytes, the highest first. */
+static const char folded_name[] = "folded";
+enum { SIZE_BYTES = 3 };
 
 static int32_t count_of(const struct record_collection *collection, const void *state)
 {
@@ -54,6 +61,72 @@ void record_write_collections(const struct record_collection *collections, size_
         write_collection(&collections[c], state, fields);
 }
 
+static void put_size(struct wf_buffer *bytes, size_t size)
+{
+    WF_ASSERT(size >> 8 * SIZE_BYTES == 0);
+    wf_buffer_append(
+        bytes, (uint8_t[SIZE_BYTES]){(uint8_t)(size >> 16), (uint8_t)(size >> 8), (uint8_t)size},
+        SIZE_BYTES);
+}
+
+static size_t size_at(const uint8_t *bytes)
+{
+    return (size_t)bytes[0] << 16 | (size_t)bytes[1] << 8 | bytes[2];
+}
+
+void record_fold_collections(const struct record_collection *collections, size_t count,
+                             const void *state, struct wf_fields *fields)
+{
+    struct wf_fields items = {0};
+    struct wf_buffer plain = {0}, folded = {0};
+    record_write_collections(collections, count, state, &items);
+    wf_fields_sort(&items);
+    for (size_t i = 0; i < items.count; i++) {
+        wf_buffer_append(&plain, items.rows[i].name.data, items.rows[i].name.length);
+        wf_buffer_append(&plain, "", 1);
+        put_size(&plain, items.rows[i].value.length);
+        wf_buffer_append(&plain, items.rows[i].value.data, items.rows[i].value.length);
+    }
+    if (items.count > 0) {
+        uLongf size = compressBound(plain.length);
+        uint8_t *packed = malloc(size);
+        bool is_packed = packed && compress(packed, &size, plain.data, plain.length) == Z_OK;
+        WF_ASSERT(is_packed);
+        put_size(&folded, plain.length);
+        wf_buffer_append(&folded, packed, size);
+        add_field(fields, folded_name, &folded);
+        free(packed);
+    }
+    wf_fields_fini(&items);
+    wf_buffer_fini(&plain);
+    wf_buffer_fini(&folded);
+}
+
+/* False: the bytes are damaged. */
+static bool unfold(struct wf_bytes folded, struct wf_fields *items)
+{
+    if (folded.length < SIZE_BYTES)
+        return false;
+    uLongf size = size_at(folded.data);
+    uint8_t *plain = malloc(size + 1);
+    WF_ASSERT(plain);
+    bool is_whole =
+        uncompress(plain, &size, folded.data + SIZE_BYTES, folded.length - SIZE_BYTES) == Z_OK;
+    for (size_t at = 0; is_whole && at < size;) {
+        size_t name = strnlen((const char *)plain + at, size - at),
+               value = at + name + 1 + SIZE_BYTES;
+        size_t length = value <= size ? size_at(plain + value - SIZE_BYTES) : 0;
+        is_whole = value + length <= size;
+        if (is_whole)
+            wf_fields_add(items, (struct wf_bytes){plain + at, name},
+                          (struct wf_bytes){plain + value, length});
+        at = value + length;
+    }
+    wf_fields_sort(items);
+    free(plain);
+    return is_whole;
+}
+
 /* "<name>:<position>", the position as it is written: three digits. */
 static bool is_of(const struct record_collection *collection, struct wf_bytes name,
                   int32_t *position)
@@ -88,8 +161,8 @@ static int read_item(const struct record_collection *collection, int32_t positio
     return 0;
 }
 
-int record_read_collections(const struct record_collection *collections, size_t count,
-                            const struct wf_fields *fields, void *state, struct wf_error *error)
+static int read_items(const struct record_collection *collections, size_t count,
+                      const struct wf_fields *fields, void *state, struct wf_error *error)
 {
     for (size_t i = 0; i < fields->count; i++) {
         const struct wf_field *field = &fields->rows[i];
@@ -102,4 +175,16 @@ int record_read_collections(const struct record_collection *collections, size_t 
         }
     }
     return 0;
+}
+
+int record_read_collections(const struct record_collection *collections, size_t count,
+                            const struct wf_fields *fields, void *state, struct wf_error *error)
+{
+    const struct wf_field *folded = wf_fields_find(fields, folded_name);
+    struct wf_fields items = {0};
+    int result = folded && !unfold(folded->value, &items)
+                     ? wf_fail(error, WF_BROKEN, "the folded lists are damaged")
+                     : read_items(collections, count, folded ? &items : fields, state, error);
+    wf_fields_fini(&items);
+    return result;
 }

@@ -29,7 +29,10 @@ void record_write_field(struct record_table table, const char *name, const void 
 /* Appends the fields of every item of the collections. */
 void record_write_collections(const struct record_collection *collections, size_t count,
                               const void *state, struct wf_fields *fields);
-/* Reads the items among the fields, which are sorted; other fields are passed over. */
+/* The same as one compressed field, for lists that seldom change and are kept long. */
+void record_fold_collections(const struct record_collection *collections, size_t count,
+                             const void *state, struct wf_fields *fields);
+/* Reads the items among the fields, which are sorted, and those that are folded; other fields are passed over. */
 int record_read_collections(const struct record_collection *collections, size_t count,
                             const struct wf_fields *fields, void *state,
                             struct wf_error *error) WF_MUST_CHECK;

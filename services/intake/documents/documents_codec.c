@@ -31,7 +31,7 @@ static const struct record_collection list =
 
 void documents_write(const void *state, struct wf_fields *fields)
 {
-    record_write_collections(&list, 1, state, fields);
+    record_fold_collections(&list, 1, state, fields);
 }
 
 int documents_read(const struct wf_fields *fields, void *state, struct wf_error *error)
