@@ -152,10 +152,12 @@ def an_advisor_comments(house, robin, case):
     house.pass_time("11m")
     letter = house.letter(case.email, "Your advisor commented")
     assert "On your work: Name the ages. On your training: Two days" in letter and "slip" not in letter, letter
+    robin.get(f"/staff/{MASS}/people/{case.person}").follow("Choose the language").submit("Save", language="es")
     ada.get(url).submit("Save my comments", on_overall="Nearly there.")
     house.pass_time()
-    assert "Name the ages" not in house.letter(case.email, "Nearly there.")
-    assert len(house.letters(case.email, "Your advisor commented")) == 2
+    letter = house.letter(case.email, "Nearly there.")
+    assert "Sobre toda la solicitud: Nearly there." in letter and "Name the ages" not in letter, letter
+    assert len(house.letters(case.email, "Your advisor commented")) == 1
     return ada
 
 
