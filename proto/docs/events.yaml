@@ -164,6 +164,9 @@ groups:
       does: Cancels one rater's request and asks another rater. A completed rating stays and counts.
       brings: *asking
       example: {raterId: rater-1, newRaterId: rater-2, role: RATER_SUPERVISOR}
+    application.rater.reminded:
+      does: Emails the rater their link again, at the applicant's wish. That is possible three times, and three days after the last email.
+      example: {raterId: rater-2}
     application.rater.vetted:
       does: Lets a rater count as endorsed, because the coordinator approved them.
       example: {raterId: rater-2, vetted: true}
@@ -173,6 +176,9 @@ groups:
       example: {raterId: rater-3, role: RATER_TEACHER, receivedOn: 2026-09-21, recommended: true, keptBy: association-office}
 
   Review:
+    application.notice.given:
+      does: Gives the coordinator the applicant's word, such as "I have paid". It counts for nothing, and waits until the requirement is met or the coordinator answers. `NOTICE_ANSWER` is for the reviewers, so send it before the application is submitted again.
+      example: {topic: NOTICE_FEES, note: My employer sent a check on September 28.}
     application.submitted:
       does: Judges the requirements as of `submittedOn`. If any are not met, you get the reason `incomplete` with the list. The submission then waits, and is judged again with each fact dated on or before that day.
       brings: [application.submission.accepted, application.review.started, application.endorsed]
@@ -461,6 +467,11 @@ fields:
   title: The title of the degree, job, or training.
   toAssociation: The association that the person joins.
   topic: The topic of the training.
+  NoticeGiven.topic: What the message is about.
+  NoticeGiven.note: The applicant's own words.
+  NoticeGiven.ends: The applicant takes the message back.
+  typedName: The rater's name as the applicant typed it. Endorse's own pages show it in place of the record's.
+  typedEmail: Likewise their email address. We write to the one on their record.
   town: The town where the work was done.
   trainingHundredths: Hours of training times 100.
   transferFrom: The association where the person already holds this endorsement. It goes on there until that association ends it. To move it with its original dates, send `standing.transferred` instead.

@@ -15,7 +15,7 @@ statuses:
   429: You are over your limit. Send the same request again after `Retry-After` seconds.
   503: The service is busy. Send the same request again after `Retry-After` seconds.
 # The first segments of routes that are pages for people or belong to operators.
-pages: ["", assets, association, check, docs, ethics, favicon.ico, listing, livez, metrics, ops, privacy, questions, rate, rated, readyz, registry, renew, robots.txt, sandbox, watcher]
+pages: ["", assets, association, check, docs, ethics, favicon.ico, listing, livez, metrics, my, ops, privacy, questions, rate, rated, readyz, registry, renew, robots.txt, sandbox, watcher]
 
 groups:
   Events and outcomes:
@@ -569,7 +569,13 @@ shapes:
     fees               Payment[]     The payments.
     raters             Rater[]       The rating requests.
     reviewers          Reviewer[]    The reviewers.
+    notices            Notice[]      The applicant's messages that wait for the coordinator, and the coordinator's answers.
     exam?              Exam          The latest attempt at the exam.
+  Notice: |
+    topic    NoticeTopic What it is about.
+    answered boolean     The coordinator has answered, and `note` is their answer.
+    note?    string      The words.
+    givenOn  date        Their day.
   HeldApplication: |
     id         string         The application's ID.
     state      held|          It is not registered yet.

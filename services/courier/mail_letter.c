@@ -12,6 +12,7 @@
 #include "wf_locale.h"
 #include "wf_people.h"
 #include "wf_renew_link.h"
+#include "wf_sign_in.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -68,6 +69,15 @@ static void write_secure_link(const struct courier *courier, const struct effect
         wf_link_make(door.key, &link, token);
     }
     wf_buffer_format(out, "%s/%s/%s", door.url, door.path, token);
+}
+
+static void write_sign_in_link(const struct courier *courier, const struct mail_letter *letter,
+                               struct wf_buffer *out)
+{
+    const struct effect_mail *mail = &letter->effect->mail;
+    g_autofree char *key =
+        wf_sign_in_key(courier->person_key, mail->association, mail->link_request, letter->address);
+    wf_buffer_format(out, "%s/my/%s/enter?key=%s", courier->public_url, mail->association, key);
 }
 
 /* An address that needs an ID which the letter does not have is left out. */
@@ -221,6 +231,8 @@ static void write_values(const struct courier *courier, const struct mail_letter
                        : "");
     if (letter->is_preview)
         wf_buffer_text(&out[VALUE_LINK], wf_in(look->locale, TEXT_PERSONAL_LINK));
+    else if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_SIGN_IN)
+        write_sign_in_link(courier, letter, &out[VALUE_LINK]);
     else
         write_secure_link(courier, mail, &out[VALUE_LINK]);
     wf_buffer_text(&out[VALUE_ASSOCIATION], mail->association);

@@ -1,6 +1,7 @@
 #include "gateway.h"
 
 #include "api.h"
+#include "apply.h"
 #include "draw_queue.h"
 #include "http_address.h"
 #include "http_guard.h"
@@ -17,6 +18,7 @@
 #include "gateway_texts.def"
 
 enum { RECONNECT_MS = 2000, DRAWING_LOOK_MS = 10, CHECKED_FILE_MOST = 1000 * 1000 };
+enum { LETTERS_MOST = 300, LETTERS_OF_ONE_CLIENT = 30 };
 
 const struct wf_setting gateway_settings[] = {
     WF_SHARED_HTTP_ADDRESS,
@@ -99,6 +101,8 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
     WF_ASSERT(gateway);
     gateway->worker = worker;
     gateway->site = (struct page_site){.style = &gateway_style, .worker = worker};
+    gateway->letters.most = LETTERS_MOST;
+    gateway->letters.of_one_client = LETTERS_OF_ONE_CLIENT;
     gateway->config = wf_worker_config(worker);
     gateway->forms = calloc(1, sizeof *gateway->forms);
     gateway->ethics = calloc(1, sizeof *gateway->ethics);
@@ -124,6 +128,7 @@ void gateway_destroy(struct gateway **out)
     if (!gateway)
         return;
     draw_queue_destroy(&gateway->drawings);
+    apply_close(gateway);
     page_site_close(&gateway->site);
     gateway_mail_close(gateway);
     g_free(gateway->move);
@@ -186,6 +191,9 @@ static void on_request(void *context, const struct wf_http_request *request)
     if (route && !route->serve && is_for_portals(route)) {
         api_serve(gateway, request, &params, pages[route - gateway_routes],
                   route->share == GATEWAY_DOCUMENTS);
+    } else if (route &&
+               (route->share == GATEWAY_APPLICANTS || route->share == GATEWAY_OWN_DOCUMENTS)) {
+        apply_serve(gateway, request, &params, pages[route - gateway_routes]);
     } else if (route && !route->serve && route->share == GATEWAY_OPERATIONS) {
         ops_serve(gateway, request, &params, pages[route - gateway_routes]);
     } else if (route && !route->serve) {
@@ -221,6 +229,8 @@ static void on_head(void *context, const struct wf_http_request *request,
     place->share = route->share;
     if (route->share == GATEWAY_UPLOADS)
         place->longest_body = CHECKED_FILE_MOST;
+    if (route->share == GATEWAY_OWN_DOCUMENTS)
+        apply_admit_document(gateway, request, &params, place);
     if (!is_for_portals(route))
         return;
     const struct portal_place *portal = gateway_portal(gateway, request);
@@ -252,9 +262,14 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
                                                    [GATEWAY_BATCHES] = 64,
                                                    [GATEWAY_OPERATIONS] = 32,
                                                    [GATEWAY_UPLOADS] = 16,
-                                                   [GATEWAY_DOCUMENTS] = 16},
+                                                   [GATEWAY_DOCUMENTS] = 16,
+                                                   [GATEWAY_APPLICANTS] = 256,
+                                                   [GATEWAY_OWN_DOCUMENTS] = 32},
                                         .longest_upload = HTTP_UPLOAD_MAX};
-    return page_site_listen(&gateway->site, "http_port", front, error);
+    if (page_site_listen(&gateway->site, "http_port", front, error))
+        return -1;
+    apply_start(gateway);
+    return 0;
 }
 
 void gateway_use_rules(void *service, const void *book)
@@ -340,6 +355,7 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     gateway_read_beats(gateway);
     next = earlier(next, gateway->ops_read_at + GATEWAY_OPS_MS);
     next = earlier(next, page_site_turn(&gateway->site, now));
+    next = earlier(next, page_site_turn_pages(&gateway->own_site, now));
     if (draw_queue_turn(gateway->drawings))
         next = earlier(next, now + DRAWING_LOOK_MS);
     if (registry_preferences_turn(gateway))

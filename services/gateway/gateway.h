@@ -26,7 +26,9 @@ enum gateway_share {
     GATEWAY_BATCHES,
     GATEWAY_OPERATIONS,
     GATEWAY_UPLOADS,
-    GATEWAY_DOCUMENTS /* of portals; each may hold 8 MiB of memory */
+    GATEWAY_DOCUMENTS, /* of portals; each may hold 8 MiB of memory */
+    GATEWAY_APPLICANTS,
+    GATEWAY_OWN_DOCUMENTS /* of applicants who are signed in; likewise */
 };
 
 /* A read-only connection to another service's keys, and when to retry it. */
@@ -36,16 +38,21 @@ struct gateway_reader {
     wf_time retry_at;
 };
 
-/* Who had a letter sent from a public page in this hour. */
+/* Who had a letter sent from a public page in this hour, and to whom. */
 struct gateway_letters {
-    wf_time until; /* monotonic */
+    unsigned most, of_one_client, to_one_address; /* the limits */
+    wf_time until;                                /* monotonic */
     size_t count;
-    uint64_t clients[300];
+    struct {
+        uint64_t client;
+        uint32_t address;
+    } sent[4000];
 };
 
 struct gateway {
     struct wf_worker *worker;
     struct page_site site;
+    struct page_site own_site; /* the applicants' pages, on the same server */
     struct gateway_reader intake, renewal;
     uint8_t person_key[32];
     char ops_token[129]; /* "": the operations pages are for this machine only */
@@ -68,7 +75,7 @@ struct gateway {
     struct draw_queue *drawings;              /* owned */
     struct wf_brandings *brandings;           /* owned */
     json_t *served; /* owned; intake's last answer to SERVED_ASKED, or NULL */
-    struct gateway_letters letters;
+    struct gateway_letters letters, own_letters;
     const struct wf_config *config;
     char tier[16];
     json_t *beats; /* owned; the rows of struct wf_snapshot */
@@ -87,6 +94,8 @@ struct page {
     struct gateway_frame first_frame;
     const char *actor; /* who its calls are from; NULL is no one */
     uint64_t client;   /* as in wf_http_request */
+
+    struct apply_session *session; /* of an applicant's request (apply.h); owned */
 
     /* Of a portal's request (api.h). */
     struct portal_place *place;
@@ -120,12 +129,17 @@ void gateway_mail_close(struct gateway *gateway);
 /* ---- for pages ---- */
 
 extern const struct page_style gateway_style;
+/* Counts a letter that a visitor causes, so call it once in a request.  `email` is valid, or NULL if the visitor does not
+ * choose it.  False: it is beyond the hour's limits. */
+bool gateway_may_mail(struct page *page, struct gateway_letters *letters, const char *email);
 void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *request,
                         const struct http_params *params, page_f *serve, bool trims);
 /* Makes it an association's page, which can change its language.  `association` may be NULL. */
 void gateway_page_for(struct page *page, const struct wf_association *association);
 /* The associations that this installation serves, and the page's own, by name: [{"id", "name"}].  GATEWAY 4.10. */
 json_t *gateway_served(struct page *page);
+/* A new {title, version, paragraphs}. */
+json_t *gateway_ethics(const struct wf_ethics *code);
 /* For a page that exists only in English.  `here` is its place among the main links, or NULL. */
 void gateway_page_in_english(struct page *page, const char *here);
 /* A heading and one or two paragraphs, translated; `second` may be NULL. */

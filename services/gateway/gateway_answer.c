@@ -1,6 +1,7 @@
 /* How the handlers answer. */
 
 #include "api.h"
+#include "apply.h"
 #include "gateway_assets.h"
 #include "wf_json.h"
 #include "wf_log.h"
@@ -182,7 +183,7 @@ static bool is_for_programs(const char *path)
 void gateway_refuse(void *context, const struct wf_http_request *request,
                     struct wf_http_response *response, struct wf_buffer *body)
 {
-    if (is_for_programs(request->path))
+    if (is_for_programs(request->path) || apply_refuse_document(request, response, body))
         return;
     struct gateway_frame frame = gateway_visitor_frame(context, request);
     struct wf_buffer html = {0};

@@ -50,7 +50,10 @@ json_t *gateway_served(struct page *page)
         size_t at = json_array_size(rows);
         while (at && g_ascii_strcasecmp(wf_text_in(json_array_get(rows, at - 1), "name"), name) > 0)
             at--;
-        (void)json_array_insert_new(rows, at, json_pack("{s:s s:s}", "id", one->id, "name", name));
+        (void)json_array_insert_new(rows, at,
+                                    json_pack("{s:s s:s s:b}", "id", one->id, "name", name,
+                                              "has_own_pages",
+                                              gateway_branding(gateway, one)->has_own_pages));
     }
     return rows;
 }
@@ -126,6 +129,7 @@ void serve_association(struct page *page)
     /* An address that needs a person's ID is of no use to a stranger. */
     if (!strstr(contact->new_application_url, "{{"))
         wf_put_text(model, "portal", contact->new_application_url);
+    wf_put_flag(model, "has_own_pages", page->frame.branding->has_own_pages);
     wf_put_flag(model, "has_infants", edition->age_lines >> 1 & 1);
     wf_put_flag(model, "has_older", edition->age_lines >> 2 & 1);
     wf_put_flag(model, "needs_membership", edition->membership_required);
@@ -238,10 +242,11 @@ void serve_robots(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     (void)params;
-    page_site_send_plain(&gateway->site, request->ticket, 200,
-                         "User-agent: *\nDisallow: /rate/\nDisallow: /rated/\nDisallow: /ops\n"
-                         "Disallow: /watcher/\nDisallow: /listing/\nDisallow: /renew/\n"
-                         "Disallow: /sandbox/\nDisallow: /v1/\n");
+    page_site_send_plain(
+        &gateway->site, request->ticket, 200,
+        "User-agent: *\nDisallow: /rate/\nDisallow: /rated/\nDisallow: /ops\n"
+        "Disallow: /watcher/\nDisallow: /listing/\nDisallow: /renew/\nDisallow: /my/\n"
+        "Disallow: /sandbox/\nDisallow: /v1/\n");
 }
 
 void serve_livez(void *context, const struct wf_http_request *request,

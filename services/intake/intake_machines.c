@@ -116,7 +116,7 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->seal = bulk_destroy_secret;
     if (message == WF_MESSAGE_DOCUMENT_ACT)
         handler->seal = documents_seal;
-    if (message == WF_MESSAGE_WATCH_ASKED)
+    if (message == WF_MESSAGE_WATCH_ASKED || message == WF_MESSAGE_SIGN_IN_WANTED)
         handler->seal = watcher_seal;
     if (message == WF_MESSAGE_LISTING_CHOSEN)
         handler->seal = listing_seal;

@@ -41,6 +41,10 @@ static const struct {
     {"register; @2026-07-01", "tick"},
     {"register", "extend 2026-09-30"},
     {"register; member; ethics; S: nudge; +30", "tick"},
+    {"A: register FA One p1 2026-03-02; A: notice", "S: notice 1 ends"},
+    {"A: register FA One p1 2026-03-02; member; A: ethics; A: agreement; A: training t1; S: rater "
+     "r1 supervisor endorsed; known r1; report 1 completed",
+     "S: fee"},
     {"register; advisor a1; S: advise; +30", "tick"},
     {"register", "withdraw"},
     {"in withdrawn", "reopen"},

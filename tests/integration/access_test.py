@@ -22,6 +22,7 @@ import zipfile
 
 import yaml
 
+from applicant import Applicant
 from owners import MESSAGES, Owners, packed, word_of
 from portals import HttpPortal, ZmqPortal, cloud_event
 from system import ROOT, System, wait_until
@@ -47,7 +48,7 @@ CASES = {"application", "person", "standing", "ratings", "account"}
 
 NAME, ADDRESS, SECRET, IDS = "Zebrawood", "quillfeather", "marzipan", r"\b(?:APP|PER|IMP)-\d+|inkwell"
 HIDDEN = {"concerned": [SECRET], "advisor": [SECRET], "anyone": [ADDRESS, SECRET], "operations": [NAME, ADDRESS, SECRET]} | dict.fromkeys(
-    ["portal", "coordinator", "auditor", "overseer", "reviewer", "link", "token", "redactor", "reader"], [])
+    ["portal", "coordinator", "auditor", "overseer", "reviewer", "link", "token", "redactor", "reader", "applicant"], [])
 SERVED = {"200", "202", "303", "ok", "applied", "pending"}
 REFUSED = {"401", "403", "404", "410", "422", "sent-away", "refused", "denied", "not_found", "closed"}
 
@@ -156,7 +157,7 @@ class House:
         self.portals = {"portal": HttpPortal(system, "home"), "other-portal": HttpPortal(system, "other"),
                         "nobody": HttpPortal(system, "home", "home." + "x" * 43)}
         self.zmq = ZmqPortal(system, "other")
-        self.staff, self.readers, self.tokens = {}, {}, {}
+        self.staff, self.readers, self.applicants, self.tokens = {}, {}, {}, {}
         self.last_import = ""
         self.sent_by_other = ""  # its own log names these IDs
         for who, (role, association) in STAFF.items():
@@ -182,6 +183,9 @@ class House:
             if letter.to.startswith(f"{person.lower()}@") and letter.find(path)], PATIENCE)
         return re.split("[/?]", links[-1].split(f"/{path}/")[1])[0]
 
+    def letters(self, address, words):
+        return [letter.text for letter in mailbox_reader.letters(self.system.state) if letter.to == address and words in letter.text]
+
     def value(self, name):
         """Of $name in the table."""
         if name.startswith("shelf/"):
@@ -190,6 +194,12 @@ class House:
             return self.link(*name.split("/"))
         if name in self.staff:
             return self.staff[name].account
+        if name == "own":
+            return self.applicants["applicant"].get(f"/my/{HOME}").follow("Infant").path.split("/")[-1]
+        if name == "own-link":
+            return self.applicants["other-applicant"].links().pop().split("=")[1]
+        if name == "own-document":
+            return re.search(r"item=(\w+)", self.applicants["applicant"].get(f"/my/{HOME}/applications/{self.value('own')}/documents").html)[1]
         if name == "import":
             return self.last_import
         if name == "bulk":
@@ -247,6 +257,9 @@ class House:
         self.readers[who] = self.browser("desk")
         self.readers[who].sign_in("/enter/" + self.link("enter", person))
 
+    def step_applicant(self, who, email):
+        self.applicants[who] = Applicant(self, email).sign_in()
+
     def step_sign_in(self, who):
         self.staff[who].sign_in()
 
@@ -274,7 +287,7 @@ class House:
     def token(self, door, visitor, must_be_new):
         """The hidden fields of a form.  One that is older than a colleague's act would be refused for that alone."""
         if must_be_new or visitor not in self.tokens:
-            self.tokens[visitor] = visitor.get("/staff/account" if door == "staff" else "/").fields("Sign out")
+            self.tokens[visitor] = visitor.get({"staff": "/staff/account", "desk": "/", "gateway": f"/my/{HOME}"}[door]).fields("Sign out")
         return self.tokens[visitor]
 
     def request(self, who, visitor, method, path, fields):
@@ -302,7 +315,7 @@ class House:
             with zipfile.ZipFile(io.BytesIO(page.body)) as sheet:
                 text = b"".join(map(sheet.read, sheet.namelist())).decode()
         is_sent_away = who not in ("anyone", "link") and page.headers.get("Location") == "/staff" or \
-            who == "nobody" and page.status == 303
+            who == "nobody" and page.status == 303 or who == "other-applicant" and page.headers.get("Location") == f"/my/{HOME}"
         return Answer("sent-away" if is_sent_away else str(page.status), text)
 
 
@@ -355,6 +368,9 @@ class Trial:
                 yield Attempt(who, "by HTTP" + way, functools.partial(house.publish, who, event))
             if who == "other-portal":
                 yield Attempt(who, "by ZeroMQ" + way, functools.partial(house.publish, who, event, packed(message.payload, what)))
+        if "portal" in message.senders:
+            yield Attempt("other-applicant", "at the owner", functools.partial(
+                house.owners.send_as_applicant, HOME, "STRANGER", self.row.what, *self.as_sent_by("other-applicant", [to, data])))
 
     def of_closed_message(self):
         house, message = self.house, self.message
@@ -375,6 +391,8 @@ class Trial:
         if door == "staff" and not path.startswith("/staff"):
             path = "/staff" + re.sub("^/A", f"/{HOME}", path)
         signed_in = {"staff": house.staff, "desk": house.readers}.get(door, {})
+        if first == "applicant":
+            signed_in = {first: house.applicants[first]} if "own" in self.flags else house.applicants
         if first in ("anyone", "link"):
             visitors = {who: house.browser(door) for who in [first] + ["forger"] * (first == "link")}
         else:

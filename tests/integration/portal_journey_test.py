@@ -24,7 +24,7 @@ from portal import sign_up  # noqa: E402
 
 EXAMPLE_YEAR = 2026
 # These examples are valid, but their story has no deadline, failed exam, or audit for them to act on.
-REFUSED = {"application-extended-1": "nothing-ends", "exam-retake-requested-1": "nothing-failed",
+REFUSED = {"application-rater-reminded-1": "rater-reminded", "application-extended-1": "nothing-ends", "exam-retake-requested-1": "nothing-failed",
            "exam-appeal-requested-1": "nothing-failed", "renewal-audit-answered-1": "no-audit"}
 AFTER_ANY_EVENT = {f"org.endorse.{name}.v1" for name in ("event.applied", "event.refused", "application.file.completed")}
 

@@ -97,6 +97,13 @@ class Owners:
                                    payload=packed(message.payload, data), **{"from": "staff", "dry_key" if is_dry else "key": key})
         return wait_until(f"an answer to {name}", lambda: self.exchange("intake" if "/" in to else to, request))
 
+    def send_as_applicant(self, association, person, name, to, data):
+        """As the gateway would for someone who is signed in."""
+        request = proto("Request")(request=1, type=MESSAGES[name].type, to=to, actor=f"self/{association}/{person}", key=uuid.uuid4().hex,
+                                   payload=packed(MESSAGES[name].payload, data), **{"from": "gateway"})
+        reply = wait_until(f"an answer to {name}", lambda: self.exchange("intake", request))
+        return Reply(word_of(reply, "status"), f"{reply.reason} {reply.text}")
+
     def send(self, member, name, to, data, is_act, is_dry=False):
         """Waits for the result of an act that another program judges."""
         key = uuid.uuid4().hex if is_act else ""

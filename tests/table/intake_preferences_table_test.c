@@ -41,9 +41,9 @@ static void step_watcher(enum watcher_event_id kind, uint32_t number)
     ck_assert(kind != WATCHER_EVENT_TICK || watcher_next_deadline(NULL, &after) > world.now);
     world.watcher = after;
     (void)g_snprintf(world.told, sizeof world.told, "%s %d%s%s%s%s",
-                     watcher_state_name((int)after.state), after.watch_count, did.ask ? " ask" : "",
-                     did.tell ? " tell" : "", did.expired ? " expired" : "",
-                     did.forget ? " forget" : "");
+                     watcher_state_name((int)after.state), after.watch_count,
+                     did.ask || did.mails_link ? " ask" : "", did.tell ? " tell" : "",
+                     did.expired ? " expired" : "", did.forget ? " forget" : "");
 }
 
 static void step_listing(enum listing_event_id kind, uint32_t day)
@@ -60,8 +60,8 @@ static void step_listing(enum listing_event_id kind, uint32_t day)
 
 static void play(const char *words)
 {
-    static const char *const events[WATCHER_EVENT_COUNT] = {"tick", "ask",  "confirm",
-                                                            "stop", "gone", "forgotten"};
+    static const char *const events[WATCHER_EVENT_COUNT] = {
+        "tick", "ask", "confirm", "stop", "gone", "forgotten", "died", "link", "enter", "leave"};
     uint32_t number = (uint32_t)strtoul(words + strcspn(words, " "), NULL, 10);
     for (int kind = 0; kind < WATCHER_EVENT_COUNT; kind++) {
         if (g_str_has_prefix(words, events[kind]))

@@ -30,7 +30,7 @@ static json_t *read_with(const char *text, struct wf_error *error)
 static bool has(const json_t *lists, int category, int age_line, const char *member,
                 const char *value)
 {
-    json_auto_t *list = wf_competencies_for(lists, "MassAIMH", category, age_line, IN_2026);
+    json_auto_t *list = wf_competencies_in(lists, NULL, "MassAIMH", category, age_line, IN_2026);
     const json_t *items = json_object_get(list, "items");
     bool is_there = false;
     for (size_t i = 0; i < json_array_size(items); i++)
@@ -67,7 +67,7 @@ START_TEST(the_own_list_in_force_comes_first)
     json_auto_t *lists = read_with(choices[_i].file, &error);
     ck_assert_msg(lists, "%s", error.text);
     json_auto_t *list =
-        wf_competencies_for(lists, choices[_i].association, FA, IMH, choices[_i].on);
+        wf_competencies_in(lists, NULL, choices[_i].association, FA, IMH, choices[_i].on);
     ck_assert_int_eq(wf_number_in(list, "version"), choices[_i].version);
 }
 END_TEST

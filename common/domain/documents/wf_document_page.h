@@ -14,8 +14,9 @@ enum { WF_DOCUMENT_MOST = 8 * 1024 * 1024 };
 struct wf_document_visit {
     struct page *page;
     struct wf_documents_of of;
-    const char *portal;   /* who asks, unless staff do; else "" */
-    const char *reviewer; /* their ID, if a reviewer asks; else "" */
+    const char *portal;    /* who asks, unless staff do; else "" */
+    const char *reviewer;  /* their ID, if a reviewer asks; else "" */
+    const char *applicant; /* their ID, if they ask on their own pages; else NULL */
 
     /* Set when a function fails for good.  Until then, its failure means that the page waits. */
     struct wf_document_failure {

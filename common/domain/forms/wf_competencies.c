@@ -74,12 +74,6 @@ json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *
                      items_for(list, locale, category, age_line));
 }
 
-json_t *wf_competencies_for(const json_t *lists, const char *association, int category,
-                            int age_line, wf_date on)
-{
-    return wf_competencies_in(lists, NULL, association, category, age_line, on);
-}
-
 /* ---- the files ---- */
 
 static int read_item(cfg_t *section, json_t *items, struct wf_error *error)

@@ -15,10 +15,7 @@ json_t *wf_competencies_read(const char *folders, struct wf_error *error);
 
 /* A new {version, items: [{code, area, areaTitle, text}]}, with the items in the order of their areas.  It comes from the
  * association's own list that is in force on that day, or else from the one for everyone.  Without either, it has only
- * empty items. */
-json_t *wf_competencies_for(const json_t *lists, const char *association, int category,
-                            int age_line, wf_date on);
-/* The same in the language of a locale.  The items of a list without a translation stay English. */
+ * empty items.  With a NULL locale, or a list without a translation, they are English. */
 json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *association,
                            int category, int age_line, wf_date on);
 

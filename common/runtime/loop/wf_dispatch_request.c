@@ -1,5 +1,6 @@
 /* Requests of gateway and endorsectl: an act becomes work, a question waits for the end of the turn.
  * SPEC 4.6. */
+#include "wf_applicant.h"
 #include "wf_bulk_key.h"
 #include "wf_loop.h"
 #include "wf_share.h"
@@ -63,6 +64,19 @@ static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_mes
            row != wf_message_row(WF_MESSAGE_EXAM_READER_ENROLLED);
 }
 
+/* An applicant's pages send what a portal would publish, but nothing that someone else must vouch for. */
+static bool is_of_applicant(const Endorse__V1__Request *request, const struct wf_message_row *row,
+                            enum wf_service from)
+{
+    static const enum wf_message theirs[] = {
+#include "endorse/v1/applicant_messages.def"
+    };
+    bool is_theirs = false;
+    for (size_t i = 0; i < sizeof theirs / sizeof theirs[0]; i++)
+        is_theirs |= row == wf_message_row(theirs[i]);
+    return is_theirs && from == WF_GATEWAY && wf_is_applicant(request->actor);
+}
+
 static bool passes_intake(const Endorse__V1__Request *request, const struct wf_message_row *row)
 {
     struct wf_address to;
@@ -91,7 +105,8 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
         from = WF_STAFF;
     if (is_bulk_step(request))
         from = wf_is_staff(request->actor) ? WF_STAFF : WF_ENDORSECTL;
-    bool is_event = is_of_portal(request, row, from) || is_of_staff(request, row, from);
+    bool is_event = is_of_portal(request, row, from) || is_of_staff(request, row, from) ||
+                    is_of_applicant(request, row, from);
     if (request->dry_key[0] && !is_event)
         return "only a portal's event can have a dry run";
     *status = WF_REPLY_DENIED;

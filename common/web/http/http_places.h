@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { HTTP_PLACES_MAX = 2048, HTTP_SHARES = 8 };
+enum { HTTP_PLACES_MAX = 2048, HTTP_SHARES = 10 };
 
 struct http_places {
     unsigned most[HTTP_SHARES]; /* places of each share */

@@ -80,6 +80,8 @@ struct wf_http {
 
 enum { LISTENER = HTTP_PLACES_MAX };
 
+_Static_assert((int)LOBBY < (int)HTTP_SHARES, "each share has its places");
+
 /* ---- places ---- */
 
 static int number_of(const struct wf_http *http, const struct connection *connection)

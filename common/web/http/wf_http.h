@@ -69,7 +69,7 @@ typedef void wf_http_admit_f(void *context, const struct wf_http_request *reques
 typedef void wf_http_refuse_f(void *context, const struct wf_http_request *request,
                               struct wf_http_response *response, struct wf_buffer *body);
 
-enum { WF_HTTP_SHARES_MAX = 7 };
+enum { WF_HTTP_SHARES_MAX = 9 };
 struct wf_http_front {
     const char *address;         /* numeric: "127.0.0.1", "::1" */
     uint16_t port;               /* 0 takes a free one */

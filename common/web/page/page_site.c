@@ -57,6 +57,13 @@ wf_time page_site_turn(struct page_site *site, wf_time monotonic)
     if (wf_worker_is_draining(site->worker))
         wf_http_quiesce(site->http); /* kept connections end with their answers */
     wf_time next = wf_http_turn(site->http, monotonic);
+    wf_time pages = page_site_turn_pages(site, monotonic);
+    return MIN(next, pages);
+}
+
+wf_time page_site_turn_pages(struct page_site *site, wf_time monotonic)
+{
+    wf_time next = WF_NEVER;
     for (GList *link = site->pages.head, *after = NULL; link; link = after) {
         struct page_base *web = link->data;
         wf_time wanted = page_calls_send(link->data);

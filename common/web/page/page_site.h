@@ -60,6 +60,8 @@ const char *page_site_why_refused(unsigned status);
 wf_http_refuse_f page_site_refuse;
 /* Call it once a turn.  Returns the latest time for the next call. */
 wf_time page_site_turn(struct page_site *site, wf_time monotonic);
+/* The same for a site that borrows the server of another. */
+wf_time page_site_turn_pages(struct page_site *site, wf_time monotonic);
 void page_site_close(struct page_site *site);
 void page_site_send_plain(struct page_site *site, uint64_t ticket, unsigned status,
                           const char *text);

@@ -15,23 +15,9 @@
 
 #include "registry_texts.def"
 
-enum { LETTERS_OF_ONE_CLIENT = 30 };
-
-/* Counts once a letter that a stranger causes.  False: it is beyond the hour's limits. */
 static bool may_mail(struct page *page)
 {
-    struct gateway_letters *letters = &page->gateway->letters;
-    unsigned own = 0;
-    if (!page_is_first_run(page))
-        return true;
-    if (page->gateway->monotonic >= letters->until)
-        *letters = (struct gateway_letters){.until = page->gateway->monotonic + WF_HOUR};
-    for (size_t i = 0; i < letters->count; i++)
-        own += letters->clients[i] == page->client;
-    if (own == LETTERS_OF_ONE_CLIENT || letters->count == G_N_ELEMENTS(letters->clients))
-        return false;
-    letters->clients[letters->count++] = page->client;
-    return true;
+    return !page_is_first_run(page) || gateway_may_mail(page, &page->gateway->letters, NULL);
 }
 
 /* Opens the token and reads what it is about, but not again after the act, whose result must be told even if the

@@ -23,6 +23,12 @@ static json_t *paragraphs_of(const char *text)
     return array;
 }
 
+json_t *gateway_ethics(const struct wf_ethics *code)
+{
+    return json_pack("{s:s s:s s:o}", "title", code->title, "version", code->version, "paragraphs",
+                     paragraphs_of(code->text));
+}
+
 void serve_ethics(struct page *page)
 {
     const struct wf_association *association =
@@ -32,12 +38,8 @@ void serve_ethics(struct page *page)
         gateway_show_message(page, 404, TEXT_NO_ASSOCIATION, TEXT_SEE_HOME_PAGE, NULL);
         return;
     }
-    const struct wf_ethics *code = wf_ethics_of(page->gateway->ethics, association->id);
-    json_t *model = json_object();
+    json_t *model = gateway_ethics(wf_ethics_of(page->gateway->ethics, association->id));
     wf_put_text(model, "id", association->id);
     gateway_page_for(page, association);
-    wf_put_text(model, "title", code->title);
-    wf_put_text(model, "version", code->version);
-    wf_put(model, "paragraphs", paragraphs_of(code->text));
     page_show(page, "ethics.html", TEXT_ETHICS, model);
 }

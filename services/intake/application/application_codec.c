@@ -106,6 +106,13 @@ static const struct record_member head[] = {
     RECORD(120, LONG, application_state, submitted_at),
     RECORD(121, BOOL, application_state, was_resident),
     RECORD(130, LONG, application_state, advice_at),
+    RECORD(140, BOOL, application_state, by_applicant),
+    RECORD(141, LONG, application_state, noticed_at[NOTICE_FEES]),
+    RECORD(142, LONG, application_state, noticed_at[NOTICE_MEMBERSHIP]),
+    RECORD(143, LONG, application_state, noticed_at[NOTICE_TRANSCRIPTS]),
+    RECORD(144, LONG, application_state, noticed_at[NOTICE_SUPERVISION]),
+    RECORD(145, LONG, application_state, noticed_at[NOTICE_RATERS]),
+    RECORD(146, LONG, application_state, noticed_at[NOTICE_EXAM]),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),
@@ -179,6 +186,8 @@ static const struct record_member rater[] = {
     RECORD(23, BOOL, application_rater, was_against),
     RECORD(24, TEXT, application_rater, continues_as),
     RECORD(25, INT, application_rater, repeats),
+    RECORD(26, INT, application_rater, reminders),
+    RECORD(27, LONG, application_rater, reminded_at),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

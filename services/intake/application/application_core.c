@@ -365,7 +365,7 @@ struct wf_verdict application_rule_registered_again(struct application_work *wor
     const struct application_registration *wish = &work->event->is.registration;
     if (!same_registration(known, wish))
         return application_refuse(APPLICATION_REASON_REGISTERED_DIFFERENTLY);
-    if (!work->after->portal[0] && !application_by_staff(work))
+    if (!work->after->portal[0] && !application_by_hand(work))
         return adopt(work);
     bool new_sector = wish->sector && wish->sector != known->sector;
     bool new_discipline = wish->discipline[0] && strcmp(wish->discipline, known->discipline) != 0;
@@ -424,7 +424,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     after->registration = *wish;
     after->registration.on = on;
     after->registered_under = edition->from;
-    if (!application_by_staff(work))
+    if (!application_by_hand(work))
         memcpy(after->portal, work->event->meta.actor, sizeof after->portal);
     memcpy(after->edition, edition->name, sizeof after->edition);
     application_enter(work, APPLICATION_REGISTERED);
@@ -621,7 +621,7 @@ static bool is_of_other_portal(const struct application_work *work)
         return !wf_is_staff_of(actor, registers && !association[0]
                                           ? work->event->is.registration.association
                                           : association);
-    if (!actor[0] || is_operator || !association[0])
+    if (!actor[0] || is_operator || !association[0] || wf_is_applicant(actor))
         return false;
     return work->after->portal[0] ? strcmp(actor, work->after->portal) != 0 : !registers;
 }
@@ -630,9 +630,12 @@ struct wf_verdict application_apply(struct application_work *work)
 {
     if (is_of_other_portal(work))
         return application_refuse(APPLICATION_REASON_OTHER_PORTAL);
+    enum application_reason_id reason = application_why_not_theirs(work);
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
     if (application_is_too_late(work))
         return application_refuse(APPLICATION_REASON_REMOVED);
-    enum application_reason_id reason = application_admit(work);
+    reason = application_admit(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     work->after->is_checked |= work->event->is_checked;
@@ -668,6 +671,7 @@ static struct wf_verdict take_event(struct application_work *work)
         application_check_pending(work);
         application_mind_sanction(work);
         application_tell_opposed(work);
+        application_mind_applicant(work);
     }
     verdict = application_follow_up(work, verdict);
     if (!is_tick || application_next_staff_timer(work->after) > work->now)

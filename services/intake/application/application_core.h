@@ -95,6 +95,16 @@ enum {
     WORK_IS_INTERNSHIP,
     WORK_IS_VOLUNTEER
 };
+enum application_topic { /* of a notice, and the section of a requirement.  SPEC 2.28 */
+                         NOTICE_NONE,
+                         NOTICE_FEES,
+                         NOTICE_MEMBERSHIP,
+                         NOTICE_TRANSCRIPTS,
+                         NOTICE_SUPERVISION,
+                         NOTICE_RATERS,
+                         NOTICE_EXAM,
+                         NOTICE_ANSWER, /* it waits for no one, so it is only in the log */
+};
 enum { APPEAL_CLERICAL = 1, APPEAL_RESCORE = 2 };
 enum {
     MAIL_IS_SENT = 1,
@@ -189,6 +199,8 @@ struct application_rater {
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
     char continues_as[WF_ID_MAX + 1]; /* the record that theirs has ended in; or empty */
     int32_t repeats;                  /* enum application_repeat */
+    int32_t reminders;                /* that the applicant has sent */
+    wf_time reminded_at;
 };
 /* A waiver or vetting that arrived before its rater was named. */
 struct application_foretold {
@@ -329,6 +341,10 @@ union application_content {
         char advisor[WF_ID_MAX + 1];
         int32_t section, digest;
     } advice;
+    struct application_notice {
+        int32_t topic; /* enum application_topic */
+        bool ends;
+    } notice;
     struct application_submission submission;
     struct application_correction correction;
     struct application_exception exception;
@@ -397,8 +413,9 @@ struct application_event {
     union application_content is;
     /* What staff wrote for the record and for the applicant, sealed; or NULL.  They live as long as the event. */
     const char *why, *words;
-    const char *details, *identifiers; /* of an entry, likewise */
-    const char *marks;                 /* of a review: the competencies that are met.  SPEC 2.26 */
+    const char *details, *identifiers;           /* of an entry, likewise */
+    const char *note, *typed_name, *typed_email; /* of a notice and of a rater, likewise */
+    const char *marks; /* of a review: the competencies that are met.  SPEC 2.26 */
     /* What intake found of the person whom the event names (person_check.h).  SPEC 2.20 */
     bool names_different, names_unrecognized, names_undescribed, names_erased;
     bool is_second; /* it reopens an application beside another that is open */
@@ -505,6 +522,9 @@ struct application_state {
     bool recheck;    /* evidence was taken back after the submission: judge again at approval */
     bool is_checked; /* it has taken a checked event, which no journal of an earlier release has */
     wf_time registered_at, submitted_at; /* when they were entered; 0: not known */
+    bool by_applicant;                   /* they have worked on it on their own pages.  SPEC 2.28 */
+    wf_time
+        noticed_at[NOTICE_ANSWER]; /* by topic: since when a notice waits for staff; 0: none does */
     struct application_left left;
     struct application_extension extension;
     char late_letter[WF_ID_MAX + 1];    /* it announces a deadline and has not left; "": none */
@@ -590,6 +610,8 @@ enum application_mail_id {
     X(HELD, "application-held")                                                                    \
     X(NOT_NEEDED, "application-not-needed")                                                        \
     X(NO_TRANSFER, "application-no-transfer")                                                      \
+    X(READY, "application-ready")                                                                  \
+    X(ANSWERED, "application-answered")                                                            \
     X(RATER, "application-rater")                                                                  \
     X(ADVICE, "application-advice")                                                                \
     X(ADVISOR_ASSIGNED, "advisor-assigned")                                                        \

@@ -21,6 +21,8 @@ SAME(FEE_KIND_PROCESSING, FEE_KIND__FEE_PROCESSING);
 SAME(FEE_KIND_REINSTATEMENT, FEE_KIND__FEE_REINSTATEMENT);
 SAME(EDUCATION_LEVELS - 1, EDUCATION_LEVEL__EDUCATION_LICENCE);
 SAME(EDUCATION_LICENSE, EDUCATION_LEVEL__EDUCATION_LICENCE);
+SAME(NOTICE_FEES, NOTICE_TOPIC__NOTICE_FEES);
+SAME(NOTICE_ANSWER, NOTICE_TOPIC__NOTICE_ANSWER);
 SAME(TOPIC_DEI, TRAINING_TOPIC__TRAINING_DEI);
 SAME(TOPIC_GIVING_RSC, TRAINING_TOPIC__TRAINING_GIVING_RSC);
 SAME(RATER_ROLES - 1, RATER_ROLE__RATER_OTHER);
@@ -59,14 +61,15 @@ typedef void decode_f(struct wf_payload_reader *reader, const ProtobufCMessage *
 /* DECODING(name, message) { ... }: `from` is the message, `is` the content to fill. */
 #define DECODING(name, message)                                                                    \
     static void fill_##name(struct wf_payload_reader *reader, const Endorse__V1__##message *from,  \
-                            union application_content *is);                                        \
+                            union application_content *is, struct application_event *event);       \
     static void decode_##name(struct wf_payload_reader *reader, const ProtobufCMessage *payload,   \
                               struct application_event *event)                                     \
     {                                                                                              \
-        fill_##name(reader, (const Endorse__V1__##message *)payload, &event->is);                  \
+        fill_##name(reader, (const Endorse__V1__##message *)payload, &event->is, event);           \
     }                                                                                              \
     static void fill_##name(struct wf_payload_reader *reader, const Endorse__V1__##message *from,  \
-                            union application_content *is)
+                            union application_content *is,                                         \
+                            __attribute__((unused)) struct application_event *event)
 
 DECODING(registration, ApplicationRegistered)
 {
@@ -173,6 +176,8 @@ DECODING(agreement, AgreementSigned)
 }
 DECODING(rater_named, RaterNamed)
 {
+    event->typed_name = from->typed_name;
+    event->typed_email = from->typed_email;
     PAYLOAD_FIELD(reader, is->rater.rater, rater_named, from, rater_id);
     is->rater.role = (int32_t)from->role;
     is->rater.endorsed = from->endorsed;
@@ -181,6 +186,8 @@ DECODING(rater_named, RaterNamed)
 }
 DECODING(rater_replaced, RaterReplaced)
 {
+    event->typed_name = from->typed_name;
+    event->typed_email = from->typed_email;
     PAYLOAD_FIELD(reader, is->rater.rater, rater_replaced, from, rater_id);
     PAYLOAD_FIELD(reader, is->rater.new_rater, rater_replaced, from, new_rater_id);
     is->rater.role = (int32_t)from->role;
@@ -203,6 +210,16 @@ DECODING(rater_vetted, RaterVetted)
     PAYLOAD_FIELD(reader, is->rater.rater, rater_vetted, from, rater_id);
     is->rater.yes = from->vetted;
     PAYLOAD_DATE(reader, is->rater.until, from, until_on);
+}
+DECODING(rater_reminded, RaterReminded)
+{
+    PAYLOAD_FIELD(reader, is->rater.rater, rater_reminded, from, rater_id);
+}
+DECODING(notice, NoticeGiven)
+{
+    (void)reader;
+    is->notice = (struct application_notice){(int32_t)from->topic, from->ends};
+    event->note = from->note;
 }
 DECODING(waiver, WaiverChosen)
 {
@@ -458,6 +475,8 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_RATER_REPLACED] = {APPLICATION_EVENT_RATER_REPLACED, decode_rater_replaced},
     [WF_MESSAGE_RATING_RECEIVED] = {APPLICATION_EVENT_RATING_RECEIVED, decode_rating_received},
     [WF_MESSAGE_RATER_VETTED] = {APPLICATION_EVENT_RATER_VETTED, decode_rater_vetted},
+    [WF_MESSAGE_RATER_REMINDED] = {APPLICATION_EVENT_RATER_REMINDED, decode_rater_reminded},
+    [WF_MESSAGE_NOTICE_GIVEN] = {APPLICATION_EVENT_NOTICE, decode_notice},
     [WF_MESSAGE_WAIVER_CHOSEN] = {APPLICATION_EVENT_WAIVER, decode_waiver},
     [WF_MESSAGE_APPLICATION_SUBMITTED] = {APPLICATION_EVENT_SUBMITTED, decode_submitted},
     [WF_MESSAGE_APPLICATION_AMENDED] = {APPLICATION_EVENT_AMENDED, decode_nothing},

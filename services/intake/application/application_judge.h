@@ -100,4 +100,11 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
                                                        wf_time now);
 bool application_can_resend(const struct application_rater *rater);
 
+/* From when the applicant can remind the rater; WF_NEVER: they cannot. */
+wf_time application_remindable_at(const struct application_rater *rater);
+/* The topic of the notice that a requirement can be the reason for, or NOTICE_NONE. */
+enum application_topic application_topic_of(enum requirement_id requirement);
+/* Since when the oldest notice has waited for staff; 0: none does. */
+wf_time application_first_notice(const struct application_state *state);
+
 #endif

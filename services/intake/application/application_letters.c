@@ -533,6 +533,12 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_NOT_NEEDED:
         put_designation(draft);
         break;
+    case APPLICATION_MAIL_READY:
+        if (effect->day > draft->today)
+            put_day(draft, "submit-from", effect->day);
+        put_day(draft, "until", application_last_day(draft->policy, state));
+        break;
+    case APPLICATION_MAIL_ANSWERED:
     case APPLICATION_MAIL_ETHICS:
     case APPLICATION_MAIL_COUNT:
         break;
@@ -572,8 +578,8 @@ struct application_letter application_letter(const struct intake_policy *policy,
                       effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE;
     const char *about = registration->person;
     if (effect->mail ==
-        APPLICATION_MAIL_RATER) /* A letter about someone erased would be withdrawn. */
-        about = state->raters[effect->index].state == RATING_IS_CANCELLED
+        APPLICATION_MAIL_RATER) /* One about someone erased would be withdrawn, and what an applicant typed must not show a record. */
+        about = state->raters[effect->index].state == RATING_IS_CANCELLED || state->by_applicant
                     ? ""
                     : state->raters[effect->index].id;
     return (struct application_letter){.template_name = application_mail_name(effect->mail),

@@ -90,7 +90,25 @@ static void put_words_told(json_t *entry, const struct application_news *news)
         (void)json_array_append_new(json_object_get(entry, "told"), json_string(words[i]));
 }
 
-/* A draft replaces the reviewer's last one.  The step that replaces an advisor is never overwritten. */
+/* What the applicant typed stays theirs to read, whatever the records that it led to say. */
+static void put_typed(json_t *entry, const struct application_news *news,
+                      const struct application_event *event)
+{
+    if (event->kind == APPLICATION_EVENT_NOTICE && !application_is_unchanged(news)) {
+        wf_put_number(entry, "topic", event->is.notice.topic);
+        wf_put_number(entry, "round", news->after->round);
+        wf_put_flag(entry, "ends", event->is.notice.ends);
+        put_text(entry, "note", event->note);
+    }
+    if (event->typed_name && event->typed_name[0] &&
+        news->after->rater_count > news->before->rater_count) {
+        wf_put_number(entry, "request", news->after->rater_count);
+        put_text(entry, "name", event->typed_name);
+        put_text(entry, "email", event->typed_email);
+    }
+}
+
+/* A draft replaces the reviewer's last one.  The steps that replace an advisor or name a rater are never overwritten. */
 static void keep(const struct application_news *news, const struct application_event *event,
                  json_t *entry)
 {
@@ -100,6 +118,8 @@ static void keep(const struct application_news *news, const struct application_e
     if (json_object_get(entry, "former_advisor"))
         member = g_strdup_printf("advisor:%" G_GUINT64_FORMAT,
                                  (guint64)wf_plan_version(news->outcomes->plan));
+    if (json_object_get(entry, "request"))
+        member = g_strdup_printf("rater:%d", (int)wf_number_in(entry, "request"));
     wf_steps_put(news->outcomes->plan, "file", event->meta.self.id, member, LOG_STEPS, entry);
 }
 
@@ -132,6 +152,7 @@ void application_log_plan(const struct application_news *news,
     if (event->kind == APPLICATION_EVENT_ADVISOR &&
         strcmp(before->advisor, news->after->advisor) != 0)
         put_text(entry, "former_advisor", before->advisor);
+    put_typed(entry, news, event);
     put_letters(entry, news->effects, event);
     put_words_told(entry, news);
     if (json_object_size(entry) > 0)

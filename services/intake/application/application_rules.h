@@ -5,7 +5,7 @@
 #define APPLICATION_RULES_H
 
 #include "requirements_core.h"
-#include "wf_staff.h"
+#include "wf_applicant.h"
 
 struct application_work {
     const struct intake_policy *policy;
@@ -40,6 +40,8 @@ application_rule_f application_rule_fee_withdrawn, application_rule_fee_late,
     application_rule_exception_withdrawn, application_rule_exception_late,
     application_rule_extension, application_rule_extension_late, application_rule_extension_undone,
     application_rule_decision_withdrawn;
+/* application_applicant_core.c */
+application_rule_f application_rule_notice, application_rule_rater_reminded;
 /* application_early_core.c */
 application_rule_f application_rule_review_early, application_rule_early_withdrawn;
 /* application_endorse_core.c */
@@ -83,6 +85,16 @@ static inline bool application_by_staff(const struct application_work *work)
 {
     return wf_is_staff(work->event->meta.actor);
 }
+
+/* Staff or the applicant, who read the answer on a page and have no outcomes. */
+static inline bool application_by_hand(const struct application_work *work)
+{
+    return application_by_staff(work) || wf_is_applicant(work->event->meta.actor);
+}
+/* Why an applicant may not send this event; NONE also for every other sender.  SPEC 2.28 */
+enum application_reason_id application_why_not_theirs(const struct application_work *work);
+/* Ends an applied step: closes the notices that it settles, and tells an applicant who can now submit. */
+void application_mind_applicant(struct application_work *work);
 
 /* Applies one event, new or held, to work->after. */
 struct wf_verdict application_apply(struct application_work *work);

@@ -396,7 +396,7 @@ wf_date application_earliest_submission(const struct application_state *state)
                                                         : state->registration.on;
 }
 
-/* Staff have the file in front of them, so their submission is accepted or refused at once.  It also answers a
+/* Staff and applicants have the file in front of them, so their submission is accepted or refused at once.  It also answers a
  * portal's submission that is still waiting. */
 static struct wf_verdict submit_by_hand(struct application_work *work, wf_date on)
 {
@@ -423,7 +423,7 @@ struct wf_verdict application_rule_submission(struct application_work *work)
         return application_refuse(APPLICATION_REASON_SUBMITTED_EARLY);
     if (!application_association(work))
         return application_refuse(APPLICATION_REASON_ASSOCIATION_UNKNOWN);
-    if (application_by_staff(work))
+    if (application_by_hand(work))
         return submit_by_hand(work, on);
     if (after->form.tell_by != 0) /* never answered yet */
         tell_of_form(work, INTAKE_OUTCOME_EVENT_UNCHANGED, APPLICATION_REASON_REPLACED);

@@ -448,6 +448,12 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_say(out, is->act.is_undone ? TEXT_DISCOUNT_UNDONE : TEXT_DISCOUNT,
                {"number", wf_number(is->act.request)});
         break;
+    case APPLICATION_EVENT_NOTICE:
+        wf_buffer_text(out, is->notice.ends ? TEXT_NOTICE_ENDED : TEXT_NOTICE);
+        break;
+    case APPLICATION_EVENT_RATER_REMINDED:
+        wf_say(out, TEXT_RATER_REMINDED, {"rater", is->rater.rater});
+        break;
     case APPLICATION_EVENT_ENTRY_RESTORED:
         wf_say(out, TEXT_ENTRY_RESTORED, {"id", is->entry.id});
         break;

@@ -5,10 +5,10 @@
 #include "intake_machines.h"
 #include "person_belonging_core.h"
 #include "portal_plan.h"
+#include "wf_applicant.h"
 #include "wf_arena.h"
 #include "wf_current.h"
 #include "wf_json.h"
-#include "wf_staff.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -20,6 +20,7 @@ struct visit {
     const char *portal, *staff_of; /* who asks: one of these is "" */
     const char *reviewer;          /* NULL unless a reviewer or an advisor asks */
     unsigned role;                 /* which of the two; an act does not say */
+    const char *applicant;         /* "" unless the person asks, on the pages of `staff_of` */
     const char *entry;             /* that a new document names, or NULL */
 
     struct wf_about about; /* for whom names and keys are sealed */
@@ -40,12 +41,15 @@ static int admit_to_application(struct visit *visit, const struct application_st
     bool is_assigned = !visit->reviewer ||
                        (visit->role != STAFF_ADVISOR && read_reviewer_of(state, visit->reviewer)) ||
                        (visit->role != STAFF_REVIEWER && read_is_advisor(state, visit->reviewer));
+    if (visit->applicant[0])
+        is_theirs &= !state->portal[0] && strcmp(registration->person, visit->applicant) == 0;
     if (!registration->person[0] || !is_theirs || !is_assigned)
         return refuse(error);
     (void)g_strlcpy(visit->about.application, visit->of.application, WF_ID_MAX + 1);
     (void)g_strlcpy(visit->about.person, registration->person, WF_ID_MAX + 1);
     (void)g_strlcpy(visit->about.association, registration->association, WF_ID_MAX + 1);
-    visit->takes_more = !state->removed_on;
+    visit->takes_more =
+        visit->applicant[0] ? application_is_draft(state->state) : !state->removed_on;
     for (int32_t i = 0; visit->entry && i < state->entry_count; i++)
         visit->has_entry |= strcmp(state->entries[i].id, visit->entry) == 0;
     return 0;
@@ -58,6 +62,8 @@ static int admit_to_person(struct visit *visit, const struct person_state *state
     Endorse__V1__OwnerAsked asked = ENDORSE__V1__OWNER_ASKED__INIT;
     const char *association = asked.association = (char *)visit->of.association;
     asked.portal = (char *)visit->portal;
+    if (visit->applicant[0] && strcmp(visit->applicant, visit->of.person) != 0)
+        return refuse(error);
     if (visit->reviewer || !wf_policy_association(visit->intake->policy.book, association))
         return refuse(error);
     if (visit->portal[0]
@@ -131,12 +137,16 @@ int documents_seal(void *service, const struct wf_event_meta *meta, struct wf_by
         .intake = service,
         .of = {act->application_id, act->person_id, act->association},
         .portal = g_str_has_prefix(meta->actor, "portal/") ? strchr(meta->actor, '/') + 1 : "",
-        .staff_of = wf_staff_association(meta->actor, place),
+        .staff_of = wf_actor_association(meta->actor, place),
+        .applicant = wf_applicant_person(meta->actor),
         .reviewer = act->reviewer_id[0] ? act->reviewer_id : NULL,
         .entry = act->entry_id};
     int result = visit.reviewer && act->act != ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_READ
                      ? refuse(error)
                      : admit(&visit, meta->self.id, error);
+    if (!result && visit.applicant[0] && !visit.takes_more &&
+        act->act != ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_READ)
+        result = refuse(error);
     if (!result && act->act == ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_BEGIN)
         result = seal_new(&visit, *act, kept, error);
     else if (!result && (act->name[0] || act->digest[0]))
@@ -170,11 +180,14 @@ static json_t *day_of(const struct visit *visit, wf_time time)
                                  : (wf_date)(time / WF_DAY));
 }
 
-/* Adds nothing once an erasure has destroyed the key. */
+/* Adds nothing once an erasure has destroyed the key.  Applicants see only their own uploads, since what staff add can be
+ * a rating on paper. */
 static int add_row(const struct visit *visit, const struct document *document, json_t *rows,
                    struct wf_error *error)
 {
     json_auto_t *row = json_pack("{s:s}", "documentId", document->id);
+    if (visit->applicant[0] && !wf_is_applicant(document->added_by))
+        return 0;
     if (put_opened(visit, row, "name", document->label, DOCUMENT_HEX, error))
         return -1;
     wf_put(row, "kind", read_name(&endorse__v1__document_kind__descriptor, document->kind));
@@ -234,13 +247,16 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     json_auto_t *asked = json_loads(question->json, 0, NULL), *answer = json_object();
     const char *view = wf_text_in(asked, "view");
     bool is_upload = strcmp(view, "coming") == 0;
+    const char *applicant = question->role ? "" : wf_text_in(asked, "applicant");
     unsigned assigned = STAFF_REVIEWER | STAFF_ADVISOR;
     unsigned roles = STAFF_COORDINATOR | (is_upload ? 0 : assigned) | (view[0] ? 0 : STAFF_AUDITOR);
     struct visit visit = {.intake = service,
+                          .applicant = applicant,
                           .of = {wf_text_in(asked, "application"), wf_text_in(asked, "person"),
                                  wf_text_in(asked, "association")},
                           .portal = question->role ? "" : wf_text_in(asked, "portal"),
-                          .staff_of = question->role & roles ? question->association : "",
+                          .staff_of =
+                              question->role & roles || applicant[0] ? question->association : "",
                           .reviewer = question->role & assigned ? question->person : NULL,
                           .role = question->role};
     (void)worker;

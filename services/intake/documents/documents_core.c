@@ -1,5 +1,6 @@
 #include "documents_core.h"
 
+#include "wf_applicant.h"
 #include "wf_grid.h"
 
 const struct wf_reason documents_reasons[DOCUMENTS_REASON_COUNT] = {
@@ -163,6 +164,8 @@ static struct wf_verdict rule_give_up(struct work *work)
 
 static struct wf_verdict rule_remove(struct work *work)
 {
+    if (work->known->is_official && wf_is_applicant(work->event->meta.actor))
+        return rule_refuse_unknown(work);
     return move(work, DOCUMENT_REMOVED, work->now + DOCUMENT_WAY_BACK);
 }
 
@@ -235,6 +238,9 @@ struct wf_verdict documents_step(const void *policy, const void *before, const v
     (void)policy;
     work.sent = &work.event->document;
     work.known = documents_find(before, work.sent->id);
+    if (work.known && wf_is_applicant(work.event->meta.actor) &&
+        !wf_is_applicant(work.known->added_by))
+        return rule_refuse_unknown(&work);
     return cells[work.event->kind][work.known ? work.known->state : DOCUMENT_NONE](&work);
 }
 

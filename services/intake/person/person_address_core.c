@@ -2,7 +2,7 @@
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
-#include "wf_staff.h"
+#include "wf_applicant.h"
 
 #include <string.h>
 
@@ -34,7 +34,7 @@ static void name_sender(const struct person_work *work, char association[static 
 {
     const struct person_state *state = work->after;
     const char *found = "";
-    if (wf_staff_association(work->event->meta.actor, association)[0])
+    if (wf_actor_association(work->event->meta.actor, association)[0])
         return;
     for (int32_t i = 0; !found[0] && i < state->portal_count; i++)
         found = if_writes(state, state->portals[i].association);

@@ -2,7 +2,7 @@
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
-#include "wf_staff.h"
+#include "wf_applicant.h"
 
 #include <string.h>
 
@@ -138,6 +138,21 @@ static bool is_erased_for(const struct person_state *state, const struct person_
     return is_erased && !is_held;
 }
 
+/* An applicant begins the record of a rater or a supervisor, and changes no one's but their own.  There, a portal's
+ * word goes before theirs, and the name on a registry is the association's to change.  SPEC 3.18. */
+static bool applicant_may(const struct person_state *state, const struct person_event *event)
+{
+    bool is_name = event->kind == PERSON_EVENT_NAME;
+    bool is_own = strcmp(wf_applicant_person(event->meta.actor), event->meta.self.id) == 0;
+    if (!is_name && event->kind != PERSON_EVENT_ADDRESS)
+        return is_own && state->state == PERSON_KNOWN;
+    if (person_is_same_text(is_name ? &state->name : &state->email, &event->is.sealed))
+        return true;
+    if (state->keeper[0] || state->state == PERSON_JOINED || (is_name && state->standing_count > 0))
+        return false;
+    return is_own || (state->name.length == 0 && (is_name || state->email.length == 0));
+}
+
 enum person_reason_id person_admit(const struct person_state *state,
                                    const struct person_event *event)
 {
@@ -147,6 +162,8 @@ enum person_reason_id person_admit(const struct person_state *state,
         is_staff ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_OTHER_PORTAL;
     if (state->state == PERSON_KNOWN && state->erasure_count > 0 && is_erased_for(state, event))
         return PERSON_REASON_ERASED;
+    if (wf_is_applicant(actor))
+        return applicant_may(state, event) ? PERSON_REASON_NONE : PERSON_REASON_NOT_OWN_WORD;
     if (!event->sender.is_checked)
         return person_staff_may(state, event) ? PERSON_REASON_NONE : foreign;
     if (is_staff && association[0] && !wf_is_staff_of(actor, association))

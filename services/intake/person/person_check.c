@@ -5,11 +5,11 @@
 #include "intake_service.h"
 #include "person_belonging_core.h"
 #include "person_seal.h"
+#include "wf_applicant.h"
 #include "wf_arena.h"
 #include "wf_current.h"
 #include "wf_names.h"
 #include "wf_people.h"
-#include "wf_staff.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -81,7 +81,7 @@ void person_served_by(const struct intake *intake, const char *actor,
 {
     char code[STAFF_PLACE_MAX + 1];
     list->count = 0;
-    if (wf_staff_association(actor, code)[0])
+    if (wf_actor_association(actor, code)[0])
         person_associations_add(list, code);
     for (size_t i = 0; i < intake->served.count && person_is_portal(actor); i++) {
         const struct portal_card *card = &intake->served.list[i];

@@ -5,8 +5,8 @@
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
+#include "wf_applicant.h"
 #include "wf_grid.h"
-#include "wf_staff.h"
 
 #include <string.h>
 
@@ -134,7 +134,7 @@ static void finish_staff_act(struct person_work *work, const struct person_state
     const struct person_event *event = work->event;
     char association[STAFF_PLACE_MAX + 1];
     bool waits = event->kind == PERSON_EVENT_SCHEDULED || event->kind == PERSON_EVENT_ERASURE;
-    if (waits || !wf_staff_association(person_actor_of(event), association)[0])
+    if (waits || !wf_actor_association(person_actor_of(event), association)[0])
         return;
     if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_same)
         person_tell_portals(work, PERSON_TELL_STAFF_ACT, 0, association);

@@ -1,7 +1,7 @@
 /* Who a person is, and whose record it is.  SPEC 3.2. */
 #include "person_rules.h"
 #include "person_staff_core.h"
-#include "wf_staff.h"
+#include "wf_applicant.h"
 
 #include <string.h>
 
@@ -58,7 +58,8 @@ void person_meet(struct person_work *work)
 bool person_is_kept_elsewhere(const struct person_work *work)
 {
     const char *actor = person_actor_of(work->event);
-    return work->after->keeper[0] && strcmp(work->after->keeper, actor) != 0 && !wf_is_staff(actor);
+    return work->after->keeper[0] && strcmp(work->after->keeper, actor) != 0 &&
+           !wf_is_staff(actor) && !wf_is_applicant(actor);
 }
 
 void person_remember_portal(struct person_state *state, const char *association, const char *portal)

@@ -6,11 +6,11 @@
 #include "person_belonging_core.h"
 #include "person_plan.h"
 #include "portal_prefix.h"
+#include "wf_applicant.h"
 #include "wf_clock.h"
 #include "wf_config.h"
 #include "wf_current.h"
 #include "wf_say.h"
-#include "wf_staff.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -140,7 +140,7 @@ int portal_admit(void *service, const struct wf_event_meta *meta, const Protobuf
         return 0;
     struct act act = {.worker = intake->worker,
                       .cards = portal_cards_now(intake, error),
-                      .association = wf_staff_association(meta->actor, place),
+                      .association = wf_actor_association(meta->actor, place),
                       .reason = reason};
     if (!act.cards)
         return -1;

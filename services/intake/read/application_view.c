@@ -339,8 +339,8 @@ static json_t *reasons_in_words(SHOWING *at)
     json_t *list = json_array();
     for (size_t i = 0; i < json_array_size(codes); i++)
         (void)json_array_append_new(
-            list,
-            json_string(SAID(application_say_reason, json_string_value(json_array_get(codes, i)))));
+            list, json_string(SAID(application_say_reason_in,
+                                   json_string_value(json_array_get(codes, i)), at->locale)));
     return list;
 }
 
@@ -432,7 +432,90 @@ static wf_date removal_on(SHOWING *at, bool of_ratings)
     return MAX(day, first);
 }
 
+/* ---- notices, and the applicant's own pages ---- */
+
+/* The newest step with that number in a member. */
+static const json_t *step_with(const SHOWING *at, const char *name, int64_t number)
+{
+    for (size_t i = 0; number && i < json_array_size(at->log); i++) {
+        if (wf_number_in(json_array_get(at->log, i), name) == number)
+            return json_array_get(at->log, i);
+    }
+    return NULL;
+}
+#define newest_notice(at, topic) step_with(at, "topic", topic)
+
+/* What the applicant wrote in answer to the latest request. */
+static const char *answer_to_reviewers(SHOWING *at)
+{
+    const json_t *step = newest_notice(at, NOTICE_ANSWER);
+    int32_t round = at->state->round - !application_is_draft(at->state->state);
+    return step && wf_number_in(step, "round") == round ? opened(at, wf_text_in(step, "note")) : "";
+}
+
+static json_t *words_to_applicant(SHOWING *at)
+{
+    const char *words[APPLICATION_VOICES];
+    int32_t count = application_words_told(at->state, words);
+    json_t *list = json_array();
+    for (int32_t i = 0; i < count; i++)
+        (void)json_array_append_new(list,
+                                    json_string(open_text(at, words[i], APPLICATION_SEALED_WORDS)));
+    return list;
+}
+
+static void say_missing(const SHOWING *at, int32_t place, struct wf_buffer *text)
+{
+    struct requirement_list one = *at->list;
+    for (int32_t i = 0; i < one.count; i++)
+        one.results[i].met = i != place;
+    (void)g_strlcpy(one.locale, at->locale, sizeof one.locale);
+    requirements_say_missing(at->state, &one, text);
+}
+
+/* Whether the raters who are awaited can meet it.  Who of them is endorsed is their record's to know, until they answer. */
+static bool is_coming(const SHOWING *at, int32_t place)
+{
+    enum requirement_id id = at->list->results[place].id;
+    if (requirement_row(id)->of != REQUIREMENT_OF_RATERS)
+        return false;
+    g_autofree struct application_state *hoped = g_memdup2(at->state, sizeof *hoped);
+    struct requirement_list list;
+    bool is_awaited = false;
+    for (int32_t i = 0; i < hoped->rater_count; i++) {
+        if (!application_rating_is_open(&hoped->raters[i]) ||
+            hoped->raters[i].state == RATING_IS_BOUNCED)
+            continue;
+        is_awaited = true;
+        hoped->raters[i].state = RATING_IS_COMPLETED;
+    }
+    return is_awaited &&
+           (id == REQUIREMENT_ENDORSED_RATERS ||
+            (application_judge(at->policy, hoped, at->now, &list) && list.results[place].met));
+}
+
+static bool is_counted(const struct requirement_list *list, int32_t entry)
+{
+    bool is = false;
+    for (int32_t i = 0; i < list->count; i++)
+        is |= requirement_row(list->results[i].id)->of == REQUIREMENT_OF_ENTRIES &&
+              list->results[i].id != REQUIREMENT_TRANSCRIPTS &&
+              requirement_set_has(&list->results[i].by, entry);
+    return is;
+}
+
+static json_t *count_entries(const struct application_state *state)
+{
+    json_t *counts = json_object();
+    for (int32_t i = 0; i < state->entry_count; i++) {
+        if (!state->entries[i].withdrawn && state->entries[i].kind != ENTRY_NONE)
+            wf_put_more(counts, entry_kinds[state->entries[i].kind], 1);
+    }
+    return counts;
+}
+
 #include "application_members.def"
+#include "own_members.def"
 
 /* A person's copy has the figures of all entries in its head, so this adds only those with details. */
 static json_t *entry_in_words(void *showing, int32_t i)
@@ -448,7 +531,9 @@ static json_t *portfolio_view(SHOWING *at, enum read_part part)
         return NULL;
     if (part == READ_COMPETENCIES)
         return read_competencies(at);
-    json_t *page = read_entries(at, at->audience == TO_APPLICANT ? entry_in_words : entry_view);
+    json_t *page = read_entries(at, at->audience == TO_APPLICANT ? entry_in_words
+                                    : at->audience == TO_SELF    ? own_entry_view
+                                                                 : entry_view);
     if (!page)
         (void)wf_fail(at->error, WF_INVALID, "the cursor names no entry");
     return page;
@@ -461,13 +546,16 @@ json_t *application_view(struct application_showing at, enum read_part part)
                                        [READ_LOG] = log_view,
                                        [READ_ADVICE] = advice_view};
     struct requirement_list list;
-    if (part == READ_EVIDENCE || (part == READ_ENTRIES && at.audience & TO_READERS))
+    bool is_own = at.audience == TO_SELF;
+    if (part == READ_EVIDENCE || is_own || (part == READ_ENTRIES && at.audience & TO_READERS))
         judge_for_staff(&at, &list);
     if (part == READ_HEAD && at.audience == TO_PORTAL)
         judge_for_portal(&at, &list);
     if (part == READ_LOG || (part == READ_HEAD && at.audience == TO_APPLICANT))
         at.steps = open_log(&at, step_view);
-    json_auto_t *object = part >= READ_ENTRIES ? portfolio_view(&at, part) : views[part](&at, 0);
+    json_auto_t *object = part >= READ_ENTRIES ? portfolio_view(&at, part)
+                          : is_own             ? own_view(&at, 0)
+                                               : views[part](&at, 0);
     json_decref(at.details);
     json_decref(at.competencies);
     json_decref(at.told);

@@ -3,6 +3,7 @@
 
 #include "application_codec.h"
 #include "application_list.h"
+#include "application_staff.h"
 #include "intake_machines.h"
 #include "wf_arena.h"
 #include "wf_say.h"
@@ -142,6 +143,10 @@ int read_application(void *service, struct wf_worker *worker, const ProtobufCMes
                              reply, error);
     if (g_strcmp0(part, "entries") == 0)
         return reply_with_entries(at, asked, reply);
+    json_auto_t *log = at.log = json_array();
+    if (!part && !at.state->removed_on &&
+        application_log_read(wf_worker_store(worker), id, log, error))
+        return -1;
     json_t *object = application_view(at, !part                         ? READ_HEAD
                                           : strcmp(part, "advice") == 0 ? READ_ADVICE
                                                                         : READ_COMPETENCIES);

@@ -151,7 +151,9 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     brief->sector = state->registration.sector;
     (void)g_strlcpy(brief->discipline, state->registration.discipline, sizeof brief->discipline);
     brief->exam_step = state->exam.step;
-    brief->by_hand = !state->portal[0];
+    brief->by_hand = !state->portal[0] && !state->by_applicant;
+    brief->by_applicant = state->by_applicant;
+    brief->noticed_at = application_first_notice(state);
     brief->is_scored = state->exam.step == EXAM_SCORING && state->exam.paper[0];
     brief->is_held = state->pending.kind != PENDING_NOTHING;
     brief->is_contested = state->contested || state->is_stopped;
@@ -234,7 +236,8 @@ static bool needs_confirmation(const struct read_asked *asked, const struct read
 {
     const struct wf_edition *edition = wf_policy_edition(asked->association, asked->today);
     return brief->claimed[0] && edition->categories[brief->category].rsc_hundredths > 0 &&
-           requirements_confirm_claims(asked->association, brief->registered_under);
+           (brief->by_applicant ||
+            requirements_confirm_claims(asked->association, brief->registered_under));
 }
 
 /* When something arrived that staff must send back to review; 0: nothing did.  Where there is a portal, the applicant
@@ -270,7 +273,7 @@ static struct read_place place_of_draft(const struct read_asked *asked,
     wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
     if (brief->unreached_at > brief->added_at)
         return (struct read_place){stage, "untold", "me", NULL, brief->unreached_at, due};
-    if (brief->trouble && needs_troubled(asked, brief))
+    if (brief->trouble && needs_troubled(asked, brief) && !brief->by_applicant)
         return (struct read_place){stage,
                                    brief->trouble == RATING_IS_SILENT ? "silent" : "unreached",
                                    "me",
@@ -384,6 +387,8 @@ static struct read_place place_by_bar(const struct read_asked *asked,
     struct read_place place = place_by_state(asked, brief);
     if (brief->is_mistaken)
         return (struct read_place){place.stage, "mistaken", "me", NULL, place.since, 0};
+    if (brief->noticed_at && !brief->is_held)
+        return (struct read_place){place.stage, "notice", "me", NULL, brief->noticed_at, 0};
     if (brief->bar == SANCTION_NONE || brief->is_held)
         return place;
     if (brief->bar == BAR_NOT_NEEDED)

@@ -672,7 +672,7 @@ static void find_candidates(struct recognizing *at)
 
 /* {count} of the association's people who have that ID, or have or had that name and address, and the {person} if it is
  * one.  {named} and {addressed} are someone with only the one or the other; {namesakes} counts the former. */
-static json_t *recognize(const struct read_asked *asked, struct wf_error *error)
+json_t *read_recognize(const struct read_asked *asked, struct wf_error *error)
 {
     const json_t *arguments = asked->arguments;
     const char *person = wf_text_in(arguments, "person");
@@ -710,5 +710,5 @@ int read_files(void *service, struct wf_worker *worker, const ProtobufCMessage *
     bool is_person = asked.question->role == STAFF_COORDINATOR &&
                      strcmp(wf_text_in(asked.arguments, "view"), "person") == 0;
     return read_asked_reply(
-        &asked, is_person ? recognize(&asked, error) : list_files(&asked, error), reply);
+        &asked, is_person ? read_recognize(&asked, error) : list_files(&asked, error), reply);
 }

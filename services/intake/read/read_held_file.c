@@ -56,6 +56,8 @@ json_t *read_held_notes(const struct application_showing *at)
                                                      : "";
         is_void = did(entry, APPLICATION_EVENT_UNDO) || (is_void && !is_ruling);
         add_note(at, notes, entry, wf_text_in(entry, "did"), text);
+        add_note(at, notes, entry, application_event_name(APPLICATION_EVENT_NOTICE),
+                 wf_text_in(entry, "note"));
         const json_t *told = json_object_get(entry, "told");
         for (size_t n = 0; n < json_array_size(told); n++)
             add_note(at, notes, entry, application_event_name(APPLICATION_EVENT_REVIEW),

@@ -16,8 +16,8 @@ bool read_portfolio_open(struct application_showing *at)
     const struct application_registration *registration = &at->state->registration;
     at->details = application_details_open(at->intake, at->id, at->state, at->error);
     at->competencies =
-        wf_competencies_for(at->intake->competencies, registration->association,
-                            registration->category, registration->age_line, registration->on);
+        wf_competencies_in(at->intake->competencies, at->locale, registration->association,
+                           registration->category, registration->age_line, registration->on);
     return at->details != NULL;
 }
 

@@ -11,7 +11,12 @@
 
 struct read_brief;
 
-read_answer_f read_one_file, read_files;
+read_answer_f read_one_file, read_files, read_own_file, read_session;
+struct read_asked;
+/* Whom the arguments `find` and `email` mean.  NULL: see the error. */
+json_t *read_recognize(const struct read_asked *asked, struct wf_error *error);
+/* The ID of someone else at the association who has the person's name and a case, or "". */
+const char *read_namesake(const struct read_asked *asked, const char *person);
 /* A reviewer reads a file only while it is in review with them.  NULL: it is not. */
 const struct application_reviewer *read_reviewer_of(const struct application_state *state,
                                                     const char *person);
@@ -43,6 +48,10 @@ struct read_asked {
 /* WF_NOT_FOUND unless the role may see applications.  After success, end it with read_asked_reply. */
 int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMessage *payload,
                     struct wf_error *error) WF_MUST_CHECK;
+/* The same for any asker. */
+int read_asked_begin(struct read_asked *asked, struct intake *intake,
+                     const Endorse__V1__StaffQuestion *question,
+                     struct wf_error *error) WF_MUST_CHECK;
 /* Takes the answer.  NULL stands for a failure that is already in the caller's error. */
 int read_asked_reply(struct read_asked *asked, json_t *answer,
                      struct wf_buffer *reply) WF_MUST_CHECK;
@@ -70,6 +79,8 @@ struct read_brief {
     int32_t category, age_line, sector, exam_step, trouble;
     int32_t ratings, awaited, against, reviewer_count;
     bool by_hand, is_scored, has_ratings, is_removed, is_held, is_contested;
+    bool by_applicant;
+    wf_time noticed_at;     /* application_first_notice */
     bool is_opposed_before; /* another application of theirs has a rating against them */
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
     /* Of a file that was sent back, unless staff have followed up since; else 0. */

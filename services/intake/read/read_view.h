@@ -28,6 +28,7 @@ struct application_showing {
     json_t *log;                            /* as it is stored */
     const char *after;                      /* the entries go on after this one */
     size_t limit;                           /* of entries; 0: as many as fit */
+    const char *locale;                     /* of the applicant's own pages */
     wf_time now;
     struct wf_error *error;
     /* The view's own. */
@@ -54,6 +55,8 @@ json_t *read_unknown_competencies(const struct application_showing *at, const js
 /* The advisor's comments as a new list of {section, words, by, on}.  It needs only `intake`, `state`, and `error`, and
  * only works inside the answer to a question about that application, which must fail at once on NULL. */
 json_t *read_advice(const struct application_showing *at);
+/* read_own.c */
+bool read_own_can_submit(const struct application_showing *at);
 /* read_held_file.c: what the applicant may read of the opened log. */
 json_t *read_held_notes(const struct application_showing *at);
 json_t *read_held_emails(const struct application_showing *at);

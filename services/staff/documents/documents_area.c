@@ -1,6 +1,7 @@
 #include "documents_area.h"
 
 #include "files/files.h"
+#include "wf_applicant.h"
 #include "wf_document_page.h"
 #include "wf_labels.h"
 
@@ -82,9 +83,10 @@ static json_t *row_of(struct page *page, const json_t *file, json_t *document)
     wf_put_text(row, "added_day", say_day(page, wf_text_in(row, "addedOn")));
     wf_put_text(row, "deleted_day", say_day(page, wf_text_in(row, "deletedOn")));
     wf_put_text(row, "adder",
-                wf_is_staff(by) ? staff_actor_name(page, by)
-                : by[0]         ? TEXT_DOCUMENT_BY_PORTAL
-                                : "");
+                wf_is_staff(by)       ? staff_actor_name(page, by)
+                : wf_is_applicant(by) ? TEXT_DOCUMENT_BY_APPLICANT
+                : by[0]               ? TEXT_DOCUMENT_BY_PORTAL
+                                      : "");
     if (wf_number_in(row, "reads"))
         wf_put_text(row, "downloads",
                     wf_counted(wf_number_in(row, "reads"), TEXT_DOCUMENT_DOWNLOAD,

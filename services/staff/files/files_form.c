@@ -280,6 +280,51 @@ static bool send_rating(struct staff_form *form, struct page_call call)
     return staff_form_act(form, call)->is_ok;
 }
 
+/* [{kind, amountMinor}] */
+static json_t *fees_owed(struct page *page, const json_t *file)
+{
+    static const struct wf_value kinds[] = {{"reinstatement-fee", "FEE_REINSTATEMENT"},
+                                            {"registration-fee", "FEE_REGISTRATION"},
+                                            {"processing-fee", "FEE_PROCESSING"}};
+    json_t *owed = page_keep(page, json_array());
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        const json_t *fee = files_find(json_object_get(file, "requirements"), "code",
+                                       page_keep(page, json_string(kinds[i].name)));
+        if (fee && !wf_flag_in(fee, "met"))
+            files_append(owed, json_pack("{s:s s:I}", "kind", kinds[i].value, "amountMinor",
+                                         (json_int_t)(wf_number_in(fee, "needed") -
+                                                      wf_number_in(fee, "have"))));
+    }
+    return owed;
+}
+
+static const char *say_owed(struct page *page, const json_t *file)
+{
+    const json_t *owed = fees_owed(page, file);
+    int64_t sum = 0;
+    for (size_t i = 0; i < json_array_size(owed); i++)
+        sum += wf_number_in(json_array_get(owed, i), "amountMinor");
+    return page_format(page, "%s", wf_money(page->locale, wf_text_in(file, "currency"), sum));
+}
+
+static bool send_owed(struct staff_form *form, struct page_call call)
+{
+    json_auto_t *data = call.data;
+    const json_t *owed = fees_owed(form->page, form->facts);
+    bool is_sent = true;
+    form->done = TEXT_NOTHING_OWED;
+    for (call.number = 0; is_sent && call.number < json_array_size(owed); call.number++) {
+        json_t *fee = json_array_get(owed, call.number);
+        call.data = json_copy(data);
+        (void)json_object_update(call.data, fee);
+        wf_put_text(
+            call.data, "paymentId",
+            page_format(form->page, "%s-%u", wf_text_in(form->facts, "new_id"), call.number));
+        is_sent = staff_form_act(form, call)->is_ok;
+    }
+    return is_sent;
+}
+
 /* "FS-IMH" */
 static const char *entered_code(const struct staff_form *form)
 {
@@ -603,7 +648,7 @@ static void serve(struct page *page, const char *name, json_t *facts)
         wf_put_said(facts, "lead", form.row->hint, {"rater", wf_text_in(facts, "rater_name")},
                     {"item", wf_text_in(facts, "text")}, {"date", wf_text_in(facts, "last_day")},
                     {"provider", wf_text_in(facts, "provider_name")},
-                    {"claim", wf_text_in(facts, "claim")},
+                    {"claim", wf_text_in(facts, "claim")}, {"owed", say_owed(page, facts)},
                     {"route", files_name("route", wf_text_in(facts, "route"))});
         wf_put_text(facts, "back", form.row->source);
         if (json_object_get(facts, "as_sent"))

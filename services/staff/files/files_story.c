@@ -29,6 +29,7 @@ static void add_act(struct page *page, json_t *story, const json_t *entry)
                                            {"who", files_person(page, wf_text_in(entry, "by"))},
                                            {"person", person[0] ? files_person(page, person) : ""},
                                            {"decision", wf_text_in(entry, "verdict")}));
+    wf_put_optional(line, "note", wf_text_in(entry, "note"));
     wf_put_optional(line, "why", wf_text_in(entry, "why"));
     wf_put_optional(line, "words", wf_text_in(entry, "words"));
 }
@@ -75,6 +76,9 @@ void files_add_story(struct page *page, json_t *file)
         const json_t *entry = json_array_get(log, i);
         if (json_object_get(entry, "did"))
             add_act(page, story, entry);
+        else if (json_object_get(entry, "note"))
+            wf_put_text(files_add_line(page, story, wf_number_in(entry, "at"), TEXT_STORY_WROTE),
+                        "note", wf_text_in(entry, "note"));
         add_state(page, story, wf_number_in(entry, "since"), wf_text_in(entry, "left"));
         add_letters(page, emails, entry);
     }

@@ -139,6 +139,10 @@ bool application_script_event(struct application_script *script, const char *tex
         portal = staff;
         text += 3;
     }
+    if (strncmp(text, "A: ", 3) == 0) { /* the applicant p1 at One, on their own pages */
+        portal = "self/One/p1";
+        text += 3;
+    }
     bool is_bulk = strncmp(text, "bulk ", 5) == 0; /* as in an import's Undo */
     text += is_bulk ? 5 : 0;
     bool is_checked = strncmp(text, "checked ", 8) == 0; /* as this release journals it */

@@ -686,6 +686,18 @@ static void verb_advise(const struct words *words, struct application_event *eve
     event->words = said[0] == '-' ? NULL : said[0] == 'o' ? "sealed-one" : "sealed-two";
     event->is.advice.digest = event->words ? said[0] : 0;
 }
+/* notice [topic, by its number] [ends] */
+static void verb_notice(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_NOTICE;
+    event->is.notice.topic = atoi(word_or(words, 1, "1"));
+    event->is.notice.ends = word_or(words, 2, "")[0];
+}
+static void verb_remind(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_RATER_REMINDED;
+    copy_word(event->is.rater.rater, words, 1, "r9");
+}
 static void verb_restore(const struct words *words, struct application_event *event)
 {
     event->kind = APPLICATION_EVENT_ENTRY_RESTORED;
@@ -759,6 +771,8 @@ static const struct {
     {"note", verb_note, false},
     {"nudge", verb_nudge, false},
     {"advise", verb_advise, false},
+    {"notice", verb_notice, false},
+    {"remind", verb_remind, false},
     {"resend", verb_resend, false},
     {"discount", verb_discount, false},
     {"unextend", verb_unextend, false},

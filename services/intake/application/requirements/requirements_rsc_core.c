@@ -392,6 +392,7 @@ void judge_rsc(struct judging *judging)
     if (category->rsc_hundredths <= 0)
         return;
     judging->list->confirms_claims =
+        judging->state->by_applicant ||
         requirements_confirm_claims(judging->rules->association, judging->state->registered_under);
     sift(judging, &good);
     struct rsc_window best = best_window(judging, &good);

@@ -18,6 +18,9 @@ static const struct record_member head[] = {
     RECORD(2, INT, watcher, last_number),
     RECORD(3, INT, watcher, unanswered),
     RECORD(4, LONG, watcher, quiet_at),
+    RECORD(5, INT, watcher, spent),
+    RECORD(6, INT, watcher, signed_out),
+    RECORD(7, LONG, watcher, linked_at),
 };
 static const struct record_member watch[] = {
     RECORD(1, INT, watch, number),        RECORD(2, TEXT, watch, association),
@@ -95,7 +98,11 @@ static int decode_asked(const Endorse__V1__WatchAsked *from, struct watcher_even
                         struct wf_error *error)
 {
     struct wf_payload_reader reader = {.error = error};
-    event->kind = WATCHER_EVENT_ASKED;
+    event->kind =
+        event->meta.message == WF_MESSAGE_WATCH_ASKED ? WATCHER_EVENT_ASKED : WATCHER_EVENT_LINK;
+    if (event->kind == WATCHER_EVENT_ASKED &&
+        !(from->entry[0] && from->person_id[0] && from->shown))
+        return wf_fail(error, WF_INVALID, "a watch needs an entry, its person, and what it shows");
     event->watch.shown = (int32_t)from->shown;
     PAYLOAD_TEXT(&reader, event->watch.association, from, association);
     PAYLOAD_TEXT(&reader, event->watch.entry, from, entry);
@@ -114,10 +121,12 @@ int watcher_decode(void *service, const ProtobufCMessage *payload, void *event,
         [WF_MESSAGE_WATCH_STOPPED] = WATCHER_EVENT_STOPPED,
         [WF_MESSAGE_WATCH_SEEN] = WATCHER_EVENT_SEEN,
         [WF_MESSAGE_WATCHER_FORGOTTEN] = WATCHER_EVENT_FORGOTTEN,
+        [WF_MESSAGE_SIGNED_IN] = WATCHER_EVENT_SIGN_IN,
+        [WF_MESSAGE_SIGNED_OUT] = WATCHER_EVENT_SIGN_OUT,
     };
     struct watcher_event *decoded = event;
     (void)service;
-    if (decoded->meta.message == WF_MESSAGE_WATCH_ASKED)
+    if (payload->descriptor == &endorse__v1__watch_asked__descriptor)
         return decode_asked((const Endorse__V1__WatchAsked *)payload, decoded, error);
     if (decoded->meta.message == WF_MESSAGE_WATCHER_DIED) {
         decoded->kind = WATCHER_EVENT_DIED;

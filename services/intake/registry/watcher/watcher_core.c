@@ -146,6 +146,55 @@ static struct wf_verdict rule_tell(struct work *work)
     return wf_applied();
 }
 
+/* ---- signing in to an applicant's pages ---- */
+
+/* Beyond the limit, a link leaves only once the last has run out.  So no one can fill the mailbox, or lock its owner out. */
+static struct wf_verdict rule_link(struct work *work)
+{
+    struct watcher *after = work->after;
+    bool is_open = work->now < after->linked_at + SIGN_IN_WITHIN;
+    if (after->unanswered >= SIGN_IN_UNANSWERED_MOST && is_open)
+        return wf_refused(WATCHER_REASON_LINKED);
+    if (!is_open)
+        after->spent = after->last_number;
+    after->unanswered++;
+    after->last_number++;
+    after->linked_at = work->now;
+    after->quiet_at = work->now + WF_DAY;
+    after->address = work->event->address;
+    after->state = WATCHER_KNOWN;
+    work->effects->mails_link = true;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_refuse_spent(struct work *work)
+{
+    (void)work;
+    return wf_refused(WATCHER_REASON_SPENT);
+}
+
+static struct wf_verdict rule_sign_in(struct work *work)
+{
+    struct watcher *after = work->after;
+    uint32_t number = work->event->watch.number;
+    if (number <= after->spent || number > after->last_number ||
+        work->now >= after->linked_at + SIGN_IN_WITHIN)
+        return rule_refuse_spent(work);
+    after->spent = number;
+    after->unanswered = 0;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_sign_out(struct work *work)
+{
+    if (work->after->signed_out == work->after->spent)
+        return wf_ignored();
+    work->after->signed_out = work->after->spent;
+    return wf_applied();
+}
+
+/* ---- the end ---- */
+
 /* The watches stay, in case this is undone. */
 static struct wf_verdict rule_hush(struct work *work)
 {

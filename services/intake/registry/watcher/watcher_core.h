@@ -6,6 +6,8 @@
 
 enum { WATCHES_MOST = 64, WATCHER_UNANSWERED_MOST = 3, WATCHER_SEALED = 300 };
 #define WATCH_CONFIRM_WITHIN (3 * WF_DAY)
+#define SIGN_IN_WITHIN WF_HOUR
+enum { SIGN_IN_UNANSWERED_MOST = 5 };
 #define WATCH_LASTS (1096 * WF_DAY)
 
 enum watcher_state_id {
@@ -47,6 +49,9 @@ struct watcher {
     wf_time
         quiet_at;  /* the last letter has had time to leave and be answered; ENDING: the next try */
     bool has_died; /* the person who has this address, so the courier drops its letters */
+    /* Sign-in links up to the first number work no more, and sessions up to the second have ended. */
+    uint32_t spent, signed_out;
+    wf_time linked_at; /* when the last sign-in link was made */
     int32_t watch_count;
     struct watch watches[WATCHES_MOST];
 };
@@ -59,6 +64,7 @@ struct watcher_event {
 };
 struct watcher_effects {
     uint32_t ask, tell; /* the number of the watch that gets this letter, or 0 */
+    bool mails_link;    /* to sign in, with the last number */
     uint64_t expired;   /* a bit for each confirmed watch of the state before */
     bool forget;        /* destroy the key of the address */
 };

@@ -55,6 +55,20 @@ static void send_letter(struct wf_plan *plan, enum letter letter, const char *id
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
 }
 
+static void send_link(struct wf_plan *plan, const struct watcher_event *event, uint32_t number)
+{
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    char effect[33];
+    mail.template_name = (char *)"applicant-link";
+    mail.to_person_id = mail.link_application = (char *)event->meta.self.id;
+    mail.association = (char *)event->watch.association;
+    mail.language = (char *)event->watch.language;
+    mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_SIGN_IN;
+    mail.link_request = number;
+    wf_plan_effect_id(plan, 0, effect);
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
+}
+
 static void index_watch(struct wf_plan *plan, const char *id, const struct watch *watch, bool stays)
 {
     g_autofree char *member = g_strdup_printf("%s %u", id, watch->number);
@@ -78,6 +92,8 @@ static int watcher_plan(void *service, const void *before, const void *event,
     (void)service, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
+    if (done->mails_link)
+        send_link(plan, told, new->last_number);
     for (int32_t i = 0; i < old->watch_count; i++) {
         if (watcher_find(new, old->watches[i].number) < 0)
             index_watch(plan, id, &old->watches[i], false);
@@ -89,8 +105,9 @@ static int watcher_plan(void *service, const void *before, const void *event,
         index_watch(plan, id, &new->watches[at], true);
     if (at >= 0 && (done->ask || done->tell))
         send_letter(plan, done->ask ? CONFIRM : CHANGED, id, new, at);
-    wf_plan_index(plan,
-                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("wishes-mark")});
+    if (old->watch_count > 0 || new->watch_count > 0)
+        wf_plan_index(
+            plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("wishes-mark")});
     if (told->kind == WATCHER_EVENT_FORGOTTEN)
         wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);
     if (done->forget)

@@ -1,0 +1,77 @@
+#include "wf_sign_in.h"
+
+#include "wf_entry.h"
+#include "wf_seal.h"
+
+#include <glib.h>
+#include <sodium.h>
+#include <string.h>
+
+enum { TAG = 16, PLAIN_MOST = sizeof(uint32_t) + WF_EMAIL_MAX };
+#define BASE64 sodium_base64_VARIANT_URLSAFE_NO_PADDING
+
+char *wf_sign_in_watcher(const uint8_t person_key[static 32], const char *association,
+                         const char *email)
+{
+    g_autofree char *named = g_strdup_printf("sign-in %s %s", association, email);
+    return wf_watcher_id(person_key, g_strdelimit(named, "+", ' '));
+}
+
+static void derive(const uint8_t *person_key, const char *use, const char *association,
+                   uint8_t key[static 32])
+{
+    g_autofree char *name = g_strdup_printf("sign-in-%s %s", use, association);
+    wf_hmac(person_key, wf_bytes_of(name), key);
+}
+
+static void tag_of(const uint8_t *person_key, const char *association, struct wf_bytes plain,
+                   uint8_t tag[static 32])
+{
+    uint8_t key[32];
+    derive(person_key, "tag", association, key);
+    wf_hmac(key, plain, tag);
+}
+
+/* Addresses of pages end up in logs and histories, so the email address is encrypted.  Its tag is the nonce. */
+static void mask(const uint8_t *person_key, const char *association, uint8_t *whole, size_t length)
+{
+    uint8_t key[32], nonce[crypto_stream_xchacha20_NONCEBYTES] = {0};
+    derive(person_key, "mask", association, key);
+    memcpy(nonce, whole, TAG);
+    (void)crypto_stream_xchacha20_xor(whole + TAG, whole + TAG, length - TAG, nonce, key);
+}
+
+char *wf_sign_in_key(const uint8_t person_key[static 32], const char *association, uint32_t number,
+                     const char *email)
+{
+    uint8_t whole[TAG + PLAIN_MOST], tag[32];
+    size_t bytes = strnlen(email, WF_EMAIL_MAX), length = TAG + sizeof number + bytes;
+    size_t size = sodium_base64_encoded_len(length, BASE64);
+    number = GUINT32_TO_BE(number);
+    memcpy(whole + TAG, &number, sizeof number);
+    memcpy(whole + TAG + sizeof number, email, bytes);
+    tag_of(person_key, association, (struct wf_bytes){whole + TAG, length - TAG}, tag);
+    memcpy(whole, tag, TAG);
+    mask(person_key, association, whole, length);
+    char *key = g_malloc(size);
+    (void)sodium_bin2base64(key, size, whole, length, BASE64);
+    return key;
+}
+
+bool wf_sign_in_open(const uint8_t person_key[static 32], const char *association, const char *key,
+                     struct wf_sign_in *sign_in)
+{
+    uint8_t whole[TAG + PLAIN_MOST], tag[32];
+    size_t length = 0, head = TAG + sizeof sign_in->number;
+    if (sodium_base642bin(whole, sizeof whole, key, strlen(key), NULL, &length, NULL, BASE64) !=
+            0 ||
+        length <= head)
+        return false;
+    mask(person_key, association, whole, length);
+    tag_of(person_key, association, (struct wf_bytes){whole + TAG, length - TAG}, tag);
+    *sign_in = (struct wf_sign_in){0};
+    memcpy(&sign_in->number, whole + TAG, sizeof sign_in->number);
+    sign_in->number = GUINT32_FROM_BE(sign_in->number);
+    memcpy(sign_in->email, whole + head, length - head);
+    return sodium_memcmp(tag, whole, TAG) == 0;
+}

@@ -1,0 +1,26 @@
+/* wf_sign_in.h - the link that signs a mailbox in to an association's pages for applicants.  The courier makes its key,
+ * the gateway opens it, and the address's watcher lets it work once.  GATEWAY 8.1. */
+#ifndef WF_SIGN_IN_H
+#define WF_SIGN_IN_H
+
+#include "wf_people.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct wf_sign_in {
+    uint32_t number;
+    char email[WF_EMAIL_MAX + 1];
+};
+
+/* Free both with g_free().  A watcher that signs in follows no entries, and a "+tag" makes it another one. */
+char *wf_sign_in_watcher(const uint8_t person_key[static 32], const char *association,
+                         const char *email);
+/* The same input gives the same key, so an email sent twice carries one link. */
+char *wf_sign_in_key(const uint8_t person_key[static 32], const char *association, uint32_t number,
+                     const char *email);
+/* False unless we made the key for this association. */
+bool wf_sign_in_open(const uint8_t person_key[static 32], const char *association, const char *key,
+                     struct wf_sign_in *sign_in);
+
+#endif

@@ -1,0 +1,121 @@
+/* apply.h - the pages on which people apply by themselves, under /my/<association>.  GATEWAY 8. */
+#ifndef APPLY_H
+#define APPLY_H
+
+#include "gateway.h"
+#include "wf_say.h"
+#include "wf_sign_in.h"
+#include "wf_validate.h"
+
+/* What the request's cookie says. */
+struct apply_session {
+    struct wf_sign_in sign_in;  /* its address is "" if there is no cookie of ours */
+    wf_time until;              /* by the machine's clock */
+    char chosen[WF_ID_MAX + 1]; /* of several people with that address */
+    const char *person;         /* who asks, in this run */
+    bool has_counted, may_mail;
+};
+
+/* What one run of a page knows. */
+struct visit {
+    struct page *page;
+    const struct wf_association *association;
+    const struct wf_edition *edition;
+    wf_date today;
+    const char *home; /* "/my/<association>" */
+    json_t *people;   /* who have the address (intake/read/read_own.c) */
+    json_t *person;   /* the one who is meant; NULL for a newcomer */
+    json_t
+        *model; /* the page keeps it.  With an application, it has the members of own_members.def */
+    const char *url; /* of the application */
+};
+
+/* ---- apply_session.c ---- */
+
+void apply_start(struct gateway *gateway);
+void apply_close(struct gateway *gateway);
+void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
+                 const struct http_params *params, page_f *serve);
+/* Only someone who is signed in gets the room and the time for a document. */
+void apply_admit_document(struct gateway *gateway, const struct wf_http_request *request,
+                          const struct http_params *params, struct wf_http_place *place);
+/* Each of these answers the request, or waits, unless it returns true.  The first needs no sign-in. */
+bool apply_open_site(struct page *page, struct visit *visit);
+bool apply_open(struct page *page, struct visit *visit);
+void apply_set_session(const struct visit *visit, const struct apply_session *session);
+void apply_act_as(struct visit *visit, const char *person);
+/* Emails a link to sign in.  False: not yet, or the form has a problem. */
+bool apply_mail_link(struct visit *visit, const char *email);
+/* The link to a new address changes the person's only in the browser that asked for it. */
+void apply_note_move(struct visit *visit, const char *email);
+/* Counts an email against the limits.  False: the form has a problem. */
+bool apply_may_mail(struct visit *visit, const char *email);
+
+/* ---- apply_page.c: what all pages share ---- */
+
+void apply_show(const struct visit *visit, const char *template_name, const char *title);
+/* Leads to a page below the application, or without one below the home page. */
+void apply_done(const struct visit *visit, const char *rest, const char *sentence);
+const char *apply_in(const struct visit *visit, const char *english);
+/* Sends an event as a portal would, to the application unless the call has an address.  A refusal becomes a problem in the
+ * applicant's words. */
+bool apply_act(struct visit *visit, struct page_call call);
+#define apply_send(visit, its_message, its_data)                                                   \
+    apply_act(visit, (struct page_call){.message = WF_MESSAGE_##its_message, .data = its_data})
+/* Begins a record.  `email` may be "". */
+bool apply_add_person(struct visit *visit, const char *id, const char *name, const char *email);
+/* An ID that is the same whenever this application names this person. */
+const char *apply_id_for(const struct visit *visit, const char *name, const char *email);
+/* The ID of the one person on a registry who has that name or address, or "".  NULL: not yet. */
+const char *apply_find_endorsed(struct visit *visit, const char *typed);
+const char *apply_email_field(struct page *page, const char *name);
+const char *apply_iso(const struct visit *visit, wf_date date);
+/* Throughout the value, adds "xDay" in words beside each date "xOn". */
+void apply_add_days(const struct visit *visit, json_t *value);
+/* [{value, label}] of a group of labels.def, and of the categories that are offered today: "FS-IMH". */
+json_t *apply_choices(const struct visit *visit, const char *group);
+json_t *apply_categories(const struct visit *visit);
+/* Sets "category" and "ageLine" from the form's field.  False: it has a problem. */
+bool apply_read_category(const struct visit *visit, json_t *data);
+const char *apply_category_code(const struct visit *visit, const json_t *holder);
+const char *apply_category_title(const struct visit *visit, const json_t *holder);
+/* The first element with this text in a member, or NULL. */
+json_t *apply_find(const json_t *array, const char *name, const char *text);
+/* Puts a value into the form, as if it had been sent. */
+void apply_fill(struct page *page, const char *name, const char *value);
+const char *apply_state_words(const struct visit *visit, const char *state);
+
+/* ---- apply_file.c ---- */
+
+/* Like apply_open(), for the route's application.  The second needs one that the applicant can still change. */
+bool apply_open_file(struct page *page, struct visit *visit);
+bool apply_open_draft(struct page *page, struct visit *visit);
+/* Asks for a part of it, and takes the arguments.  NULL: not yet. */
+json_t *apply_part(struct visit *visit, json_t *arguments);
+json_t *apply_requirement(const struct visit *visit, const char *code);
+/* Adds "missing", and the "topic" and "notice" of the message to the coordinator, for one section of the task list. */
+void apply_add_section(struct visit *visit, const char *name);
+/* Adds "tasks" and "others". */
+void apply_add_tasks(struct visit *visit);
+
+/* ---- apply_entries.c, apply_raters.c, apply_documents.c ---- */
+
+/* All entries, also the removed ones, as the pages show them.  NULL: not yet. */
+json_t *apply_all_entries(struct visit *visit);
+void apply_add_raters(struct visit *visit);
+bool apply_add_documents(struct visit *visit); /* false: not yet */
+/* Leads a form whose file is too large back to its page.  False: the refusal is another. */
+bool apply_refuse_document(const struct wf_http_request *request, struct wf_http_response *response,
+                           struct wf_buffer *body);
+
+/* ---- apply_fields.c: the forms of entries, by apply_fields.def ---- */
+
+/* Reads the form into the data of the kind's event. */
+void apply_read_fields(struct visit *visit, const char *kind, json_t *data);
+void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entry);
+/* For {{>apply_fields.html}}. */
+json_t *apply_fields(struct visit *visit, const char *kind);
+/* [{label, text}] of what an entry says beside its figures. */
+json_t *apply_facts(struct visit *visit, const json_t *entry);
+
+#endif

@@ -1,0 +1,167 @@
+/* An applicant's own uploads: for an application, or as proof for an audit.  GATEWAY 8.3. */
+#include "apply.h"
+
+#include "wf_document_page.h"
+#include "wf_labels.h"
+
+#include "apply_texts.def"
+
+#define TOO_LARGE "too-large"
+
+static struct wf_document_visit shelf_of(const struct visit *visit)
+{
+    const char *application = wf_text_in(visit->model, "id");
+    const char *person =
+        application[0] ? wf_text_in(visit->model, "applicant") : wf_text_in(visit->person, "id");
+    return (struct wf_document_visit){.page = visit->page,
+                                      .of = {application, application[0] ? "" : person,
+                                             application[0] ? "" : visit->association->id},
+                                      .portal = "",
+                                      .reviewer = "",
+                                      .applicant = person};
+}
+
+static bool open_shelf(struct page *page, struct visit *visit)
+{
+    if (page->web.params.values[1][0])
+        return apply_open_file(page, visit);
+    if (!apply_open(page, visit))
+        return false;
+    wf_put_text(visit->model, "url", visit->home);
+    if (json_array_size(json_object_get(visit->person, "standings")) == 0)
+        page_not_found(page);
+    return page_may_answer(page);
+}
+
+bool apply_add_documents(struct visit *visit)
+{
+    struct wf_document_visit shelf = shelf_of(visit);
+    const json_t *list = wf_documents_list(&shelf), *rows = json_object_get(list, "documents");
+    json_t *kept = json_array(), *removed = json_array();
+    if (shelf.failure.status && !visit->page->web.run.failure)
+        visit->page->web.run.failure =
+            shelf.failure.status == 404 ? PAGE_NOTHING : PAGE_UNAVAILABLE;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_deep_copy(json_array_get(rows, i));
+        wf_put_text(row, "kind_words",
+                    apply_in(visit, wf_label("document", wf_text_in(row, "kind"), "")));
+        (void)json_array_append_new(wf_flag_in(row, "removed") ? removed : kept, row);
+    }
+    wf_put_flag(visit->model, "takes_more", wf_flag_in(list, "takes_more"));
+    wf_put_flag(visit->model, "has_removed", json_array_size(removed) > 0);
+    wf_put(visit->model, "documents", kept);
+    wf_put(visit->model, "removed_documents", removed);
+    return list != NULL;
+}
+
+static bool is_transcript(const json_t *document)
+{
+    return strcmp(wf_text_in(document, "kind"), "DOCUMENT_TRANSCRIPT") == 0;
+}
+
+/* A degree goes on counting as having its transcript, so reviewers must still find one. */
+static bool is_last_transcript(const struct visit *visit, const json_t *document)
+{
+    const json_t *all = json_object_get(visit->model, "documents");
+    const json_t *degree = apply_find(json_object_get(visit->model, "degrees"), "entryId",
+                                      wf_text_in(document, "entryId"));
+    bool is = is_transcript(document) && wf_flag_in(degree, "unofficial");
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *other = json_array_get(all, i);
+        is &= other == document || !is_transcript(other) ||
+              strcmp(wf_text_in(other, "entryId"), wf_text_in(document, "entryId")) != 0;
+    }
+    return is;
+}
+
+static bool change(struct visit *visit, struct wf_document_visit *shelf)
+{
+    struct page *page = visit->page;
+    const char *removed = page_field(page, "remove");
+    if (is_last_transcript(
+            visit, apply_find(json_object_get(visit->model, "documents"), "documentId", removed))) {
+        page_problem(page, "file", TEXT_LAST_TRANSCRIPT);
+        return false;
+    }
+    return removed[0]
+               ? wf_document_change(shelf, removed, DOCUMENT_ACT(REMOVE))
+               : wf_document_change(shelf, page_field(page, "restore"), DOCUMENT_ACT(RESTORE));
+}
+
+/* The field "what" is a kind of document, or for a transcript "of:" and the degree's ID. */
+static bool upload(struct visit *visit, struct wf_document_visit *shelf)
+{
+    struct page *page = visit->page;
+    const char *what = page_field(page, "what");
+    const char *degree = g_str_has_prefix(what, "of:") ? what + strlen("of:") : "";
+    struct wf_document_upload upload = {page->web.form_id, degree[0] ? "DOCUMENT_TRANSCRIPT" : what,
+                                        degree};
+    if (degree[0] && !apply_find(json_object_get(visit->model, "degrees"), "entryId", degree)) {
+        page_problem(page, "what", TEXT_CHOOSE_ONE);
+        return false;
+    }
+    return wf_document_add(shelf, upload) &&
+           (!degree[0] ||
+            apply_send(visit, TRANSCRIPT_RECEIVED,
+                       json_pack("{s:s s:s}", "entryId", degree, "documentId", upload.id)));
+}
+
+static bool add_degrees(struct visit *visit)
+{
+    const json_t *all = apply_all_entries(visit);
+    json_t *degrees = json_array();
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *entry = json_array_get(all, i);
+        if (strcmp(wf_text_in(entry, "kind_of_entry"), "education") == 0 &&
+            !wf_flag_in(entry, "dropped"))
+            (void)json_array_append(degrees, entry);
+    }
+    wf_put_flag(visit->model, "has_degrees", json_array_size(degrees) > 0);
+    wf_put(visit->model, "degrees", degrees);
+    wf_put_flag(visit->model, "wants_official", visit->edition->transcripts_official);
+    apply_add_section(visit, "documents");
+    return all != NULL;
+}
+
+void apply_documents(struct page *page)
+{
+    struct visit visit;
+    if (!open_shelf(page, &visit) || (page->web.params.values[1][0] && !add_degrees(&visit)) ||
+        !apply_add_documents(&visit))
+        return;
+    struct wf_document_visit shelf = shelf_of(&visit);
+    bool changes = page_field(page, "remove")[0] || page_field(page, "restore")[0];
+    if (page_field(page, TOO_LARGE)[0])
+        page_problem(page, "file", wf_document_too_large());
+    else if (page->web.is_post && (changes ? change(&visit, &shelf) : upload(&visit, &shelf)))
+        apply_done(&visit, "/documents",
+                   page_field(page, "remove")[0] ? TEXT_DOCUMENT_REMOVED : TEXT_DOCUMENT_SAVED);
+    if (shelf.failure.status)
+        page_problem(page, g_strcmp0(shelf.failure.field, "kind") == 0 ? "what" : "file",
+                     shelf.failure.text);
+    apply_show(&visit, "apply_documents.html", TEXT_TASK_DOCUMENTS);
+}
+
+void apply_download(struct page *page)
+{
+    struct visit visit;
+    if (!open_shelf(page, &visit))
+        return;
+    struct wf_document_visit shelf = shelf_of(&visit);
+    if (!wf_document_send(&shelf, page_field(page, "item")) && shelf.failure.status)
+        gateway_show_message(page, shelf.failure.status, TEXT_TASK_DOCUMENTS, shelf.failure.text,
+                             NULL);
+}
+
+bool apply_refuse_document(const struct wf_http_request *request, struct wf_http_response *response,
+                           struct wf_buffer *body)
+{
+    if (response->status != 413 ||
+        !g_regex_match_simple("^/my/[A-Za-z0-9/._-]+/documents$", request->path, 0, 0))
+        return false;
+    wf_buffer_clear(body);
+    wf_buffer_format(body, "%s?" TOO_LARGE "=yes", request->path);
+    *response = (struct wf_http_response){.status = 303};
+    http_field(response, "Location", wf_buffer_string(body));
+    return true;
+}

@@ -1,0 +1,270 @@
+/* Education, work, training, and reflective supervision, and the competencies that they cover.  GATEWAY 8.3. */
+#include "apply.h"
+
+#include "wf_slice.h"
+
+#include "apply_texts.def"
+
+enum { ENTRY_DIGITS = 12 };
+
+static const struct kind {
+    const char *name, *adding;
+    enum wf_message message;
+} kinds[] = {{"education", TEXT_ADD_EDUCATION, WF_MESSAGE_EDUCATION_ADDED},
+             {"work", TEXT_ADD_WORK, WF_MESSAGE_WORK_ADDED},
+             {"training", TEXT_ADD_TRAINING, WF_MESSAGE_TRAINING_ADDED},
+             {"rsc", TEXT_ADD_RSC, WF_MESSAGE_RSC_ADDED}};
+
+static json_t *ask(void *visit, enum wf_message message, const char *to, json_t *arguments)
+{
+    (void)message, (void)to;
+    return apply_part(visit, arguments);
+}
+
+json_t *apply_all_entries(struct visit *visit)
+{
+    json_auto_t *all = wf_slices_ask(ask, visit, WF_MESSAGE_OWN_FILE_ASKED, "",
+                                     json_pack("{s:s}", "part", "entries"));
+    json_t *rows = page_keep(visit->page, json_deep_copy(json_object_get(all, "rows")));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *entry = json_array_get(rows, i);
+        const char *title =
+            wf_text_in(entry, json_object_get(entry, "title") ? "title" : "providerName");
+        wf_put_text(entry, "name", title);
+        wf_put_text(entry, "doubt", apply_in(visit, wf_text_in(entry, "doubt")));
+        wf_put(entry, "facts", apply_facts(visit, entry));
+        wf_put(
+            entry, "covers",
+            json_array_size(json_object_get(entry, "competencies"))
+                ? json_integer((json_int_t)json_array_size(json_object_get(entry, "competencies")))
+                : json_false());
+    }
+    return rows;
+}
+
+/* The items by area: [{area_title, items}].  NULL: not yet. */
+static json_t *competencies_of(struct visit *visit)
+{
+    const json_t *list = apply_part(visit, json_pack("{s:s}", "part", "competencies"));
+    const json_t *items = json_object_get(list, "items");
+    json_t *areas = list ? page_keep(visit->page, json_array()) : NULL;
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const json_t *item = json_array_get(items, i);
+        const char *title = wf_text_in(item, "areaTitle");
+        if (!apply_find(areas, "area_title", title))
+            (void)json_array_append_new(areas,
+                                        json_pack("{s:s s:[]}", "area_title", title, "items"));
+        (void)json_array_append_new(
+            json_object_get(apply_find(areas, "area_title", title), "items"), json_deep_copy(item));
+    }
+    return areas;
+}
+
+/* ---- saving ---- */
+
+/* An entry keeps its supervisor while the name stays, unless that was no one on a registry and now is. */
+static bool name_provider(struct visit *visit, const json_t *old, json_t *data, bool *is_new)
+{
+    const char *name = wf_text_in(data, "providerName"), *email = wf_text_in(data, "providerEmail");
+    const char *own = apply_id_for(visit, page_own(visit->page, g_utf8_casefold(name, -1)), "");
+    const char *was =
+        strcmp(wf_text_in(old, "providerName"), name) == 0 ? wf_text_in(old, "providerId") : "";
+    const char *found = apply_find_endorsed(visit, name);
+    if (found && !found[0] && email[0])
+        found = apply_find_endorsed(visit, email);
+    if (!found)
+        return false;
+    const char *id = was[0] && strcmp(was, own) != 0 ? was : found[0] ? found : own;
+    *is_new = id == own;
+    wf_put_text(data, "providerId", id);
+    return true;
+}
+
+static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data)
+{
+    const char *name = wf_text_in(data, "supervisorName");
+    bool stays =
+        strcmp(wf_text_in(old, "supervisorName"), name) == 0 && wf_text_in(old, "supervisorId")[0];
+    const char *id = stays ? wf_text_in(old, "supervisorId") : "";
+    if (!stays && name[0] && strcmp(wf_text_in(data, "kind"), "WORK_INTERNSHIP") == 0)
+        id = apply_find_endorsed(visit, name);
+    wf_put_optional(data, "supervisorId", id);
+    return id != NULL;
+}
+
+/* The record of a supervisor may exist from an earlier entry, with the name in other letters. */
+static bool add_provider(struct visit *visit, const json_t *data)
+{
+    return page_act(visit->page,
+                    &(struct page_call){
+                        .message = WF_MESSAGE_PERSON_NAME_CHANGED,
+                        .to = page_format(visit->page, "intake/person/%s",
+                                          wf_text_in(data, "providerId")),
+                        .data = json_pack("{s:s}", "displayName", wf_text_in(data, "providerName")),
+                        .is_optional = true})
+        ->has_come;
+}
+
+/* A new entry's ID comes from the form, so one that is sent twice is saved once.  Returns the ID, or NULL. */
+static const char *save(struct visit *visit, const struct kind *kind, const json_t *old)
+{
+    struct page *page = visit->page;
+    const char *id = old ? wf_text_in(old, "entryId")
+                         : page_format(page, "%.*s", ENTRY_DIGITS, page->web.form_id);
+    json_auto_t *data = json_pack("{s:s s:b}", "entryId", id, "replaces", old != NULL);
+    bool is_new_provider = false;
+    apply_read_fields(visit, kind->name, data);
+    wf_put(data, "competencies", json_copy(page_fields(page, "competencies")));
+    wf_put_optional(data, "field", wf_text_in(old, "field"));
+    wf_put_optional(data, "role", wf_text_in(old, "role"));
+    if (page_has_problems(page) ||
+        (kind->message == WF_MESSAGE_RSC_ADDED &&
+         !name_provider(visit, old, data, &is_new_provider)) ||
+        (kind->message == WF_MESSAGE_WORK_ADDED && !name_supervisor(visit, old, data)))
+        return NULL;
+    if (is_new_provider && (!apply_act(visit, (struct page_call){.message = kind->message,
+                                                                 .data = json_copy(data),
+                                                                 .is_dry = true}) ||
+                            !add_provider(visit, data)))
+        return NULL;
+    return apply_act(visit, (struct page_call){.message = kind->message, .data = json_copy(data)})
+               ? id
+               : NULL;
+}
+
+/* ---- the pages ---- */
+
+/* NULL: the request is answered, or waits. */
+static const struct kind *open_kind(struct page *page, struct visit *visit)
+{
+    if (!apply_open_draft(page, visit))
+        return NULL;
+    for (const struct kind *kind = kinds; kind < kinds + G_N_ELEMENTS(kinds); kind++) {
+        if (strcmp(kind->name, page_field(page, "of")) != 0)
+            continue;
+        apply_add_section(visit, kind->name);
+        wf_put_text(visit->model, "of", kind->name);
+        wf_put_text(visit->model, "adding", apply_in(visit, kind->adding));
+        wf_put_flag(visit->model, page_format(page, "is_%s", kind->name), true);
+        return kind;
+    }
+    page_not_found(page);
+    return NULL;
+}
+
+static const char *list_of(struct visit *visit, const struct kind *kind)
+{
+    return page_format(visit->page, "/entries?of=%s", kind->name);
+}
+
+void apply_entries(struct page *page)
+{
+    struct visit visit;
+    const struct kind *kind = open_kind(page, &visit);
+    const json_t *all = kind ? apply_all_entries(&visit) : NULL;
+    if (!all)
+        return;
+    if (page->web.is_post && apply_send(&visit, ENTRY_WITHDRAWN,
+                                        json_pack("{s:s}", "entryId", page_field(page, "remove"))))
+        apply_done(&visit, list_of(&visit, kind), TEXT_ENTRY_REMOVED);
+    json_t *kept = json_array(), *removed = json_array();
+    for (size_t i = json_array_size(all); i-- > 0;) {
+        json_t *entry = json_array_get(all, i);
+        if (strcmp(wf_text_in(entry, "kind_of_entry"), kind->name) == 0)
+            (void)json_array_append(wf_flag_in(entry, "dropped") ? removed : kept, entry);
+    }
+    wf_put_flag(visit.model, "has_removed", json_array_size(removed) > 0);
+    wf_put(visit.model, "kept", kept);
+    wf_put(visit.model, "removed", removed);
+    apply_show(&visit, "apply_entries.html", wf_text_in(visit.model, "heading"));
+}
+
+static void mark_chosen(struct page *page, const json_t *areas)
+{
+    const json_t *chosen = page_fields(page, "competencies");
+    for (size_t n = 0; n < json_array_size(areas); n++) {
+        json_t *area = json_array_get(areas, n);
+        for (size_t i = 0; i < json_array_size(chosen); i++) {
+            if (apply_find(json_object_get(area, "items"), "code",
+                           json_string_value(json_array_get(chosen, i))))
+                wf_put_flag(area, "has_chosen", true);
+        }
+    }
+}
+
+/* Saving a removed entry brings it back. */
+void apply_entry(struct page *page)
+{
+    struct visit visit;
+    const struct kind *kind = open_kind(page, &visit);
+    if (!kind)
+        return;
+    const char *item = page_field(page, "item");
+    const json_t *all = item[0] ? apply_all_entries(&visit) : NULL;
+    const json_t *old = apply_find(all, "entryId", item);
+    json_t *areas = competencies_of(&visit);
+    if (page_is_waiting(page))
+        return;
+    if (item[0] && strcmp(wf_text_in(old, "kind_of_entry"), kind->name) != 0) {
+        page_not_found(page);
+        return;
+    }
+    if (old && !page->web.is_post)
+        apply_fill_fields(&visit, kind->name, old);
+    if (page->web.is_post && save(&visit, kind, old))
+        apply_done(&visit,
+                   page_field(page, "another")[0] ? page_format(page, "/entry?of=%s", kind->name)
+                                                  : list_of(&visit, kind),
+                   TEXT_ENTRY_SAVED);
+    mark_chosen(page, areas);
+    wf_put(visit.model, "fields", apply_fields(&visit, kind->name));
+    wf_put(visit.model, "areas", json_incref(areas));
+    wf_put_flag(visit.model, "has_areas", json_array_size(areas) > 0);
+    wf_put_flag(visit.model, "edits", old);
+    wf_put_flag(visit.model, "has_transcript",
+                wf_flag_in(old, "official") || wf_flag_in(old, "unofficial"));
+    wf_put_flag(visit.model, "restores", wf_flag_in(old, "dropped"));
+    apply_show(&visit, "apply_entry.html", old ? TEXT_CHANGE_ENTRY : kind->adding);
+}
+
+static bool covers(const json_t *entry, const json_t *item)
+{
+    const json_t *codes = json_object_get(entry, "competencies");
+    bool does = false;
+    for (size_t i = 0; i < json_array_size(codes); i++)
+        does |= json_equal(json_array_get(codes, i), json_object_get(item, "code"));
+    return does && !wf_flag_in(entry, "dropped");
+}
+
+static void add_covering(json_t *area, const json_t *entries)
+{
+    const json_t *items = json_object_get(area, "items");
+    wf_put_number(area, "covered", 0);
+    wf_put_number(area, "total", (int64_t)json_array_size(items));
+    for (size_t n = 0; n < json_array_size(items); n++) {
+        json_t *item = json_array_get(items, n), *by = json_array();
+        for (size_t i = 0; i < json_array_size(entries); i++) {
+            const json_t *entry = json_array_get(entries, i);
+            if (covers(entry, item))
+                (void)json_array_append_new(
+                    by,
+                    json_string(wf_text_in(entry, wf_text_in(entry, "name")[0] ? "name" : "text")));
+        }
+        wf_put_more(area, "covered", json_array_size(by) > 0);
+        wf_put(item, "by", by);
+    }
+}
+
+void apply_competencies(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_file(page, &visit))
+        return;
+    const json_t *entries = apply_all_entries(&visit);
+    json_t *areas = competencies_of(&visit);
+    for (size_t i = 0; i < json_array_size(areas); i++)
+        add_covering(json_array_get(areas, i), entries);
+    apply_add_section(&visit, "competencies");
+    wf_put(visit.model, "areas", json_incref(areas));
+    apply_show(&visit, "apply_competencies.html", TEXT_TASK_COMPETENCIES);
+}

@@ -1,0 +1,200 @@
+/* Reads, fills, and draws the forms of apply_fields.def. */
+#include "apply.h"
+
+#include "wf_category_names.h"
+
+#include "apply_texts.def"
+
+enum type { HINT_ROW, TEXT, PROSE, EMAIL, DATE, HOURS, NUMBER, CHOICE, ENDORSEMENT, YES_NO, FLAG };
+enum { EARLIEST_YEAR = 1950 };
+
+static const struct field {
+    const char *kind, *name, *group, *words;
+    enum type type;
+    bool is_needed;
+    size_t most;
+} fields[] = {
+#define FIELD(kind, type, name, is_needed, most, group, label)                                     \
+    {#kind, #name, group, label, type, is_needed, most},
+#define HINT(name, sentence) {"", #name, "", sentence, HINT_ROW, false, 0},
+#include "apply_fields.def"
+    {0}};
+
+static const struct field *next_of(const char *kind, const struct field *after)
+{
+    for (const struct field *field = after ? after + 1 : fields; field->name; field++) {
+        if (strcmp(field->kind, kind) == 0)
+            return field;
+    }
+    return NULL;
+}
+
+/* A supervisor may hold a category that this association does not offer. */
+static json_t *all_endorsements(const struct visit *visit)
+{
+    json_t *choices = json_array();
+    for (int n = WF_AGE_LINES; n < WF_CATEGORIES * WF_AGE_LINES; n++) {
+        int category = n / WF_AGE_LINES, line = n % WF_AGE_LINES;
+        if (wf_category_name(category, line)[0] && line)
+            (void)json_array_append_new(
+                choices, json_pack("{s:s s:s}", "value",
+                                   page_format(visit->page, "%s-%s", wf_category_code(category),
+                                               wf_age_line_code(line)),
+                                   "label", wf_category_name(category, line)));
+    }
+    return choices;
+}
+
+static json_t *choices_of(const struct visit *visit, const struct field *field)
+{
+    if (field->type == YES_NO)
+        return json_pack("[{s:s s:s} {s:s s:s}]", "value", "yes", "label",
+                         apply_in(visit, TEXT_YES), "value", "no", "label",
+                         apply_in(visit, TEXT_NO));
+    if (field->type == ENDORSEMENT)
+        return all_endorsements(visit);
+    return field->type == CHOICE ? apply_choices(visit, field->group) : NULL;
+}
+
+/* ---- reading ---- */
+
+static void complain(struct visit *visit, const struct field *field, const char *sentence)
+{
+    page_problem(visit->page, field->name,
+                 page_format(visit->page, "%s: %s", apply_in(visit, field->words),
+                             apply_in(visit, sentence)));
+}
+
+static json_t *read_date(struct visit *visit, const struct field *field, const char *typed)
+{
+    wf_date date = WF_NO_DATE;
+    if (!wf_date_parse(typed, &date) || g_ascii_strtoll(typed, NULL, 10) < EARLIEST_YEAR)
+        complain(visit, field, TEXT_ENTER_DAY);
+    else if (date > visit->today)
+        complain(visit, field, TEXT_DAY_AHEAD);
+    return json_string(typed);
+}
+
+/* A phone that is set to Spanish offers a comma. */
+static json_t *read_figure(struct visit *visit, const struct field *field, const char *typed)
+{
+    bool is_hours = field->type == HOURS;
+    g_autofree char *dotted = g_strdelimit(g_strdup(typed), ",", '.');
+    bool is_figure = g_regex_match_simple(
+        is_hours ? "^([0-9]{1,4}(\\.[0-9]{1,2})?|\\.[0-9]{1,2})$" : "^[0-9]{1,5}$", dotted, 0, 0);
+    int64_t figure =
+        is_figure ? (int64_t)(g_ascii_strtod(dotted, NULL) * (is_hours ? 200 : 2) + 1) / 2 : 0;
+    if (!is_figure || (figure == 0 && field->is_needed))
+        complain(visit, field, is_hours ? TEXT_ENTER_SOME_HOURS : TEXT_ENTER_WHOLE);
+    else if (!is_hours && figure > (int64_t)field->most)
+        complain(visit, field, TEXT_TOO_HIGH);
+    return json_integer(figure);
+}
+
+static void read_choice(struct visit *visit, const struct field *field, const char *typed,
+                        json_t *data)
+{
+    json_auto_t *choices = choices_of(visit, field);
+    const char *line = strchr(typed, '-');
+    if (!apply_find(choices, "value", typed)) {
+        complain(visit, field, TEXT_CHOOSE_ONE);
+    } else if (field->type == YES_NO) {
+        wf_put_flag(data, field->name, strcmp(typed, "yes") == 0);
+    } else if (field->type == ENDORSEMENT && line) {
+        wf_put(data, field->name, json_stringn(typed, (size_t)(line - typed)));
+        wf_put_text(data, "providerAgeLine", line + 1);
+    } else {
+        wf_put_text(data, field->name, typed);
+    }
+}
+
+void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
+{
+    struct page *page = visit->page;
+    for (const struct field *field = NULL; (field = next_of(kind, field));) {
+        const char *typed = page_field(page, field->name);
+        bool is_choice = field->type >= CHOICE;
+        if (field->type == FLAG)
+            wf_put_flag(data, field->name, typed[0]);
+        else if (!typed[0] && field->is_needed)
+            complain(visit, field, is_choice ? TEXT_CHOOSE_ONE : TEXT_FILL_THIS);
+        else if (!typed[0])
+            continue;
+        else if (is_choice)
+            read_choice(visit, field, typed, data);
+        else if (field->type == DATE)
+            wf_put(data, field->name, read_date(visit, field, typed));
+        else if (field->type == HOURS || field->type == NUMBER)
+            wf_put(data, field->name, read_figure(visit, field, typed));
+        else if (field->type == EMAIL)
+            wf_put_text(data, field->name, apply_email_field(page, field->name));
+        else
+            wf_put_text(data, field->name,
+                        page_required(page, field->name, field->most, TEXT_FILL_THIS));
+    }
+}
+
+/* ---- showing ---- */
+
+static const char *as_typed(struct visit *visit, const struct field *field, const json_t *entry)
+{
+    const json_t *value = json_object_get(entry, field->name);
+    if (!value)
+        return "";
+    if (json_is_boolean(value))
+        return json_is_true(value) ? "yes" : "no";
+    if (field->type == ENDORSEMENT)
+        return page_format(visit->page, "%s-%s", json_string_value(value),
+                           wf_text_in(entry, "providerAgeLine"));
+    if (json_is_integer(value))
+        return page_format(visit->page, "%.10g",
+                           (double)json_integer_value(value) / (field->type == HOURS ? 100 : 1));
+    return json_string_value(value);
+}
+
+void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entry)
+{
+    for (const struct field *field = NULL; (field = next_of(kind, field));)
+        apply_fill(visit->page, field->name, as_typed(visit, field, entry));
+    wf_put(visit->page->web.fields, "competencies",
+           json_deep_copy(json_object_get(entry, "competencies")));
+}
+
+json_t *apply_fields(struct visit *visit, const char *kind)
+{
+    static const char *const shapes[] = {
+        [TEXT] = "is_text",     [PROSE] = "is_prose",        [EMAIL] = "is_email",
+        [DATE] = "is_date",     [HOURS] = "is_figure",       [NUMBER] = "is_figure",
+        [CHOICE] = "is_select", [ENDORSEMENT] = "is_select", [YES_NO] = "is_select",
+        [FLAG] = "is_box"};
+    struct page *page = visit->page;
+    json_t *list = json_array();
+    for (const struct field *field = NULL; (field = next_of(kind, field));) {
+        bool has_hint = field[1].name && field[1].type == HINT_ROW;
+        json_t *row = json_pack(
+            "{s:s s:s s:s s:s s:s s:s s:b s:b}", "key", field->name, "label",
+            apply_in(visit, field->words), "hint", has_hint ? apply_in(visit, field[1].words) : "",
+            "value", page_field(page, field->name), "problem", page_error_of(page, field->name),
+            "marks", page_invalid_of(page, field->name), "is_optional", !field->is_needed,
+            shapes[field->type], true);
+        wf_put(row, "choices", choices_of(visit, field));
+        (void)json_array_append_new(list, row);
+    }
+    return list;
+}
+
+json_t *apply_facts(struct visit *visit, const json_t *entry)
+{
+    json_t *facts = json_array();
+    for (const struct field *field = NULL;
+         (field = next_of(wf_text_in(entry, "kind_of_entry"), field));) {
+        const char *text = wf_text_in(entry, field->name);
+        bool is_heading =
+            strcmp(field->name, "title") == 0 || strcmp(field->name, "providerName") == 0;
+        if (text[0] && field->type <= EMAIL && !is_heading)
+            (void)json_array_append_new(
+                facts,
+                json_pack("{s:s s:s}", "label", apply_in(visit, field->words), "words", text));
+    }
+    return facts;
+}

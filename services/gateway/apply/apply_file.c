@@ -1,0 +1,210 @@
+/* An application's first page: where it stands, and its task list.  GATEWAY 8.3. */
+#include "apply.h"
+
+#include "apply_texts.def"
+
+/* Each requirement of a section stands between spaces.  One that no section names is listed below them. */
+static const struct section {
+    const char *name, *title, *path, *topic, *requirements;
+    bool is_always_shown;
+} sections[] = {
+    {"details", TEXT_TASK_RESIDENCE, NULL, "", " residence ", false},
+    {"membership", TEXT_TASK_MEMBERSHIP, "/message?topic=NOTICE_MEMBERSHIP", "NOTICE_MEMBERSHIP",
+     " membership ", false},
+    {"education", TEXT_TASK_EDUCATION, "/entries?of=education", "",
+     " education education-or-work degree-replaced ", true},
+    {"work", TEXT_TASK_WORK, "/entries?of=work", "", " work families rsc-given leadership ", true},
+    {"training", TEXT_TASK_TRAINING, "/entries?of=training", "",
+     " training training-diversity training-giving-rsc recent-training ", true},
+    {"rsc", TEXT_TASK_RSC, "/entries?of=rsc", "NOTICE_SUPERVISION",
+     " rsc rsc-about-given rsc-months rsc-providers recent-rsc-provider ", true},
+    {"competencies", TEXT_TASK_COMPETENCIES, "/competencies", "", "", true},
+    {"documents", TEXT_TASK_DOCUMENTS, "/documents", "NOTICE_TRANSCRIPTS", " transcripts ", true},
+    {"raters", TEXT_TASK_RATERS, "/raters", "NOTICE_RATERS",
+     " ratings rater-role endorsed-raters new-ratings ", false},
+    {"sign", TEXT_TASK_SIGN, "/sign", "", " code-of-ethics agreement ", false},
+    {"fees", TEXT_TASK_FEES, "/fees", "NOTICE_FEES",
+     " registration-fee processing-fee reinstatement-fee ", false},
+};
+
+/* ---- opening ---- */
+
+json_t *apply_part(struct visit *visit, json_t *arguments)
+{
+    struct page *page = visit->page;
+    wf_put_text(arguments, "locale", page->web.locale);
+    return page_ask(page, WF_MESSAGE_OWN_FILE_ASKED,
+                    page_format(page, "intake/application/%s", page->web.params.values[1]),
+                    arguments);
+}
+
+bool apply_open_file(struct page *page, struct visit *visit)
+{
+    if (!apply_open(page, visit))
+        return false;
+    if (!apply_find(json_object_get(visit->person, "applications"), "id",
+                    page->web.params.values[1])) {
+        apply_done(visit, "", TEXT_NOT_YOURS);
+        return false;
+    }
+    json_t *file = page_keep(page, json_deep_copy(apply_part(visit, json_object())));
+    if (!file)
+        return false;
+    json_t *model = visit->model;
+    (void)json_object_update(model, file);
+    /* After a join, the application still knows the applicant by their earlier ID. */
+    apply_act_as(visit, wf_text_in(model, "applicant"));
+    visit->url = page_format(page, "%s/applications/%s", visit->home, wf_text_in(model, "id"));
+    wf_put_text(model, "url", visit->url);
+    wf_put_text(model, "endorsement", apply_category_title(visit, model));
+    wf_put_flag(model, "can_edit",
+                wf_flag_in(model, "is_draft") && !wf_flag_in(model, "is_portals"));
+    return true;
+}
+
+bool apply_open_draft(struct page *page, struct visit *visit)
+{
+    if (!apply_open_file(page, visit))
+        return false;
+    if (!wf_flag_in(visit->model, "can_edit"))
+        apply_done(visit, "", TEXT_NO_DRAFT);
+    return wf_flag_in(visit->model, "can_edit");
+}
+
+json_t *apply_requirement(const struct visit *visit, const char *code)
+{
+    return apply_find(json_object_get(visit->model, "requirements"), "code", code);
+}
+
+/* ---- the task list ---- */
+
+static const struct section *section_of(struct page *page, const json_t *requirement)
+{
+    const char *code = page_format(page, " %s ", wf_text_in(requirement, "code"));
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+        if (strstr(sections[i].requirements, code))
+            return &sections[i];
+    }
+    return NULL;
+}
+
+/* Returns how many requirements ask something of the section, which may be NULL. */
+static size_t add_missing(struct visit *visit, const struct section *section, json_t *row)
+{
+    const json_t *all = json_object_get(visit->model, "requirements");
+    json_t *missing = json_array(), *coming = json_array();
+    size_t asking = 0;
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        if (section_of(visit->page, one) != section)
+            continue;
+        asking += wf_number_in(one, "needed") > 0;
+        if (wf_flag_in(one, "is_coming"))
+            (void)json_array_append(coming, json_object_get(one, "missing"));
+        else if (!wf_flag_in(one, "met"))
+            (void)json_array_append(missing, json_object_get(one, "missing"));
+    }
+    wf_put_flag(row, "awaits", json_array_size(coming) > 0);
+    wf_put(row, "coming", coming);
+    wf_put_flag(row, "lacks", json_array_size(missing) > 0);
+    wf_put(row, "missing", missing);
+    return asking;
+}
+
+static void add_notice(struct visit *visit, const struct section *section, json_t *row)
+{
+    const json_t *advice = json_object_get(visit->model, "advice");
+    wf_put_text(row, "topic", section->topic);
+    json_t *notice = apply_find(json_object_get(visit->model, "notices"), "topic", section->topic);
+    wf_put(row, "notice", notice ? json_incref(notice) : json_false());
+    json_t *comment = apply_find(advice, "section", section->name);
+    wf_put(row, "comment", comment ? json_incref(comment) : json_false());
+}
+
+void apply_add_section(struct visit *visit, const char *name)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+        if (strcmp(sections[i].name, name) != 0)
+            continue;
+        wf_put_flag(visit->model, "is_asked", add_missing(visit, &sections[i], visit->model) > 0);
+        add_notice(visit, &sections[i], visit->model);
+        wf_put_text(visit->model, "heading", apply_in(visit, sections[i].title));
+    }
+}
+
+static void add_status(struct visit *visit, size_t asking, json_t *row)
+{
+    const json_t *notice = json_object_get(row, "notice");
+    const char *words = TEXT_TO_DO, *tone = "todo";
+    if (json_is_object(notice) && !wf_flag_in(notice, "answered"))
+        words = TEXT_WITH_COORDINATOR, tone = "waits";
+    else if (!wf_flag_in(row, "lacks") && wf_flag_in(row, "awaits"))
+        words = TEXT_WITH_RATERS, tone = "waits";
+    else if (!wf_flag_in(row, "lacks"))
+        words = asking ? TEXT_COMPLETE : TEXT_NO_MINIMUM, tone = asking ? "met" : "free";
+    wf_put_text(row, "status", apply_in(visit, words));
+    wf_put_text(row, "tone", tone);
+}
+
+void apply_add_tasks(struct visit *visit)
+{
+    struct page *page = visit->page;
+    json_t *tasks = json_array(), *others = json_object();
+    apply_add_raters(visit);
+    for (const struct section *one = sections; one < sections + G_N_ELEMENTS(sections); one++) {
+        json_auto_t *row = json_object();
+        size_t asking = add_missing(visit, one, row);
+        if (!asking && !wf_flag_in(row, "lacks") && !one->is_always_shown)
+            continue;
+        add_notice(visit, one, row);
+        add_status(visit, asking, row);
+        wf_put_text(row, "title", apply_in(visit, one->title));
+        wf_put_text(row, "href",
+                    one->path ? page_format(page, "%s%s", visit->url, one->path)
+                              : page_format(page, "%s/details", visit->home));
+        int64_t entered = wf_number_in(json_object_get(visit->model, "entered"), one->name);
+        wf_put(row, "count", entered ? json_integer(entered) : json_false());
+        (void)json_array_append(tasks, row);
+    }
+    (void)add_missing(visit, NULL, others);
+    wf_put(visit->model, "tasks", tasks);
+    wf_put(visit->model, "others", others);
+}
+
+/* ---- the page ---- */
+
+/* The key changes once an hour, so no one can fill their own mailbox or a journal. */
+static void mail_proof(struct visit *visit)
+{
+    struct page *page = visit->page;
+    if (apply_act(visit,
+                  (struct page_call){.message = WF_MESSAGE_CONFIRMATION_REQUESTED,
+                                     .key = page_format(page, "proof-%lld",
+                                                        (long long)(page->web.now / WF_HOUR))}))
+        apply_done(visit, "", TEXT_PROOF_SENT);
+}
+
+void apply_file(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_file(page, &visit))
+        return;
+    json_t *model = visit.model;
+    const char *state = wf_text_in(model, "state");
+    const json_t *lead = apply_requirement(&visit, "register-lead");
+    if (page->web.is_post)
+        mail_proof(&visit);
+    apply_add_tasks(&visit);
+    wf_put_text(model, "state_words", apply_state_words(&visit, state));
+    wf_put_flag(model, g_strdelimit((char *)page_format(page, "in_%s", state), "-", '_'), true);
+    wf_put_flag(model, "is_sent_back", json_object_get(model, "reasons"));
+    wf_put(model, "overall",
+           json_incref(apply_find(json_object_get(model, "advice"), "section", "overall")));
+    if (lead && !wf_flag_in(lead, "met"))
+        wf_put_text(model, "submitFromOn",
+                    apply_iso(&visit, visit.today + (wf_date)(wf_number_in(lead, "needed") -
+                                                              wf_number_in(lead, "have"))));
+    if (!strstr(page->frame.branding->contact.new_application_url, "{{"))
+        wf_put_text(model, "portal_url", page->frame.branding->contact.new_application_url);
+    apply_show(&visit, "apply_file.html", TEXT_MY_APPLICATION);
+}

@@ -1,0 +1,228 @@
+/* A person's own page, the start of an application, and their details.  GATEWAY 8.2. */
+#include "apply.h"
+
+#include "wf_renew_link.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include "apply_texts.def"
+
+enum { NAME_MOST = 120, PERSON_DIGITS = 12, FILE_DIGITS = 8 };
+#define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
+
+/* A copy of the person's list, with each row's category as a code and in words. */
+static json_t *with_titles(struct visit *visit, const char *list)
+{
+    json_t *rows = page_keep(visit->page, json_deep_copy(json_object_get(visit->person, list)));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        wf_put_text(row, "code", apply_category_code(visit, row));
+        wf_put_text(row, "title", apply_category_title(visit, row));
+        wf_put_text(row, "state_words", apply_state_words(visit, wf_text_in(row, "state")));
+        wf_put_flag(row, "is_active", wf_number_in(row, "status") == STATUS(ACTIVE));
+    }
+    return rows;
+}
+
+static void choose_person(struct visit *visit)
+{
+    struct page *page = visit->page;
+    struct apply_session session = *page->session;
+    (void)g_strlcpy(session.chosen, page_field(page, "person"), sizeof session.chosen);
+    apply_done(visit, "", NULL);
+    apply_set_session(visit, &session);
+}
+
+static void add_endorsements(struct visit *visit)
+{
+    struct page *page = visit->page;
+    json_t *standings = with_titles(visit, "standings");
+    char token[WF_LINK_TEXT];
+    if (json_array_size(standings) == 0)
+        return;
+    wf_renew_link_make(
+        page->gateway->person_key,
+        page_format(page, "%s~%s", visit->association->id, wf_text_in(visit->person, "id")),
+        wf_text_in(visit->person, "email"), page->web.now, token);
+    wf_put(visit->model, "standings", json_incref(standings));
+    wf_put_text(visit->model, "renewal_url", page_format(page, "/renew/%s", token));
+}
+
+void apply_home(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open(page, &visit))
+        return;
+    if (page->web.is_post) {
+        choose_person(&visit);
+        return;
+    }
+    if (json_array_size(visit.people) > 1)
+        wf_put(visit.model, "sharing", json_pack("{s:O}", "people", visit.people));
+    wf_put_flag(visit.model, "must_choose", !visit.person && json_array_size(visit.people) > 1);
+    wf_put_flag(visit.model, "is_known", visit.person);
+    wf_put(visit.model, "applications", json_incref(with_titles(&visit, "applications")));
+    wf_put_flag(visit.model, "has_applications",
+                json_array_size(json_object_get(visit.person, "applications")) > 0);
+    add_endorsements(&visit);
+    apply_show(&visit, "apply_home.html", TEXT_MY_PAGE);
+}
+
+/* ---- name and residence ---- */
+
+static bool may_rename(const struct visit *visit)
+{
+    return !wf_flag_in(visit->person, "is_portals") && !wf_flag_in(visit->person, "is_endorsed");
+}
+
+/* "US-" */
+static const char *country_of(const struct visit *visit)
+{
+    return page_format(visit->page, "%s-", visit->association->locale + strlen("en-"));
+}
+
+/* "MI" or "US-MI"; "" if it is left empty. */
+static const char *read_region(struct visit *visit)
+{
+    struct page *page = visit->page;
+    const char *typed = page_own(page, g_ascii_strup(page_field(page, "region"), -1));
+    const char *code =
+        strchr(typed, '-') ? typed : page_format(page, "%s%s", country_of(visit), typed);
+    if (!typed[0] && !visit->edition->residents_only)
+        return "";
+    if (!g_regex_match_simple("^[A-Z]{2}-[A-Z0-9]{1,3}$", code, 0, 0))
+        page_problem(page, "region", TEXT_ENTER_REGION);
+    return code;
+}
+
+static bool send_to_person(struct visit *visit, const char *id, enum wf_message message,
+                           json_t *data)
+{
+    return apply_act(visit,
+                     (struct page_call){.message = message,
+                                        .to = page_format(visit->page, "intake/person/%s", id),
+                                        .data = data});
+}
+
+/* Begins the record of a newcomer.  Their letters follow the language of the page. */
+static bool save_details(struct visit *visit, const char *id)
+{
+    struct page *page = visit->page;
+    const char *name =
+        may_rename(visit) ? page_required(page, "name", NAME_MOST, TEXT_ENTER_NAME) : "";
+    const char *region = read_region(visit);
+    apply_act_as(visit, id);
+    return (!name[0] ||
+            apply_add_person(visit, id, name, visit->person ? "" : page->session->sign_in.email)) &&
+           (!region[0] || send_to_person(visit, id, WF_MESSAGE_PERSON_RESIDENCE_CHANGED,
+                                         json_pack("{s:s s:s%}", "region", region, "country",
+                                                   region, (size_t)2))) &&
+           send_to_person(visit, id, WF_MESSAGE_PERSON_LANGUAGE_CHOSEN,
+                          json_pack("{s:s}", "language", wf_language_known(page->web.locale)));
+}
+
+static void add_details(struct visit *visit)
+{
+    const char *region = wf_text_in(visit->person, "region"), *country = country_of(visit);
+    wf_put_text(visit->model, "typed_name", wf_text_in(visit->person, "name"));
+    wf_put_text(visit->model, "typed_region",
+                region + (g_str_has_prefix(region, country) ? strlen(country) : 0));
+    wf_put_flag(visit->model, "may_rename", may_rename(visit));
+    wf_put_flag(visit->model, "needs_region", visit->edition->residents_only);
+}
+
+static void move_address(struct visit *visit)
+{
+    struct page *page = visit->page;
+    const char *email = apply_email_field(page, "email");
+    if (!apply_mail_link(visit, email))
+        return;
+    apply_done(visit, "/details", TEXT_MOVE_SENT);
+    apply_note_move(visit, email);
+}
+
+void apply_details(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open(page, &visit))
+        return;
+    bool may_move = !wf_flag_in(visit.person, "is_portals");
+    if (!visit.person)
+        apply_done(&visit, "/start", NULL);
+    else if (page->web.is_post && page_field(page, "move")[0] && may_move)
+        move_address(&visit);
+    else if (page->web.is_post && save_details(&visit, wf_text_in(visit.person, "id")))
+        apply_done(&visit, "", TEXT_DETAILS_SAVED);
+    add_details(&visit);
+    wf_put_flag(visit.model, "may_move", may_move);
+    apply_show(&visit, "apply_details.html", TEXT_MY_DETAILS);
+}
+
+/* ---- starting ---- */
+
+static const json_t *open_application(struct visit *visit, const char *code)
+{
+    const json_t *all = with_titles(visit, "applications");
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        if (wf_flag_in(one, "is_open") && strcmp(wf_text_in(one, "code"), code) == 0)
+            return one;
+    }
+    return NULL;
+}
+
+/* Someone who once held the category may come back by either way, and only they can say which. */
+static void read_return(struct visit *visit, json_t *data)
+{
+    struct page *page = visit->page;
+    const json_t *held =
+        apply_find(with_titles(visit, "standings"), "code", page_field(page, "category"));
+    const char *way = page_field(page, "way");
+    if (wf_flag_in(held, "is_active"))
+        page_problem(page, "category", TEXT_HOLDS_IT);
+    if (wf_number_in(held, "status") != STATUS(LAPSED))
+        return;
+    wf_put_flag(visit->model, "has_lapsed", true);
+    wf_put_flag(data, "returning", strcmp(way, "return") == 0);
+    if (!way[0])
+        page_problem(page, "way", TEXT_CHOOSE_WAY);
+}
+
+/* The IDs come from the form, so sending it twice makes one person and one application. */
+static void begin(struct visit *visit)
+{
+    struct page *page = visit->page;
+    const json_t *open = open_application(visit, page_field(page, "category"));
+    const char *person = visit->person
+                             ? wf_text_in(visit->person, "id")
+                             : page_format(page, "P-%.*s", PERSON_DIGITS, page->web.form_id);
+    json_auto_t *data =
+        json_pack("{s:s s:s s:s}", "association", visit->association->id, "personId", person,
+                  "registeredOn", apply_iso(visit, visit->today));
+    if (open) {
+        apply_done(visit, page_format(page, "/applications/%s", wf_text_in(open, "id")),
+                   TEXT_STARTED_BEFORE);
+        return;
+    }
+    wf_put_text(visit->model, "id",
+                page_format(page, "%.4s-%.*s", apply_iso(visit, visit->today), FILE_DIGITS,
+                            page->web.form_id));
+    if (apply_read_category(visit, data))
+        read_return(visit, data);
+    if (save_details(visit, person) && apply_send(visit, APPLICATION_REGISTERED, json_incref(data)))
+        apply_done(visit, page_format(page, "/applications/%s", wf_text_in(visit->model, "id")),
+                   TEXT_STARTED);
+}
+
+void apply_begin(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open(page, &visit))
+        return;
+    if (page->web.is_post)
+        begin(&visit);
+    add_details(&visit);
+    wf_put(visit.model, "categories", apply_categories(&visit));
+    wf_put_flag(visit.model, "needs_cohort", visit.edition->cohorts);
+    apply_show(&visit, "apply_start.html", TEXT_START);
+}

@@ -1,0 +1,216 @@
+/* What all of the applicant's pages share: sending events, and saying things in the visitor's language. */
+#include "apply.h"
+
+#include "wf_category_names.h"
+#include "wf_labels.h"
+#include "wf_locale.h"
+#include "wf_log.h"
+
+#include "apply_texts.def"
+
+enum { ID_DIGITS = 12 };
+
+const char *apply_in(const struct visit *visit, const char *english)
+{
+    return wf_in(visit->page->web.locale, english);
+}
+
+void apply_show(const struct visit *visit, const char *template_name, const char *title)
+{
+    apply_add_days(visit, visit->model);
+    page_show(visit->page, template_name, title, json_incref(visit->model));
+}
+
+void apply_done(const struct visit *visit, const char *rest, const char *sentence)
+{
+    page_done(visit->page, page_format(visit->page, "%s%s", visit->url, rest),
+              sentence ? apply_in(visit, sentence) : NULL);
+}
+
+/* ---- acting ---- */
+
+/* Owners write for portals, and name fields and IDs that an applicant has never seen. */
+static void say_refusal(struct visit *visit, const struct page_answer *answer)
+{
+    static const struct {
+        const char *code, *field, *sentence;
+    } refusals[] = {
+#define REFUSAL(code, field, sentence) {code, field, sentence},
+#include "apply_refusals.def"
+#undef REFUSAL
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(refusals); i++) {
+        if (strcmp(refusals[i].code, answer->reason) == 0) {
+            page_problem(visit->page, refusals[i].field, refusals[i].sentence);
+            return;
+        }
+    }
+    if (answer->reply == WF_REPLY_INVALID)
+        wf_log(WF_LOG_PAGE_BROKEN, "field=%s why=%s", answer->reason, answer->text);
+    page_problem(visit->page, "send",
+                 answer->reply == WF_REPLY_BUSY ? TEXT_MAYBE_SAVED : TEXT_NOT_TAKEN);
+}
+
+bool apply_act(struct visit *visit, struct page_call call)
+{
+    if (!call.to)
+        call.to = page_format(visit->page, "intake/application/%s", wf_text_in(visit->model, "id"));
+    call.is_optional = true;
+    const struct page_answer *answer = page_act(visit->page, &call);
+    if (answer->reply == WF_REPLY_CONFLICT) /* the same form, which was taken on an earlier day */
+        return true;
+    if (answer->has_come && !answer->is_ok)
+        say_refusal(visit, answer);
+    return answer->is_ok;
+}
+
+bool apply_add_person(struct visit *visit, const char *id, const char *name, const char *email)
+{
+    const char *to = page_format(visit->page, "intake/person/%s", id);
+    return (!email[0] ||
+            apply_act(visit, (struct page_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
+                                                .to = to,
+                                                .data = json_pack("{s:s}", "email", email)})) &&
+           apply_act(visit, (struct page_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
+                                               .to = to,
+                                               .data = json_pack("{s:s}", "displayName", name)});
+}
+
+const char *apply_id_for(const struct visit *visit, const char *name, const char *email)
+{
+    struct page *page = visit->page;
+    char digits[PAGE_HEX + 1];
+    page_mac(page,
+             page_format(page, "person %s\n%s\n%s", wf_text_in(visit->model, "id"), name, email),
+             digits);
+    return page_format(page, "P-%.*s", ID_DIGITS, digits);
+}
+
+const char *apply_find_endorsed(struct visit *visit, const char *typed)
+{
+    const json_t *found = page_ask(visit->page, WF_MESSAGE_PEOPLE_READ, "intake",
+                                   json_pack("{s:s s:s}", "view", "provider", "find", typed));
+    if (!found)
+        return NULL;
+    return wf_number_in(found, "count") == 1 ? wf_text_in(found, "id") : "";
+}
+
+/* ---- fields ---- */
+
+const char *apply_email_field(struct page *page, const char *name)
+{
+    const char *email = page_field(page, name);
+    if (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email))
+        page_problem(page, name, TEXT_ENTER_ADDRESS);
+    return email;
+}
+
+void apply_fill(struct page *page, const char *name, const char *value)
+{
+    if (!json_object_get(page->web.fields, name))
+        wf_put(page->web.fields, name, json_pack("[s]", value));
+}
+
+json_t *apply_choices(const struct visit *visit, const char *group)
+{
+    json_t *choices = json_array();
+    for (const struct wf_label *row = NULL; (row = wf_label_next(group, row));)
+        (void)json_array_append_new(choices, json_pack("{s:s s:s}", "value", row->code, "label",
+                                                       apply_in(visit, row->words)));
+    return choices;
+}
+
+const char *apply_category_code(const struct visit *visit, const json_t *holder)
+{
+    return page_format(visit->page, "%s-%s",
+                       wf_category_code((int)wf_number_in(holder, "category")),
+                       wf_age_line_code((int)wf_number_in(holder, "age_line")));
+}
+
+const char *apply_category_title(const struct visit *visit, const json_t *holder)
+{
+    return wf_category_title(visit->edition, (int)wf_number_in(holder, "category"),
+                             (int)wf_number_in(holder, "age_line"));
+}
+
+json_t *apply_categories(const struct visit *visit)
+{
+    json_t *choices = json_array();
+    for (int n = WF_AGE_LINES; n < WF_CATEGORIES * WF_AGE_LINES; n++) {
+        int category = n / WF_AGE_LINES, line = n % WF_AGE_LINES;
+        if (!line || !wf_policy_offers(visit->edition, category, line))
+            continue;
+        json_t *row = json_pack("{s:i s:i}", "category", category, "age_line", line);
+        wf_put_text(row, "value", apply_category_code(visit, row));
+        wf_put_text(row, "label", apply_category_title(visit, row));
+        wf_put_flag(row, "is_older", line == 2);
+        (void)json_array_append_new(choices, row);
+    }
+    return choices;
+}
+
+bool apply_read_category(const struct visit *visit, json_t *data)
+{
+    json_auto_t *offered = apply_categories(visit);
+    const json_t *row = apply_find(offered, "value", page_field(visit->page, "category"));
+    if (!row) {
+        page_problem(visit->page, "category", TEXT_CHOOSE_CATEGORY);
+        return false;
+    }
+    wf_put_text(data, "category", wf_category_code((int)wf_number_in(row, "category")));
+    wf_put_text(data, "ageLine", wf_age_line_code((int)wf_number_in(row, "age_line")));
+    return true;
+}
+
+/* ---- models ---- */
+
+const char *apply_iso(const struct visit *visit, wf_date date)
+{
+    char text[WF_DATE_TEXT];
+    wf_date_format(date, text);
+    return page_format(visit->page, "%s", text);
+}
+
+void apply_add_days(const struct visit *visit, json_t *value)
+{
+    json_auto_t *days = json_object();
+    const char *name = NULL;
+    json_t *member = NULL;
+    wf_date date = WF_NO_DATE;
+    for (size_t i = 0; i < json_array_size(value); i++)
+        apply_add_days(visit, json_array_get(value, i));
+    json_object_foreach(value, name, member)
+    {
+        if (json_is_array(member) || json_is_object(member))
+            apply_add_days(visit, member);
+        else if (g_str_has_suffix(name, "On") && json_is_string(member) &&
+                 wf_date_parse(json_string_value(member), &date))
+            wf_put_text(days, page_format(visit->page, "%.*sDay", (int)strlen(name) - 2, name),
+                        wf_day(visit->page->web.locale, date));
+    }
+    (void)json_object_update(value, days);
+}
+
+json_t *apply_find(const json_t *array, const char *name, const char *text)
+{
+    for (size_t i = 0; i < json_array_size(array); i++) {
+        if (strcmp(wf_text_in(json_array_get(array, i), name), text) == 0)
+            return json_array_get(array, i);
+    }
+    return NULL;
+}
+
+const char *apply_state_words(const struct visit *visit, const char *state)
+{
+    static const struct wf_value words[] = {
+        {"registered", TEXT_STATE_DRAFT},    {"submitted", TEXT_STATE_SUBMITTED},
+        {"under-review", TEXT_STATE_REVIEW}, {"more-information", TEXT_STATE_MORE},
+        {"deferred", TEXT_STATE_DEFERRED},   {"emerging", TEXT_STATE_EMERGING},
+        {"exam-eligible", TEXT_STATE_EXAM},  {"endorsed", TEXT_STATE_ENDORSED},
+        {"withdrawn", TEXT_STATE_WITHDRAWN}, {"expired", TEXT_STATE_EXPIRED}};
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
+        if (strcmp(words[i].name, state) == 0)
+            return apply_in(visit, words[i].value);
+    }
+    return "";
+}

@@ -1,0 +1,198 @@
+/* Naming, reminding, and replacing raters.  The applicant sees what they typed, and never a record or an answer.
+ * GATEWAY 8.4. */
+#include "apply.h"
+
+#include "wf_entry.h"
+#include "wf_labels.h"
+#include "wf_names.h"
+
+#include "apply_texts.def"
+
+enum { NAME_MOST = 120 };
+
+static const struct rating_state {
+    const char *code, *words, *tone;
+} states[] = {{"RATING_REQUESTED", TEXT_RATING_ASKED, "waits"},
+              {"RATING_OPENED", TEXT_RATING_ASKED, "waits"},
+              {"RATING_COMPLETED", TEXT_RATING_IN, "met"},
+              {"RATING_BOUNCED", TEXT_RATING_BOUNCED, "todo"},
+              {"RATING_DECLINED", TEXT_RATING_DECLINED, "todo"},
+              {"RATING_SILENT", TEXT_RATING_SILENT, "todo"},
+              {"RATING_EXPIRED", TEXT_RATING_OLD, "todo"},
+              {NULL, TEXT_RATING_UNCOUNTED, "todo"}};
+
+void apply_add_raters(struct visit *visit)
+{
+    const json_t *raters = json_object_get(visit->model, "raters");
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        json_t *rater = json_array_get(raters, i);
+        const struct rating_state *state = states;
+        while (state->code && (wf_flag_in(rater, "set_aside") ||
+                               strcmp(state->code, wf_text_in(rater, "state")) != 0))
+            state++;
+        wf_put_text(rater, "status", apply_in(visit, state->words));
+        wf_put_text(rater, "tone", state->tone);
+        wf_put_text(rater, "role_words",
+                    apply_in(visit, wf_label("role", wf_text_in(rater, "role"), "")));
+        wf_put_flag(rater, "is_awaited", strcmp(state->tone, "waits") == 0);
+        wf_put_flag(rater, "has_answered",
+                    strcmp(wf_text_in(rater, "state"), "RATING_COMPLETED") == 0);
+    }
+}
+
+static bool open_raters(struct page *page, struct visit *visit)
+{
+    if (!apply_open_draft(page, visit))
+        return false;
+    apply_add_section(visit, "raters");
+    apply_add_raters(visit);
+    wf_put_text(visit->model, "questions_url",
+                page_format(page, "/questions/%s/%s", visit->association->id,
+                            apply_category_code(visit, visit->model)));
+    wf_put_flag(visit->model, "has_requests_left", wf_number_in(visit->model, "requests_left") > 0);
+    return true;
+}
+
+/* The pages name a rater by the number of their request, since an ID could tell whose record it is. */
+static const json_t *rater_of(const struct visit *visit, const char *request)
+{
+    const json_t *raters = json_object_get(visit->model, "raters");
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        if (wf_number_in(json_array_get(raters, i), "request") ==
+            g_ascii_strtoll(request, NULL, 10))
+            return json_array_get(raters, i);
+    }
+    return NULL;
+}
+
+void apply_raters(struct page *page)
+{
+    struct visit visit;
+    if (!open_raters(page, &visit))
+        return;
+    const json_t *rater = rater_of(&visit, page_field(page, "item"));
+    const char *id = wf_text_in(rater, "raterId");
+    bool reminds = page_field(page, "remind")[0];
+    if (page->web.is_post && !rater)
+        page_problem(page, "send", TEXT_NOT_TAKEN);
+    else if (page->web.is_post &&
+             (reminds ? apply_send(&visit, RATER_REMINDED, json_pack("{s:s}", "raterId", id))
+                      : apply_send(&visit, WAIVER_CHOSEN,
+                                   json_pack("{s:s s:b}", "raterId", id, "waived",
+                                             strcmp(page_field(page, "waived"), "yes") == 0))))
+        apply_done(&visit, "/raters", reminds ? TEXT_RATER_REMINDED : TEXT_WAIVER_SAVED);
+    apply_show(&visit, "apply_raters.html", TEXT_TASK_RATERS);
+}
+
+/* ---- naming one ---- */
+
+/* Letter case and "+tags" lead to the same mailbox. */
+static bool is_same_mailbox(struct page *page, const char *one, const char *other)
+{
+    const uint8_t *key = page->gateway->person_key;
+    return wf_email_is_valid(other) && strcmp(page_own(page, wf_watcher_id(key, one)),
+                                              page_own(page, wf_watcher_id(key, other))) == 0;
+}
+
+static bool is_asked(struct visit *visit, const char *email, const json_t *replaced)
+{
+    const json_t *raters = json_object_get(visit->model, "raters");
+    bool is = false;
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        const json_t *rater = json_array_get(raters, i);
+        is |= rater != replaced &&
+              (wf_flag_in(rater, "is_awaited") || wf_flag_in(rater, "has_answered")) &&
+              is_same_mailbox(visit->page, email, wf_text_in(rater, "address"));
+    }
+    return is;
+}
+
+/* Someone with that name and address keeps their record, since their endorsements count.  "" is no one; NULL: not yet. */
+static const char *recognize(struct visit *visit, const char *name, const char *email,
+                             const json_t *replaced)
+{
+    struct page *page = visit->page;
+    const json_t *known = apply_part(
+        visit, json_pack("{s:s s:s s:s s:I}", "part", "rater", "find", name, "email", email,
+                         "replaces", (json_int_t)wf_number_in(replaced, "request")));
+    const char *named = apply_find_endorsed(visit, name),
+               *addressed = apply_find_endorsed(visit, email);
+    if (!known || !named || !addressed)
+        return NULL;
+    if (wf_flag_in(known, "is_applicants") ||
+        is_same_mailbox(page, email, page->session->sign_in.email))
+        page_problem(page, "email", TEXT_OWN_ADDRESS);
+    else if (wf_names_are_same(name, wf_text_in(visit->person, "name")))
+        page_problem(page, "name", TEXT_OWN_NAME);
+    else if (wf_flag_in(known, "is_asked") || is_asked(visit, email, replaced))
+        page_problem(page, "email", TEXT_ASKED_ALREADY);
+    if (wf_text_in(known, "person")[0])
+        return wf_text_in(known, "person");
+    return strcmp(named, addressed) == 0 ? named : "";
+}
+
+/* No record is begun for a request that would be refused.  The waiver goes first, so that the rater never sees another. */
+static bool name_rater(struct visit *visit, const json_t *replaced)
+{
+    struct page *page = visit->page;
+    const char *name = page_required(page, "name", NAME_MOST, TEXT_ENTER_RATER);
+    const char *email = apply_email_field(page, "email"), *role = page_field(page, "role");
+    const char *waived = page_required(page, "waived", NAME_MOST, TEXT_CHOOSE_WAIVER);
+    if (!wf_label("role", role, NULL))
+        page_problem(page, "role", TEXT_CHOOSE_ROLE);
+    const char *known = page_has_problems(page) ? NULL : recognize(visit, name, email, replaced);
+    if (!known || page_has_problems(page))
+        return false;
+    const char *id = known[0] ? known : apply_id_for(visit, name, email);
+    json_auto_t *data = json_pack("{s:s s:s s:s s:s}", replaced ? "newRaterId" : "raterId", id,
+                                  "role", role, "typedName", name, "typedEmail", email);
+    struct page_call call = {.message =
+                                 replaced ? WF_MESSAGE_RATER_REPLACED : WF_MESSAGE_RATER_NAMED,
+                             .data = json_copy(data),
+                             .is_dry = true};
+    if (replaced) {
+        wf_put_text(data, "raterId", wf_text_in(replaced, "raterId"));
+        wf_put_text(call.data, "raterId", wf_text_in(replaced, "raterId"));
+    }
+    return apply_act(visit, call) && apply_may_mail(visit, email) &&
+           (known[0] || apply_add_person(visit, id, name, email)) &&
+           apply_send(
+               visit, WAIVER_CHOSEN,
+               json_pack("{s:s s:b}", "raterId", id, "waived", strcmp(waived, "yes") == 0)) &&
+           apply_act(visit, (struct page_call){.message = call.message, .data = json_copy(data)});
+}
+
+/* After a cut connection, the form comes again although its rater is named. */
+static bool is_repeat(struct visit *visit)
+{
+    struct page *page = visit->page;
+    const json_t *rater =
+        apply_find(json_object_get(visit->model, "raters"), "address", page_field(page, "email"));
+    return wf_flag_in(rater, "is_awaited") &&
+           strcmp(wf_text_in(rater, "rater"), page_field(page, "name")) == 0 &&
+           strcmp(wf_text_in(rater, "role"), page_field(page, "role")) == 0;
+}
+
+void apply_rater(struct page *page)
+{
+    struct visit visit;
+    if (!open_raters(page, &visit))
+        return;
+    const json_t *replaced = rater_of(&visit, page_field(page, "item"));
+    if (page->web.is_post && is_repeat(&visit)) {
+        apply_done(&visit, "/raters", TEXT_ASKED_BEFORE);
+    } else if (page_field(page, "item")[0] && (!replaced || wf_flag_in(replaced, "has_answered"))) {
+        apply_done(&visit, "/raters", TEXT_RATER_MOVED_ON);
+    } else if (page->web.is_post) {
+        if (name_rater(&visit, replaced))
+            apply_done(&visit, "/raters", TEXT_RATER_ASKED);
+    } else if (replaced && page_field(page, "correct")[0]) {
+        apply_fill(page, "name", wf_text_in(replaced, "rater"));
+        apply_fill(page, "email", wf_text_in(replaced, "address"));
+        apply_fill(page, "role", wf_text_in(replaced, "role"));
+        apply_fill(page, "waived", wf_flag_in(replaced, "waived") ? "yes" : "no");
+    }
+    wf_put_text(visit.model, "replaced", wf_text_in(replaced, "rater"));
+    wf_put(visit.model, "roles", apply_choices(&visit, "role"));
+    apply_show(&visit, "apply_rater.html", TEXT_NAME_RATER);
+}

@@ -1,0 +1,380 @@
+/* Signing in by a mailed link, and the session that follows.  GATEWAY 8.1. */
+#include "apply.h"
+
+#include "http_guard.h"
+#include "wf_applicant.h"
+#include "wf_json.h"
+#include "wf_seal.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include "apply_texts.def"
+
+/* A class that signs up together shares one address on the network, and often a supervisor. */
+enum { LETTERS_MOST = 4000, LETTERS_OF_ONE_CLIENT = 200, LETTERS_TO_ONE_ADDRESS = 30 };
+#define SESSION_LIFE (12 * WF_HOUR)
+/* The cookie outlives its session, so that a form that is sent too late is still known as its owner's. */
+#define COOKIE_LIFE (21 * WF_DAY)
+
+/* ---- the site ---- */
+
+static void release(struct page *page)
+{
+    page_wipe(page->session);
+}
+
+static void add_name(struct page *page, json_t *model, const char *name)
+{
+    if (strcmp(name, "form") == 0)
+        wf_put_text(model, name,
+                    page_hidden(page, PAGE_TOKEN_FIELD, page_token(page, page->web.began)));
+}
+
+static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
+{
+    gateway_style.sign(page, question);
+    question->person = (char *)page->session->person;
+}
+
+static void begin_run(struct page *page)
+{
+    gateway_style.begin_run(page);
+    page->actor = page->session->person = "";
+}
+
+void apply_start(struct gateway *gateway)
+{
+    static struct page_style style;
+    style = gateway_style;
+    style.release = release;
+    style.add_name = add_name;
+    style.sign = sign;
+    style.begin_run = begin_run;
+    style.cookie_prefix = "my-";
+    style.cookie_path = "/my";
+    style.restores_choices = style.is_patient = true;
+    gateway->own_site = (struct page_site){.style = &style,
+                                           .worker = gateway->worker,
+                                           .http = gateway->site.http,
+                                           .is_secure = gateway->is_https};
+    wf_hmac(gateway->person_key, wf_bytes_of("own-pages"), gateway->own_site.key);
+    gateway->own_letters.most = LETTERS_MOST;
+    gateway->own_letters.of_one_client = LETTERS_OF_ONE_CLIENT;
+    gateway->own_letters.to_one_address = LETTERS_TO_ONE_ADDRESS;
+}
+
+void apply_close(struct gateway *gateway)
+{
+    while (gateway->own_site.pages.head)
+        page_give_up(gateway->own_site.pages.head->data);
+    explicit_bzero(gateway->own_site.key, sizeof gateway->own_site.key);
+}
+
+/* ---- the cookie, which is named after the association ---- */
+
+static void read_cookie(const struct gateway *gateway, const struct wf_http_request *request,
+                        const char *association, struct apply_session *session)
+{
+    char value[1024];
+    struct wf_buffer text = {0};
+    gsize length = 0;
+    g_autofree char *place = g_strconcat("session ", association, NULL);
+    if (!page_site_cookie(&gateway->own_site, wf_http_header(request, "Cookie"), association, value,
+                          sizeof value))
+        return;
+    g_autofree guchar *sealed = g_base64_decode(value, &length);
+    (void)wf_unseal(gateway->own_site.key, place, (struct wf_bytes){sealed, length}, &text);
+    json_auto_t *said = json_loads(wf_buffer_string(&text), 0, NULL);
+    (void)g_strlcpy(session->sign_in.email, wf_text_in(said, "email"),
+                    sizeof session->sign_in.email);
+    (void)g_strlcpy(session->chosen, wf_text_in(said, "chosen"), sizeof session->chosen);
+    session->sign_in.number = (uint32_t)wf_number_in(said, "number");
+    session->until = wf_number_in(said, "until");
+    wf_buffer_fini(&text);
+}
+
+void apply_set_session(const struct visit *visit, const struct apply_session *session)
+{
+    struct page *page = visit->page;
+    struct wf_buffer text = {0}, sealed = {0};
+    wf_json_dump(
+        page_keep(page, json_pack("{s:s s:s s:I s:I}", "email", session->sign_in.email, "chosen",
+                                  session->chosen, "number", (json_int_t)session->sign_in.number,
+                                  "until", (json_int_t)session->until)),
+        &text);
+    wf_seal(page->web.site->key, page_format(page, "session %s", visit->association->id),
+            wf_buffer_bytes(&text), &sealed);
+    page_set_cookie(page, visit->association->id,
+                    page_own(page, g_base64_encode(sealed.data, sealed.length)), COOKIE_LIFE);
+    wf_buffer_fini(&text);
+    wf_buffer_fini(&sealed);
+}
+
+static void refuse_form(struct page *page)
+{
+    gateway_show_message(page, 400, TEXT_NOT_SAVED, TEXT_CUT_OFF, NULL);
+}
+
+void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
+                 const struct http_params *params, page_f *serve)
+{
+    struct page *page = page_create(&gateway->own_site, serve);
+    page->gateway = gateway;
+    page->web.params = *params;
+    page->first_frame = gateway_visitor_frame(gateway, request);
+    page->client = request->client;
+    page->session = calloc(1, sizeof *page->session);
+    WF_ASSERT(page->session);
+    read_cookie(gateway, request, params->values[0], page->session);
+    page->web.owner = page->session->sign_in.email;
+    if (!page_read(page, request, true) && request->body.length)
+        page->web.serve = refuse_form;
+    if (page->web.is_post && page_joins_its_twin(page))
+        page_free(page);
+    else
+        page_run(page);
+}
+
+void apply_admit_document(struct gateway *gateway, const struct wf_http_request *request,
+                          const struct http_params *params, struct wf_http_place *place)
+{
+    struct apply_session session = {0};
+    read_cookie(gateway, request, params->values[0], &session);
+    if (!session.sign_in.email[0]) {
+        place->share = GATEWAY_APPLICANTS;
+        return;
+    }
+    place->client = g_str_hash(session.sign_in.email);
+    place->longest_body = request->method == WF_HTTP_POST ? HTTP_UPLOAD_MAX : HTTP_BODY_MAX;
+    place->is_slow = true;
+}
+
+/* ---- opening a page ---- */
+
+bool apply_open_site(struct page *page, struct visit *visit)
+{
+    const struct wf_policy_book *book = page->gateway->policies;
+    *visit = (struct visit){.page = page,
+                            .association = wf_policy_association(book, page->web.params.values[0]),
+                            .model = page_keep(page, json_object())};
+    gateway_page_for(page, visit->association);
+    if (!visit->association) {
+        page_not_found(page);
+        return false;
+    }
+    if (!page->frame.branding->has_own_pages) {
+        gateway_show_message(page, 404, TEXT_PAGES_OFF, TEXT_PAGES_OFF_HELP, NULL);
+        return false;
+    }
+    page->frame.quiet = page->frame.is_unlisted = true;
+    page->frame.style = "apply.css";
+    visit->today = wf_policy_local_date(book, visit->association, page->web.now);
+    visit->edition = wf_policy_edition(visit->association, visit->today);
+    visit->url = visit->home = page_format(page, "/my/%s", visit->association->id);
+    wf_put_text(visit->model, "home", visit->home);
+    wf_put_text(visit->model, "association", visit->association->id);
+    return true;
+}
+
+void apply_act_as(struct visit *visit, const char *person)
+{
+    visit->page->actor =
+        page_format(visit->page, APPLICANT_ACTOR "%s/%s", visit->association->id, person);
+}
+
+/* False while it waits.  Without a session, `people` stays NULL. */
+static bool ask_session(struct visit *visit)
+{
+    struct page *page = visit->page;
+    struct apply_session *session = page->session;
+    if (session->until <= page->web.began)
+        return true;
+    json_t *answer = page_ask(page, WF_MESSAGE_SESSION_ASKED, "intake",
+                              json_pack("{s:s s:I}", "email", session->sign_in.email, "number",
+                                        (json_int_t)session->sign_in.number));
+    visit->people = json_object_get(answer, "people");
+    visit->person = json_array_size(visit->people) == 1
+                        ? json_array_get(visit->people, 0)
+                        : apply_find(visit->people, "id", session->chosen);
+    session->person = wf_text_in(visit->person, "id");
+    if (visit->person)
+        apply_act_as(visit, session->person);
+    return answer != NULL;
+}
+
+static bool is_ours(struct page *page)
+{
+    return !page->web.is_from_elsewhere && page_has_token(page, &(wf_time){0});
+}
+
+/* A form comes back whole, to be sent again once its owner has signed in. */
+static void ask_to_sign_in(struct visit *visit)
+{
+    struct page *page = visit->page;
+    if (page->web.is_post && is_ours(page)) {
+        wf_put_text(visit->model, "carried", page_carry_form(page));
+        page_show_status(page, 401, "apply_again.html", TEXT_SIGN_IN, json_incref(visit->model));
+        return;
+    }
+    page_done(page, page_format(page, "%s/sign-in", visit->home), NULL);
+    if (!page->web.is_post)
+        page_set_cookie(
+            page, "next",
+            page_own(page,
+                     g_uri_escape_string(
+                         page_format(page, "%s?%s", page->web.path, page->web.query), NULL, false)),
+            WF_DAY);
+}
+
+bool apply_open(struct page *page, struct visit *visit)
+{
+    if (!apply_open_site(page, visit) || !ask_session(visit))
+        return false;
+    if (!visit->people) {
+        ask_to_sign_in(visit);
+        return false;
+    }
+    if (page->web.is_post && !is_ours(page)) {
+        gateway_show_message(page, 403, TEXT_NOT_SAVED, TEXT_FORM_OLD, NULL);
+        return false;
+    }
+    if (!visit->person && json_array_size(visit->people) > 1 && page->web.serve != apply_home) {
+        page_done(page, visit->home, NULL);
+        return false;
+    }
+    wf_put_text(visit->model, "signed_in_as", page->session->sign_in.email);
+    wf_put_text(visit->model, "own_name", wf_text_in(visit->person, "name"));
+    return true;
+}
+
+/* ---- the link ---- */
+
+bool apply_may_mail(struct visit *visit, const char *email)
+{
+    struct page *page = visit->page;
+    struct apply_session *session = page->session;
+    if (page_has_problems(page))
+        return false;
+    if (!session->has_counted)
+        session->may_mail = gateway_may_mail(page, &page->gateway->own_letters, email);
+    session->has_counted = true;
+    if (!session->may_mail)
+        page_problem(page, "email", TEXT_TOO_MANY_EMAILS);
+    return session->may_mail;
+}
+
+static const char *watcher_of(const struct visit *visit, const char *email)
+{
+    struct page *page = visit->page;
+    return page_format(page, "intake/watcher/%s",
+                       page_own(page, wf_sign_in_watcher(page->gateway->person_key,
+                                                         visit->association->id, email)));
+}
+
+/* A watcher outlives an erasure, so its journal names no person. */
+static bool tell_watcher(struct visit *visit, enum wf_message message, const char *email,
+                         const ProtobufCMessage *payload)
+{
+    const char *actor = visit->page->actor;
+    visit->page->actor = "";
+    bool is_told = apply_act(
+        visit,
+        (struct page_call){.message = message, .to = watcher_of(visit, email), .payload = payload});
+    visit->page->actor = actor;
+    return is_told;
+}
+
+bool apply_mail_link(struct visit *visit, const char *email)
+{
+    Endorse__V1__WatchAsked asked = ENDORSE__V1__WATCH_ASKED__INIT;
+    asked.association = (char *)visit->association->id;
+    asked.language = (char *)wf_language_known(visit->page->web.locale);
+    asked.email = (char *)email;
+    return apply_may_mail(visit, email) &&
+           tell_watcher(visit, WF_MESSAGE_SIGN_IN_WANTED, email, &asked.base);
+}
+
+void apply_sign_in(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_site(page, &visit))
+        return;
+    page->frame.quiet = false;
+    if (page->web.is_post && apply_mail_link(&visit, apply_email_field(page, "email")))
+        wf_put_flag(visit.model, "is_sent", true);
+    wf_put_flag(visit.model, "is_out", page_field(page, "out")[0]);
+    wf_put_flag(visit.model, "shows_mailbox", page->frame.local && page->frame.sandbox);
+    apply_show(&visit, "apply_sign_in.html", TEXT_SIGN_IN);
+}
+
+static const char *mark_of_move(struct visit *visit, const char *email)
+{
+    char mark[PAGE_HEX + 1];
+    page_mac(visit->page,
+             page_format(visit->page, "move %s %s", wf_text_in(visit->person, "id"), email), mark);
+    return page_format(visit->page, "%s", mark);
+}
+
+void apply_note_move(struct visit *visit, const char *email)
+{
+    page_set_cookie(visit->page, "move", mark_of_move(visit, email), WF_HOUR);
+}
+
+static void let_in(struct visit *visit, const struct wf_sign_in *sign_in, bool moves)
+{
+    struct page *page = visit->page;
+    struct apply_session session = {.sign_in = *sign_in, .until = page->web.began + SESSION_LIFE};
+    const char *next = page_own(page, g_uri_unescape_string(page_cookie(page, "next"), NULL));
+    bool goes_on = !moves && next && g_str_has_prefix(next, page_format(page, "%s/", visit->home));
+    if (moves)
+        (void)g_strlcpy(session.chosen, wf_text_in(visit->person, "id"), sizeof session.chosen);
+    page_done(page, goes_on ? next : visit->home, NULL);
+    apply_set_session(visit, &session);
+    page_set_cookie(page, moves ? "move" : "next", "", 0);
+}
+
+/* Opening the link changes nothing, because mail scanners open it too. */
+void apply_enter(struct page *page)
+{
+    Endorse__V1__WatchNamed named = ENDORSE__V1__WATCH_NAMED__INIT;
+    struct wf_sign_in sign_in;
+    struct visit visit;
+    if (!apply_open_site(page, &visit) || !ask_session(&visit))
+        return;
+    if (!wf_sign_in_open(page->gateway->person_key, visit.association->id, page_field(page, "key"),
+                         &sign_in)) {
+        page_problem(page, "email", TEXT_LINK_CUT);
+        page_show_status(page, 404, "apply_sign_in.html", TEXT_SIGN_IN, json_incref(visit.model));
+        return;
+    }
+    bool moves =
+        visit.person && strcmp(page_cookie(page, "move"), mark_of_move(&visit, sign_in.email)) == 0;
+    named.number = sign_in.number;
+    if (page->web.is_post && is_ours(page) &&
+        tell_watcher(&visit, WF_MESSAGE_SIGNED_IN, sign_in.email, &named.base) &&
+        (!moves ||
+         apply_act(&visit, (struct page_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
+                                              .to = page_format(page, "intake/person/%s",
+                                                                wf_text_in(visit.person, "id")),
+                                              .data = json_pack("{s:s}", "email", sign_in.email)})))
+        let_in(&visit, &sign_in, moves);
+    wf_put_text(visit.model, "typed_email", sign_in.email);
+    wf_put_flag(visit.model, "moves", moves);
+    apply_show(&visit, page_has_problems(page) ? "apply_sign_in.html" : "apply_enter.html",
+               TEXT_SIGN_IN);
+}
+
+void apply_sign_out(struct page *page)
+{
+    Endorse__V1__WatchNamed named = ENDORSE__V1__WATCH_NAMED__INIT;
+    struct visit visit;
+    if (!apply_open_site(page, &visit) || !ask_session(&visit))
+        return;
+    if (visit.people && !is_ours(page)) {
+        gateway_show_message(page, 403, TEXT_NOT_SAVED, TEXT_FORM_OLD, NULL);
+    } else if (!visit.people || tell_watcher(&visit, WF_MESSAGE_SIGNED_OUT,
+                                             page->session->sign_in.email, &named.base)) {
+        page_done(page, page_format(page, "%s/sign-in?out=yes", visit.home), NULL);
+        page_set_cookie(page, visit.association->id, "", 0);
+    }
+}

@@ -1,0 +1,267 @@
+/* Signing, fees, messages to the coordinator, submitting, and what comes afterward.  GATEWAY 8.3 and 8.5. */
+#include "apply.h"
+
+#include "wf_labels.h"
+#include "wf_locale.h"
+
+#include "apply_texts.def"
+
+enum { NOTE_MOST = 2000 };
+/* Names the sentences of apply_sign.html, so it changes when they do. */
+#define AGREEMENT_VERSION "own-pages-1"
+
+static bool lacks(const struct visit *visit, const char *code)
+{
+    const json_t *requirement = apply_requirement(visit, code);
+    return requirement && !wf_flag_in(requirement, "met");
+}
+
+static const char *read_note(struct page *page, bool is_needed)
+{
+    return is_needed || page_field(page, "note")[0]
+               ? page_required(page, "note", NOTE_MOST, TEXT_WRITE_NOTE)
+               : "";
+}
+
+static bool give_notice(struct visit *visit, const char *topic, const char *note, bool ends)
+{
+    json_t *data = json_pack("{s:s s:b}", "topic", topic, "ends", ends);
+    wf_put_optional(data, "note", note);
+    return apply_send(visit, NOTICE_GIVEN, data);
+}
+
+/* ---- signing ---- */
+
+static bool sign(struct visit *visit, const char *version)
+{
+    struct page *page = visit->page;
+    const char *today = apply_iso(visit, visit->today),
+               *signed_version = page_field(page, "ethics");
+    bool owes_ethics = lacks(visit, "code-of-ethics"), owes_agreement = lacks(visit, "agreement");
+    if (owes_ethics && strcmp(signed_version, version) != 0)
+        page_problem(page, "ethics", signed_version[0] ? TEXT_ETHICS_CHANGED : TEXT_CHECK_ETHICS);
+    if (owes_agreement && !page_field(page, "agreement")[0])
+        page_problem(page, "agreement", TEXT_CHECK_AGREEMENT);
+    return !page_has_problems(page) &&
+           (!owes_ethics ||
+            apply_send(visit, ETHICS_SIGNED,
+                       json_pack("{s:s s:s}", "version", version, "signedOn", today))) &&
+           (!owes_agreement ||
+            apply_send(visit, AGREEMENT_SIGNED,
+                       json_pack("{s:s s:s}", "version", AGREEMENT_VERSION, "signedOn", today)));
+}
+
+void apply_sign(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_draft(page, &visit))
+        return;
+    const struct wf_ethics *code = wf_ethics_of(page->gateway->ethics, visit.association->id);
+    if (page->web.is_post && sign(&visit, code->version))
+        apply_done(&visit, "", TEXT_SIGNED_NOW);
+    apply_add_section(&visit, "sign");
+    if (apply_requirement(&visit, "code-of-ethics"))
+        wf_put(visit.model, "code", gateway_ethics(code));
+    wf_put_flag(visit.model, "has_agreement", apply_requirement(&visit, "agreement"));
+    wf_put_flag(visit.model, "owes_ethics", lacks(&visit, "code-of-ethics"));
+    wf_put_flag(visit.model, "owes_agreement", lacks(&visit, "agreement"));
+    apply_show(&visit, "apply_sign.html", TEXT_TASK_SIGN);
+}
+
+/* ---- fees, and other things that the coordinator confirms ---- */
+
+void apply_fees(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_draft(page, &visit))
+        return;
+    const json_t *all = json_object_get(visit.model, "requirements");
+    const char *currency = wf_text_in(visit.model, "currency"), *locale = page->web.locale;
+    json_t *fees = json_array();
+    int64_t owed = 0;
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *one = json_array_get(all, i);
+        if (strcmp(wf_text_in(one, "unit"), "minor-units") != 0 || wf_number_in(one, "needed") == 0)
+            continue;
+        owed +=
+            wf_flag_in(one, "met") ? 0 : wf_number_in(one, "needed") - wf_number_in(one, "have");
+        wf_put_text(one, "label",
+                    apply_in(&visit, wf_label("requirement", wf_text_in(one, "code"), "")));
+        wf_put_text(one, "amount", wf_money(locale, currency, wf_number_in(one, "needed")));
+        (void)json_array_append(fees, one);
+    }
+    apply_add_section(&visit, "fees");
+    wf_put(visit.model, "fees", fees);
+    wf_put_text(visit.model, "owed", wf_money(locale, currency, owed));
+    wf_put_text(visit.model, "pay_text", page->frame.branding->paying.text);
+    wf_put_text(visit.model, "pay_link", page->frame.branding->paying.link);
+    apply_show(&visit, "apply_fees.html", TEXT_TASK_FEES);
+}
+
+void apply_message(struct page *page)
+{
+    static const struct wf_value topics[] = {{"NOTICE_FEES", "fees"},
+                                             {"NOTICE_MEMBERSHIP", "membership"},
+                                             {"NOTICE_TRANSCRIPTS", "documents"},
+                                             {"NOTICE_SUPERVISION", "rsc"},
+                                             {"NOTICE_RATERS", "raters"}};
+    struct visit visit;
+    const struct wf_value *topic = topics;
+    if (!apply_open_draft(page, &visit))
+        return;
+    while (topic < topics + G_N_ELEMENTS(topics) &&
+           strcmp(topic->name, page_field(page, "topic")) != 0)
+        topic++;
+    if (topic == topics + G_N_ELEMENTS(topics)) {
+        page_not_found(page);
+        return;
+    }
+    bool ends = page_field(page, "ends")[0];
+    bool is_question = strcmp(topic->value, "rsc") == 0 || strcmp(topic->value, "raters") == 0;
+    if (page->web.is_post &&
+        give_notice(&visit, topic->name, ends ? "" : read_note(page, is_question), ends))
+        apply_done(&visit, "", ends ? TEXT_NOTICE_TAKEN_BACK : TEXT_NOTICE_SENT);
+    apply_add_section(&visit, topic->value);
+    wf_put_flag(visit.model, page_format(page, "about_%s", topic->value), true);
+    wf_put_flag(visit.model, "is_question", is_question);
+    wf_put_text(visit.model, "website", page->frame.branding->contact.website);
+    apply_show(&visit, "apply_message.html", wf_text_in(visit.model, "heading"));
+}
+
+/* ---- submitting ---- */
+
+/* The answer goes first, so that the reviewers never see the application without it. */
+static bool submit(struct visit *visit)
+{
+    const char *note = read_note(visit->page, false), *today = apply_iso(visit, visit->today);
+    return (!note[0] || give_notice(visit, "NOTICE_ANSWER", note, false)) &&
+           apply_send(visit, APPLICATION_SUBMITTED, json_pack("{s:s}", "submittedOn", today));
+}
+
+static json_t *by_kind(struct visit *visit, const json_t *entries)
+{
+    static const struct wf_value kinds[] = {{"education", TEXT_TASK_EDUCATION},
+                                            {"work", TEXT_TASK_WORK},
+                                            {"training", TEXT_TASK_TRAINING},
+                                            {"rsc", TEXT_TASK_RSC}};
+    json_t *groups = json_array();
+    for (size_t n = 0; n < G_N_ELEMENTS(kinds); n++) {
+        json_t *kept = json_array();
+        for (size_t i = 0; i < json_array_size(entries); i++) {
+            json_t *entry = json_array_get(entries, i);
+            if (!wf_flag_in(entry, "dropped") &&
+                strcmp(wf_text_in(entry, "kind_of_entry"), kinds[n].name) == 0)
+                (void)json_array_append(kept, entry);
+        }
+        (void)json_array_append_new(groups,
+                                    json_pack("{s:s s:s s:o}", "of", kinds[n].name, "group_title",
+                                              apply_in(visit, kinds[n].value), "kept", kept));
+    }
+    return groups;
+}
+
+/* It is also how an application is read once it has been submitted. */
+void apply_check(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_file(page, &visit))
+        return;
+    json_t *model = visit.model;
+    if (wf_flag_in(model, "is_portals") || !wf_flag_in(model, "is_kept") ||
+        (page->web.is_post && !wf_flag_in(model, "can_edit"))) {
+        apply_done(&visit, "", NULL);
+        return;
+    }
+    if (page->web.is_post && submit(&visit))
+        apply_done(&visit, "", TEXT_SUBMITTED_NOW);
+    wf_put(model, "groups", by_kind(&visit, apply_all_entries(&visit)));
+    (void)apply_add_documents(&visit);
+    apply_add_tasks(&visit);
+    wf_put_flag(model, "is_sent_back", json_object_get(model, "reasons"));
+    wf_put_text(model, "typed_note", wf_text_in(model, "answer"));
+    apply_show(&visit, "apply_check.html", TEXT_MY_APPLICATION);
+}
+
+void apply_category(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_draft(page, &visit))
+        return;
+    json_auto_t *data = json_pack("{s:s}", "changedOn", apply_iso(&visit, visit.today));
+    const json_t *all = json_object_get(visit.person, "applications");
+    for (size_t i = 0; page->web.is_post && i < json_array_size(all); i++) {
+        const json_t *other = json_array_get(all, i);
+        if (wf_flag_in(other, "is_open") &&
+            strcmp(wf_text_in(other, "id"), wf_text_in(visit.model, "id")) != 0 &&
+            strcmp(apply_category_code(&visit, other), page_field(page, "category")) == 0)
+            page_problem(page, "category", TEXT_STARTED_BEFORE);
+    }
+    if (page->web.is_post && apply_read_category(&visit, data) &&
+        apply_send(&visit, APPLICATION_CATEGORY_CHANGED, json_incref(data)))
+        apply_done(&visit, "", TEXT_CATEGORY_SAVED);
+    apply_fill(page, "category", apply_category_code(&visit, visit.model));
+    wf_put(visit.model, "categories", apply_categories(&visit));
+    apply_show(&visit, "apply_category.html", TEXT_CHANGE_CATEGORY);
+}
+
+/* ---- afterward ---- */
+
+void apply_withdraw(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_file(page, &visit))
+        return;
+    if (!wf_flag_in(visit.model, "is_open") || wf_flag_in(visit.model, "is_portals") ||
+        (page->web.is_post && apply_send(&visit, APPLICATION_WITHDRAWN, json_object())))
+        apply_done(&visit, "", NULL);
+    apply_show(&visit, "apply_withdraw.html", TEXT_WITHDRAW);
+}
+
+/* No portal books the sitting, so the coordinator gets a message. */
+static bool ask_for_retake(struct visit *visit, const json_t *exam)
+{
+    static const char *const owed[] = {[1] = "owes_one", [2] = "owes_two"};
+    struct page *page = visit->page;
+    wf_date sitting = page_date_field(page, "sitting");
+    for (unsigned part = 1; part < G_N_ELEMENTS(owed); part++) {
+        if (page_has_problems(page) ||
+            (wf_flag_in(exam, owed[part]) &&
+             !apply_act(visit, (struct page_call){
+                                   .message = WF_MESSAGE_RETAKE_REQUESTED,
+                                   .data = json_pack("{s:i s:s s:s}", "part", (int)part,
+                                                     "requestedOn", apply_iso(visit, visit->today),
+                                                     "sittingOn", apply_iso(visit, sitting)),
+                                   .number = part})))
+            return false;
+    }
+    return give_notice(visit, "NOTICE_EXAM",
+                       page_say(page, apply_in(visit, TEXT_RETAKE_NOTE),
+                                {"date", wf_day(page->web.locale, sitting)}),
+                       false);
+}
+
+void apply_exam(struct page *page)
+{
+    struct visit visit;
+    if (!apply_open_file(page, &visit))
+        return;
+    json_t *exam = json_object_get(visit.model, "exam");
+    const char *appeal = page_field(page, "appeal");
+    if (!exam || wf_flag_in(visit.model, "is_portals"))
+        apply_done(&visit, "", NULL);
+    else if (page->web.is_post && appeal[0] &&
+             apply_send(&visit, APPEAL_REQUESTED,
+                        json_pack("{s:s s:s s:s}", "examId", wf_text_in(exam, "examId"), "kind",
+                                  appeal, "requestedOn", apply_iso(&visit, visit.today))))
+        apply_done(&visit, "/exam", TEXT_APPEAL_SENT);
+    else if (page->web.is_post && !appeal[0] &&
+             (page_field(page, "retake")[0]
+                  ? ask_for_retake(&visit, exam)
+                  : give_notice(&visit, "NOTICE_EXAM", read_note(page, true), false)))
+        apply_done(&visit, "/exam", TEXT_NOTICE_SENT);
+    wf_put_flag(visit.model, page_format(page, "step_%s", wf_text_in(exam, "step")), true);
+    wf_put(
+        visit.model, "notice",
+        json_incref(apply_find(json_object_get(visit.model, "notices"), "topic", "NOTICE_EXAM")));
+    apply_show(&visit, "apply_exam.html", TEXT_EXAM);
+}

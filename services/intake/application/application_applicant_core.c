@@ -1,0 +1,183 @@
+/* What applicants do for themselves, and what they leave to the coordinator to confirm.  SPEC 2.28. */
+#include "application_judge.h"
+#include "application_rules.h"
+
+#include <string.h>
+
+enum { REMINDERS_MOST = 3 };
+#define REMINDER_GAP (3 * WF_DAY) /* assumed */
+
+/* ---- what an applicant may send ---- */
+
+/* An earlier day could bring earlier rules and fees.  The association's today can be yesterday in UTC. */
+static bool needs_witness(const struct application_work *work)
+{
+    const union application_content *is = &work->event->is;
+    switch ((int)work->event->kind) {
+    case APPLICATION_EVENT_REGISTERED:
+        return is->registration.imported || is->registration.on < application_today(work) - 1;
+    case APPLICATION_EVENT_TRANSCRIPT:
+        return is->transcript.official;
+    case APPLICATION_EVENT_RATER_NAMED:
+    case APPLICATION_EVENT_RATER_REPLACED:
+        return is->rater.endorsed || is->rater.endorsed_category != 0;
+    default:
+        return false;
+    }
+}
+
+enum application_reason_id application_why_not_theirs(const struct application_work *work)
+{
+    const struct application_event *event = work->event;
+    const struct application_state *state = work->after;
+    const struct application_registration *whose =
+        event->kind == APPLICATION_EVENT_REGISTERED && state->state == APPLICATION_NONE
+            ? &event->is.registration
+            : &state->registration;
+    if (!wf_is_applicant(event->meta.actor))
+        return APPLICATION_REASON_NONE;
+    if (state->portal[0] ||
+        !wf_is_applicant_of(event->meta.actor, whose->association, whose->person))
+        return APPLICATION_REASON_OTHER_PORTAL;
+    if (event->kind == APPLICATION_EVENT_ENTRY && application_is_with_reviewers(state->state))
+        return APPLICATION_REASON_SUBMITTED;
+    return needs_witness(work) ? APPLICATION_REASON_NOT_OWN_WORD : APPLICATION_REASON_NONE;
+}
+
+/* ---- reminding a rater ---- */
+
+wf_time application_remindable_at(const struct application_rater *rater)
+{
+    wf_time last = rater->reminded_at > rater->named_at ? rater->reminded_at : rater->named_at;
+    return application_can_resend(rater) && rater->reminders < REMINDERS_MOST ? last + REMINDER_GAP
+                                                                              : WF_NEVER;
+}
+
+struct wf_verdict application_rule_rater_reminded(struct application_work *work)
+{
+    int32_t place = application_find_rater(work->after, work->event->is.rater.rater);
+    if (place < 0)
+        return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
+    struct application_rater *rater = &work->after->raters[place];
+    if (!application_can_resend(rater))
+        return application_refuse(APPLICATION_REASON_NOT_AWAITED);
+    if (work->now < application_remindable_at(rater))
+        return application_refuse(APPLICATION_REASON_REMINDED_LATELY);
+    rater->reminders++;
+    rater->reminded_at = work->now;
+    application_push(work, APPLICATION_RESEND)->index = place;
+    return wf_applied();
+}
+
+/* ---- notices ---- */
+
+enum application_topic application_topic_of(enum requirement_id requirement)
+{
+    const struct requirement_row *row = requirement_row(requirement);
+    if (row->of == REQUIREMENT_OF_FEES)
+        return NOTICE_FEES;
+    if (row->of == REQUIREMENT_OF_RATERS)
+        return NOTICE_RATERS;
+    if (requirement == REQUIREMENT_MEMBERSHIP)
+        return NOTICE_MEMBERSHIP;
+    if (requirement == REQUIREMENT_TRANSCRIPTS)
+        return NOTICE_TRANSCRIPTS;
+    return requirement == REQUIREMENT_RETURN_PROVIDER ||
+                   (requirement >= REQUIREMENT_RSC && requirement <= REQUIREMENT_RSC_PROVIDERS)
+               ? NOTICE_SUPERVISION
+               : NOTICE_NONE;
+}
+
+wf_time application_first_notice(const struct application_state *state)
+{
+    wf_time first = 0;
+    for (int topic = NOTICE_FEES; topic < NOTICE_ANSWER; topic++) {
+        if (state->noticed_at[topic] && (!first || state->noticed_at[topic] < first))
+            first = state->noticed_at[topic];
+    }
+    return first;
+}
+
+struct wf_verdict application_rule_notice(struct application_work *work)
+{
+    const struct application_notice *notice = &work->event->is.notice;
+    if (notice->topic == NOTICE_ANSWER)
+        return application_is_draft(work->after->state) ? wf_applied()
+                                                        : application_rule_refuse_submitted(work);
+    wf_time *since = &work->after->noticed_at[notice->topic];
+    if (notice->ends && !*since)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (notice->ends && application_by_staff(work) && !work->after->portal[0])
+        application_mail(work, APPLICATION_MAIL_ANSWERED, WF_NO_DATE);
+    if (notice->ends || !*since)
+        *since = notice->ends ? 0 : work->now;
+    return wf_applied();
+}
+
+/* A bit for each topic that lacks something.  The waiting time after the registration is no lack, since it passes. */
+static unsigned lacks_of(const struct application_work *work, const struct application_state *state,
+                         wf_date *ready_on)
+{
+    struct requirement_list list;
+    unsigned lacks = 0;
+    if (!application_is_draft(state->state) ||
+        !application_judge(work->policy, state, work->now, &list))
+        return 1u << NOTICE_NONE;
+    *ready_on = list.on;
+    for (int32_t i = 0; i < list.count; i++) {
+        const struct requirement_result *result = &list.results[i];
+        if (!result->met && result->id == REQUIREMENT_REGISTER_LEAD)
+            *ready_on += (wf_date)(result->needed - result->have);
+        else if (!result->met)
+            lacks |= 1u << application_topic_of(result->id);
+    }
+    return lacks;
+}
+
+static bool mails_applicant(const struct application_work *work)
+{
+    bool does = false;
+    for (int32_t i = 0; i < work->effects->count; i++)
+        does |= work->effects->list[i].kind == APPLICATION_MAIL;
+    return does;
+}
+
+static bool awaits_raters(const struct application_state *state)
+{
+    bool does = false;
+    for (int32_t i = 0; i < state->rater_count; i++)
+        does |= application_rating_is_open(&state->raters[i]);
+    return does;
+}
+
+void application_mind_applicant(struct application_work *work)
+{
+    const struct application_state *before = work->before;
+    struct application_state *after = work->after;
+    bool is_theirs = wf_is_applicant(work->event->meta.actor);
+    wf_date ready_on = WF_NO_DATE;
+    if (is_theirs) {
+        after->by_applicant = true;
+        after->registration.imported = false; /* whoever works on it needs its letters */
+    }
+    if (!after->by_applicant && !application_first_notice(after))
+        return;
+    if (application_state_is_final(after->state))
+        memset(after->noticed_at, 0, sizeof after->noticed_at);
+    if (after->exam.step != before->exam.step)
+        after->noticed_at[NOTICE_EXAM] = 0;
+    unsigned lacked = lacks_of(work, before, &ready_on), lacks = lacks_of(work, after, &ready_on);
+    for (int topic = NOTICE_FEES; topic < NOTICE_EXAM; topic++) {
+        if ((lacked & ~lacks) >> topic & 1)
+            after->noticed_at[topic] = 0;
+    }
+    /* The last thing to arrive is often someone else's, and then only a letter tells the applicant. */
+    if (!after->by_applicant || after->portal[0] || is_theirs || before->state != after->state ||
+        !application_is_draft(after->state) || mails_applicant(work))
+        return;
+    if (lacked && !lacks)
+        application_mail(work, APPLICATION_MAIL_READY, ready_on);
+    else if (awaits_raters(before) && !awaits_raters(after))
+        application_mail(work, APPLICATION_MAIL_REMINDER,
+                         application_last_day(work->policy, after));
+}

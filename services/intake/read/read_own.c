@@ -1,0 +1,261 @@
+/* What an applicant's own pages read: whose mailbox has signed in, and their applications.  SPEC 15.10. */
+#include "read_view.h"
+
+#include "application_staff.h"
+#include "own_case.h"
+#include "person_check.h"
+#include "person_directory.h"
+#include "watcher_codec.h"
+#include "wf_applicant.h"
+#include "wf_current.h"
+#include "wf_sign_in.h"
+#include "wf_validate.h"
+
+#include <glib.h>
+#include <string.h>
+
+/* Only the gateway asks, and it names no role. */
+static int open_asked(struct read_asked *asked, struct intake *intake,
+                      const ProtobufCMessage *payload, struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
+    if (person_directory_refresh(intake, error))
+        return -1;
+    return read_asked_begin(asked, intake, question, error);
+}
+
+/* ---- a session ---- */
+
+struct gathering {
+    const struct intake *intake;
+    json_t *people; /* by ID */
+};
+
+static void add_application(void *context, const char *id, const struct read_brief *brief)
+{
+    const struct gathering *gathering = context;
+    const json_t *person =
+        json_object_get(gathering->people, own_continued(gathering->intake, brief->applicant));
+    if (person && !brief->is_mistaken)
+        (void)json_array_append_new(json_object_get(person, "applications"),
+                                    json_pack("{s:s s:s s:i s:i s:b s:b s:o}", "id", id, "state",
+                                              application_state_name(brief->state), "category",
+                                              brief->category, "age_line", brief->age_line,
+                                              "is_open", !application_state_is_final(brief->state),
+                                              "is_return", brief->is_return, "registeredOn",
+                                              json_date(brief->registered_on)));
+}
+
+static json_t *person_json(const struct read_asked *asked, const struct person_entry *entry,
+                           const struct person_state *state)
+{
+    json_t *standings = json_array();
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        const struct person_standing *one = &state->standings[i];
+        if (strcmp(one->association, asked->association->id) == 0 && one->status)
+            (void)json_array_append_new(standings,
+                                        json_pack("{s:i s:i s:i s:o*}", "category", one->category,
+                                                  "age_line", one->age_line, "status", one->status,
+                                                  "dueOn", json_date(one->renewal_due)));
+    }
+    return json_pack("{s:s s:s s:s s:s s:b s:b s:o s:[]}", "id", entry->id, "name", entry->name,
+                     "email", entry->email, "region", state->region, "is_portals",
+                     state->keeper[0] != '\0', "is_endorsed", state->standing_count > 0,
+                     "standings", standings, "applications");
+}
+
+static int gather_people(const struct read_asked *asked, const char *email, json_t *people,
+                         struct wf_error *error)
+{
+    struct person_state *state = g_new(struct person_state, 1);
+    int result = 0;
+    const char *here = asked->association->id;
+    for (const GSList *one = person_directory_ever_at(asked->intake, email); one && !result;
+         one = one->next) {
+        const struct person_entry *entry = one->data;
+        if (g_ascii_strcasecmp(entry->email, email) != 0 || entry->has_died ||
+            !person_entry_is_known_at(entry, here) || !person_entry_is_open_to(entry, here))
+            continue;
+        result = person_check_read(asked->intake, entry->id, state, error);
+        wf_put(people, entry->id, person_json(asked, entry, state));
+    }
+    g_free(state);
+    return result || json_object_size(people) == 0
+               ? result
+               : read_files_each(asked->intake, here, add_application,
+                                 &(struct gathering){asked->intake, people}, error);
+}
+
+static bool has_case(const json_t *person)
+{
+    return json_array_size(json_object_get(person, "standings")) > 0 ||
+           json_array_size(json_object_get(person, "applications")) > 0;
+}
+
+/* Anyone can name an address as a rater's, so a record without a case stands back behind one that has one. */
+static json_t *rows_of(json_t *people)
+{
+    json_t *rows = json_array(), *person = NULL;
+    const char *id = NULL;
+    bool any_has_case = false;
+    json_object_foreach(people, id, person) any_has_case |= has_case(person);
+    json_object_foreach(people, id, person)
+    {
+        if (has_case(person) || !any_has_case)
+            (void)json_array_append(rows, person);
+    }
+    return rows;
+}
+
+/* {email, number}: the {people} of the association who have that address now, or {is_over} after a sign-out. */
+static json_t *session_json(const struct read_asked *asked, struct wf_error *error)
+{
+    const char *email = wf_text_in(asked->arguments, "email");
+    struct watcher watcher = {0};
+    json_auto_t *people = json_object();
+    if (!wf_email_is_valid(email)) {
+        (void)wf_fail(error, WF_INVALID, "email is no address");
+        return NULL;
+    }
+    g_autofree char *id =
+        wf_sign_in_watcher(asked->intake->person_key, asked->association->id, email);
+    if (wf_current_read(asked->intake->worker, &watcher_machine, id, &watcher, error))
+        return NULL;
+    if (wf_number_in(asked->arguments, "number") <= watcher.signed_out)
+        return json_pack("{s:b}", "is_over", true);
+    return gather_people(asked, email, people, error)
+               ? NULL
+               : json_pack("{s:o}", "people", rows_of(people));
+}
+
+int read_session(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                 const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+{
+    struct read_asked asked;
+    (void)worker, (void)id, (void)state;
+    return open_asked(&asked, service, payload, error)
+               ? -1
+               : read_asked_reply(&asked, session_json(&asked, error), reply);
+}
+
+/* ---- a namesake ---- */
+
+struct search {
+    const struct read_asked *asked;
+    const struct person_entry *person, *found;
+};
+
+static void take_namesake(void *context, void *owner, enum wf_name_match match)
+{
+    struct search *search = context;
+    const struct person_entry *entry = owner;
+    if (match == WF_NAME_MATCHES && entry != search->person &&
+        person_entry_is_at(entry, search->asked->association->id) &&
+        wf_names_are_alike(entry->name, search->person->name))
+        search->found = entry;
+}
+
+const char *read_namesake(const struct read_asked *asked, const char *person)
+{
+    if (person_directory_refresh(asked->intake, &(struct wf_error){0}))
+        return "";
+    struct search search = {
+        asked, person_directory_get(asked->intake, own_continued(asked->intake, person)), NULL};
+    if (search.person->name[0])
+        person_directory_search(asked->intake, search.person->name, take_namesake, &search);
+    return search.found ? search.found->id : "";
+}
+
+/* ---- an application ---- */
+
+/* Takes the real step on a copy. */
+bool read_own_can_submit(const struct application_showing *at)
+{
+    const struct application_registration *whose = &at->state->registration;
+    g_autofree struct application_event *event = g_new0(struct application_event, 1);
+    g_autofree struct application_state *after = g_new(struct application_state, 1);
+    g_autofree struct application_effects *effects = g_new0(struct application_effects, 1);
+    event->kind = APPLICATION_EVENT_SUBMITTED;
+    event->is.submission.on = at->asked->today;
+    (void)g_snprintf(event->meta.actor, sizeof event->meta.actor, APPLICANT_ACTOR "%s/%s",
+                     whose->association, whose->person);
+    return application_step(at->policy, at->state, event, at->now, after, effects).step ==
+           WF_APPLIED;
+}
+
+static bool has_live_request(const struct application_showing *at, const char *person)
+{
+    for (int32_t i = 0; person[0] && i < at->state->rater_count; i++) {
+        const struct application_rater *rater = &at->state->raters[i];
+        if ((application_rating_is_open(rater) || rater->state == RATING_IS_COMPLETED) &&
+            rater->request != wf_number_in(at->asked->arguments, "replaces") &&
+            strcmp(own_continued(at->intake, rater->id), own_continued(at->intake, person)) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* {find, email, replaces}: the ID of the {person} who has that name and address, which the pages never show. */
+static json_t *rater_json(const struct application_showing *at)
+{
+    wf_put_text(at->asked->arguments, "applicant", at->state->registration.person);
+    json_auto_t *known = read_recognize(at->asked, at->error);
+    return known ? json_pack("{s:s s:b s:b}", "person", wf_text_in(known, "person"),
+                             "is_applicants", wf_flag_in(known, "is_applicants"), "is_asked",
+                             has_live_request(at, wf_text_in(known, "addressed")))
+                 : NULL;
+}
+
+static json_t *file_json(struct application_showing at)
+{
+    const struct application_state *state = at.state;
+    const char *part = wf_text_in(at.asked->arguments, "part");
+    if (!state || state->is_mistaken ||
+        strcmp(state->registration.association, at.asked->association->id) != 0 ||
+        strcmp(own_continued(at.intake, state->registration.person), at.asked->question->person) !=
+            0) {
+        (void)wf_fail(at.error, WF_NOT_FOUND, "no such application");
+        return NULL;
+    }
+    if (strcmp(part, "rater") == 0)
+        return rater_json(&at);
+    if (!part[0] && !state->removed_on &&
+        application_log_read(wf_worker_store(at.intake->worker), at.id, at.log, at.error))
+        return NULL;
+    g_autofree struct read_brief *brief = read_brief_new(at.policy, state, at.now);
+    at.brief = brief;
+    json_auto_t *advice = part[0] || state->removed_on ? json_array() : read_advice(&at);
+    if (!advice)
+        return NULL;
+    json_t *answer = application_view(at, !part[0]                       ? READ_HEAD
+                                          : strcmp(part, "entries") == 0 ? READ_ENTRIES
+                                                                         : READ_COMPETENCIES);
+    if (answer && !part[0])
+        wf_put(answer, "advice", json_incref(advice));
+    return answer;
+}
+
+int read_own_file(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                  const char *id, const void *state, struct wf_buffer *reply,
+                  struct wf_error *error)
+{
+    struct read_asked asked;
+    (void)worker;
+    if (open_asked(&asked, service, payload, error))
+        return -1;
+    json_auto_t *log = json_array();
+    const char *locale = wf_text_in(asked.arguments, "locale");
+    json_t *answer = file_json(
+        (struct application_showing){.audience = TO_SELF,
+                                     .id = id,
+                                     .state = state,
+                                     .policy = &asked.intake->policy,
+                                     .intake = asked.intake,
+                                     .asked = &asked,
+                                     .log = log,
+                                     .after = wf_text_in(asked.arguments, "after"),
+                                     .locale = locale[0] ? locale : asked.association->locale,
+                                     .now = asked.now,
+                                     .error = error});
+    return read_asked_reply(&asked, answer, reply);
+}

@@ -1,0 +1,243 @@
+#!/usr/bin/python3
+"""People apply by themselves, and the coordinator only confirms.  GATEWAY 8, and intake SPEC 2.28 and 3.18."""
+import re
+
+from applicant import ENTRIES, Applicant
+from files_house import MASS, VIRGINIA, files_house
+from own_pages import switch_on_own_pages
+from owners import Owners
+from renewal_office import sees
+from story import answer_form, application
+from system import wait_until
+from uploads import MOST, pdf
+
+RATERS = (("Sage Sample", "sage@work.example", "RATER_RSC_PROVIDER"), ("Pat Placeholder", "pat@work.example", "RATER_SUPERVISOR"),
+          ("Cam Madeup", "cam@work.example", "RATER_COLLEAGUE"))
+
+
+def refused(page, *phrases):
+    return sees(page, *phrases, status=422)
+
+
+def a_link_works_once(house):
+    ada = Applicant(house, "Ada+mine@home.example")
+    refused(ada.send(ada.home + "/sign-in", {"email": "ada@"}), "Please enter an email address")
+    link = ada.link()
+    assert "ada" not in link.lower().split("key=")[0] and "home.example" not in link
+    sees(ada.get(link[:-3]), "not complete", status=404)
+    sees(ada.get(link.replace(MASS, VIRGINIA)), status=404)
+    sees(ada.get(link), "You are signing in as")
+    assert ada.get(ada.home + "/start").path.endswith("/sign-in"), "opening the link signs no one in"
+    sees(ada.enter(link), "Start an application", "Your full name")
+    refused(Applicant(house, ada.email).enter(link), "has been used")
+    stolen = Applicant(house, ada.email)
+    stolen.cookies = dict(ada.cookies)
+    sees(stolen.get(ada.home), "Welcome")
+    typed = ada.get(ada.home + "/start")
+    sees(typed.submit("Sign out"), "You are signed out")
+    assert stolen.get(ada.home).path.endswith("/sign-in"), "a copy of the cookie ends too"
+    kept = sees(stolen.send(typed.path, typed.fields("Start my") | {"name": "Ada Kept"}), "sign in again", status=401)
+    late = ada.link()
+    house.pass_time("61m")
+    refused(ada.enter(late), "more than an hour old")
+    stolen.sign_in()
+    assert 'value="Ada Kept"' in refused(kept.submit("Send it again"), "choose a category").html
+
+
+def no_one_can_be_flooded(house):
+    victim = Applicant(house, "victim@home.example")
+    answers = [victim.send(victim.home + "/sign-in", {"email": victim.email}).status for _ in range(7)]
+    assert answers == [200] * 5 + [422] * 2, answers
+    tagged = [victim.send(victim.home + "/sign-in", {"email": f"victim+{number}@home.example"}).status for number in range(30)]
+    assert tagged.count(200) == 23, tagged
+
+
+def entries_are_kept_as_typed(ada):
+    form = ada.get(ada.url + "/entry?of=training")
+    wrong = refused(form.submit("Save", **ENTRIES["training"] | {"hoursHundredths": "three", "completedOn": "2199-01-01",
+                                                                 "description": "Línea <1>", "competencies": ["safe-visits"]}),
+                    "Hours: Please enter a number", "has not come yet")
+    assert wrong.fields("Save")["competencies"] == ["safe-visits"] and wrong.fields("Save")["description"] == ["Línea <1>"]
+    sent = wrong.fields("Save") | {"hoursHundredths": "1,5", "completedOn": "2025-02-02"}
+    for _ in range(2):
+        page = sees(ada.send(wrong.path, sent), "Your entry is saved", "1.5 hours", "28.5 more hours", "Counts")
+    assert page.text.count("Línea <1>") == 1, "a form that is sent twice is saved once"
+    edit = page.follow("Change")
+    assert edit.fields("Save")["hoursHundredths"] == ["1.5"]
+    page = sees(edit.submit("Save", hoursHundredths="30"), "30 hours", "Línea <1>")
+    page = sees(page.submit("Remove"), "30 more hours", "Removed entries")
+    sees(page.follow("Put it back").submit("Save"), "30 hours", "Línea <1>", "Counts")
+    sees(ada.get(ada.url + "/competencies"), "Listening to babies", "Gap")
+    refused(ada.add("work", untilOn="2010-01-01"), "before the first day")
+    sees(ada.add("work", paid="no", title="Helper"), "Does not count", "Only paid work counts")
+    sees(ada.add("education"), "Adds nothing to a minimum")
+    sees(ada.add("work"), "Counts")
+    sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "all that the rules ask")
+    sees(ada.add("rsc"), "Sage Sample", "Only the application says that the provider is endorsed")
+
+
+def documents_are_their_own(ada, robin):
+    page = ada.get(ada.url + "/documents")
+    what = re.search(r'value="(of:\w+)"', page.html)[1]
+    refused(page.submit("Save the document", what=what, file=("a.pdf", b"<html>")), "PDF, JPEG, or PNG")
+    refused(page.submit("Save the document", what=what, file=("a.pdf", pdf(size=2 * MOST))), "larger than 8 MB")
+    for _ in range(2):
+        saved = sees(page.submit("Save the document", what=what, file=("mine.pdf", pdf("Mine"))), "Unofficial copy")
+    assert saved.html.count("/document?item=") == 1 and saved.follow("mine.pdf").body == pdf("Mine")
+    refused(saved.submit("Remove"), "only transcript")
+    theirs = sees(robin.post(ada.staff_url + "/documents", file=("rating.pdf", pdf("Secret")), kind="DOCUMENT_OTHER"), "by the applicant")
+    secret = theirs.named("a", "rating.pdf").attributes["href"].split("/")[-1]
+    assert "rating.pdf" not in ada.get(ada.url + "/documents").text
+    sees(ada.get(f"{ada.url}/document?item={secret}"), status=404)
+    refused(ada.post(ada.url + "/documents", remove=secret), "cannot find that document")
+
+
+def raters_stay_unseen(house, ada, robin):
+    known = house.draft("Patricia Quince Placeholder")
+    refused(ada.name_rater("Someone Else", "ADA+other@home.example"), "your own address")
+    refused(ada.name_rater("Ada Example", "second@home.example"), "your own name")
+    sees(ada.name_rater(*RATERS[0][:1], "gone@work.example", RATERS[0][2]), "Asked")
+    page = wait_until("the bounce", lambda: "did not arrive" in (page := ada.get(ada.url + "/raters")).text and page)
+    sees(page.follow("Correct the address").submit("Ask this rater", email=RATERS[0][1]), RATERS[0][1])
+    page = sees(ada.name_rater("Patricia Placeholder", known.email, RATERS[1][2]), "Patricia Placeholder")
+    assert "Quince" not in page.text and known.person not in page.html, "the record stays unseen"
+    sees(robin.get(ada.staff_url), "Patricia Quince Placeholder, rater")
+    sees(ada.name_rater("Patricia Placeholder", known.email, RATERS[1][2]), "already asked")
+    refused(ada.name_rater("Another Name", known.email.upper()), "already asked")
+    sees(ada.name_rater(*RATERS[2]), "Cam Madeup")
+    sees(ada.get(house.link_of(RATERS[2][1])), "waived")
+    refused(ada.post(ada.url + "/raters", item="4", remind="yes"), "three days")
+    house.pass_time("3d")
+    sees(ada.post(ada.url + "/raters", item="4", remind="yes"), "link again")
+    wait_until("the reminder", lambda: len(house.letters(RATERS[2][1], "/rate/")) > 1)
+    page = sees(ada.get(ada.url), "a teacher, trainer, or consultant")
+    assert "a program supervisor" not in page.text, "only what the named raters cannot bring is asked for"
+    return [RATERS[0][1], known.email, RATERS[2][1]]
+
+
+def their_word_sets_nothing(house, ada, robin):
+    sees(ada.get(ada.url + "/fees"), "How to pay").submit("I have paid", note="By check\nnumber 7")
+    sees(ada.get(ada.url).follow("Membership").submit("I am a member"), "With the coordinator", "for the registration fee", "current membership")
+    refused(ada.post(ada.url + "/check"), "still missing")
+    sees(robin.get(f"/staff/{MASS}"), "Ada Example is waiting for your confirmation")
+    file = sees(robin.get(ada.staff_url), "says that they have paid", "number 7", "says that they are a member")
+    sees(file.follow("Answer the applicant").submit("Send the answer", note="No check has come."), "No check has come")
+    assert ada.url in house.letter(ada.email, "An answer")
+    sees(ada.get(ada.url + "/fees"), "The coordinator answered", "No check has come").submit("I have paid")
+    form = robin.get(ada.staff_url).follow("Confirm the payment")
+    for _ in range(2):
+        file = form.submit("Yes, it has arrived")
+    assert ada.get(ada.url + "/fees").text.count("Payment:") == 2, "one payment for each fee"
+    file.follow("Confirm the membership").submit("Yes, they are a member")
+    wait_until("the membership", lambda: "says that they" not in robin.get(ada.staff_url).text)
+    assert "With the coordinator" not in ada.get(ada.url).text
+
+
+def the_owner_takes_no_more_than_the_pages_send(house, ada, robin):
+    person = robin.get(ada.staff_url).named("a", "Ada Example").attributes["href"].split("/")[-1]
+    file, owners = f"intake/application/{ada.id}", Owners(house.system)
+    for name, to, data, word in (
+            ("FEE_PAID", file, {"paymentId": "p", "kind": "FEE_PROCESSING", "amountMinor": 1, "currency": "USD", "paidOn": "2026-01-01"}, "denied"),
+            ("MEMBERSHIP_VERIFIED", f"intake/person/{person}", {"association": MASS, "untilOn": "2099-01-01"}, "denied"),
+            ("TRANSCRIPT_RECEIVED", file, {"entryId": "e", "official": True}, "refused"),
+            ("RATER_NAMED", file, {"raterId": "r", "role": "RATER_OTHER", "endorsed": True}, "refused"),
+            ("APPLICATION_REGISTERED", file + "b", {"association": MASS, "personId": person, "category": "FA", "ageLine": "IMH",
+                                                    "registeredOn": "2026-01-01"}, "refused"),
+            ("RATER_REMINDED", file, {"raterId": "r"}, "refused"), ("NOTICE_GIVEN", file, {"topic": "NOTICE_FEES", "ends": True}, "ok")):
+        reply = owners.send_as_applicant(MASS, person, name, to, data)
+        assert reply.word == word, (name, reply)
+    assert owners.send_as_applicant(MASS, "P-other", "APPLICATION_WITHDRAWN", file, {}).word == "refused"
+    assert owners.send_as_applicant(VIRGINIA, person, "APPLICATION_WITHDRAWN", file, {}).word == "refused"
+    assert owners.send_as_applicant(MASS, "P-other", "PERSON_ADDRESS_CHANGED", f"intake/person/{person}", {"email": "x@y.example"}).word == "refused"
+    owners.close()
+
+
+def others_see_nothing(house, ada):
+    eve = Applicant(house, "eve@home.example").sign_in()
+    eve.start("Eve Example", "FA-IMH")
+    before = house.system.story(ada.id)
+    sees(eve.get(ada.url), "not under this email address")
+    sees(ada.send(ada.url + "/withdraw", eve.get(eve.url + "/withdraw").fields("Withdraw my")), status=403)
+    sees(ada.send(ada.url + "/withdraw", ada.get(ada.url + "/withdraw").fields("Withdraw my"), headers={"Sec-Fetch-Site": "cross-site"}), status=403)
+    assert house.system.story(ada.id) == before
+    return eve
+
+
+def a_portals_application_is_only_shown(house):
+    case = house.draft("Noor Example")
+    noor = Applicant(house, case.email).sign_in()
+    noor.url = f"{noor.home}/applications/{case.id}"
+    sees(noor.get(noor.url), "kept in the association's portal")
+    sees(noor.add("training"), "nothing was saved")
+    noor.post(noor.url + "/withdraw")
+    assert house.read(case)["state"] == "registered"
+    assert not noor.get(noor.home + "/details").html.count('name="name"')
+
+
+def a_draft_can_change(house, eve, robin):
+    sees(eve.get(eve.url).follow("Change the category").submit("Save", category="FS-IMH"), "Infant Family Specialist")
+    assert eve.post(eve.home + "/start", name="Eve Example", category="FS-IMH", region="MA").path == eve.url
+    sees(eve.get(eve.home + "/details").submit("Email a link", email="eve@new.example"), "We emailed a link")
+    eve.enter(wait_until("the link", lambda: eve.links("eve@new.example")).pop())
+    sees(robin.get(eve.staff_url), "eve@new.example")
+    sees(Applicant(house, "eve@home.example").sign_in().page, "You have no application")
+    twin = Applicant(house, "twin@home.example").sign_in()
+    twin.start("Eve Example", "FA-IMH")
+    sees(robin.get(twin.staff_url), "someone else on your list")
+    sees(eve.get(eve.url + "?lang=es"), "Lo que necesita su solicitud", "horas")
+    sees(eve.get(eve.url + "/withdraw?lang=en").submit("Withdraw my"), "Withdrawn")
+
+
+def decide(house, robin, ada, **fields):
+    robin.get(ada.staff_url + "/decision").submit("Continue", **fields).submit("Record it")
+    house.pass_time()
+
+
+def from_the_last_rating_to_the_registry(house, ada, robin, raters):
+    sees(ada.get(ada.url + "/sign").submit("Sign", ethics=re.search(r'name="ethics" value="([^"]+)', ada.get(ada.url + "/sign").html)[1],
+                                           agreement="yes"), "signature is saved")
+    file = robin.get(ada.staff_url)
+    file.follow("Confirm").submit("Confirm", reason="On their registry")
+    robin.get(ada.staff_url + "/documents").submit("Mark as official")
+    robin.post(ada.staff_url + "/do/vet", item="2", vetted="yes")
+    for address, rater in zip(raters, application(1, "portal").raters):
+        answer_form(house.link_of(address), rater)
+    assert "a teacher" in house.letter(ada.email, "is waiting for you"), "the last rating is in, and one role is still open"
+    ada.name_rater("Tam Testname", "tam@work.example", "RATER_TEACHER")
+    sees(ada.get(ada.url), "With your raters")
+    answer_form(house.link_of("tam@work.example"), application(1, "portal").raters[0])
+    assert ada.url in house.letter(ada.email, "ready to submit")
+    sees(ada.get(ada.url + "/check").submit("Submit my application"), "Your application is submitted")
+    sees(ada.add("training", title="Late"), "nothing was saved")
+    decide(house, robin, ada, decision="more", about="training-question", words="Which year was it?", reason="Unclear")
+    assert ada.url in house.letter(ada.email, "Which year was it?")
+    page = sees(ada.get(ada.url), "More information needed", "Which year was it?")
+    assert "Unclear" not in page.text
+    sees(page.follow("Check and submit").submit("Submit my application", note="It was 2025."), "submitted")
+    sees(robin.get(ada.staff_url), "answer to the request", "It was 2025.")
+    decide(house, robin, ada, decision="approve", reason="Complete")
+    sees(ada.get(ada.home), "My endorsements", "Active").follow("Renewal and hours")
+    refused(ada.post(ada.home + "/start", category="FS-IMH", region="MA"), "hold this endorsement already")
+
+
+def main():
+    with files_house() as house:
+        ada = Applicant(house, "ada@home.example")
+        sees(ada.get(ada.home), "not taken here", status=404)
+        robin = switch_on_own_pages(house.workspace, MASS)
+        ada.sign_in()
+        a_link_works_once(house)
+        no_one_can_be_flooded(house)
+        sees(ada.start("Ada Example", "FS-IMH"), "Not submitted yet", "30 more hours of training")
+        entries_are_kept_as_typed(ada)
+        documents_are_their_own(ada, robin)
+        raters = raters_stay_unseen(house, ada, robin)
+        their_word_sets_nothing(house, ada, robin)
+        the_owner_takes_no_more_than_the_pages_send(house, ada, robin)
+        a_draft_can_change(house, others_see_nothing(house, ada), robin)
+        a_portals_application_is_only_shown(house)
+        from_the_last_rating_to_the_registry(house, ada, robin, raters)
+
+
+if __name__ == "__main__":
+    main()
