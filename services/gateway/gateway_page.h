@@ -18,6 +18,7 @@ struct gateway_frame {
     bool sandbox;               /* ... and the one to the kept mail */
     const char *here;           /* path of the page in the main links, or NULL */
     const char *script, *style; /* the page's own files in templates/, or NULL */
+    bool is_own;                /* an applicant's page, which has apply.css too */
     bool is_unlisted;           /* search engines should leave it out */
     bool is_embedded;           /* other sites may frame it */
     const char *picture;        /* URL for previews of a shared link, or NULL */

@@ -167,7 +167,8 @@ bool apply_open_site(struct page *page, struct visit *visit)
         return false;
     }
     page->frame.quiet = page->frame.is_unlisted = true;
-    page->frame.style = "apply.css";
+    page->frame.style = "renew.css";
+    page->frame.is_own = true;
     visit->today = wf_policy_local_date(book, visit->association, page->web.now);
     visit->edition = wf_policy_edition(visit->association, visit->today);
     visit->url = visit->home = page_format(page, "/my/%s", visit->association->id);
