@@ -28,6 +28,21 @@ local HEADER = '>BBBBBBBBBBHHHHHBc0Bc0Bc0d'
 -- Must agree with enum wf_commit_result (common/runtime/port/wf_store.h).
 local DUPLICATE, GAP, CONFLICT, REPEATED, BROKEN = 2, 3, 4, 5, 7
 
+-- Eight hex digits as four ASCII characters, with six bits of each byte.
+local function characters(digest, at)
+  return bit.band(tonumber(string.sub(digest, at, at + 7), 16), 0x3f3f3f3f) + 0x30303030
+end
+
+-- A lane is counted under a digest of its name, because names took a tenth of an ended application's room.
+-- One that an earlier release began stays under its name.
+local function field_of(call, lanes, name)
+  if call('HGET', lanes, name) then
+    return name
+  end
+  local digest = redis.sha1hex(name)
+  return struct.pack('>I4I4I4', characters(digest, 1), characters(digest, 9), characters(digest, 17))
+end
+
 local function uncount(call, lanes, lane, taken)
   if taken == 1 then
     call('HDEL', lanes, lane)
@@ -91,6 +106,7 @@ local function refused(call, keys, args, lane, first, before, act, indexes, key,
   local grows = indexes == 0 or logs_grow(call, keys, key + act, args, arg + 2 * act, indexes)
   local taken
   if first > 0 then
+    lane = field_of(call, keys[2], lane)
     taken = call('HINCRBY', keys[2], lane, '1')
     if taken ~= first then
       uncount(call, keys[2], lane, taken)

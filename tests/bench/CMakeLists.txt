@@ -6,10 +6,10 @@ target_link_libraries(
                         PkgConfig::HIREDIS PkgConfig::JANSSON wf_instrument wf_warnings)
 target_compile_definitions(endorse-bench PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 
-# The smallest store benchmark is also a test: it fails if a small ended application takes more than 12 KB of Redis.
+# The smallest store benchmark is also a test: it fails if an ended application takes more than 12 KB of Redis.
 if(NOT WF_SANITIZE)
   set_target_properties(endorse-bench PROPERTIES EXCLUDE_FROM_ALL FALSE)
-  add_test(NAME store_size_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/store.py 2000 --journals 20 --small)
+  add_test(NAME store_size_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/store.py 2000 --journals 20)
   set_tests_properties(store_size_test PROPERTIES LABELS integration TIMEOUT 900 ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR}")
   # No figure is judged: every chain must arrive once, with and without replicas.
   add_test(NAME bench_path_runs COMMAND endorse-bench path 2000)

@@ -14,7 +14,7 @@ import urllib.request
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 sys.path.insert(0, os.path.join(ROOT, "tests", "kit"))
 import system as kit  # noqa: E402
-from ended_applications import PORTAL, SETTINGS, code_of, fill, live_one, used  # noqa: E402
+from ended_applications import PORTAL, SETTINGS, code_of, fill, live_one, used, used_at_rest  # noqa: E402
 from portals import fetch  # noqa: E402
 
 PROMISED_BYTES = 12 * 1024
@@ -56,7 +56,7 @@ def restart(system):
 
 
 def measure(system, size, journals, before):
-    filled = used(system) - before
+    filled = used_at_rest(system) - before
     load, ready = restart(system)
     began, token = time.monotonic(), system.token(PORTAL)
     registry = f"{system.http}/v1/registry/MassAIMH"
@@ -82,14 +82,13 @@ def main():
     parser.add_argument("sizes", metavar="SIZE", type=int, nargs="*", default=[1000], help="ended applications (default 1000)")
     parser.add_argument("--journals", metavar="N", type=int, default=sys.maxsize,
                         help="only the first N get a journal, which saves most of the time and disk space")
-    parser.add_argument("--small", action="store_true", help="seven entries, in place of a full portfolio")
     options = parser.parse_args()
     if min(options.sizes) < 1000 or options.journals < 1:
         parser.error("SIZE must be at least 1000, and N at least 1")
     with kit.System(settings=SETTINGS + 'redis_memory_mib = "2048"\n') as system:
         with contextlib.redirect_stdout(sys.stderr):
-            model = live_one(system, is_full=not options.small)
-        before, done = used(system), 0
+            model = live_one(system, is_full=True)
+        before, done = used_at_rest(system), 0
         for size in sorted(options.sizes):
             journals = min(size, options.journals)
             fill(system, model, done, size, journals)

@@ -4,6 +4,7 @@
 #include "application_codec.h"
 #include "application_script.h"
 #include "record.h"
+#include "record_squeeze.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -194,6 +195,36 @@ START_TEST(an_ended_portfolio_is_folded_and_damage_to_it_is_an_error)
 }
 END_TEST
 
+/* Mixes runs of each kind of byte that has a column, of every length, and beyond one piece of output. */
+START_TEST(any_bytes_come_back_from_being_squeezed)
+{
+    static const struct {
+        uint8_t first;
+        uint32_t count;
+    } kinds[] = {{0, 256}, {0x80, 128}, {'0', 10}, {1, 1}};
+    struct wf_buffer plain = {0}, squeezed = {0}, back = {0};
+    uint32_t chance = (uint32_t)_i;
+    for (int runs = 0; runs < _i * _i; runs++) {
+        uint32_t kind = (chance >> 20) % 4;
+        for (uint32_t left = 1 + (chance >> 8) % (runs % 2 ? 2 : 70); left > 0; left--) {
+            chance = chance * 1664525 + 1013904223;
+            uint8_t byte = (uint8_t)(kinds[kind].first + (chance >> 12) % kinds[kind].count);
+            wf_buffer_append(&plain, &byte, 1);
+        }
+    }
+    record_squeeze(wf_buffer_bytes(&plain), &squeezed);
+    ck_assert(record_unsqueeze(wf_buffer_bytes(&squeezed), &back));
+    ck_assert_uint_eq(back.length, plain.length);
+    ck_assert(!plain.length || memcmp(back.data, plain.data, plain.length) == 0);
+    squeezed.data[2]++; /* the first column claims a byte of the last */
+    squeezed.data[14]--;
+    ck_assert(!record_unsqueeze(wf_buffer_bytes(&squeezed), &back));
+    wf_buffer_fini(&plain);
+    wf_buffer_fini(&squeezed);
+    wf_buffer_fini(&back);
+}
+END_TEST
+
 START_TEST(a_gap_in_a_list_is_an_error)
 {
     struct application_script script;
@@ -231,6 +262,7 @@ int main(void)
     tcase_add_test(tests, noise_is_survived);
     tcase_add_test(tests, held_events_keep_all_they_say);
     tcase_add_test(tests, an_ended_portfolio_is_folded_and_damage_to_it_is_an_error);
+    tcase_add_loop_test(tests, any_bytes_come_back_from_being_squeezed, 0, 50);
     tcase_add_test(tests, a_gap_in_a_list_is_an_error);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

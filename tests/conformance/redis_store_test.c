@@ -524,6 +524,22 @@ START_TEST(a_batch_longer_than_a_pipeline_is_whole)
 }
 END_TEST
 
+START_TEST(a_lane_that_an_earlier_release_began_counts_on)
+{
+    char lanes[64];
+    start(NULL);
+    (void)snprintf(lanes, sizeof lanes, "{intake:%u}:l:application:A-1", wf_partition("A-1"));
+    ck_assert_int_eq(commit_whole(1), WF_COMMIT_OK);
+    run((const char *const[]){"DEL", lanes}, 2);
+    run((const char *const[]){"HSET", lanes, "reference/request/R-1 1", "1"}, 4);
+    ck_assert_int_eq(commit_whole(1), WF_COMMIT_DUPLICATE);
+    ck_assert_int_eq(commit_whole(3), WF_COMMIT_GAP);
+    ck_assert_int_eq(commit_whole(2), WF_COMMIT_OK);
+    ck_assert_int_eq(commit_whole(2), WF_COMMIT_DUPLICATE);
+    stop();
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("redis_store");
@@ -542,6 +558,7 @@ int main(void)
     tcase_add_test(server, commits_sent_in_many_pieces_keep_their_order);
     tcase_add_test(server, few_commits_take_one_connection_and_many_take_all);
     tcase_add_test(server, a_batch_longer_than_a_pipeline_is_whole);
+    tcase_add_test(server, a_lane_that_an_earlier_release_began_counts_on);
     tcase_set_timeout(server, 60);
     suite_add_tcase(suite, server);
     SRunner *runner = srunner_create(suite);

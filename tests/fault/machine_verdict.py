@@ -7,7 +7,7 @@ import pathlib
 import redis
 
 import crash_loop
-from ended_applications import is_of_copy
+from ended_applications import is_of_copy, lane_field
 
 LIST_MOST = 64  # lines of a reader's list (services/desk/SPEC.md)
 
@@ -51,12 +51,13 @@ def lane_counts(machine):
     sent = {(sender, field[2:]): int(count) for sender, record in records.items() for field, count in record.items()
             if field.startswith("_>") and (field[2:] in records or field[2:] in gates)}
     taken = {}
+    names = (f"{sender} {record.get('_i')}" for sender, record in records.items())
+    senders = {field: name.split()[0] for name in names for field in (name, lane_field(name.encode()).decode())}
     for receiver, gate in gates.items():
         for lane, count in gate.items():
-            sender, incarnation = lane.split()
             # Nobody counts what they send to a mail (proto/SPEC.md 3.5).
-            if records.get(sender, {}).get("_i") == incarnation and not receiver.startswith("courier/effect/"):
-                taken[sender, receiver] = int(count)
+            if lane in senders and not receiver.startswith("courier/effect/"):
+                taken[senders[lane], receiver] = int(count)
     return {lane: (sent.get(lane, 0), taken.get(lane, 0)) for lane in sent | taken}
 
 

@@ -182,8 +182,11 @@ def an_advisor_learns_nothing_of_ratings(house, robin, ada):
 
 def details_outlast_the_working_copy(house, robin, case):
     before, comments = entries(house, case), advice(house, case)
+    steps = robin.get(case.url).text.count("Robin Example edited an entry")
     send(house, case, "withdrawn")
+    assert copies(house, case, "file") <= 2 and robin.get(case.url).text.count("Robin Example edited an entry") == steps > 0
     assert (copies(house, case), entries(house, case)) == (0, before)
+    assert copies(house, case, "identifiers") == 1
     key, = house.system.redis("keys", f"*:a:application:{case.id}").split()
     assert "entry:" not in house.system.redis("hkeys", key) and house.system.redis("object", "encoding", key) == "listpack"
     house.pass_time("3d")

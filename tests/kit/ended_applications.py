@@ -41,6 +41,11 @@ def is_of_copy(key):
     return bool(re.search(r"-[A-Z][A-Z0-9]{3}(-r[0-9])?$", key))
 
 
+def lane_field(name):
+    """Where a receiver counts the lane "<from> <incarnation>".  proto/SPEC.md 3.4."""
+    return bytes(48 + byte % 64 for byte in hashlib.sha1(name).digest()[:12])
+
+
 @functools.lru_cache(maxsize=64)
 def partition(name):
     value = 14695981039346656037
@@ -135,15 +140,20 @@ class Model:
         for key in self.system.redis("--scan", "--pattern", "{intake:*}:a:documents:*").split():
             shelf = key[-32:-5].encode() + b"-" + self.code  # its ID is a hash, so the copies' shelves only take up room
             self.rows.append((b"intake", b"a:documents:" + shelf, shelf, None, pairs(read(self.system, "HGETALL", key))))
+        names = (b"%s/%s %s" % (service, rest[2:].replace(b":", b"/", 1), dict(value)[b"_i"])
+                 for service, rest, _, _, value in self.rows if rest.startswith(b"a:"))
+        self.lanes = {lane_field(name): name for name in names}
         for key in self.system.redis("--scan", "--pattern", "{*}:[xtla]*").split("\n"):
             if MODEL not in key and ":x:z:held:" not in key:  # receipts expire
                 self.take_shared(key, owners)
+        assert any(rest.startswith(b"l:portal:") for _, rest, *_ in self.rows), "lane_field() is not the store's"
 
     def take_shared(self, key, owners):
         """Its rows in indexes and timers, and its lanes to the portal and the reviewers."""
         command = {"hash": ["HGETALL", key], "zset": ["ZRANGE", key, "0", "-1", "WITHSCORES"]}.get(self.system.redis("TYPE", key))
         service, number, rest = re.fullmatch(rb"{(\w+):(\d+)}:(.*)", key.encode()).groups()
         for member, value in pairs(read(self.system, *command)) if command else ():
+            member = self.lanes.get(member, member)
             if self.code not in member:
                 continue
             if rest[:2] in (b"a:", b"l:"):
@@ -178,6 +188,7 @@ class Model:
             key = b"{%s:%d}:%s" % (service, partition(name), rest.replace(self.code, code))
             if member is not None:
                 member, value = member.replace(self.code, code), value.replace(self.code, code)
+                member = lane_field(member) if rest.startswith(b"l:") else member
                 redis.put(*((b"ZADD", key, value, member) if rest == b"t" or rest.startswith(b"x:z:") else (b"HSET", key, member, value)))
             elif rest.startswith(b"s:person:"):
                 wrapped = seal(self.person_key, name + b"/key", unseal(self.person_key, owner + b"/key", value))
@@ -214,6 +225,15 @@ def indexed(system, name):
 
 def used(system):
     return int(re.search(r"used_memory:(\d+)", system.redis("INFO", "memory"))[1])
+
+
+def used_at_rest(system):
+    """The audit's last large reads take a megabyte for a moment, which must not count as room that was in use before."""
+    def at_rest():
+        buffers = int(re.search(r"mem_clients_normal:(\d+)", system.redis("INFO", "memory"))[1])
+        return buffers < 700_000 and not any(map(system.journal_lines, SERVICES))
+    wait_until("Redis to rest", at_rest, 3600)
+    return used(system)
 
 
 def fill_portfolio(system, case):

@@ -133,9 +133,11 @@ static struct sealed_file file_of(struct page *page, const json_t *told)
     struct sealed_file file = {{wf_config_text(config_of(page), "state_dir"),
                                 wf_text_in(told, "shelf"), wf_text_in(told, "file")},
                                {0}};
-    const char *hex = wf_text_in(told, "key");
-    WF_ASSERT(strlen(hex) == 2 * sizeof file.key && file.place.file[0]);
-    (void)sodium_hex2bin(file.key, sizeof file.key, hex, strlen(hex), NULL, NULL, NULL);
+    const char *key = wf_text_in(told, "key");
+    size_t length = 0;
+    int result = sodium_base642bin(file.key, sizeof file.key, key, strlen(key), NULL, &length, NULL,
+                                   sodium_base64_VARIANT_ORIGINAL);
+    WF_ASSERT(result == 0 && length == sizeof file.key && file.place.file[0]);
     return file;
 }
 

@@ -1,1 +1,1 @@
-wf_library(wf_mirror DEPENDS wf_runtime PRIVATE PkgConfig::GLIB)
+wf_library(wf_mirror DEPENDS wf_record wf_runtime PRIVATE PkgConfig::GLIB)

@@ -1,9 +1,24 @@
 #include "wf_steps.h"
 
+#include "record_squeeze.h"
 #include "wf_json.h"
 #include "wf_slice.h"
 
 #include <glib.h>
+#include <string.h>
+
+/* The member "folded:<version>" has entries, one on each line, squeezed. */
+static const char folded_prefix[] = "folded:";
+
+static void write_member(struct wf_plan *plan, const char *name, struct wf_bytes member,
+                         struct wf_bytes value)
+{
+    wf_plan_index(plan,
+                  &(struct wf_index){.op = value.length ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
+                                     .name = wf_bytes_of(name),
+                                     .member = member,
+                                     .value = value});
+}
 
 void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
                   unsigned most, json_t *entry)
@@ -14,11 +29,40 @@ void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const 
     wf_put_number(entry, "at", wf_plan_now(plan));
     wf_put_number(entry, "version", (json_int_t)wf_plan_version(plan));
     wf_json_dump(entry, &value);
-    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = wf_bytes_of(name),
-                                           .member = wf_bytes_of(member ? member : place),
-                                           .value = wf_buffer_bytes(&value)});
+    write_member(plan, name, wf_bytes_of(member ? member : place), wf_buffer_bytes(&value));
     wf_buffer_fini(&value);
+}
+
+static void take_row(void *rows, struct wf_bytes member, struct wf_bytes value)
+{
+    (void)json_object_setn_new(rows, (const char *)member.data, member.length,
+                               json_stringn((const char *)value.data, value.length));
+}
+
+void wf_steps_fold(struct wf_plan *plan, struct wf_store *store, const char *kind, const char *id,
+                   const char *spared)
+{
+    struct wf_buffer lines = {0}, folded = {0};
+    json_auto_t *rows = json_object();
+    g_autofree char *name = g_strconcat(kind, ":", id, NULL);
+    g_autofree char *place =
+        g_strdup_printf("%s%" G_GUINT64_FORMAT, folded_prefix, (guint64)wf_plan_version(plan));
+    if (wf_store_hash(store, wf_partition(id), name, take_row, rows, &(struct wf_error){0}))
+        return;
+    for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at)) {
+        const char *member = json_object_iter_key(at);
+        if (g_str_has_prefix(member, spared) || g_str_has_prefix(member, folded_prefix))
+            continue;
+        wf_buffer_text(&lines, json_string_value(json_object_iter_value(at)));
+        wf_buffer_text(&lines, "\n");
+        write_member(plan, name, wf_bytes_of(member), wf_bytes_of(""));
+    }
+    if (lines.length > 0) {
+        record_squeeze(wf_buffer_bytes(&lines), &folded);
+        write_member(plan, name, wf_bytes_of(place), wf_buffer_bytes(&folded));
+    }
+    wf_buffer_fini(&lines);
+    wf_buffer_fini(&folded);
 }
 
 static json_int_t version_of(const json_t *entry)
@@ -26,16 +70,28 @@ static json_int_t version_of(const json_t *entry)
     return wf_number_in(entry, "version");
 }
 
-static void take_entry(void *entries, struct wf_bytes member, struct wf_bytes value)
+static void add_entry(json_t *entries, json_t *entry)
 {
-    json_t *entry = json_loadb((const char *)value.data, value.length, 0, NULL);
     size_t place = 0;
-    (void)member;
     while (version_of(json_array_get(entries, place)) > version_of(entry))
         place++;
     if (version_of(json_array_get(entries, place)) != version_of(entry))
         (void)json_array_insert(entries, place, entry);
     json_decref(entry);
+}
+
+static void take_entry(void *entries, struct wf_bytes member, struct wf_bytes value)
+{
+    struct wf_buffer lines = {0};
+    if (member.length < sizeof folded_prefix ||
+        memcmp(member.data, folded_prefix, sizeof folded_prefix - 1) != 0) {
+        add_entry(entries, json_loadb((const char *)value.data, value.length, 0, NULL));
+    } else if (record_unsqueeze(value, &lines)) {
+        g_auto(GStrv) each = g_strsplit(wf_buffer_string(&lines), "\n", 0);
+        for (char **line = each; *line; line++)
+            add_entry(entries, json_loads(*line, 0, NULL));
+    }
+    wf_buffer_fini(&lines);
 }
 
 int wf_steps_read(struct wf_store *store, const char *kind, const char *id, json_t *entries,

@@ -11,6 +11,10 @@
  * it stays until another has the same. */
 void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
                   unsigned most, json_t *entry);
+/* Compresses the stored entries into one member, where none is overwritten any more.  Those whose member begins with
+ * `spared` stay as they are, and so do all if the store fails.  Call it before the step's own wf_steps_put(). */
+void wf_steps_fold(struct wf_plan *plan, struct wf_store *store, const char *kind, const char *id,
+                   const char *spared);
 /* Adds the entries to an array, newest first. */
 int wf_steps_read(struct wf_store *store, const char *kind, const char *id, json_t *entries,
                   struct wf_error *error) WF_MUST_CHECK;

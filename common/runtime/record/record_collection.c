@@ -1,14 +1,13 @@
 #include "record_collection.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-#include <zlib.h>
+#include "record_squeeze.h"
 
-/* It has the size of its content, and then that content through zlib: for each item, the name of its field, a NUL, the
- * size of its record, and the record.  A size is three bytes, the highest first. */
+#include <stdio.h>
+#include <string.h>
+
+/* It has this, squeezed, for each item: the name of its list if it is the first, a NUL, the size of its record, and the
+ * record. */
 static const char folded_name[] = "folded";
-enum { SIZE_BYTES = 3 };
 
 static int32_t count_of(const struct record_collection *collection, const void *state)
 {
@@ -61,19 +60,6 @@ void record_write_collections(const struct record_collection *collections, size_
         write_collection(&collections[c], state, fields);
 }
 
-static void put_size(struct wf_buffer *bytes, size_t size)
-{
-    WF_ASSERT(size >> 8 * SIZE_BYTES == 0);
-    wf_buffer_append(
-        bytes, (uint8_t[SIZE_BYTES]){(uint8_t)(size >> 16), (uint8_t)(size >> 8), (uint8_t)size},
-        SIZE_BYTES);
-}
-
-static size_t size_at(const uint8_t *bytes)
-{
-    return (size_t)bytes[0] << 16 | (size_t)bytes[1] << 8 | bytes[2];
-}
-
 void record_fold_collections(const struct record_collection *collections, size_t count,
                              const void *state, struct wf_fields *fields)
 {
@@ -82,20 +68,16 @@ void record_fold_collections(const struct record_collection *collections, size_t
     record_write_collections(collections, count, state, &items);
     wf_fields_sort(&items);
     for (size_t i = 0; i < items.count; i++) {
-        wf_buffer_append(&plain, items.rows[i].name.data, items.rows[i].name.length);
+        const struct wf_field *item = &items.rows[i];
+        if (memcmp(item->name.data + item->name.length - 4, ":000", 4) == 0)
+            wf_buffer_append(&plain, item->name.data, item->name.length - 4);
         wf_buffer_append(&plain, "", 1);
-        put_size(&plain, items.rows[i].value.length);
-        wf_buffer_append(&plain, items.rows[i].value.data, items.rows[i].value.length);
+        record_put_size(&plain, item->value.length);
+        wf_buffer_append(&plain, item->value.data, item->value.length);
     }
     if (items.count > 0) {
-        uLongf size = compressBound(plain.length);
-        uint8_t *packed = malloc(size);
-        bool is_packed = packed && compress(packed, &size, plain.data, plain.length) == Z_OK;
-        WF_ASSERT(is_packed);
-        put_size(&folded, plain.length);
-        wf_buffer_append(&folded, packed, size);
+        record_squeeze(wf_buffer_bytes(&plain), &folded);
         add_field(fields, folded_name, &folded);
-        free(packed);
     }
     wf_fields_fini(&items);
     wf_buffer_fini(&plain);
@@ -105,25 +87,27 @@ void record_fold_collections(const struct record_collection *collections, size_t
 /* False: the bytes are damaged. */
 static bool unfold(struct wf_bytes folded, struct wf_fields *items)
 {
-    if (folded.length < SIZE_BYTES)
-        return false;
-    uLongf size = size_at(folded.data);
-    uint8_t *plain = malloc(size + 1);
-    WF_ASSERT(plain);
-    bool is_whole =
-        uncompress(plain, &size, folded.data + SIZE_BYTES, folded.length - SIZE_BYTES) == Z_OK;
-    for (size_t at = 0; is_whole && at < size;) {
-        size_t name = strnlen((const char *)plain + at, size - at),
-               value = at + name + 1 + SIZE_BYTES;
-        size_t length = value <= size ? size_at(plain + value - SIZE_BYTES) : 0;
-        is_whole = value + length <= size;
-        if (is_whole)
-            wf_fields_add(items, (struct wf_bytes){plain + at, name},
-                          (struct wf_bytes){plain + value, length});
+    struct wf_buffer plain = {0};
+    bool is_whole = record_unsqueeze(folded, &plain);
+    const char *list = "";
+    int position = 0;
+    char name[40];
+    for (size_t at = 0; is_whole && at < plain.length;) {
+        const char *text = (const char *)plain.data + at;
+        size_t value = at + strnlen(text, plain.length - at) + 1 + RECORD_SIZE_BYTES;
+        size_t length =
+            value <= plain.length ? record_size_at(plain.data + value - RECORD_SIZE_BYTES) : 0;
+        is_whole = value + length <= plain.length;
+        if (!is_whole)
+            break;
+        list = text[0] ? text : list;
+        position = text[0] ? 0 : position + 1;
+        (void)snprintf(name, sizeof name, "%s:%03d", list, position);
+        wf_fields_add(items, wf_bytes_of(name), (struct wf_bytes){plain.data + value, length});
         at = value + length;
     }
     wf_fields_sort(items);
-    free(plain);
+    wf_buffer_fini(&plain);
     return is_whole;
 }
 

@@ -308,8 +308,8 @@ static const struct record_collection collections[] = {
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 
-/* Earlier releases stored no details, so their applications stay as they wrote them.  SPEC 2.25 */
-static bool is_folded(const struct application_state *state)
+/* Earlier releases stored no details, so their applications stay as they wrote them. */
+bool application_is_folded(const struct application_state *state)
 {
     bool has_details = false;
     for (int32_t i = 0; i < state->entry_count; i++)
@@ -328,8 +328,8 @@ void application_write(const void *state, struct wf_fields *fields)
         record_write_field(RECORD_TABLE(ruling), "pending", &application->pending.ruling, fields);
     if (sitting->attempt > 0 || sitting->sitting_on != WF_NO_DATE)
         record_write_field(RECORD_TABLE(exam), "exam", state, fields);
-    (is_folded(state) ? record_fold_collections
-                      : record_write_collections)(collections, COLLECTIONS, state, fields);
+    (application_is_folded(state) ? record_fold_collections : record_write_collections)(
+        collections, COLLECTIONS, state, fields);
     wf_fields_sort(fields);
 }
 

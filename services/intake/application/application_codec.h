@@ -21,4 +21,7 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
 int application_decode(void *service, const ProtobufCMessage *payload, void *event,
                        struct wf_error *error);
 
+/* Whether it is stored compressed.  SPEC 2.25 */
+bool application_is_folded(const struct application_state *state);
+
 #endif

@@ -14,6 +14,8 @@ enum { ENTRY_ARENA = 64 * 1024 };
 
 /* Both indexes are "<name>:<application>", with a member "<entry>/<digest>" for each entry. */
 static const char details_index[] = "details", identifiers_index[] = "identifiers";
+/* The member that takes the place of all identifiers when the application ends. */
+static const char merged_member[] = "merged";
 
 bool application_adds_entry(enum wf_message message)
 {
@@ -175,8 +177,58 @@ void application_details_write(struct wf_plan *plan, const char *index, const ch
                                            .value = wf_bytes_of(value)});
 }
 
-/* The identifiers outlast the end, since an application can be reopened, and redaction cannot search the journal. */
-void application_details_plan(struct wf_plan *plan, const struct application_event *event,
+static void add_once(json_t *names, json_t *name)
+{
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        if (json_equal(json_array_get(names, i), name))
+            return;
+    }
+    (void)json_array_append(names, name);
+}
+
+/* An entry's row has one name for each detail, and the merged row has lists. */
+static json_t *identifiers_of(const struct intake *intake, json_t *rows, struct wf_error *error)
+{
+    json_auto_t *opened = application_details_opened(intake, rows, error);
+    json_t *all = opened ? json_object() : NULL, *row = NULL, *value = NULL;
+    const char *member = NULL, *detail = NULL;
+    json_object_foreach(opened, member, row)
+    {
+        json_object_foreach(row, detail, value)
+        {
+            json_auto_t *names =
+                json_is_array(value) ? json_incref(value) : json_pack("[O]", value);
+            if (!json_object_get(all, detail))
+                wf_put(all, detail, json_array());
+            for (size_t i = 0; i < json_array_size(names); i++)
+                add_once(json_object_get(all, detail), json_array_get(names, i));
+        }
+    }
+    return all;
+}
+
+/* The identifiers outlast the end, since an application can be reopened, and redaction cannot search the journal.  Sealed
+ * together, they take a third of the room.  After any failure they stay as they are. */
+static void merge_identifiers(const struct intake *intake, struct wf_plan *plan, const char *id)
+{
+    struct wf_error error = {0};
+    struct wf_about about;
+    json_auto_t *rows = application_details_rows(intake, identifiers_index, id, &error);
+    json_auto_t *all = json_object_size(rows) > 1 ? identifiers_of(intake, rows, &error) : NULL;
+    json_auto_t *kept = json_object();
+    if (!all ||
+        erasure_find_owner(wf_worker_store(intake->worker), "application", id, &about, &error) ||
+        put_sealed(intake, &about, all, kept, merged_member, &error) ||
+        !wf_text_in(kept, merged_member)[0])
+        return;
+    for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
+        application_details_write(plan, identifiers_index, id, json_object_iter_key(at), "");
+    application_details_write(plan, identifiers_index, id, merged_member,
+                              wf_text_in(kept, merged_member));
+}
+
+void application_details_plan(const struct intake *intake, struct wf_plan *plan,
+                              const struct application_event *event,
                               const struct application_state *before,
                               const struct application_state *after)
 {
@@ -191,6 +243,10 @@ void application_details_plan(struct wf_plan *plan, const struct application_eve
         if (!json_object_get(has, member))
             application_details_write(plan, identifiers_index, id, member, "");
     }
+    if (json_object_size(had) > 0 && json_object_size(has) == 0)
+        application_details_write(plan, identifiers_index, id, merged_member, "");
+    else if (ends && json_object_size(has) > 0)
+        merge_identifiers(intake, plan, id);
     g_autofree char *member =
         event->details ? member_of(event->is.entry.id, event->is.entry.details) : NULL;
     if (!member || !json_object_get(has, member))
@@ -300,7 +356,7 @@ json_t *application_identifiers_open(const struct intake *intake, const char *id
                                      struct wf_error *error)
 {
     json_auto_t *rows = application_details_rows(intake, identifiers_index, id, error);
-    return application_details_opened(intake, rows, error);
+    return identifiers_of(intake, rows, error);
 }
 
 /* ---- an advisor's comments ---- */

@@ -14,7 +14,8 @@ int application_details_seal(void *service, const struct wf_event_meta *meta,
                              struct wf_bytes payload, struct wf_buffer *kept,
                              struct wf_error *error);
 void application_details_decode(const ProtobufCMessage *payload, struct application_event *event);
-void application_details_plan(struct wf_plan *plan, const struct application_event *event,
+void application_details_plan(const struct intake *intake, struct wf_plan *plan,
+                              const struct application_event *event,
                               const struct application_state *before,
                               const struct application_state *after);
 
@@ -22,7 +23,7 @@ void application_details_plan(struct wf_plan *plan, const struct application_eve
  * Only inside the answer to a question about that application, which must fail at once on NULL. */
 json_t *application_details_open(const struct intake *intake, const char *id,
                                  const struct application_state *state, struct wf_error *error);
-/* A new object whose members are the identifying details of the entries, or NULL. */
+/* A new object with a list of names for each identifying detail of the entries, or NULL. */
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
                                      struct wf_error *error);
 

@@ -160,6 +160,13 @@ void application_log_plan(const struct application_news *news,
     json_decref(entry);
 }
 
+/* Once members are used again, an entry that is not stored yet could be dropped in the place of an older one. */
+void application_log_fold(struct wf_plan *plan, struct wf_store *store, const char *id)
+{
+    if (wf_plan_version(plan) < LOG_STEPS)
+        wf_steps_fold(plan, store, "file", id, "draft:");
+}
+
 int application_log_read(struct wf_store *store, const char *id, json_t *entries,
                          struct wf_error *error)
 {

@@ -428,8 +428,10 @@ static int application_plan(void *service, const void *before, const void *event
     if (!planning.after->removed_on)
         application_tell_news(&news);
     application_tell_of_staff(&news, told);
+    if (application_is_folded(after) && !application_is_folded(before))
+        application_log_fold(plan, wf_worker_store(planning.intake->worker), planning.id);
     application_log_plan(&news, told);
-    application_details_plan(plan, told, before, planning.after);
+    application_details_plan(service, plan, told, before, planning.after);
     read_files_plan(plan, news.policy, planning.id, before, planning.after, wf_plan_now(plan));
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);

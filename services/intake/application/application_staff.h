@@ -25,6 +25,8 @@ void application_note_review(struct wf_plan *plan, const struct application_stat
 /* Logs what the state does not remember: staff's acts and words, letters, and decisions that were left behind. */
 void application_log_plan(const struct application_news *news,
                           const struct application_event *event);
+/* Compresses the log, when the application ends. */
+void application_log_fold(struct wf_plan *plan, struct wf_store *store, const char *id);
 /* Appends the entries to the array, newest first.  `why` and `words` are still sealed. */
 int application_log_read(struct wf_store *store, const char *id, json_t *entries,
                          struct wf_error *error) WF_MUST_CHECK;

@@ -104,13 +104,14 @@ static int seal_new(const struct visit *visit, Endorse__V1__DocumentAct act, str
     g_autofree char *label = g_strconcat(act.digest, act.name, NULL);
     struct wf_buffer sealed_label = {0}, sealed_key = {0};
     uint8_t random[32];
-    char key[2 * sizeof random + 1], file[WF_DOCUMENT_HEX + 1];
+    char key[sodium_base64_ENCODED_LEN(sizeof random, sodium_base64_VARIANT_ORIGINAL)],
+        file[WF_DOCUMENT_HEX + 1];
     if (!visit->takes_more)
         return refuse(error);
     if (!act.digest[0] || !act.name[0] || !act.media[0] || !act.kind || !act.size)
         return wf_fail(error, WF_INVALID, "a new document is not fully described");
     randombytes_buf(random, sizeof random);
-    (void)sodium_bin2hex(key, sizeof key, random, sizeof random);
+    (void)sodium_bin2base64(key, sizeof key, random, sizeof random, sodium_base64_VARIANT_ORIGINAL);
     randombytes_buf(random, sizeof random);
     act.file = sodium_bin2hex(file, sizeof file, random, WF_DOCUMENT_HEX / 2);
     bool has_failed = erasure_seal(visit->intake, &visit->about, label, &sealed_label, error) ||

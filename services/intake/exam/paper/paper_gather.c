@@ -128,7 +128,7 @@ static void learn_name(struct gathering *gathering, enum redact_kind kind, const
         conflict_of_employer(&gathering->tokens, name);
 }
 
-static void learn_entry(struct gathering *gathering, const json_t *entry)
+static void learn_identifiers(struct gathering *gathering, const json_t *identifiers)
 {
     static const struct {
         const char *detail;
@@ -139,22 +139,24 @@ static void learn_entry(struct gathering *gathering, const json_t *entry)
                 {"school", REDACT_PROGRAMME},
                 {"town", REDACT_PLACE}};
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
-        const char *name = wf_text_in(entry, rows[i].detail);
-        /* "Sampletown, MA" and "Ann Example, MSW" are also mentioned without what follows the comma. */
-        g_autofree char *head = g_strndup(name, strcspn(name, ","));
-        learn_name(gathering, rows[i].kind, name);
-        learn_name(gathering, rows[i].kind, head);
+        const json_t *names = json_object_get(identifiers, rows[i].detail);
+        for (size_t n = 0; n < json_array_size(names); n++) {
+            const char *name = json_string_value(json_array_get(names, n));
+            /* "Sampletown, MA" and "Ann Example, MSW" are also mentioned without what follows the comma. */
+            g_autofree char *head = g_strndup(name, strcspn(name, ","));
+            learn_name(gathering, rows[i].kind, name);
+            learn_name(gathering, rows[i].kind, head);
+        }
     }
 }
 
 /* It comes last, so that a long portfolio crowds out no one who knows the application. */
 static int gather_portfolio(struct gathering *gathering, struct wf_error *error)
 {
-    json_auto_t *entries =
+    json_auto_t *identifiers =
         application_identifiers_open(gathering->intake, gathering->state->application, error);
-    for (void *at = json_object_iter(entries); at; at = json_object_iter_next(entries, at))
-        learn_entry(gathering, json_object_iter_value(at));
-    return entries ? 0 : -1;
+    learn_identifiers(gathering, identifiers);
+    return identifiers ? 0 : -1;
 }
 
 /* ---- whoever could read a portfolio of the writer.  SPEC 12.1 ---- */
