@@ -90,10 +90,11 @@ def link_to(system, address, kind):
 def every_event_with_a_reason(case, person):
     """Filled from its rows.  Most are refused, and a refused event is kept too."""
     samples = {"ID": "none", "CODE": case.association, "DATE": cast.day(0), "NUMBER": 1, "category": "MHS", "age_line": "IMH",
-               "change": "CHANGE_LEAVE", "topic": "TRAINING_IMH", "level": "EDUCATION_CDA", "SLUG": "none", "other_person_id": person,
+               "change": "CHANGE_LEAVE", "level": "EDUCATION_CDA", "SLUG": "none", "other_person_id": person,
                "CHOICE": 1, "CURRENCY": "USD"}
     for kind, message, subject in EVENTS:
         rows = [row for row in ROWS if row[0] == message]
+        samples["topic"] = "NOTICE_FEES" if message == "notice_given" else "TRAINING_IMH"
         if any(row[-1] == "SEALED" for row in rows):
             data = {camel(field): word(f"{message}.{field}") if rest == ["SEALED"] else samples.get(field) or samples[rule]
                     for _, field, rule, _, _, _, presence, *rest in rows
