@@ -69,6 +69,7 @@ enum {
     MEMBERS = 1 << IMPORT_MEMBERSHIPS,
     PAYMENTS = 1 << IMPORT_PAYMENTS,
     HOURS = 1 << IMPORT_HOURS,
+    PASTED = 1 << IMPORT_KIND_COUNT, /* one person's own trainings */
     ALL = ENDORSED | MEMBERS | PAYMENTS | HOURS
 };
 static const struct rule {
@@ -122,6 +123,19 @@ static struct match best_rule(const char *words, enum import_kind kind)
             best = (struct match){(int)rules[i].column, score};
     }
     return best;
+}
+
+enum import_column import_pasted_heading(const char *heading, bool *is_sure)
+{
+    g_autofree char *lower = g_utf8_strdown(heading, -1), *words = import_words(lower);
+    struct match best = {IMPORT_COLUMN_COUNT, 0};
+    for (const struct rule *rule = rules; rule < rules + G_N_ELEMENTS(rules); rule++) {
+        bool applies = rule->kinds & (HOURS | PASTED) && rule->column > IMPORT_ID;
+        if (applies && score_of(words, rule) > best.score)
+            best = (struct match){(int)rule->column, score_of(words, rule)};
+    }
+    *is_sure = best.score >= CLOSE;
+    return (enum import_column)best.column;
 }
 
 static const enum import_column pairs[][2] = {{IMPORT_CATEGORY, IMPORT_CATEGORY_2},

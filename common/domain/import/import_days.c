@@ -113,12 +113,14 @@ static const char *localize(const struct import_answers *answers, const char *te
 
 static int find_month(const char *word)
 {
-    static const char *const months[] = {"january",   "february", "march",    "april",
-                                         "may",       "june",     "july",     "august",
-                                         "september", "october",  "november", "december"};
+    static const char *const months[] = {
+        "january", "february", "march",      "april",   "may",       "june",
+        "july",    "august",   "september",  "october", "november",  "december",
+        "enero",   "febrero",  "marzo",      "abril",   "mayo",      "junio",
+        "julio",   "agosto",   "septiembre", "octubre", "noviembre", "diciembre"};
     for (size_t i = 0; strlen(word) >= 3 && i < G_N_ELEMENTS(months); i++) {
         if (g_str_has_prefix(months[i], word))
-            return (int)i + 1;
+            return (int)i % 12 + 1;
     }
     return 0;
 }
@@ -148,9 +150,10 @@ static bool take_word(const char *start, size_t length, struct parts *parts)
         return false;
     parts->month = month ? month : parts->month;
     return month ||
-           import_rank(word,
-                       "st|nd|rd|th|t|of|at|mon|tue|tues|wed|thu|thur|thurs|fri|sat|sun|monday|"
-                       "tuesday|wednesday|thursday|friday|saturday|sunday");
+           import_rank(
+               word,
+               "st|nd|rd|th|t|of|de|del|at|mon|tue|tues|wed|thu|thur|thurs|fri|sat|sun|monday|"
+               "tuesday|wednesday|thursday|friday|saturday|sunday");
 }
 
 /* False if the text is more than a date and a time: "12/31/2026 (lapsed)" is not just a day. */
@@ -241,6 +244,17 @@ enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_da
                                             : IMPORT_DAY_WRONG;
 }
 
+int import_day_order(const char *text)
+{
+    wf_date day = 0, other = 0;
+    bool is_month_first =
+        import_day_read(text, IMPORT_MONTH_FIRST, &day, &other) == IMPORT_DAY_GOOD;
+    bool is_day_first = import_day_read(text, IMPORT_DAY_FIRST, &day, &other) == IMPORT_DAY_GOOD;
+    if (is_month_first == is_day_first || strspn(text, "0123456789") == 4)
+        return IMPORT_DATES_UNKNOWN;
+    return is_month_first ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST;
+}
+
 /* ---- the days of a list ---- */
 
 /* PayPal names a zone in each row.  It also gives accounts abroad its own, so the association has to be American too. */
@@ -264,18 +278,8 @@ void import_days_survey(struct import_reading *reading)
         IMPORT_UNTIL_2,  IMPORT_MEMBER_UNTIL, IMPORT_RENEWED};
     bool seen[3] = {false};
     for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++)
-        for (size_t i = 0; i < G_N_ELEMENTS(columns); i++) {
-            const char *text = import_cell(reading, row, columns[i]);
-            wf_date day = 0, other = 0;
-            if (!*text || strspn(text, "0123456789") == 4)
-                continue;
-            bool is_month_first =
-                import_day_read(text, IMPORT_MONTH_FIRST, &day, &other) == IMPORT_DAY_GOOD;
-            bool is_day_first =
-                import_day_read(text, IMPORT_DAY_FIRST, &day, &other) == IMPORT_DAY_GOOD;
-            if (is_month_first != is_day_first)
-                seen[is_month_first ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST] = true;
-        }
+        for (size_t i = 0; i < G_N_ELEMENTS(columns); i++)
+            seen[import_day_order(import_cell(reading, row, columns[i]))] = true;
     if (!seen[IMPORT_DAY_FIRST] && is_american(reading))
         seen[IMPORT_MONTH_FIRST] = true;
     reading->dates = reading->answers->dates;

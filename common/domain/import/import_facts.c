@@ -32,7 +32,19 @@ static bool names_other_topic(const char *title, enum import_topic topic)
     return topic == IMPORT_TRAINING &&
            import_has_any(words, "dei|deib|deia|edi|jedi|diversity|equity|inclusion|racism|"
                                  "antiracism|racist|antiracist|racial|bias|cultural|culturally|"
-                                 "reflective|rsc|rs c|reviewing|reviewer|advising|advisor");
+                                 "reflective|rsc|rs c|reviewing|reviewer|advising|advisor|"
+                                 "diversidad|equidad|inclusión|racismo|reflexiva");
+}
+
+enum import_topic import_pasted_topic(const char *cell, const char *title)
+{
+    enum import_topic topic = import_topic_read(cell);
+    if (topic == IMPORT_DIVERSITY || topic == IMPORT_PROVIDING)
+        return topic;
+    return topic > IMPORT_TRAINING || names_other_topic(cell, IMPORT_TRAINING) ||
+                   names_other_topic(title, IMPORT_TRAINING)
+               ? IMPORT_NO_TOPIC
+               : IMPORT_TRAINING;
 }
 
 static void ask_topic(const struct import_reading *reading, struct import_row *row,

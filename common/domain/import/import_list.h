@@ -293,6 +293,8 @@ const char *import_remark_said(struct import_list *list, const struct import_rem
 
 /* import_columns.c */
 const char *import_column_meaning(enum import_column column);
+/* What a heading means above one person's own trainings, or IMPORT_COLUMN_COUNT. */
+enum import_column import_pasted_heading(const char *heading, bool *is_sure);
 bool import_column_is_of(enum import_column column, enum import_kind kind);
 /* The first needed column that the list lacks, or IMPORT_COLUMN_COUNT. */
 enum import_column import_column_missing(const struct import_list *list, enum import_kind kind);
@@ -311,6 +313,9 @@ enum import_topic import_topic_read(const char *text);
 const char *import_topic_name(enum import_topic topic);
 /* Of a stored entry of hours, by its TrainingTopic and its flags. */
 enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing);
+
+/* import_facts.c: of one person's own training.  TRAINING: its words name no topic.  NO_TOPIC: they leave a doubt. */
+enum import_topic import_pasted_topic(const char *cell, const char *title);
 
 /* import_days.c */
 enum import_day { IMPORT_DAY_NONE, IMPORT_DAY_GOOD, IMPORT_DAY_EITHER, IMPORT_DAY_WRONG };

@@ -236,6 +236,8 @@ void import_endorsements_read(const char *text, struct import_named *named);
 int32_t import_ages_read(const char *text);
 
 /* ---- import_days.c ---- */
+/* The order of month and day, if the date can be read in only one. */
+int import_day_order(const char *text);
 void import_days_survey(struct import_reading *reading);
 /* The minutes after midnight of "9:05", "9am", or a date with a time, or -1.  *is_sure: it cannot be 12 hours later. */
 int32_t import_clock_read(const char *text, bool *is_sure);

@@ -128,10 +128,10 @@ static int32_t take_number(const char **at)
 static int32_t take_unit(const char **at, int32_t unsaid)
 {
     *at += strspn(*at, " ");
-    g_autofree char *unit = g_ascii_strdown(*at, (gssize)strspn(*at, "hoursmintesHOURSMINTES"));
-    int32_t minutes = import_rank(unit, "h|hr|hrs|hour|hours")
+    g_autofree char *unit = g_ascii_strdown(*at, (gssize)strspn(*at, "hoursminteaHOURSMINTEA"));
+    int32_t minutes = import_rank(unit, "h|hr|hrs|hour|hours|hora|horas")
                           ? 60
-                          : import_rank(unit, "m|min|mins|minute|minutes") > 0;
+                          : import_rank(unit, "m|min|mins|minute|minutes|minutos") > 0;
     if (minutes)
         *at += strlen(unit) + strspn(*at + strlen(unit), ". ");
     return minutes ? minutes : unsaid;
@@ -167,7 +167,7 @@ enum import_topic import_topic_read(const char *text)
         const char *words;
         enum import_topic topic;
     } topics[] = {
-        {"diversity|dei", IMPORT_DIVERSITY},
+        {"diversity|dei|diversidad", IMPORT_DIVERSITY},
         {"training in providing", IMPORT_PROVIDING},
         /* the training, or hours given to others? */
         {"providing|provided|given|gave|taught|presented|presenter|not|non", IMPORT_NO_TOPIC},
