@@ -159,6 +159,9 @@ static void write_applicant_places(const struct courier *courier, const struct m
     } else {
         write_portal_link(contact->application_url, mail, &out[VALUE_APPLICATION_LINK]);
     }
+    if (look->branding.has_own_pages)
+        wf_buffer_format(&out[VALUE_PROOF_LINK], "%s/my/%s/documents", courier->public_url,
+                         mail->association);
     if (look->branding.has_own_pages && !contact->new_application_url[0])
         wf_buffer_format(&out[VALUE_NEW_APPLICATION_LINK], "%s/my/%s/start", courier->public_url,
                          mail->association);

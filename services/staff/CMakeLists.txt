@@ -13,7 +13,8 @@ endforeach()
 
 file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
 file(GLOB area_templates CONFIGURE_DEPENDS */templates/*)
-set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg)
+set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg
+  ${CMAKE_SOURCE_DIR}/common/domain/held/held.html)
 wf_library(
   wf_staff
   SOURCES ${sources}

@@ -2,6 +2,7 @@
 """People apply by themselves, and the coordinator only confirms.  GATEWAY 8, and intake SPEC 2.28 and 3.18."""
 import re
 
+import apply_trainings
 from applicant import ENTRIES, Applicant
 from files_house import MASS, VIRGINIA, files_house
 from own_pages import switch_on_own_pages
@@ -237,6 +238,7 @@ def main():
         a_draft_can_change(house, others_see_nothing(house, ada), robin)
         a_portals_application_is_only_shown(house)
         from_the_last_rating_to_the_registry(house, ada, robin, raters)
+        apply_trainings.run(house, ada, robin)
 
 
 if __name__ == "__main__":

@@ -104,6 +104,13 @@ class Owners:
         reply = wait_until(f"an answer to {name}", lambda: self.exchange("intake", request))
         return Reply(word_of(reply, "status"), f"{reply.reason} {reply.text}")
 
+    def ask_as_applicant(self, association, person, name, to, arguments):
+        question = packed("StaffQuestion", {"association": association, "person": person, "json": json.dumps(arguments)})
+        request = proto("Request")(request=1, type=MESSAGES[name].type, to=to, actor=f"self/{association}/{person}", payload=question,
+                                   **{"from": "gateway"})
+        reply = wait_until(f"an answer to {name}", lambda: self.exchange(to.split("/")[0], request))
+        return Reply(word_of(reply, "status"), reply.payload.decode())
+
     def send(self, member, name, to, data, is_act, is_dry=False):
         """Waits for the result of an act that another program judges."""
         key = uuid.uuid4().hex if is_act else ""

@@ -1,5 +1,5 @@
 /* Education, work, training, and reflective supervision, and the competencies that they cover.  GATEWAY 8.3. */
-#include "apply.h"
+#include "apply_trainings.h"
 
 #include "wf_slice.h"
 
@@ -167,6 +167,8 @@ void apply_entries(struct page *page)
     if (page->web.is_post && apply_send(&visit, ENTRY_WITHDRAWN,
                                         json_pack("{s:s}", "entryId", page_field(page, "remove"))))
         apply_done(&visit, list_of(&visit, kind), TEXT_ENTRY_REMOVED);
+    if (kind->message == WF_MESSAGE_TRAINING_ADDED)
+        (void)apply_add_known(&visit);
     json_t *kept = json_array(), *removed = json_array();
     for (size_t i = json_array_size(all); i-- > 0;) {
         json_t *entry = json_array_get(all, i);

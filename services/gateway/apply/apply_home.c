@@ -1,7 +1,5 @@
 /* A person's own page, the start of an application, and their details.  GATEWAY 8.2. */
-#include "apply.h"
-
-#include "wf_renew_link.h"
+#include "apply_trainings.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -33,21 +31,6 @@ static void choose_person(struct visit *visit)
     apply_set_session(visit, &session);
 }
 
-static void add_endorsements(struct visit *visit)
-{
-    struct page *page = visit->page;
-    json_t *standings = with_titles(visit, "standings");
-    char token[WF_LINK_TEXT];
-    if (json_array_size(standings) == 0)
-        return;
-    wf_renew_link_make(
-        page->gateway->person_key,
-        page_format(page, "%s~%s", visit->association->id, wf_text_in(visit->person, "id")),
-        wf_text_in(visit->person, "email"), page->web.now, token);
-    wf_put(visit->model, "standings", json_incref(standings));
-    wf_put_text(visit->model, "renewal_url", page_format(page, "/renew/%s", token));
-}
-
 void apply_home(struct page *page)
 {
     struct visit visit;
@@ -64,7 +47,7 @@ void apply_home(struct page *page)
     wf_put(visit.model, "applications", json_incref(with_titles(&visit, "applications")));
     wf_put_flag(visit.model, "has_applications",
                 json_array_size(json_object_get(visit.person, "applications")) > 0);
-    add_endorsements(&visit);
+    apply_add_standings(&visit, with_titles(&visit, "standings"));
     apply_show(&visit, "apply_home.html", TEXT_MY_PAGE);
 }
 
@@ -171,20 +154,22 @@ static const json_t *open_application(struct visit *visit, const char *code)
     return NULL;
 }
 
-/* Someone who once held the category may come back by either way, and only they can say which. */
+/* Someone who once held the category may also apply anew, and only they can say which they want. */
 static void read_return(struct visit *visit, json_t *data)
 {
     struct page *page = visit->page;
-    const json_t *held =
-        apply_find(with_titles(visit, "standings"), "code", page_field(page, "category"));
+    json_t *standings = with_titles(visit, "standings");
+    json_t *held = apply_find(standings, "code", page_field(page, "category"));
     const char *way = page_field(page, "way");
-    if (wf_flag_in(held, "is_active"))
+    if (page->web.is_post && wf_flag_in(held, "is_active"))
         page_problem(page, "category", TEXT_HOLDS_IT);
     if (wf_number_in(held, "status") != STATUS(LAPSED))
         return;
-    wf_put_flag(visit->model, "has_lapsed", true);
-    wf_put_flag(data, "returning", strcmp(way, "return") == 0);
-    if (!way[0])
+    apply_add_standings(visit, standings);
+    wf_put(visit->model, "has_lapsed", json_incref(held));
+    bool returns = strcmp(way, "return") == 0 && wf_flag_in(held, "by_application");
+    wf_put_flag(data, "returning", returns);
+    if (page->web.is_post && !returns && strcmp(way, "new") != 0)
         page_problem(page, "way", TEXT_CHOOSE_WAY);
 }
 
@@ -221,6 +206,8 @@ void apply_begin(struct page *page)
         return;
     if (page->web.is_post)
         begin(&visit);
+    else
+        read_return(&visit, page_keep(page, json_object()));
     add_details(&visit);
     wf_put(visit.model, "categories", apply_categories(&visit));
     wf_put_flag(visit.model, "needs_cohort", visit.edition->cohorts);

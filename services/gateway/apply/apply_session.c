@@ -127,7 +127,8 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
     WF_ASSERT(page->session);
     read_cookie(gateway, request, params->values[0], page->session);
     page->web.owner = page->session->sign_in.email;
-    if (!page_read(page, request, true) && request->body.length)
+    /* A tab before the first pasted cell is an empty column. */
+    if (!page_read(page, request, serve != apply_paste) && request->body.length)
         page->web.serve = refuse_form;
     if (page->web.is_post && page_joins_its_twin(page))
         page_free(page);

@@ -261,6 +261,8 @@ void renew_show_overview(struct renewal *renewal)
     wf_put_flag(model, "is_paused", wf_flag_in(renewal->standing, "isPaused"));
     wf_put_flag(model, "signature_waits", wf_number_in(renewal->standing, "doubtedSince") != 0);
     wf_put_flag(model, "has_applied", renewal->has_applied);
+    if (gateway_branding(renewal->page->gateway, renewal->association)->has_own_pages)
+        wf_put_text(model, "home", page_format(renewal->page, "/my/%s", renewal->association->id));
     put_dates(renewal, model);
     put_endorsements(renewal, model);
     put_applying(renewal, model);

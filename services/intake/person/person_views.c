@@ -28,6 +28,7 @@ struct viewing {
     bool is_staff; /* or the gateway, which checks a person's link against their address */
     struct person_state *state; /* room to read one record */
     const char *account;
+    const Endorse__V1__StaffQuestion *question;
 };
 
 /* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
@@ -346,7 +347,7 @@ static json_t *view_log(void *context, const json_t *asked, struct wf_error *err
 {
     const struct viewing *viewing = context;
     const char *id = wf_text_in(asked, "person");
-    if (page_entry(viewing, id))
+    if (viewing->is_staff && page_entry(viewing, id))
         return person_log_answer(viewing->intake, viewing->association, id, asked, error);
     (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
     return NULL;
@@ -413,7 +414,7 @@ static json_t *view_held(void *context, const json_t *asked, struct wf_error *er
 {
     const struct viewing *viewing = context;
     const char *id = wf_text_in(asked, "person");
-    if (!page_entry(viewing, id)) {
+    if (!viewing->is_staff || !page_entry(viewing, id)) {
         (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
         return NULL;
     }
@@ -712,11 +713,19 @@ static json_t *view_match(void *context, const json_t *asked, struct wf_error *e
     return json_pack("{s:O}", "rows", answers);
 }
 
+static json_t *view_own_copy(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    return read_own_copy(viewing->intake, viewing->question, asked, error);
+}
+
 int person_views_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"ids", view_ids},
+    /* The first is not for staff, whose `person` is their ID as a reviewer. */
+    static const struct wf_view views[] = {{"own-copy", view_own_copy},
+                                           {"ids", view_ids},
                                            {"rows", view_rows},
                                            {"doubles", view_doubles},
                                            {"one", view_one},
@@ -737,9 +746,11 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
     if (person_directory_refresh(service, error))
         return -1;
     struct person_state *room = g_new(struct person_state, 1);
-    struct viewing viewing = {service, question->association,
-                              question->account[0] || question->role, room, question->account};
-    int result = wf_view_answer(views, &viewing, question, reply, error);
+    struct viewing viewing = {
+        service, question->association, question->account[0] || question->role,
+        room,    question->account,     question};
+    int result =
+        wf_view_answer(viewing.is_staff ? views + 1 : views, &viewing, question, reply, error);
     g_free(room);
     return result;
 }

@@ -210,6 +210,8 @@ static json_t *file_json(struct application_showing at)
 {
     const struct application_state *state = at.state;
     const char *part = wf_text_in(at.asked->arguments, "part");
+    if (strcmp(wf_text_in(at.asked->arguments, "view"), "own-copy") == 0)
+        return read_own_copy(at.intake, at.asked->question, at.asked->arguments, at.error);
     if (!state || state->is_mistaken ||
         strcmp(state->registration.association, at.asked->association->id) != 0 ||
         strcmp(own_continued(at.intake, state->registration.person), at.asked->question->person) !=

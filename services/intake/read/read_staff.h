@@ -12,6 +12,9 @@
 struct read_brief;
 
 read_answer_f read_one_file, read_files, read_own_file, read_session;
+/* {type, id, arguments}: a question of wf_held.h, whose answer must be about the question's person.  NULL: see the error. */
+json_t *read_own_copy(struct intake *intake, const Endorse__V1__StaffQuestion *question,
+                      const json_t *asked, struct wf_error *error);
 struct read_asked;
 /* Whom the arguments `find` and `email` mean.  NULL: see the error. */
 json_t *read_recognize(const struct read_asked *asked, struct wf_error *error);

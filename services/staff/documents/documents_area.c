@@ -1,6 +1,7 @@
 #include "documents_area.h"
 
 #include "files/files.h"
+#include "people/people.h"
 #include "wf_applicant.h"
 #include "wf_document_page.h"
 #include "wf_labels.h"
@@ -8,6 +9,7 @@
 #include "documents_texts.def"
 
 enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR, KB = 1024, MB = 1024 * KB };
+enum { PROOF_DAYS = 180 }; /* older proof is of an earlier audit */
 
 static bool is_of_person(struct page *page)
 {
@@ -265,6 +267,49 @@ static void documents_official(struct page *page)
         show(page, model);
 }
 
+/* ---- Today ---- */
+
+/* The documents of a coordinator's own record are closed to them, so the question may fail. */
+static void todo_proof(struct page *page, const json_t *person)
+{
+    const char *id = wf_text_in(person, "id");
+    char shelf[WF_DOCUMENT_HEX + 1];
+    wf_documents_shelf((struct wf_documents_of){"", id, page->policy->id}, shelf);
+    const struct page_answer *answer =
+        page_query(page, &(struct page_call){.message = WF_MESSAGE_DOCUMENTS_ASKED,
+                                             .to = page_format(page, "intake/documents/%s", shelf),
+                                             .data = json_pack("{s:s s:s}", "person", id,
+                                                               "association", page->policy->id),
+                                             .is_optional = true});
+    const json_t *rows = json_object_get(answer->json, "documents");
+    wf_date latest = 0, day = 0;
+    int count = 0;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (wf_is_applicant(wf_text_in(row, "added_by")) && !wf_flag_in(row, "removed") &&
+            wf_date_parse(wf_text_in(row, "addedOn"), &day) && day > page->today - PROOF_DAYS)
+            latest = MAX(latest, day), count++;
+    }
+    if (count)
+        staff_todo(
+            page, &(struct staff_todo){
+                      .key = page_format(page, "proof/%s/%d", id, count), /* each is news */
+                      .title = page_say(page, TEXT_TODO_PROOF, {"name", people_name(page, person)}),
+                      .detail = TEXT_TODO_PROOF_DETAIL,
+                      .url = staff_url(page, "/people/%s", id),
+                      .button = TEXT_READ_PROOF,
+                      .button_url = staff_url(page, "/people/%s/documents", id),
+                      .since = wf_policy_midnight(page->book, page->policy, latest)});
+}
+
+static void documents_today(struct page *page)
+{
+    g_autoptr(GPtrArray) ids = people_list(page, "audited");
+    const json_t *audited = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
+    for (size_t i = 0; i < json_array_size(audited); i++)
+        todo_proof(page, json_array_get(audited, i));
+}
+
 static const struct staff_route routes[] = {
     {STAFF_GET, "/A/applications/{}/documents", READERS, documents_page},
     {STAFF_DOCUMENT, "/A/applications/{}/documents", STAFF_COORDINATOR, documents_upload},
@@ -282,4 +327,5 @@ static const struct staff_route routes[] = {
     {0},
 };
 
-const struct staff_area documents_area = {.routes = routes};
+const struct staff_area documents_area = {
+    .routes = routes, .today = documents_today, .is_for_stand_ins = true};

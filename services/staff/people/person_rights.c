@@ -1,7 +1,7 @@
 /* What a person may ask of their association: a copy of their data, and its erasure. */
 #include "people.h"
 
-#include "wf_held.h"
+#include "wf_held_page.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -12,28 +12,6 @@ static json_t *ask(void *page, enum wf_message message, const char *to, json_t *
     return page_ask(page, message, page_format(page, "%s", to), arguments);
 }
 
-static json_t *read_rating(void *context, const char *to, uint32_t request)
-{
-    struct page *page = context;
-    struct page_call call = {.message = WF_MESSAGE_RATINGS_READ,
-                             .to = page_format(page, "%s", to),
-                             .data = json_pack("{s:i}", "request", (int)request),
-                             .number = request,
-                             .is_optional = true};
-    const struct page_answer *answer = page_side_act(page, &call);
-    const Endorse__V1__RatingsText *text = NULL;
-    if (answer->is_ok) {
-        call.message = WF_MESSAGE_RATINGS_WANTED;
-        call.data = json_pack("{s:i}", "request", (int)request);
-        answer = page_query(page, &call);
-        text = page_unpack(answer, &endorse__v1__ratings_text__descriptor);
-    }
-    if (!answer->has_come)
-        return NULL;
-    return page_keep(page,
-                     text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer->reason));
-}
-
 /* NULL until it has come.  A record that was joined leads to the one that continues. */
 static const json_t *gather(struct page *page, const json_t **person, bool is_copy)
 {
@@ -42,8 +20,8 @@ static const json_t *gather(struct page *page, const json_t **person, bool is_co
         page_done(page, staff_url(page, "/people/%s", wf_text_in(*person, "joinedTo")), NULL);
     if (!*person || json_object_get(*person, "joinedTo"))
         return NULL;
-    json_t *held = wf_held_gather(&(struct wf_held_source){ask, page, page->book, page->policy,
-                                                           page->id, is_copy ? read_rating : NULL});
+    json_t *held = wf_held_gather(&(struct wf_held_source){
+        ask, page, page->book, page->policy, page->id, is_copy ? wf_held_read_rating : NULL});
     return held ? page_keep(page, held) : NULL;
 }
 
@@ -64,27 +42,15 @@ void person_copy_page(struct page *page)
     page_show(page, "people_copy.html", TEXT_COPY_TITLE, model);
 }
 
-static const char *copy_html(struct page *page, const json_t *held, const json_t *person)
-{
-    json_t *model =
-        json_pack("{s:s s:s s:o}", "name", people_name(page, person), "holder",
-                  wf_text_in(held, "associationName"), "sections", wf_held_sections(held));
-    return page_render(page, "people_held.html", page_keep(page, model));
-}
-
 void person_copy_download(struct page *page)
 {
     const json_t *person = NULL, *held = gather(page, &person, true);
-    bool is_json = strcmp(page_field(page, "format"), "json") == 0;
     if (!held)
         return;
-    char *json = is_json ? json_dumps(held, JSON_INDENT(2)) : NULL;
-    const char *text = json ? page_format(page, "%s\n", json) : copy_html(page, held, person);
-    free(json);
+    struct wf_held_file file = wf_held_file(page, held, people_name(page, person));
     staff_record(page,
                  &(struct staff_record_entry){.what = TEXT_RECORD_COPY, .about = about(page)});
-    staff_download(page, is_json ? "what-we-hold.json" : "what-we-hold.html",
-                   is_json ? "application/json" : "text/html; charset=utf-8", wf_bytes_of(text));
+    staff_download(page, file.name, file.type, wf_bytes_of(file.text));
 }
 
 /* ---- erasure ---- */

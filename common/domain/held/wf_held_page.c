@@ -1,0 +1,40 @@
+#include "wf_held_page.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+json_t *wf_held_read_rating(void *context, const char *to, uint32_t request)
+{
+    struct page *page = context;
+    struct page_call call = {.message = WF_MESSAGE_RATINGS_READ,
+                             .to = page_format(page, "%s", to),
+                             .data = json_pack("{s:i}", "request", (int)request),
+                             .number = request,
+                             .is_optional = true};
+    const struct page_answer *answer = page_side_act(page, &call);
+    const Endorse__V1__RatingsText *text = NULL;
+    if (answer->is_ok) {
+        call.message = WF_MESSAGE_RATINGS_WANTED;
+        call.data = json_pack("{s:i}", "request", (int)request);
+        answer = page_query(page, &call);
+        text = page_unpack(answer, &endorse__v1__ratings_text__descriptor);
+    }
+    if (!answer->has_come)
+        return NULL;
+    return page_keep(page,
+                     text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer->reason));
+}
+
+struct wf_held_file wf_held_file(struct page *page, const json_t *held, const char *person_name)
+{
+    if (strcmp(page_field(page, "format"), "json") == 0) {
+        char *json = json_dumps(held, JSON_INDENT(2));
+        const char *text = page_format(page, "%s\n", json);
+        free(json);
+        return (struct wf_held_file){"what-we-hold.json", "application/json", text};
+    }
+    json_auto_t *model =
+        json_pack("{s:s s:s s:o}", "name", person_name, "holder",
+                  wf_text_in(held, "associationName"), "sections", wf_held_sections(held));
+    return (struct wf_held_file){"what-we-hold.html", "text/html; charset=utf-8",
+                                 page_render(page, "held.html", model)};
+}

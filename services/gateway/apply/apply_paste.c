@@ -1,0 +1,333 @@
+/* Shows pasted trainings as they were understood, and saves them.  GATEWAY 8.6.
+ *
+ * Nothing is stored in between: each row's cells are fields of the form, which is judged anew whenever it is sent. */
+#include "apply_trainings.h"
+
+#include "import_reading.h"
+#include "wf_locale.h"
+#include "wf_payload.h"
+
+#include "apply_texts.def"
+#include "apply_trainings_texts.def"
+
+enum { ROWS_MOST = 300, FIRST_DAY = -7305 /* of 1950 */, HOURS_USUAL = 6000, HOURS_MOST = 208000 };
+
+struct paste {
+    struct visit *visit;
+    json_t *known;  /* the application's entries, and then the rows that will be added */
+    json_t *topics; /* the choices */
+    int dates;
+    int64_t room, hundredths;
+    bool lacks_order, lacks_topic;
+    const char *number; /* of the row that is being read */
+    json_t *row, *data; /* as it is shown, and as it is sent */
+};
+
+static const char *name_of(const struct paste *paste, const char *cell)
+{
+    return page_format(paste->visit->page, "%s%s", cell, paste->number);
+}
+
+static const char *cell_of(const struct paste *paste, const char *cell)
+{
+    struct page *page = paste->visit->page;
+    char *text = g_strstrip(g_strdup(page_field(page, name_of(paste, cell))));
+    return page_own(page,
+                    strcmp(cell, "description") == 0 ? text : g_strdelimit(text, "\t\n", ' '));
+}
+
+static void complain(struct paste *paste, const char *cell, const char *sentence)
+{
+    struct visit *visit = paste->visit;
+    page_problem(visit->page, name_of(paste, cell),
+                 page_say(visit->page, apply_in(visit, TEXT_ROW_SAYS), {"row", paste->number},
+                          {"sentence", apply_in(visit, sentence)}));
+    wf_put_flag(paste->row, "is_open", true);
+}
+
+/* A row has one box to say that it is right, and the box stays while its question does. */
+static void doubt(struct paste *paste, const char *question)
+{
+    wf_put_flag(paste->row, "is_doubted", true);
+    if (!cell_of(paste, "sure")[0])
+        complain(paste, "sure", question);
+}
+
+/* ---- the cells ---- */
+
+/* As in an import, a date that can be read only one way settles the order, unless another contradicts it. */
+static void survey_dates(struct paste *paste, const json_t *numbers)
+{
+    const char *answer = page_field(paste->visit->page, "dates");
+    bool seen[IMPORT_DAY_FIRST + 1] = {false};
+    for (size_t i = 0; i < json_array_size(numbers); i++) {
+        paste->number = json_string_value(json_array_get(numbers, i));
+        seen[import_day_order(cell_of(paste, "day"))] = true;
+    }
+    if (answer[0])
+        paste->dates = strcmp(answer, "day") == 0 ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
+    else if (seen[IMPORT_MONTH_FIRST] != seen[IMPORT_DAY_FIRST])
+        paste->dates = seen[IMPORT_DAY_FIRST] ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
+}
+
+static void read_day(struct paste *paste)
+{
+    struct visit *visit = paste->visit;
+    const char *cell = cell_of(paste, "day"), *locale = visit->page->web.locale;
+    wf_date day = 0, other = 0;
+    if (import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other) == IMPORT_DAY_EITHER &&
+        (!paste->dates || page_field(visit->page, "dates")[0]))
+        wf_put(visit->model, "order",
+               json_pack("{s:s s:s s:s}", "cell", cell, "month_first", wf_day(locale, day),
+                         "day_first", wf_day(locale, other)));
+    enum import_day read = import_day_read(cell, paste->dates, &day, &other);
+    if (read == IMPORT_DAY_EITHER)
+        paste->lacks_order = true;
+    else if (read != IMPORT_DAY_GOOD || day < FIRST_DAY)
+        complain(paste, "day", TEXT_ROW_NO_DAY);
+    else if (day > visit->today)
+        complain(paste, "day", TEXT_DAY_AHEAD);
+    else
+        wf_put_text(paste->data, "completedOn", apply_iso(visit, day));
+}
+
+static void read_hours(struct paste *paste)
+{
+    int32_t hundredths = import_duration(cell_of(paste, "hours"), false);
+    if (hundredths <= 0 || hundredths > HOURS_MOST) {
+        complain(paste, "hours", TEXT_ENTER_SOME_HOURS);
+        return;
+    }
+    wf_put_number(paste->data, "hoursHundredths", hundredths);
+    wf_put_text(paste->row, "amount", apply_hours_words(paste->visit, hundredths));
+}
+
+static void read_words(struct paste *paste, const char *cell, size_t most)
+{
+    if (strlen(cell_of(paste, cell)) > most)
+        complain(paste, cell, TEXT_ROW_TOO_LONG);
+    wf_put_optional(paste->data, cell, cell_of(paste, cell));
+}
+
+/* The rules count some topics apart, so a title that suggests one is never filed under the answer for all rows. */
+static void read_topic(struct paste *paste)
+{
+    static const char *const codes[IMPORT_TOPIC_COUNT] = {
+        [IMPORT_DIVERSITY] = "TRAINING_DEI", [IMPORT_PROVIDING] = "TRAINING_GIVING_RSC"};
+    struct visit *visit = paste->visit;
+    const char *said = cell_of(paste, "said");
+    enum import_topic read = import_pasted_topic(said, cell_of(paste, "title"));
+    const json_t *topic = apply_find(paste->topics, "value", cell_of(paste, "topic"));
+    if (!topic)
+        topic = codes[read] ? apply_find(paste->topics, "value", codes[read])
+                            : apply_find(paste->topics, "label", said);
+    if (!topic && read == IMPORT_NO_TOPIC) {
+        complain(paste, "topic", TEXT_ROW_OWN_TOPIC);
+    } else if (!topic) {
+        topic = apply_find(paste->topics, "value", page_field(visit->page, "topic"));
+        wf_put_flag(visit->model, "asks_topic", true);
+        paste->lacks_topic |= !topic;
+    }
+    wf_put_optional(paste->data, "topic", wf_text_in(topic, "value"));
+    wf_put_text(paste->row, "topic_words", wf_text_in(topic, "label"));
+}
+
+/* ---- a row ---- */
+
+static bool has_same(const json_t *one, const json_t *other, const char *name)
+{
+    return json_equal(json_object_get(one, name), json_object_get(other, name));
+}
+
+/* The ID comes from the title, the day, and the hours, so a row is found again even after its entry was changed. */
+static const json_t *find_twin(struct paste *paste, bool *is_alike)
+{
+    json_t *data = paste->data;
+    char plain[WF_MOST_training_added_title + 1];
+    import_plain(wf_text_in(data, "title"), plain, sizeof plain);
+    const char *figures = page_format(paste->visit->page, "%s %d", wf_text_in(data, "completedOn"),
+                                      (int)wf_number_in(data, "hoursHundredths"));
+    wf_put_text(data, "entryId", apply_id_for(paste->visit, plain, figures) + strlen("P-"));
+    const json_t *twin = NULL;
+    for (size_t i = 0; i < json_array_size(paste->known); i++) {
+        const json_t *one = json_array_get(paste->known, i);
+        bool fits = json_object_get(one, "topic") && has_same(one, data, "completedOn") &&
+                    apply_titles_fit(one, data);
+        bool is_same =
+            fits && has_same(one, data, "hoursHundredths") && wf_text_in(one, "title")[0];
+        if ((is_same || has_same(one, data, "entryId")) && (!twin || wf_flag_in(twin, "dropped")))
+            twin = one;
+        *is_alike |= fits && !wf_flag_in(one, "dropped");
+    }
+    return twin;
+}
+
+static bool asks_for(const struct paste *paste, const char *code)
+{
+    return wf_number_in(apply_requirement(paste->visit, code), "needed") > 0;
+}
+
+/* NULL if it counts. */
+static const char *why_uncounted(const struct paste *paste)
+{
+    const char *topic = wf_text_in(paste->data, "topic");
+    const char *year_ago = apply_iso(paste->visit, wf_date_add_months(paste->visit->today, -12));
+    if (asks_for(paste, "recent-training"))
+        return strcmp(wf_text_in(paste->data, "completedOn"), year_ago) > 0 ? NULL
+                                                                            : TEXT_ROW_TOO_OLD;
+    return asks_for(paste, "training") ||
+                   (strcmp(topic, "TRAINING_DEI") == 0 && asks_for(paste, "training-diversity")) ||
+                   (strcmp(topic, "TRAINING_GIVING_RSC") == 0 &&
+                    asks_for(paste, "training-giving-rsc"))
+               ? NULL
+               : TEXT_ROW_NOT_ASKED;
+}
+
+static bool is_total(const struct paste *paste)
+{
+    const char *day = cell_of(paste, "day"), *title = cell_of(paste, "title");
+    g_autofree char *words = import_words(page_format(paste->visit->page, "%s %s", day, title));
+    return !strpbrk(day, "0123456789") &&
+           (!words[1] || !(day[0] || cell_of(paste, "hours")[0]) ||
+            import_pasted_heading(day, &(bool){0}) == IMPORT_DATE ||
+            import_has_only(words, "total|totals|totales|subtotal|sum|suma",
+                            "grand|hours|hrs|training|of|de|horas"));
+}
+
+/* Returns why the row is not added, or NULL. */
+static const char *judge(struct paste *paste)
+{
+    bool is_alike = false;
+    if (cell_of(paste, "skip")[0])
+        return TEXT_ROW_LEFT_OUT;
+    if (is_total(paste))
+        return TEXT_ROW_TOTAL;
+    if (!cell_of(paste, "title")[0])
+        complain(paste, "title", TEXT_ROW_NO_TITLE);
+    read_words(paste, "title", WF_MOST_training_added_title);
+    read_day(paste);
+    read_hours(paste);
+    bool is_whole =
+        !wf_flag_in(paste->row, "is_open") && json_object_get(paste->data, "completedOn");
+    const json_t *twin = is_whole ? find_twin(paste, &is_alike) : NULL;
+    if (twin && !wf_flag_in(twin, "dropped"))
+        return json_object_get(twin, "kind_of_entry") ? TEXT_ROW_ENTERED : TEXT_ROW_REPEATS;
+    read_topic(paste);
+    read_words(paste, "presenter", WF_MOST_training_added_presenter);
+    read_words(paste, "description", WF_MOST_training_added_description);
+    if (twin || is_alike)
+        doubt(paste, twin ? TEXT_ROW_REMOVED : TEXT_ROW_ALIKE);
+    if (cell_of(paste, "split")[0])
+        doubt(paste, TEXT_ROW_SPLIT);
+    if (wf_number_in(paste->data, "hoursHundredths") > HOURS_USUAL)
+        doubt(paste, TEXT_ROW_MANY_HOURS);
+    if (twin) {
+        wf_put_text(paste->data, "entryId", wf_text_in(twin, "entryId"));
+        wf_put(paste->data, "competencies", json_copy(json_object_get(twin, "competencies")));
+    }
+    paste->room -= !twin;
+    paste->hundredths += wf_number_in(paste->data, "hoursHundredths");
+    (void)json_array_append(paste->known, paste->data);
+    return NULL;
+}
+
+static json_t *read_row(struct paste *paste)
+{
+    static const char *const cells[] = {"title", "day",  "hours", "presenter", "description",
+                                        "topic", "sure", "said",  "split"};
+    struct visit *visit = paste->visit;
+    paste->data = json_object();
+    paste->row = json_pack("{s:s s:o s:s s:b}", "n", paste->number, "data", paste->data,
+                           "topic_words", "", "is_open", false);
+    const char *left_out = judge(paste), *uncounted = why_uncounted(paste);
+    wf_put_text(paste->row, "left_out", left_out ? apply_in(visit, left_out) : "");
+    wf_put_text(paste->row, "uncounted", uncounted ? apply_in(visit, uncounted) : "");
+    wf_put_flag(paste->row, "is_ready",
+                !left_out && !wf_flag_in(paste->row, "is_open") &&
+                    json_object_get(paste->data, "topic") &&
+                    json_object_get(paste->data, "completedOn"));
+    for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) {
+        const char *name = name_of(paste, cells[i]);
+        wf_put(paste->row, page_format(visit->page, "its_%s", cells[i]),
+               json_pack("{s:s s:s s:s s:s}", "key", name, "value", cell_of(paste, cells[i]),
+                         "problem", page_error_of(visit->page, name), "marks",
+                         page_invalid_of(visit->page, name)));
+    }
+    return paste->row;
+}
+
+/* ---- the page ---- */
+
+static void ask_about_all(const struct paste *paste)
+{
+    struct page *page = paste->visit->page;
+    int64_t room = wf_number_in(paste->visit->model, "room");
+    if (paste->lacks_order)
+        page_problem(page, "dates", TEXT_WHICH_ORDER);
+    if (paste->lacks_topic)
+        page_problem(page, "topic", TEXT_WHICH_TOPIC);
+    if (paste->room < 0)
+        page_problem(page, "send",
+                     page_say(page, apply_in(paste->visit, TEXT_NO_ROOM),
+                              {"room", page_format(page, "%d", (int)room)},
+                              {"over", page_format(page, "%d", (int)-paste->room)}));
+}
+
+static void save(struct visit *visit, const json_t *rows)
+{
+    bool is_saved = true, has_any = false;
+    for (size_t i = 0; i < json_array_size(rows) && !page_has_problems(visit->page); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (!wf_flag_in(row, "is_ready"))
+            continue;
+        has_any = true;
+        is_saved &=
+            apply_act(visit, (struct page_call){.message = WF_MESSAGE_TRAINING_ADDED,
+                                                .data = json_copy(json_object_get(row, "data")),
+                                                .number = (unsigned)i});
+    }
+    if (is_saved && !page_has_problems(visit->page))
+        apply_done(visit, "/entries?of=training",
+                   has_any ? TEXT_TRAININGS_SAVED : TEXT_NOTHING_NEW);
+}
+
+static void preview(struct visit *visit, json_t *entries)
+{
+    struct page *page = visit->page;
+    const json_t *numbers = page_fields(page, "row");
+    size_t before = json_array_size(entries);
+    struct paste paste = {.visit = visit,
+                          .known = entries,
+                          .topics = apply_choices(visit, "topic"),
+                          .room = APPLY_ENTRIES_MOST - (int64_t)before};
+    json_t *rows = json_array();
+    wf_put(visit->model, "topics", paste.topics);
+    wf_put(visit->model, "rows", rows);
+    wf_put_number(visit->model, "room", paste.room);
+    survey_dates(&paste, numbers);
+    for (size_t i = 0; i < MIN(json_array_size(numbers), ROWS_MOST); i++) {
+        paste.number = json_string_value(json_array_get(numbers, i));
+        (void)json_array_append_new(rows, read_row(&paste));
+    }
+    ask_about_all(&paste);
+    if (!page_has_problems(page))
+        wf_put(visit->model, "sum",
+               json_pack("{s:I s:s s:I s:b}", "count",
+                         (json_int_t)(json_array_size(entries) - before), "amount",
+                         apply_hours_words(visit, paste.hundredths), "left", (json_int_t)paste.room,
+                         "has_any", json_array_size(entries) > before));
+    wf_put_flag(visit->model, "has_rows", true);
+    if (page_field(page, "save")[0])
+        save(visit, rows);
+}
+
+void apply_paste(struct page *page)
+{
+    struct visit visit;
+    json_t *entries = apply_open_draft(page, &visit) ? apply_all_entries(&visit) : NULL;
+    if (!entries)
+        return;
+    if (page->web.is_post && (page_field(page, "row")[0] || apply_read_pasted(&visit)))
+        preview(&visit, entries);
+    apply_show(&visit, "apply_paste.html", TEXT_PASTE);
+}

@@ -1,0 +1,99 @@
+/* Where a person's endorsements stand, and the way back to one that is not active.  GATEWAY 8.8. */
+#include "apply_trainings.h"
+
+#include "registry_pages.h"
+#include "wf_people.h"
+#include "wf_renew_link.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include "apply_trainings_texts.def"
+
+#define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
+
+static const char *standing_id(const struct visit *visit)
+{
+    return page_format(visit->page, "%s~%s", visit->association->id,
+                       wf_text_in(visit->person, "id"));
+}
+
+const json_t *apply_renewal(struct visit *visit)
+{
+    struct page *page = visit->page;
+    if (json_array_size(json_object_get(visit->person, "standings")) == 0)
+        return page_keep(page, json_object());
+    return page_ask(page, WF_MESSAGE_RENEWAL_READ,
+                    page_format(page, "renewal/standing/%s", standing_id(visit)), NULL);
+}
+
+static const char *status_words(int64_t status)
+{
+    static const char *const words[] = {[STATUS(ACTIVE)] = TEXT_HELD_ACTIVE,
+                                        [STATUS(LAPSED)] = TEXT_HELD_LAPSED,
+                                        [STATUS(INACTIVE_VOLUNTARY)] = TEXT_HELD_INACTIVE,
+                                        [STATUS(INACTIVE_SANCTION)] = TEXT_HELD_INACTIVE,
+                                        [STATUS(EMERITUS)] = TEXT_HELD_EMERITUS};
+    return status < (int64_t)G_N_ELEMENTS(words) && words[status] ? words[status] : TEXT_HELD_ENDED;
+}
+
+static void add_entry(struct visit *visit, json_t *row)
+{
+    struct page *page = visit->page;
+    char handle[WF_HANDLE_TEXT];
+    wf_people_handle(page->gateway->person_key, visit->association->id,
+                     wf_text_in(visit->person, "id"), (int)wf_number_in(row, "category"),
+                     (int)wf_number_in(row, "age_line"), handle);
+    const struct registry_entry *entry = gateway_find_entry(page->gateway, handle);
+    if (!entry)
+        return;
+    wf_put_text(row, "entry_url",
+                page_format(page, "/registry/%s/entry/%s", visit->association->id, handle));
+    wf_put_flag(row, "has_certificate", registry_shown(entry) == WF_SHOWN_ACTIVE);
+}
+
+/* A request and an application each ask for their own fee, so only one of them is offered. */
+static void add_way(struct visit *visit, const json_t *renewal, json_t *row)
+{
+    const json_t *applications = json_object_get(visit->person, "applications");
+    int64_t status = wf_number_in(row, "status");
+    bool has_applied = false;
+    for (size_t i = 0; i < json_array_size(applications); i++) {
+        const json_t *one = json_array_get(applications, i);
+        has_applied |= wf_flag_in(one, "is_open") &&
+                       (strcmp(apply_category_code(visit, one), wf_text_in(row, "code")) == 0 ||
+                        (wf_flag_in(one, "is_return") && wf_flag_in(renewal, "hasTwoWays")));
+    }
+    if (status == STATUS(ACTIVE) || status >= STATUS(ARCHIVED))
+        return;
+    if (wf_flag_in(renewal, "isReturn") && !wf_flag_in(renewal, "lacksForm"))
+        wf_put_flag(row, "is_requested", true);
+    else if (has_applied)
+        wf_put_flag(row, "has_applied", true);
+    else if (wf_flag_in(renewal, "isReturn"))
+        wf_put_flag(row, "by_request", true);
+    else
+        wf_put_flag(row, status == STATUS(LAPSED) ? "by_application" : "by_asking", true);
+}
+
+void apply_add_standings(struct visit *visit, json_t *standings)
+{
+    struct page *page = visit->page;
+    const json_t *renewal = apply_renewal(visit);
+    char token[WF_LINK_TEXT];
+    if (json_array_size(json_object_get(visit->person, "standings")) == 0)
+        return;
+    for (size_t i = 0; i < json_array_size(standings); i++) {
+        json_t *row = json_array_get(standings, i);
+        const char *due = wf_text_in(row, "dueOn");
+        wf_put_text(row, "status_words",
+                    apply_in(visit, status_words(wf_number_in(row, "status"))));
+        wf_put_flag(row, "is_late", due[0] && strcmp(due, apply_iso(visit, visit->today)) < 0);
+        add_entry(visit, row);
+        add_way(visit, renewal, row);
+    }
+    wf_renew_link_make(page->gateway->person_key, standing_id(visit),
+                       wf_text_in(visit->person, "email"), page->web.now, token);
+    wf_put(visit->model, "standings", json_incref(standings));
+    wf_put_text(visit->model, "renewal_url", page_format(page, "/renew/%s", token));
+    wf_put_flag(visit->model, "counts_hours", wf_number_in(renewal, "hoursFrom") != 0);
+}

@@ -1,0 +1,32 @@
+/* apply_trainings.h - trainings that are not typed one by one, and the way to renewal.  GATEWAY 8.6 to 8.8.
+ *
+ * A training here is the data of a TrainingAdded. */
+#ifndef APPLY_TRAININGS_H
+#define APPLY_TRAININGS_H
+
+#include "apply.h"
+
+enum { APPLY_ENTRIES_MOST = 200 /* intake's APPLICATION_ENTRIES */ };
+
+/* ---- apply_columns.c ---- */
+
+/* Turns the field "text" into the fields of rows, such as "title7", and lists their numbers in the field "row".  False: the
+ * form has a problem, or a question about the model's "columns". */
+bool apply_read_pasted(struct visit *visit);
+
+/* ---- apply_known.c ---- */
+
+/* Whether both have the same title, apart from signs and capitals, or one has none. */
+bool apply_titles_fit(const json_t *one, const json_t *other);
+const char *apply_hours_words(const struct visit *visit, int64_t hundredths);
+/* Adds the "offers" of trainings that the person has elsewhere, and returns them.  NULL: not yet. */
+json_t *apply_add_known(struct visit *visit);
+
+/* ---- apply_standings.c ---- */
+
+/* What renewal tells the person's renewal page; empty if they were never endorsed.  NULL: not yet. */
+const json_t *apply_renewal(struct visit *visit);
+/* Adds "renewal_url" and what else the home page says of these rows of the person's "standings". */
+void apply_add_standings(struct visit *visit, json_t *standings);
+
+#endif

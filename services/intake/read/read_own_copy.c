@@ -1,0 +1,145 @@
+/* The questions of wf_held.h, for a person who fetches their own copy.  SPEC 15.10.
+ *
+ * Each gets the answer that a coordinator would, so the two copies cannot differ.  It must be about the asker, and a list
+ * keeps only the members that the copy uses. */
+#include "read_staff.h"
+
+#include "intake_machines.h"
+#include "own_case.h"
+#include "wf_current.h"
+#include "wf_json.h"
+#include "wf_personal.h"
+#include "wf_staff.h"
+
+#include <glib.h>
+#include <string.h>
+
+struct copying {
+    struct intake *intake;
+    const Endorse__V1__StaffQuestion *question;
+    const char *id; /* of the aggregate that is asked, or "" */
+    json_t *arguments;
+    struct wf_error *error;
+};
+
+static bool is_asker(const struct copying *at, const char *person)
+{
+    return person[0] && strcmp(own_continued(at->intake, person), at->question->person) == 0;
+}
+
+static bool is_their_application(const struct copying *at, const char *id)
+{
+    struct application_state *state = g_new0(struct application_state, 1);
+    bool is =
+        wf_id_is_valid(id) &&
+        wf_current_read(at->intake->worker, &application_machine, id, state, at->error) == 0 &&
+        is_asker(at, state->registration.person);
+    g_free(state);
+    return is;
+}
+
+static bool has_one_of(const struct copying *at, const char *name, const char *const *values)
+{
+    return g_strv_contains(values, wf_text_in(at->arguments, name));
+}
+
+/* `names` has each between spaces. */
+static void keep_only(json_t *object, const char *names)
+{
+    const char *name = NULL;
+    json_t *value = NULL;
+    void *next = NULL;
+    json_object_foreach_safe(object, next, name, value)
+    {
+        g_autofree char *spaced = g_strconcat(" ", name, " ", NULL);
+        if (!strstr(names, spaced))
+            (void)json_object_del(object, name);
+    }
+}
+
+/* A sealed text says whom it is about. */
+static bool are_their_texts(const struct copying *at, json_t *value)
+{
+    struct wf_about about = {0};
+    const char *name = NULL;
+    json_t *member = NULL;
+    bool are = !json_is_string(value) || !wf_personal_owner(json_string_value(value), &about) ||
+               is_asker(at, about.person);
+    json_object_foreach(value, name, member) are &= are_their_texts(at, member);
+    for (size_t i = 0; i < json_array_size(value); i++)
+        are &= are_their_texts(at, json_array_get(value, i));
+    return are;
+}
+
+/* Also drops the arguments that no copy needs, and sets the members that rows keep, if not all. */
+static bool is_theirs(const struct copying *at, enum wf_message message, const char **kept)
+{
+    const char *person = wf_text_in(at->arguments, "person");
+    const char *application = wf_text_in(at->arguments, "application");
+    switch ((int)message) {
+    case WF_MESSAGE_PEOPLE_READ:
+        keep_only(at->arguments, " view person after ");
+        *kept = strcmp(wf_text_in(at->arguments, "view"), "log") == 0 ? " at note " : NULL;
+        return is_asker(at, person) &&
+               has_one_of(at, "view", (const char *const[]){"held", "held-hours", "log", NULL});
+    case WF_MESSAGE_FILES_ASKED:
+        keep_only(at->arguments, " person stage after ");
+        *kept = " id ";
+        return is_asker(at, person);
+    case WF_MESSAGE_FILE_ASKED:
+        return has_one_of(at, "part", (const char *const[]){"held", "held-entries", NULL}) &&
+               is_their_application(at, at->id);
+    case WF_MESSAGE_DOCUMENTS_ASKED:
+        keep_only(at->arguments, " application person association ");
+        return application[0] ? is_their_application(at, application) : is_asker(at, person);
+    case WF_MESSAGE_DEEDS_ASKED:
+        keep_only(at->arguments, " about after ");
+        *kept = " state time what reason ";
+        person = wf_text_in(at->arguments, "about");
+        return g_str_has_prefix(person, "person/") && is_asker(at, person + strlen("person/"));
+    default:
+        return message == WF_MESSAGE_TEXTS_ASKED && are_their_texts(at, at->arguments);
+    }
+}
+
+static json_t *ask_as_coordinator(const struct copying *at, const struct wf_question *row)
+{
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    struct wf_buffer arguments = {0}, reply = {0};
+    struct wf_worker *worker = at->intake->worker;
+    g_autofree void *state = row->machine ? g_malloc0(row->machine->state_size) : NULL;
+    wf_json_dump(at->arguments, &arguments);
+    question.association = at->question->association;
+    question.role = STAFF_COORDINATOR;
+    question.json = (char *)wf_buffer_string(&arguments);
+    bool has_failed =
+        (state && wf_current_read(worker, row->machine, at->id, state, at->error)) ||
+        row->answer(at->intake, worker, &question.base, at->id, state, &reply, at->error);
+    json_t *answer = has_failed ? NULL : json_loads(wf_buffer_string(&reply), 0, NULL);
+    wf_buffer_fini(&arguments);
+    wf_buffer_fini(&reply);
+    return answer;
+}
+
+json_t *read_own_copy(struct intake *intake, const Endorse__V1__StaffQuestion *question,
+                      const json_t *asked, struct wf_error *error)
+{
+    const struct wf_domain *domain = intake_domain();
+    json_auto_t *arguments = json_deep_copy(json_object_get(asked, "arguments"));
+    struct copying at = {intake, question, wf_text_in(asked, "id"), arguments, error};
+    const char *kept = NULL;
+    for (size_t i = 0; i < domain->question_count; i++) {
+        const struct wf_question *row = &domain->questions[i];
+        if (strcmp(wf_message_row(row->message)->type, wf_text_in(asked, "type")) != 0 ||
+            (row->machine && !wf_id_is_valid(at.id)) || !is_theirs(&at, row->message, &kept))
+            continue;
+        json_t *answer = ask_as_coordinator(&at, row), *rows = json_object_get(answer, "rows");
+        for (size_t n = 0; kept && n < json_array_size(rows); n++)
+            keep_only(json_array_get(rows, n), kept);
+        if (kept)
+            keep_only(answer, " rows next isAnew ");
+        return answer;
+    }
+    (void)wf_fail(error, WF_DENIED, "this is no part of the asker's own copy");
+    return NULL;
+}

@@ -1,0 +1,176 @@
+"""Trainings are entered once, and one sign-in leads to everything.  GATEWAY 8.6 to 8.8.  apply_test.py runs this."""
+import datetime
+import json
+
+from applicant import Applicant
+from files_house import MASS
+from owners import MESSAGES, Owners
+from renewal_office import sees
+from system import wait_until
+from uploads import pdf
+
+SHEET = """\tMy trainings
+\tHoras\tTítulo\tFecha\tPresenter\tDescripción
+\t1,5\tSleep, play, and feeding\t3/4/25\tQuince Hollow\t"Two lines,
+and a ""quote\"\"\"
+
+\t1:30\tSeparations\tMarch 4, 2025\t\t
+\t2 hrs\tEquity at the door\t5 de agosto de 2024\t\t
+\tsome\tToddlers\tlast spring\t\t
+\t90 min\tSEPARATIONS!\t2025-03-04\t\t
+\t3\tListening to babies\t2025-03-03\t\t
+\t11\tTotal\t\t\t
+"""
+
+
+def paste(person, text):
+    return person.get(person.url + "/entries?of=training").follow("Paste from").submit("Continue", text=text)
+
+
+def asks(page, *phrases):
+    assert "Add these trainings" not in page.text
+    return sees(page, *phrases, status=422)
+
+
+def a_sheet_is_asked_about_and_saved_once(pia):
+    pia.add("training")
+    page = asks(paste(pia, SHEET), "Which day is 3/4/25?", "April 3, 2025", "a topic for the rows", "Row 6: Please choose the topic",
+                "Row 7: Please enter one day", "Row 7: Please enter a number", "repeats an earlier row", "in your application already",
+                "looks like a total", "August 5, 2024 · 2 hours")
+    page = page.submit("Check again", dates="month", topic="TRAINING_IMH", topic6="TRAINING_DEI", day7="1/2/2199", hours7="1")
+    page = sees(asks(page, "Row 7: This day has not come").submit("Check again", day7="May 1, 2025"), "4, with 6 hours", "195 more")
+    assert page.text.count("Will count") == 4 and "Separations" not in pia.get(pia.url + "/entries?of=training").text
+    form = page.fields("Add these")
+    pia.send(page.path, form | {"row": form["row"][:2]})  # as if the rest had not been saved
+    for _ in range(2):
+        saved = sees(pia.send(page.path, form), "you have 9 of 30", "Quince Hollow", 'and a "quote"')
+    assert saved.text.count("Remove :") == 5, "each row is saved once"
+    saved.follow("Change: Toddlers").submit("Save", title="Toddlers at play")
+    sees(paste(pia, "Toddlers\tMay 1, 2025\t1"), "in your application already")
+
+
+def columns_are_not_guessed(pia):
+    page = asks(paste(pia, "1\tQuince Hollow\tCrying\t13/2/25\t90\n2\tQuince Hollow\tBiting\t3/2/25\t30"), "not sure what each column")
+    asks(page.submit("Use these", column=["unused", "title", "title", "day", "minutes"]), "used twice")
+    asks(page.submit("Use these", column=["unused", "presenter", "title", "day", "minutes"]), "February 3, 2025 · 0.5 hours")
+    asks(paste(pia, "Title,Date,Hours\nCrying,2025-01-09,1,5\nSeparations,2025-03-04,2\nLong,2025-01-08,90"),
+         "Row 2: This row has more commas", "Row 3: You have a training like", "Row 4: These are many")
+    for text, words in ((" ", "Please paste"), ("Title,Date,Hours", "Please paste"), ('"Open,2025-01-09,1', "quotation"), ("Hello", "Each row")):
+        asks(paste(pia, text), words)
+
+
+def an_application_fills_up(pia):
+    rows = [f"Session {number}\t2023-01-09\t1\tDEI" for number in range(197)]
+    page = asks(paste(pia, "\n".join(["Course\tDate\tHours\tType"] + rows)), "has 195 left", "at least 2 of")
+    sees(page.submit("Check again", skip2="yes", skip3="yes").submit("Add these"), "Session 196", "trainings are saved")
+
+
+def another_application_takes_them(ada):
+    """Ada is endorsed, and her first application has two trainings."""
+    ada.start("Ada Example", "MHS-IMH")
+    page = sees(ada.get(ada.url + "/entries?of=training"), "entered elsewhere: 2", "Add all")
+    ada.add("training", title="Whose normal, again?")
+    for _ in range(2):
+        saved = sees(page.submit("Add all"), "entered elsewhere: 1", "Competencies named: 1", "another training on this day")
+    assert saved.text.count("Línea <1>") == 1
+    sees(saved.follow("Change: Listening").submit("Save", title="Listening", hoursHundredths="20"), "entered elsewhere: 1")
+
+
+def a_renewal_takes_them(house, ada):
+    house.pass_time("2d")
+    today = house.office.today()
+    yesterday = today - datetime.timedelta(days=1)
+    ada.add("training", title="New this year", completedOn=str(today))
+    ada.add("training", title="A long course", completedOn=str(yesterday), hoursHundredths="40")
+    page = sees(ada.get(ada.home).follow("Count trainings"), "New this year", "with its first and last day")
+    assert "Listening" not in page.text, "it is from before this renewal's time"
+    for _ in range(2):
+        assert "New this year" not in sees(page.submit("Add: New this year")).text
+    renewal = ada.get(ada.home).follow("Renewal and hours")
+    assert renewal.text.count("New this year") == 1
+    sees(renewal.follow("Edit").submit("Save", title="Renamed"), "Renamed")
+    sees(renewal.follow("Add hours").submit("Save", topic="Training", amount="2", title="Only for renewal", **{"from": str(yesterday)}), "saved")
+    sees(ada.get(ada.url + "/entries?of=training"), "entered elsewhere: 2", "Only for renewal")
+    sees(renewal.follow("Proof for an audit"), "Add a document")
+
+
+def the_home_page_tells_the_way(house, ada, robin):
+    home = wait_until("the registry", lambda: "Registry entry" in (page := ada.get(ada.home)).text and page)
+    sees(sees(home, "next renewal is due on").follow("Registry entry"), "Ada Example")
+    assert home.named("a", "My certificate").attributes["href"].endswith("/certificate.pdf")
+
+
+def proof_reaches_the_coordinator(house, ada, robin):
+    robin.get(ada.staff_url).follow("Ada Example").follow("Start an audit").submit("Start the audit", reason="A sample")
+    assert ada.home + "/documents" in house.letter(ada.email, "Please send records")
+    assert "uploaded proof" not in robin.get(f"/staff/{MASS}").text
+    ada.get(ada.home + "/documents").submit("Save the document", what="DOCUMENT_CERTIFICATE", file=("proof.pdf", pdf("Proof")))
+    sees(sees(robin.get(f"/staff/{MASS}"), "Ada Example has uploaded proof").follow("Read the proof"), "proof.pdf")
+
+
+def their_copy_is_the_one_that_staff_give(house, ada, pia, robin):
+    person = robin.get(ada.staff_url).follow("Ada Example").path
+    page = sees(ada.get(ada.home).follow("My data"), "erased")
+    own = sees(page.submit("Download as data")).body
+    assert json.loads(own) == json.loads(robin.get(person).follow("Download what").follow("Download as data").body)
+    assert b"A sample" in own and b"New this year" in own and b"Pia Example" not in own
+    sees(page.submit("Download to read"), "holds about Ada Example", "proof.pdf")
+    sees(pia.get(pia.home + "/data").submit("Download to read"), "Session 196")
+
+
+def intake_gives_no_one_elses_copy(house, ada, pia, robin):
+    hers, other = (robin.get(one.staff_url).named("a", name).attributes["href"].split("/")[-1]
+                   for one, name in ((ada, "Ada Example"), (pia, "Pia Example")))
+    owners = Owners(house.system)
+
+    def word(asker, name, of, arguments):
+        return owners.ask_as_applicant(MASS, asker, "PEOPLE_READ", "intake",
+                                       {"view": "own-copy", "type": MESSAGES[name].type, "id": of, "arguments": arguments}).word
+
+    for question in (("PEOPLE_READ", "", {"view": "held", "person": hers}), ("FILES_ASKED", "", {"person": hers, "stage": "any"}),
+                     ("FILE_ASKED", ada.id, {"part": "held"}), ("DEEDS_ASKED", MASS, {"about": f"person/{hers}"})):
+        assert (word(hers, *question), word(other, *question)) == ("ok", "denied"), question
+    for question in (("FILE_ASKED", ada.id, {}), ("FILES_ASKED", "", {"stage": "any"}), ("TEAM_ASKED", "", {}),
+                     ("DOCUMENTS_ASKED", "a", {"application": pia.id, "person": hers}),
+                     ("TEXTS_ASKED", "", {"reason": f"sealed:{other}/{MASS}//" + "A" * 64})):
+        assert word(hers, *question) == "denied", question
+    assert owners.ask_as_applicant(MASS, other, "PEOPLE_READ", "intake", {"view": "held", "person": hers}).word == "not_found"
+    owners.close()
+
+
+def a_lapse_has_one_way_back(house, ada):
+    start = ada.home + "/start?category=FS-IMH"
+    house.pass_time("800d")
+    home = sees(ada.get(ada.home), "Lapsed")
+    assert "My certificate" not in home.text
+    assert home.follow("Renewal and hours").follow("Start your application").path == ada.home
+    ada.url = sees(home.follow("Apply for reinstatement"), "By reinstatement").submit("Start my", way="return").path
+    sees(ada.get(ada.home), "already have an open application")
+    sees(paste(ada, "Title\tDate\tHours\tType\nLong ago\t2020-01-01\t1\tDEI"), "Adds nothing to a minimum")
+    ada.get(ada.url + "/withdraw").submit("Withdraw my")
+    with open(f"{house.rules}/{MASS}.conf", "a", encoding="utf-8") as file:
+        file.write(f'edition "{house.office.today() + datetime.timedelta(days=2)}" {{\n  reinstate_ratings = 0 # assumed\n'
+                   "  reinstate_processing_fee = false # assumed\n}\n")
+    house.system.doors.ctl("policy", "reload")
+    house.pass_time("3d")
+    assert "By reinstatement" not in sees(ada.get(start), "without an application").text
+    sees(ada.post(ada.home + "/start", category="FS-IMH", region="MA", way="return"), "how you want to come back", status=422)
+    request = ada.get(ada.home).follow("Send a request")
+    boxes = {box.attributes["name"]: box.attributes["value"] for box in request.all("input") if box.attributes["type"] == "checkbox"}
+    request.submit("Send my request", **boxes)
+    assert "By reinstatement" not in sees(ada.get(start), "We have your request").text
+
+
+def run(house, ada, robin):
+    pia = Applicant(house, "pia@home.example").sign_in()
+    pia.start("Pia Example", "FS-IMH")
+    a_sheet_is_asked_about_and_saved_once(pia)
+    columns_are_not_guessed(pia)
+    an_application_fills_up(pia)
+    another_application_takes_them(ada)
+    a_renewal_takes_them(house, ada)
+    the_home_page_tells_the_way(house, ada, robin)
+    proof_reaches_the_coordinator(house, ada, robin)
+    their_copy_is_the_one_that_staff_give(house, ada, pia, robin)
+    intake_gives_no_one_elses_copy(house, ada, pia, robin)
+    a_lapse_has_one_way_back(house, ada)
