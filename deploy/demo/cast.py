@@ -50,6 +50,7 @@ class Application:
         self.endorsed = story not in ("withdrawal", "deferral", "mentor-fails", "unfinished", "mentor-unread")
         self.repaired = story in ("bounce", "silent", "decline", "little-information")
         self.registered_ago = 120
+        self.job, self.more_trainings, self.fees = JOB, [], (500, 500)  # These fees are enough anywhere.
         self.clock = 0
         self.raters = self.make_raters()
 
@@ -94,7 +95,7 @@ class Application:
                                      "school": "Example State College", "competencies": ["growing-up", "feeling-safe"]}),
                 ("transcript.received", {"entryId": "edu-1", "official": True}),
                 ("work.added", {"entryId": "work-1", "role": "early-intervention", "fromOn": day(2600),
-                                "untilOn": day(400), "hoursPerWeek": 40, "paid": True, **JOB})]
+                                "untilOn": day(400), "hoursPerWeek": 40, "paid": True, **self.job})]
         if self.category == "MHM_P":
             rows += [("work.added", {"entryId": "work-2", "role": "policy", "kind": "WORK_LEADERSHIP", "fromOn": day(1900),
                                      "untilOn": day(200), "hoursPerWeek": 20, "paid": True, "title": "Policy director",
@@ -103,6 +104,7 @@ class Application:
                                      "completedOn": day(300 - 10 * i), **TRAININGS[i]})
                  for i, (topic, hours) in enumerate([("TRAINING_IMH", 1600), ("TRAINING_IMH", 1600),
                                                      ("TRAINING_DEI", 400), ("TRAINING_GIVING_RSC", 1600)])]
+        rows += [("training.added", training) for training in self.more_trainings]
         rows += [("rsc.added", {"entryId": "rsc-1", "providerId": f"{self.person}-r1", "providerCategory": "MHM_C",
                                 "providerAgeLine": "IMH", "hoursHundredths": 2800, "fromOn": day(640),
                                 "untilOn": day(190), "group": False, "frequency": "Twice a month",
@@ -124,11 +126,12 @@ class Application:
             "association": self.association, "personId": self.person, "category": self.category,
             "ageLine": self.age_line, "registeredOn": day(self.registered_ago)})
         papers = [self.event("application.fee.paid", {"paymentId": f"pay-{self.number}-{i}", "kind": kind,
-                                                      "amountMinor": "50000", "currency": "USD", "paidOn": day(100)})
+                                                      "amountMinor": str(100 * self.fees[i]), "currency": "USD",
+                                                      "paidOn": day(100)})
                   for i, kind in enumerate(["FEE_REGISTRATION", "FEE_PROCESSING"])]
         if self.story == "more-information":  # a payment with a missing zero is withdrawn and sent again
             wrong = papers[0]["data"]
-            papers[:0] = [self.event("application.fee.paid", {**wrong, "amountMinor": "5000"}),
+            papers[:0] = [self.event("application.fee.paid", {**wrong, "amountMinor": wrong["amountMinor"][:-1]}),
                           self.event("application.fee.withdrawn", {"paymentId": wrong["paymentId"], "reason": "wrong amount"})]
         papers += [self.event("application.ethics.signed", {"version": "2024", "signedOn": day(90)}),
                    self.event("application.agreement.signed", {"version": "2024", "signedOn": day(90)})]

@@ -8,6 +8,8 @@ import subprocess
 import urllib.parse
 import urllib.request
 
+from form_filler import multipart
+
 
 def find_endorsectl() -> str:
     """In the prefix where this file is installed, or in the build folder of its checkout."""
@@ -60,6 +62,13 @@ class Doors:
         if wrong:
             raise SystemExit(f"demo: {portal}: not accepted: {wrong[:3]}")
         return receipts
+
+    def upload(self, portal, path, file):
+        with open(os.path.join(self.state, "secrets", f"portal-{portal}.key"), encoding="utf-8") as keys:
+            token = next(line.split()[1] for line in keys if line.startswith("token "))
+        body, headers = multipart({"file": file})
+        urllib.request.urlopen(urllib.request.Request(self.http + path, body, headers | {"Authorization": f"Bearer {token}"}),
+                               timeout=20).close()
 
     def operations(self, path):
         """Gets an operations page, with the token that a live installation requires."""

@@ -1,16 +1,21 @@
 """An invented association in which the coordinator decides, with work left for each role of the workspace."""
+# The other modules of the demo have no annotations.
+# mypy: allow-untyped-calls
 import csv
 import datetime
 import json
 import pathlib
+import re
 from typing import Any
 
 import cast
+import portfolios
+from form_filler import Visitor
 
 ASSOCIATION, PORTAL = "Example", "demo-example"
 REVIEWERS = {"kai": "Kai Template", "lee": "Lee Mockup"}
 STAFF = [("coordinator", "robin", "Robin Example"), *(("reviewer", key, name) for key, name in REVIEWERS.items()),
-         ("operations", "sam", "Sam Placeholder"), ("auditor", "ash", "Ash Prototype")]
+         ("advisor", "max", "Max Draftwell"), ("operations", "sam", "Sam Placeholder"), ("auditor", "ash", "Ash Prototype")]
 SPREADSHEET = "people-to-import.csv"
 
 POLICY = """# Invented by the demo.  Its renewal was due two weeks after the demo ran.
@@ -43,6 +48,13 @@ FILES: list[tuple[str, str, int, dict[str, str | None]]] = [
     ("Oakley Sample", "bounce", 150, {}),
     ("Wren Fixture", "unfinished", 110, {}),
 ]
+
+# What a reviewer tells the coordinator, by their advice.
+COMMENTS = {"kai APPROVE": "The work entry and the supervisor's rating tell the same story: a careful observer whom families trust.",
+            "lee APPROVE": "Training is broad and recent, and supervision was steady for more than a year. I see no gap.",
+            "lee MORE_INFORMATION": "The portfolio is sound, but one rater has doubts after only two observations. A fourth would settle it."}
+AREAS = ["theory", "law", "systems", "direct-service", "working-with-others", "communicating", "thinking", "reflection"]
+HOW_TO_PAY = "Pay online, or mail a check to Example State AIMH, 1 Sample Street, Sampletown. Please write your name on it."
 
 Event = dict[str, Any]
 
@@ -80,8 +92,8 @@ def applications() -> list[Any]:
         application = cast.Application(number, (ASSOCIATION, PORTAL, "US-ZZ"), story)
         application.name, application.registered_ago = name, days
         for place, rater in enumerate(application.raters):
-            rater.name = invented_name(3 * number + place, "Rater")
-        result.append(application)
+            rater.name = invented_name(3 * number + place + 2, "Rater")
+        result.append(portfolios.fill_out(application))
     return result
 
 
@@ -98,15 +110,43 @@ def submissions(files: list[Any]) -> list[Event]:
     return events + [event for file in files if not file.repaired for event in file.submission()]
 
 
-def reviews(files: list[Any]) -> list[Event]:
-    events: list[Event] = []
-    for file, (*_, advice) in zip(files, FILES):
-        events += [file.event("application.reviewer.assigned", {"reviewerId": f"example-{key}"}) for key in advice]
-        for key, verdict in advice.items():
-            if verdict:
-                reasons = [] if verdict == "APPROVE" else ["reference-rating"]
-                events.append(file.decision(f"example-{key}", f"DECISION_{verdict}", *reasons))
-    return events
+def assignments(files: list[Any]) -> list[Event]:
+    return [file.event("application.reviewer.assigned", {"reviewerId": f"example-{key}"})
+            for file, (*_, advice) in zip(files, FILES) for key in advice]
+
+
+def sign_in(doors: Any, key: str) -> Any:
+    return Visitor(doors.ctl("staff", "link", f"{key}@staff.example")["link"])
+
+
+def review(doors: Any, files: list[Any]) -> None:
+    for key in REVIEWERS:
+        reviewer = sign_in(doors, key)
+        for file, (*_, advice) in zip(files, FILES):
+            fields = {"decision": "approve", "all_met": AREAS} if advice.get(key) == "APPROVE" else {
+                "decision": "more", "all_met": [area for area in AREAS if area != "working-with-others"], "about": "reference-rating",
+                "words": "Please name one more rater who has seen you with families."}
+            if advice.get(key):
+                reviewer.fill(f"/staff/{ASSOCIATION}/reviews/{file.id}", why=COMMENTS[f"{key} {advice[key]}"], read="yes", **fields)
+
+
+def set_up(robin: Any) -> None:
+    robin.fill(f"/staff/{ASSOCIATION}/more/own-pages", pages="on")
+    robin.fill(f"/staff/{ASSOCIATION}/more/fees/paying", text=HOW_TO_PAY, link="https://pay.example/aimh", reason="For the demo.")
+
+
+def advise(doors: Any, robin: Any, application: str, comments: dict[str, str]) -> None:
+    robin.fill(f"/staff/{ASSOCIATION}/applications/{application}/do/advisor", name="Max Draftwell", email="max@staff.example")
+    sign_in(doors, "max").fill(f"/staff/{ASSOCIATION}/advising/{application}", **comments)
+
+
+def enter_hours(robin: Any) -> None:
+    """Three of those who owe a renewal have some of their hours."""
+    page = robin.open(f"/staff/{ASSOCIATION}/people")
+    for number, person in enumerate(re.findall(r'href="([^"]+/people/[^"/]+)"[^>]*>\w+ Standin', page)[:3]):
+        for place, (title, presenter, hours, _) in enumerate(portfolios.TRAININGS[number:number + 2]):
+            robin.fill(f"{person}/hours", topic="Training", amount=hours, on=cast.day(30 + 50 * place),
+                       title=title, presenter=presenter)
 
 
 def endorsed_rows(last: str, count: int, until: datetime.date, day: str = "05-14") -> list[list[str]]:

@@ -75,7 +75,7 @@ def answer(url, rater):
         page = read(send(url, begin, {}))
     form = max(page.forms, key=lambda f: len(f["choices"]))
     fields, unknown = {}, rater.not_enough_information
-    remarks = {name: rater.remark for name in form["texts"] if hasattr(rater, "remark")}
+    remarks = {name: rater.remark for name in form["texts"] if hasattr(rater, "remark")} | getattr(rater, "says", {})
     for name, values in form["choices"].items():
         if any("recommend" in value for value in values):
             fields[name] = next(value for value in values if (value == "recommend") == rater.recommends)

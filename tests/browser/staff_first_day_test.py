@@ -4,8 +4,10 @@ import datetime
 import pathlib
 import re
 import subprocess
+import types
 import zoneinfo
 
+from applicant import Applicant
 from journey import visitors
 from story import letters_to, play
 from system import System, wait_until
@@ -143,6 +145,16 @@ def enter_by_the_printed_links(system):
     return members
 
 
+def check_the_files_look_real(system, coordinator):
+    file = coordinator.get("/staff/Example/applications/Example-0901")
+    assert all(words in file.text for words in ("$100 for the processing", "only twice", "A fourth would settle it")), file
+    assert file.follow("Transcript, Noor").body.startswith(b"%PDF")
+    assert "Presenter or sponsor" in coordinator.get("/staff/Example/people").follow("Standin").text
+    link = re.search(r"http\S+", play.newcomer.way_in(system.doors, wait_until))[0]
+    own = Applicant(types.SimpleNamespace(system=system), play.newcomer.EMAIL, "Example").sign_in(link).page.follow("Infant Family")
+    assert "From your advisor" in own.text and "mail a check" in own.follow("Fees").text, own
+
+
 def check_every_page(members):
     """No link leads nowhere, an auditor has no button that acts, and operations reads no applicant's name."""
     for role, member in members.items():
@@ -181,6 +193,7 @@ def main():
                 task(system, robin)
                 print(f"{task.__name__}: {robin.clicks - before} clicks")
             members = enter_by_the_printed_links(system)
+            check_the_files_look_real(system, members["Coordinator"])
             check_every_page(members)
             check_emails(system)
             check_without_renewal(system, members["Coordinator"])
