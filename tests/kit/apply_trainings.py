@@ -138,9 +138,11 @@ def intake_gives_no_one_elses_copy(house, ada, pia, robin):
     owners.close()
 
 
-def a_lapse_has_one_way_back(house, ada):
+def a_lapse_has_one_way_back(house, ada, robin):
     start = ada.home + "/start?category=FS-IMH"
-    house.pass_time("800d")
+    person = robin.get(ada.staff_url).follow("Ada Example")
+    sees(person.follow("Correct the due date").submit("Save", on=str(house.office.today() - datetime.timedelta(days=1)), reason="Typo"), "corrected")
+    house.pass_time("35d")
     home = sees(ada.get(ada.home), "Lapsed")
     assert "My certificate" not in home.text
     assert home.follow("Renewal and hours").follow("Start your application").path == ada.home
@@ -150,7 +152,7 @@ def a_lapse_has_one_way_back(house, ada):
     ada.get(ada.url + "/withdraw").submit("Withdraw my")
     with open(f"{house.rules}/{MASS}.conf", "a", encoding="utf-8") as file:
         file.write(f'edition "{house.office.today() + datetime.timedelta(days=2)}" {{\n  reinstate_ratings = 0 # assumed\n'
-                   "  reinstate_processing_fee = false # assumed\n}\n")
+                   "  reinstate_fee = 25 # assumed\n}\n")
     house.system.doors.ctl("policy", "reload")
     house.pass_time("3d")
     assert "By reinstatement" not in sees(ada.get(start), "without an application").text
@@ -173,4 +175,4 @@ def run(house, ada, robin):
     proof_reaches_the_coordinator(house, ada, robin)
     their_copy_is_the_one_that_staff_give(house, ada, pia, robin)
     intake_gives_no_one_elses_copy(house, ada, pia, robin)
-    a_lapse_has_one_way_back(house, ada)
+    a_lapse_has_one_way_back(house, ada, robin)
