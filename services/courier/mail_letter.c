@@ -78,6 +78,8 @@ static void write_sign_in_link(const struct courier *courier, const struct mail_
     g_autofree char *key =
         wf_sign_in_key(courier->person_key, mail->association, mail->link_request, letter->address);
     wf_buffer_format(out, "%s/my/%s/enter?key=%s", courier->public_url, mail->association, key);
+    if (g_str_has_prefix(letter->look->locale, "es"))
+        wf_buffer_text(out, "&lang=es");
 }
 
 /* An address that needs an ID which the letter does not have is left out. */

@@ -36,6 +36,7 @@ def a_link_works_once(house):
     sees(stolen.get(ada.home), "Welcome")
     typed = ada.get(ada.home + "/start")
     sees(typed.submit("Sign out"), "You are signed out")
+    sees(typed.submit("Start my"), "You signed out after", status=401)
     assert stolen.get(ada.home).path.endswith("/sign-in"), "a copy of the cookie ends too"
     kept = sees(stolen.send(typed.path, typed.fields("Start my") | {"name": "Ada Kept"}), "sign in again", status=401)
     late = ada.link()
@@ -74,6 +75,7 @@ def entries_are_kept_as_typed(ada):
     sees(ada.add("education"), "Adds nothing to a minimum")
     sees(ada.add("work"), "Counts")
     sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "all that the rules ask")
+    sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?")
     sees(ada.add("rsc"), "Sage Sample", "Only the application says that the provider is endorsed")
 
 
@@ -221,6 +223,32 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     refused(ada.post(ada.home + "/start", category="FS-IMH", region="MA"), "hold this endorsement already")
 
 
+def an_exam_needs_no_portal(house, robin):
+    mia = Applicant(house, "mia@home.example").sign_in()
+    mia.start("Mia Example", "MHM_P-IMH")
+    while missing := re.search(r'name="requirement"[^>]*value="([\w-]+)"|<option value="([\w-]+)"', robin.get(mia.staff_url + "/do/waive").html):
+        sees(robin.post(mia.staff_url + "/do/waive", requirement=missing[1] or missing[2], reason="Invented"))
+    sees(mia.post(mia.url + "/check"), "is submitted")
+    decide(house, robin, mia, decision="approve", reason="Complete")
+
+    def enter(day, parts):
+        return robin.get(mia.staff_url).follow("Enter the exam result").submit("Save", untilOn=day, requirement=parts, reason="Their letter")
+
+    refused(enter("2199-01-01", "both"))
+    sees(enter("2026-01-05", "part-one"), "part one is passed, and part two is not passed")
+    assert "did not receive" not in house.letter(mia.email, "not passed the exam")
+    sees(mia.get(mia.url + "/exam"), "did not pass this time", "Ask for a retake")
+    refused(enter("2026-01-05", "both"), "take it back first")
+    file = enter("2026-02-05", "part-two")
+    wait_until("the endorsement", lambda: "Active" in mia.get(mia.home).text)
+    second = mia.post(mia.home + "/start", category="FA-IMH", region="MA").path
+    refused(mia.post(second + "/category", category="MHM_P-IMH"), "hold this endorsement already")
+    sees(file.follow("Take back the exam results").submit("Take them back", reason="Another Mia"), "Enter the exam result")
+    assert "come off the registry" in house.letter(mia.email, "disregard your last exam result")
+    wait_until("its end", lambda: "Active" not in mia.get(mia.home).text)
+    sees(enter("2026-01-05", "neither"), "part one is not passed")
+
+
 def main():
     with files_house() as house:
         ada = Applicant(house, "ada@home.example")
@@ -239,6 +267,7 @@ def main():
         a_portals_application_is_only_shown(house)
         from_the_last_rating_to_the_registry(house, ada, robin, raters)
         apply_trainings.run(house, ada, robin)
+        an_exam_needs_no_portal(house, robin)
 
 
 if __name__ == "__main__":

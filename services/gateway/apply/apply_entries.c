@@ -26,11 +26,19 @@ json_t *apply_all_entries(struct visit *visit)
     json_auto_t *all = wf_slices_ask(ask, visit, WF_MESSAGE_OWN_FILE_ASKED, "",
                                      json_pack("{s:s}", "part", "entries"));
     json_t *rows = page_keep(visit->page, json_deep_copy(json_object_get(all, "rows")));
+    json_auto_t *seen = json_object();
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *entry = json_array_get(rows, i);
         const char *title =
             wf_text_in(entry, json_object_get(entry, "title") ? "title" : "providerName");
         wf_put_text(entry, "name", title);
+        char *same = g_strconcat(title, "\n", wf_text_in(entry, "completedOn"), NULL);
+        bool is_dated =
+            title[0] && wf_text_in(entry, "completedOn")[0] && !wf_flag_in(entry, "dropped");
+        wf_put_flag(entry, "is_repeated", is_dated && json_object_get(seen, same));
+        if (is_dated)
+            wf_put_flag(seen, same, true);
+        g_free(same);
         wf_put_text(entry, "doubt", apply_in(visit, wf_text_in(entry, "doubt")));
         wf_put(entry, "facts", apply_facts(visit, entry));
         wf_put(

@@ -213,6 +213,10 @@ static bool is_ours(struct page *page)
 static void ask_to_sign_in(struct visit *visit)
 {
     struct page *page = visit->page;
+    if (page->web.is_post && !page->web.is_from_elsewhere && !is_ours(page)) {
+        gateway_show_message(page, 401, TEXT_NOT_SAVED, TEXT_SIGNED_OUT_SINCE, NULL);
+        return;
+    }
     if (page->web.is_post && is_ours(page)) {
         wf_put_text(visit->model, "carried", page_carry_form(page));
         page_show_status(page, 401, "apply_again.html", TEXT_SIGN_IN, json_incref(visit->model));

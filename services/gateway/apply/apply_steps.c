@@ -177,6 +177,10 @@ void apply_check(struct page *page)
     wf_put(model, "groups", by_kind(&visit, apply_all_entries(&visit)));
     (void)apply_add_documents(&visit);
     apply_add_tasks(&visit);
+    for (size_t i = 0; i < json_array_size(json_object_get(model, "raters")); i++) {
+        if (wf_flag_in(json_array_get(json_object_get(model, "raters"), i), "is_awaited"))
+            wf_put_flag(model, "awaits_rating", true);
+    }
     wf_put_flag(model, "is_sent_back", json_object_get(model, "reasons"));
     wf_put_text(model, "typed_note", wf_text_in(model, "answer"));
     apply_show(&visit, "apply_check.html", TEXT_MY_APPLICATION);
@@ -196,6 +200,7 @@ void apply_category(struct page *page)
             strcmp(apply_category_code(&visit, other), page_field(page, "category")) == 0)
             page_problem(page, "category", TEXT_STARTED_BEFORE);
     }
+    (void)apply_check_standing(&visit);
     if (page->web.is_post && apply_read_category(&visit, data) &&
         apply_send(&visit, APPLICATION_CATEGORY_CHANGED, json_incref(data)))
         apply_done(&visit, "", TEXT_CATEGORY_SAVED);

@@ -154,6 +154,12 @@ struct application_exam {
     struct application_comment comments[EXAM_COMMENTS]; /* codes of the form's bank */
 };
 
+/* Its results come from an exam that was taken elsewhere, which has no ID and no scores. */
+static inline bool application_exam_is_recorded(const struct application_exam *exam)
+{
+    return exam->attempt > 0 && !exam->id[0];
+}
+
 enum application_entry_kind { ENTRY_NONE, ENTRY_EDUCATION, ENTRY_WORK, ENTRY_TRAINING, ENTRY_RSC };
 
 /* struct application_entry, application_fee, and the other contents of events that can be held */
@@ -603,6 +609,7 @@ enum application_mail_id {
     X(EXPIRED, "application-expired")                                                              \
     X(WITHDRAWN, "application-withdrawn")                                                          \
     X(REOPENED, "application-reopened")                                                            \
+    X(EXAM_CORRECTED, "exam-corrected")                                                            \
     X(CORRECTED, "application-corrected")                                                          \
     X(EXTENDED, "application-extended")                                                            \
     X(PAUSED, "application-paused")                                                                \

@@ -208,6 +208,15 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
     return wf_applied();
 }
 
+static void take_endorsement_back(struct application_work *work)
+{
+    if (work->after->state != APPLICATION_ENDORSED)
+        return;
+    application_push(work, APPLICATION_UNGRANT)->day = work->after->decided_on;
+    application_enter(work, APPLICATION_EXAM_ELIGIBLE);
+    application_come_back(work);
+}
+
 /* Undoes what the wrong result caused and waits for the right one.  SPEC 2.12 */
 struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
 {
@@ -220,11 +229,7 @@ struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
     if (exam->part_one == EXAM_OPEN || exam->sat_one != exam->attempt)
         return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
-    if (after->state == APPLICATION_ENDORSED) {
-        application_push(work, APPLICATION_UNGRANT)->day = after->decided_on;
-        application_enter(work, APPLICATION_EXAM_ELIGIBLE);
-        application_come_back(work);
-    }
+    take_endorsement_back(work);
     exam->part_one = EXAM_OPEN;
     exam->correct = exam->items = 0;
     exam->retake_from = exam->retake_on = WF_NO_DATE;
@@ -297,6 +302,51 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
         endorse(work);
     else
         tell_result(work);
+    return wf_applied();
+}
+
+/* ---- an exam that was taken elsewhere ---- */
+
+struct wf_verdict application_rule_exam_recorded(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    const struct application_correction *result = &work->event->is.correction;
+    if (work->after->portal[0] || exam->id[0] || exam->step == EXAM_OVER)
+        return application_refuse(APPLICATION_REASON_EXAM_NOT_OURS);
+    if (result->on > application_today(work))
+        return application_refuse(APPLICATION_REASON_DATE_AHEAD);
+    if (result->on <= exam->sitting_on)
+        return application_refuse(APPLICATION_REASON_EXAM_NOT_LATER);
+    for (int32_t part = EXAM_PART_ONE; part <= EXAM_PART_TWO; part++) {
+        if (*part_of(exam, part) != EXAM_PASSED)
+            *part_of(exam, part) = result->part >> part & 1 ? EXAM_PASSED : EXAM_NOT_PASSED;
+    }
+    exam->attempt++;
+    exam->sitting_on = result->on;
+    exam->retake_on = WF_NO_DATE;
+    exam->retake_parts = 0;
+    work->after->noticed_at[NOTICE_EXAM] = 0;
+    decide(work);
+    return wf_applied();
+}
+
+/* The time that the wrong result took is not held against the applicant. */
+struct wf_verdict application_rule_exam_unrecorded(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    wf_date today = application_today(work);
+    if (!application_exam_is_recorded(&after->exam))
+        return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
+    take_endorsement_back(work);
+    memset(&after->exam, 0, sizeof after->exam);
+    after->exam.sitting_on = after->exam.retake_on = WF_NO_DATE;
+    after->exam.retake_from = after->exam.resolved_on = WF_NO_DATE;
+    if (after->eligible_until != WF_NO_DATE) {
+        if (after->eligible_until < today + work->policy->held_days)
+            after->eligible_until = today + work->policy->held_days;
+        after->due = application_end_of(work, after->eligible_until);
+    }
+    application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, today);
     return wf_applied();
 }
 

@@ -272,14 +272,16 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
 /* ---- exam results: never the number of readers, and never a reader's own words.  SPEC 2.10 ---- */
 
 /* `score` is in hundredths.  `most` is 0 if no result arrived, `mark` is 0 if it is not known. */
-static void say_part(struct wf_buffer *out, const char *locale, const char *text, int32_t part,
+static void say_part(struct draft *draft, const char *locale, const char *text, int32_t part,
                      int32_t score, int32_t most, int32_t mark)
 {
+    const struct application_exam *exam = &draft->state->exam;
+    struct wf_buffer *out = &draft->text;
     wf_say(out, wf_in(locale, text),
            {"result", wf_in(locale, part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED)},
            {"score", wf_hundredths(score, "", "")}, {"most", most ? wf_number(most) : ""},
            {"mark", most && mark ? wf_number(mark) : ""});
-    if (!most && part != EXAM_PASSED)
+    if (!most && part != EXAM_PASSED && !application_exam_is_recorded(exam))
         wf_buffer_format(out, " %s", wf_in(locale, TEXT_PART_ABSENT));
 }
 
@@ -291,11 +293,11 @@ static void put_parts(struct draft *draft, const char *name, const char *locale)
     /* The form's scoring rules decide part two.  The policy's mark is stated only if it explains the result. */
     if ((exam->score_hundredths >= percent * exam->most) != (exam->part_two == EXAM_PASSED))
         percent = 0;
-    say_part(&draft->text, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
+    say_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
              edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
     wf_buffer_text(&draft->text, "\n");
-    say_part(&draft->text, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths,
-             exam->most, percent);
+    say_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->most,
+             percent);
     put_text(draft, name);
 }
 
@@ -492,6 +494,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_REOPENED:
         put_day(draft, "reopened-on", effect->day);
         break;
+    case APPLICATION_MAIL_EXAM_CORRECTED:
     case APPLICATION_MAIL_CORRECTED:
         put_day(draft, "corrected-on", effect->day);
         if (effect->index) /* 2: the endorsement rests on something else */

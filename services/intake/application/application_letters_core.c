@@ -42,7 +42,9 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
 
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day)
 {
-    bool revokes = mail == APPLICATION_MAIL_CORRECTED && application_revokes(work);
+    bool revokes =
+        (mail == APPLICATION_MAIL_CORRECTED || mail == APPLICATION_MAIL_EXAM_CORRECTED) &&
+        application_revokes(work);
     push_mail(work, mail, day, revokes && work->event->grant_is_superseded ? 2 : revokes);
 }
 

@@ -7,7 +7,7 @@ static bool takes_back(enum application_event_id kind)
 {
     return kind == APPLICATION_EVENT_WITHDRAWN || kind == APPLICATION_EVENT_DECISION_WITHDRAWN ||
            kind == APPLICATION_EVENT_PART_WITHDRAWN || kind == APPLICATION_EVENT_RECALL ||
-           kind == APPLICATION_EVENT_UNDO;
+           kind == APPLICATION_EVENT_UNDO || kind == APPLICATION_EVENT_EXAM_UNRECORDED;
 }
 
 enum application_reason_id application_admit(struct application_work *work)

@@ -83,7 +83,7 @@ static bool reopens(enum application_event_id kind)
 {
     return kind == APPLICATION_EVENT_REOPENED || kind == APPLICATION_EVENT_EXTENDED ||
            kind == APPLICATION_EVENT_DECISION_WITHDRAWN || kind == APPLICATION_EVENT_RECALL ||
-           kind == APPLICATION_EVENT_PART_WITHDRAWN;
+           kind == APPLICATION_EVENT_PART_WITHDRAWN || kind == APPLICATION_EVENT_EXAM_UNRECORDED;
 }
 
 bool application_is_too_late(const struct application_work *work)

@@ -140,6 +140,23 @@ static void fill_advice(struct wf_payload_reader *reader, const Endorse__V1__Fil
     event->is.advice.digest = event->words ? application_digest(event->words) : 0;
 }
 
+/* The bits of the parts that were passed.  -1: there is no such result. */
+static int32_t parts_passed(const char *code)
+{
+    static const char *const codes[] = {"neither", "part-one", "part-two", "both"};
+    int32_t place = G_N_ELEMENTS(codes) - 1;
+    while (place >= 0 && strcmp(codes[place], code) != 0)
+        place--;
+    return place < 0 ? -1 : place << EXAM_PART_ONE;
+}
+
+static void fill_exam(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                      struct application_event *event)
+{
+    fill_correction(reader, from, event);
+    event->is.correction.part = parts_passed(from->requirement);
+}
+
 #define KIND(name) ENDORSE__V1__FILE_ACT_KIND__FILE_##name
 static const struct act_row {
     Endorse__V1__FileActKind kind;
@@ -168,6 +185,8 @@ static const struct act_row {
     {KIND(DROP_FEE), false, APPLICATION_EVENT_FEE_WITHDRAWN, fill_correction},
     {KIND(REFUND), false, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(REFUND), true, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
+    {KIND(EXAM), false, APPLICATION_EVENT_EXAM_RECORDED, fill_exam},
+    {KIND(EXAM), true, APPLICATION_EVENT_EXAM_UNRECORDED, fill_correction},
     {KIND(REOPEN), false, APPLICATION_EVENT_REOPENED, fill_correction},
     {KIND(CORRECT), false, APPLICATION_EVENT_CATEGORY, fill_registration},
 };
@@ -183,6 +202,9 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
         return wf_fail(error, WF_INVALID, "decision is missing");
     if (from->kind == KIND(ADVISE) && application_section_named(from->item_id) < 0)
         return wf_fail(error, WF_INVALID, "item_id is no section");
+    if (from->kind == KIND(EXAM) && !from->undone &&
+        (!from->until_on[0] || parts_passed(from->requirement) < 0))
+        return wf_fail(error, WF_INVALID, "until_on is missing, or requirement is no result");
     if (!from->kept || strlen(from->kept->words) > APPLICATION_WORDS)
         return wf_fail(error, WF_INVALID, "words is unsealed or too long");
     application_decode_check(payload, decoded);

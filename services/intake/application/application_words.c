@@ -438,6 +438,12 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_ADVICE:
         wf_say(out, TEXT_ADVICE, {"id", is->advice.advisor});
         break;
+    case APPLICATION_EVENT_EXAM_RECORDED:
+        wf_say(out, TEXT_EXAM_RECORDED, {"date", wf_day(locale, is->correction.on)});
+        break;
+    case APPLICATION_EVENT_EXAM_UNRECORDED:
+        wf_buffer_text(out, TEXT_EXAM_UNRECORDED);
+        break;
     case APPLICATION_EVENT_NUDGE:
         wf_buffer_text(out, is->act.is_undone ? TEXT_NUDGE_UNDONE : TEXT_NUDGE);
         break;

@@ -623,6 +623,13 @@ static void verb_unpart(const struct words *words, struct application_event *eve
     correct(words, event, APPLICATION_EVENT_PART_WITHDRAWN, "ex1");
     event->is.correction.part = atoi(word_or(words, 2, "1"));
 }
+/* record [bits of the parts passed] [day] */
+static void verb_record(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_EXAM_RECORDED;
+    event->is.correction.part = atoi(word_or(words, 1, "6"));
+    (void)wf_date_parse(word_or(words, 2, "2026-03-01"), &event->is.correction.on);
+}
 /* extend <last day> */
 static void verb_extend(const struct words *words, struct application_event *event)
 {
@@ -674,6 +681,7 @@ ACTING(recall, RECALL)
 ACTING(note, NOTE)
 ACTING(nudge, NUDGE)
 ACTING(resend, RESEND)
+ACTING(unrecord, EXAM_UNRECORDED)
 ACTING(discount, DISCOUNT)
 ACTING(unextend, EXTENSION_UNDONE)
 /* advise [advisor] [section] [words, or - for none] */
@@ -771,6 +779,8 @@ static const struct {
     {"note", verb_note, false},
     {"nudge", verb_nudge, false},
     {"advise", verb_advise, false},
+    {"record", verb_record, false},
+    {"unrecord", verb_unrecord, false},
     {"notice", verb_notice, false},
     {"remind", verb_remind, false},
     {"resend", verb_resend, false},
