@@ -60,6 +60,12 @@ static const struct {
     {"transferred", "undecide -"},
     {"slowly; in endorsed", "answer held"},
     {"in endorsed; S: looked recall; +30", "looked tick superseded"},
+    {"S: register MHM_P; member; S: ethics; S: agreement; S: fee; S: training t1; S: rater r1 "
+     "supervisor endorsed; known r1; "
+     "report 1 completed; S: submit; S: assign; S: decide v1 approve; S: record",
+     "S: unrecord"},
+    {"register; ready; rater r2; known r2; report 2 completed; waive r1; submit; assign; enrolled",
+     "decide v1 defer 2026-03-02 reference-reflection-low"},
 };
 
 static struct application_script script;

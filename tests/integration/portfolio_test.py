@@ -178,6 +178,38 @@ def an_advisor_learns_nothing_of_ratings(house, robin, ada):
     own = house.workspace.add("advisor", MASS, name="Val Other", email=f"applicant{bare.number}@home.example")
     assign(robin, bare, advisor=own.account)
     assert own.get(f"/staff/{MASS}/advising/{bare.id}").status == 403
+    form = sees(robin.get(f"/staff/{MASS}/staff/{ada.account}/advisor"), "then have no advisor")
+    sees(form.submit("Save the change", role="none", reason="Moved away"))
+    wait_until("the advisor's end", lambda: "is no longer the advisor" in robin.get(rated.url).text)
+    house.system.wait_quiet()
+    told = len(house.letters(ada.email, "You advise"))
+    house.office.tell(rated.event("application.withdrawn", {}))
+    house.letter(rated.email, "withdrawn")
+    assert len(house.letters(ada.email, "You advise")) == told > 0
+
+
+def no_one_reviews_their_own_part(house, robin):
+    """Each takes part under another name and ID, and has only the address in common with their account."""
+    case = house.submitted("Dee Specimen")
+    rex, sam = (house.workspace.add("reviewer", MASS, name=name) for name in ("Rex Readwell", "Sam Readwell"))
+    robin.get(case.url + "/reviewers").submit("Assign", reviewer=[rex.person])
+    rex.get(case.review_url).submit("Send my review", decision="more", words="One more reference, please.")
+    robin.get(case.url + "/decision").submit("Continue", decision="more", words="One more.", reason="Agreed").submit("Record it")
+    house.pass_time()
+    house.office.tell(case.event("person.name.changed", {"displayName": "Rexford Other"}, "person/rexford"),
+                      case.event("person.address.changed", {"email": rex.email}, "person/rexford"),
+                      case.event("application.rater.named", {"raterId": "rexford", "role": "RATER_COLLEAGUE"}))
+    assert send(house, case, "rsc.added", entryId="late", providerId="samuel", providerEmail=sam.email.upper(), hoursHundredths=100,
+                fromOn="2020-01-06", untilOn="2020-02-03") == "applied"
+    robin.get(case.url + "/do/submit").submit("Submit it")
+    wait_until("the reviewer's end", lambda: "now have a part in it" in robin.get(case.url).text)
+    sees(robin.get(case.url), "It needs a reviewer")
+    assert rex.get(case.review_url).status == 404
+    assert robin.get(case.url + "/reviewers").text.count("Has a part in this application") == 2
+    enrollment = {"association": MASS, "category": "MHM_C", "ageLine": "IMH", "untilOn": "2199-12-31"}
+    house.office.tell(case.event("reviewer.enrolled", enrollment, f"person/{sam.person}"),
+                      case.event("application.reviewer.assigned", {"reviewerId": sam.person}))
+    assert "Please hand it back" in sam.get(case.review_url).submit("Send my review", decision="approve").text
 
 
 def details_outlast_the_working_copy(house, robin, case):
@@ -241,6 +273,7 @@ def reviewers_check_items_off(house):
     bo.get(case.review_url).submit("Send my review", decision="more", words="I agree.")
     house.pass_time()
     house.letter(case.email, unmet["text"])
+    assert house.read(case)["words"] == [words, "I agree."], "a portal can show what the letter says"
 
 
 def the_coordinator_starts_from_the_request(house):
@@ -282,6 +315,7 @@ def main():
         the_fullest_portfolio_is_read_whole(house, robin)
         staff_enter_and_edit(house, robin, case)
         an_advisor_learns_nothing_of_ratings(house, robin, an_advisor_comments(house, robin, case))
+        no_one_reviews_their_own_part(house, robin)
         reviewers_check_items_off(house)
         the_coordinator_starts_from_the_request(house)
         reviewers_see_what_changed(house)

@@ -75,8 +75,8 @@ void apply_add_days(const struct visit *visit, json_t *value);
 /* [{value, label}] of a group of labels.def, and of the categories that are offered today: "FS-IMH". */
 json_t *apply_choices(const struct visit *visit, const char *group);
 json_t *apply_categories(const struct visit *visit);
-/* The person's standing in the form's category, or NULL.  An active one is a problem. */
-json_t *apply_check_standing(struct visit *visit);
+/* It is a problem if the person holds the form's category. */
+void apply_check_standing(struct visit *visit);
 /* Sets "category" and "ageLine" from the form's field.  False: it has a problem. */
 bool apply_read_category(const struct visit *visit, json_t *data);
 const char *apply_category_code(const struct visit *visit, const json_t *holder);

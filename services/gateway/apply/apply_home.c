@@ -154,23 +154,25 @@ static const json_t *open_application(struct visit *visit, const char *code)
     return NULL;
 }
 
-json_t *apply_check_standing(struct visit *visit)
+void apply_check_standing(struct visit *visit)
 {
-    json_t *held = apply_find(with_titles(visit, "standings"), "code", page_field(visit->page, "category"));
+    json_t *held =
+        apply_find(with_titles(visit, "standings"), "code", page_field(visit->page, "category"));
     if (visit->page->web.is_post && wf_flag_in(held, "is_active"))
         page_problem(visit->page, "category", TEXT_HOLDS_IT);
-    return held;
 }
 
 /* Someone who once held the category may also apply anew, and only they can say which they want. */
 static void read_return(struct visit *visit, json_t *data)
 {
     struct page *page = visit->page;
-    json_t *held = apply_check_standing(visit);
+    json_t *standings = with_titles(visit, "standings");
+    json_t *held = apply_find(standings, "code", page_field(page, "category"));
     const char *way = page_field(page, "way");
+    apply_check_standing(visit);
     if (wf_number_in(held, "status") != STATUS(LAPSED))
         return;
-    apply_add_standings(visit, json_object_get(visit->person, "standings"));
+    apply_add_standings(visit, standings);
     wf_put(visit->model, "has_lapsed", json_incref(held));
     bool returns = strcmp(way, "return") == 0 && wf_flag_in(held, "by_application");
     wf_put_flag(data, "returning", returns);

@@ -200,7 +200,7 @@ void apply_category(struct page *page)
             strcmp(apply_category_code(&visit, other), page_field(page, "category")) == 0)
             page_problem(page, "category", TEXT_STARTED_BEFORE);
     }
-    (void)apply_check_standing(&visit);
+    apply_check_standing(&visit);
     if (page->web.is_post && apply_read_category(&visit, data) &&
         apply_send(&visit, APPLICATION_CATEGORY_CHANGED, json_incref(data)))
         apply_done(&visit, "", TEXT_CATEGORY_SAVED);

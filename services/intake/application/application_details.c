@@ -352,6 +352,23 @@ json_t *application_details_open(const struct intake *intake, const char *id,
                : application_details_opened(intake, found, error);
 }
 
+json_t *application_supervision_open(const struct intake *intake, const char *id,
+                                     const struct application_state *state, struct wf_error *error)
+{
+    json_auto_t *members = json_object(), *found = json_object();
+    for (int32_t i = 0; i < state->entry_count; i++) {
+        if (state->entries[i].kind == ENTRY_RSC && !state->entries[i].withdrawn)
+            add_member(members, &state->entries[i]);
+    }
+    json_auto_t *rows = json_object_size(members)
+                            ? application_details_rows(intake, details_index, id, error)
+                            : json_object();
+    for (void *at = json_object_iter(rows); at; at = json_object_iter_next(rows, at))
+        offer(&(struct search){members, found}, json_object_iter_key(at),
+              json_string_value(json_object_iter_value(at)));
+    return rows ? application_details_opened(intake, found, error) : NULL;
+}
+
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
                                      struct wf_error *error)
 {

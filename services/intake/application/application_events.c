@@ -91,6 +91,11 @@ DECODING(category, ApplicationCategoryChanged)
     is->category.age_line = (int32_t)from->age_line;
     PAYLOAD_DATE(reader, is->category.on, from, changed_on);
 }
+DECODING(dropped, PersonTouched)
+{
+    PAYLOAD_TEXT(reader, is->person.id, from, person_id);
+}
+
 DECODING(advisor, AdvisorAssigned)
 {
     PAYLOAD_FIELD(reader, is->person.id, advisor_assigned, from, advisor_id);
@@ -462,6 +467,7 @@ struct decoding {
 static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_APPLICATION_REGISTERED] = {APPLICATION_EVENT_REGISTERED, decode_registration},
     [WF_MESSAGE_ADVISOR_ASSIGNED] = {APPLICATION_EVENT_ADVISOR, decode_advisor},
+    [WF_MESSAGE_HELPER_DROPPED] = {APPLICATION_EVENT_DROPPED, decode_dropped},
     [WF_MESSAGE_FEE_PAID] = {APPLICATION_EVENT_FEE, decode_fee},
     [WF_MESSAGE_EDUCATION_ADDED] = {APPLICATION_EVENT_ENTRY, decode_education},
     [WF_MESSAGE_WORK_ADDED] = {APPLICATION_EVENT_ENTRY, decode_work},

@@ -173,6 +173,15 @@ static wf_date ratings_valid_through(const struct draft *draft)
     return first == WF_NEVER ? WF_NO_DATE : application_day(draft->policy, draft->state, first) - 1;
 }
 
+/* The waiver is chosen for each rater, and the letter must not deny a right that was kept. */
+static bool waived_all(const struct application_state *state)
+{
+    bool has_kept = false;
+    for (int32_t i = 0; i < state->rater_count; i++)
+        has_kept |= state->raters[i].state == RATING_IS_COMPLETED && !state->raters[i].waived;
+    return application_waived_any(state) && !has_kept;
+}
+
 static void put_sent_back(struct draft *draft)
 {
     static const char *const names[APPLICATION_VOICES] = {"sealed-words", "sealed-words-2",
@@ -181,8 +190,8 @@ static void put_sent_back(struct draft *draft)
     int32_t voices = application_words_told(draft->state, words);
     /* A ruling always has words, but its preview gets them only afterward. */
     if (put_reasons(draft, voices > 0 || draft->state->ruling.decision != DECIDES_NOTHING))
-        wf_buffer_text(&draft->text, application_waived_any(draft->state) ? TEXT_RATINGS_LOW_WAIVED
-                                                                          : TEXT_RATINGS_LOW);
+        wf_buffer_text(&draft->text,
+                       waived_all(draft->state) ? TEXT_RATINGS_LOW_WAIVED : TEXT_RATINGS_LOW);
     put_text(draft, "ratings");
     put_missing(draft);
     put_day(draft, "ratings-until", ratings_valid_through(draft));

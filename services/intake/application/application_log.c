@@ -149,8 +149,13 @@ void application_log_plan(const struct application_news *news,
         put_text(entry, "left", application_state_name(before->state));
         wf_put_number(entry, "since", before->since);
     }
-    if (event->kind == APPLICATION_EVENT_ADVISOR &&
-        strcmp(before->advisor, news->after->advisor) != 0)
+    bool has_other_advisor = strcmp(before->advisor, news->after->advisor) != 0;
+    if (event->kind == APPLICATION_EVENT_DROPPED) {
+        put_text(entry, "did", has_other_advisor ? "advisor-left" : "reviewer-barred");
+        put_text(entry, "person", event->is.person.id);
+    }
+    if (has_other_advisor &&
+        (event->kind == APPLICATION_EVENT_ADVISOR || event->kind == APPLICATION_EVENT_DROPPED))
         put_text(entry, "former_advisor", before->advisor);
     put_typed(entry, news, event);
     put_letters(entry, news->effects, event);

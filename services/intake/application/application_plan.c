@@ -16,6 +16,7 @@
 #include "intake_service.h"
 #include "intake_watch.h"
 #include "outcome_plan.h"
+#include "own_case.h"
 #include "person_core.h"
 #include "read_staff.h"
 #include "requirements_core.h"
@@ -274,6 +275,45 @@ static int touch_papers(const struct planning *planning, const struct applicatio
     return 0;
 }
 
+static int drop_if_involved(const struct planning *planning, const char *account,
+                            const char *reviewer, struct wf_error *error)
+{
+    Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
+    struct own own;
+    bool has_part = false;
+    if (own_open(&own, planning->intake, account, planning->after->registration.association, error))
+        return -1;
+    int result = own_has_part(&own, planning->id, planning->after, &has_part, error);
+    own_close(&own);
+    message.person_id = (char *)reviewer;
+    if (has_part)
+        wf_plan_send(planning->outcomes.plan, WF_MESSAGE_HELPER_DROPPED, planning->id,
+                     &message.base);
+    return result;
+}
+
+/* The core compares only IDs, and an applicant can name their reviewer under a new one.  SPEC 2.6 */
+static int check_reviewers(const struct planning *planning, const struct application_state *before,
+                           struct wf_error *error)
+{
+    const struct application_state *after = planning->after;
+    if (!planning->intake->worker || after->reviewer_count == 0 ||
+        !application_is_with_reviewers(after->state) ||
+        (application_is_with_reviewers(before->state) && after->rater_count == before->rater_count))
+        return 0;
+    json_auto_t *team =
+        account_team(planning->intake, after->registration.association, STAFF_REVIEWER, error);
+    int result = team ? 0 : -1;
+    for (size_t i = 0; result == 0 && i < json_array_size(team); i++) {
+        const char *person = wf_text_in(json_array_get(team, i), "person");
+        const struct application_reviewer *reviewer = read_reviewer_of(after, person);
+        if (reviewer && reviewer->by_staff)
+            result = drop_if_involved(planning, wf_text_in(json_array_get(team, i), "account"),
+                                      person, error);
+    }
+    return result;
+}
+
 /* ---- courier ---- */
 
 /* Whether the advisor can open the draft in the workspace.  If the roles cannot be read, their letter has no link. */
@@ -438,7 +478,7 @@ static int application_plan(void *service, const void *before, const void *event
     application_record(plan, &planning.intake->policy, planning.after, list);
     application_list_plan(plan, planning.id, before, planning.after);
     intake_watch_application(plan, before, planning.after);
-    return touch_papers(&planning, before, error);
+    return check_reviewers(&planning, before, error) ? -1 : touch_papers(&planning, before, error);
 }
 
 const struct wf_machine application_machine = {

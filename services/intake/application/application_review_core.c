@@ -79,6 +79,21 @@ struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *w
     return wf_applied();
 }
 
+/* An advisor has lost that role, or a reviewer turns out to have a part in the application. */
+struct wf_verdict application_rule_dropped(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const char *person = work->event->is.person.id;
+    if (strcmp(person, after->advisor) == 0) {
+        memset(after->advisor, 0, sizeof after->advisor);
+        return wf_applied();
+    }
+    return application_is_with_reviewers(after->state) &&
+                   application_find_reviewer(after, person) >= 0
+               ? application_rule_reviewer_withdrawn(work)
+               : wf_ignored();
+}
+
 /* ---- review windows, SPEC 2.6 ---- */
 
 static int32_t first_reviewer(const struct application_state *state)

@@ -33,7 +33,7 @@ application_rule_f application_rule_ruling, application_rule_recall, application
     application_rule_draft, application_rule_undo;
 /* application_staff_core.c */
 application_rule_f application_rule_note, application_rule_discount, application_rule_resend,
-    application_rule_nudge, application_rule_advice;
+    application_rule_nudge, application_rule_advice, application_rule_dropped;
 /* application_corrections_core.c */
 application_rule_f application_rule_fee_withdrawn, application_rule_fee_late,
     application_rule_fee_refunded, application_rule_reopening, application_rule_exception,

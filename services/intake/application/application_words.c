@@ -444,6 +444,9 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_EXAM_UNRECORDED:
         wf_buffer_text(out, TEXT_EXAM_UNRECORDED);
         break;
+    case APPLICATION_EVENT_DROPPED:
+        wf_say(out, TEXT_DROPPED, {"id", is->person.id});
+        break;
     case APPLICATION_EVENT_NUDGE:
         wf_buffer_text(out, is->act.is_undone ? TEXT_NUDGE_UNDONE : TEXT_NUDGE);
         break;

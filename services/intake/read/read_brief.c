@@ -142,8 +142,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     memcpy(brief->association, state->registration.association, sizeof brief->association);
     memcpy(brief->applicant, state->registration.person, sizeof brief->applicant);
     brief->state = state->state;
-    if (read_is_advisor(state, state->advisor))
-        memcpy(brief->advisor, state->advisor, sizeof brief->advisor);
+    memcpy(brief->advisor, state->advisor, sizeof brief->advisor);
     for (int32_t i = 0; i < state->advice_count; i++)
         brief->advised_on = MAX(brief->advised_on, state->advice[i].on);
     brief->category = state->registration.category;

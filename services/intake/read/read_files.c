@@ -392,7 +392,8 @@ static bool view_reviews(struct listing *listing, const struct row *row)
 
 static bool view_advised(struct listing *listing, const struct row *row)
 {
-    return row->brief->advisor[0] && row->own != OWN_TIED &&
+    return row->brief->advisor[0] && application_is_draft(row->brief->state) &&
+           !row->brief->is_mistaken && row->own != OWN_TIED &&
            strcmp(row->brief->advisor, listing->asked->question->person) == 0;
 }
 

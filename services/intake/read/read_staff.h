@@ -69,10 +69,10 @@ struct read_brief {
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
     char troubled[WF_ID_MAX + 1]; /* the last who was not reached or did not answer */
     char claimed[WF_ID_MAX + 1];  /* the first provider whose category only the application gives */
-    char advisor[WF_ID_MAX + 1];  /* while it is with the applicant */
-    wf_date advised_on;           /* their last comment; 0: none */
-    int32_t bar;                  /* requirements_bar */
-    bool is_mistaken;             /* it is open, and its applicant's ID is someone else's */
+    char advisor[WF_ID_MAX + 1];
+    wf_date advised_on; /* their last comment; 0: none */
+    int32_t bar;        /* requirements_bar */
+    bool is_mistaken;   /* it is open, and its applicant's ID is someone else's */
     wf_date registered_under;
     struct application_needs needs;
     int64_t owed;      /* application_owed */

@@ -13,7 +13,8 @@ enum { CHOSEN_MOST = 150 }; /* the longest list on a page */
 static const json_t *conflict_of(struct page *page, const json_t *file, const json_t *colleague)
 {
     return staff_own_view(page, wf_text_in(colleague, "account"), "conflict",
-                          json_pack("{s:O*}", "people", json_object_get(file, "involved")));
+                          json_pack("{s:O* s:s}", "people", json_object_get(file, "involved"),
+                                    "file", wf_text_in(file, "id")));
 }
 
 static bool is_involved(struct page *page, const json_t *file, const json_t *colleague)

@@ -191,6 +191,7 @@ static void show_change(struct page *page)
         return;
     json_t *model = member_model(page, member);
     wf_put_flag(model, "narrow", true);
+    wf_put_flag(model, "advises", wf_role_of(page->second_id) == STAFF_ADVISOR);
     wf_put_text(model, "roles",
                 role_choices(page, roles_here(page) & ~wf_role_of(page->second_id)));
     page_show(page, "team_change.html", TEXT_TITLE_CHANGE, model);

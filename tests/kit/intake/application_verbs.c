@@ -133,6 +133,10 @@ static void verb_advisor(const struct words *words, struct application_event *ev
 {
     person_event(words, event, APPLICATION_EVENT_ADVISOR, "a1");
 }
+static void verb_dismiss(const struct words *words, struct application_event *event)
+{
+    person_event(words, event, APPLICATION_EVENT_DROPPED, "v1");
+}
 static void verb_assign(const struct words *words, struct application_event *event)
 {
     person_event(words, event, APPLICATION_EVENT_REVIEWER_ASSIGNED, "v1");
@@ -780,6 +784,7 @@ static const struct {
     {"nudge", verb_nudge, false},
     {"advise", verb_advise, false},
     {"record", verb_record, false},
+    {"dismiss", verb_dismiss, true},
     {"unrecord", verb_unrecord, false},
     {"notice", verb_notice, false},
     {"remind", verb_remind, false},

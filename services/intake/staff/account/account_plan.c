@@ -3,6 +3,7 @@
 
 #include "erasure.h"
 #include "outcome_plan.h"
+#include "read_staff.h"
 #include "reader_staff.h"
 #include "wf_log.h"
 #include "wf_say.h"
@@ -126,6 +127,36 @@ static bool changes_team(enum account_event_id kind)
            kind != ACCOUNT_EVENT_TELL_REVIEW;
 }
 
+struct leaving {
+    struct wf_plan *plan;
+    const char *advisor;
+};
+
+static void leave_file(void *context, const char *id, const struct read_brief *brief)
+{
+    const struct leaving *leaving = context;
+    Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
+    message.person_id = (char *)leaving->advisor;
+    if (brief->state != APPLICATION_ENDORSED && strcmp(brief->advisor, leaving->advisor) == 0)
+        wf_plan_send(leaving->plan, WF_MESSAGE_HELPER_DROPPED, id, &message.base);
+}
+
+/* Whoever is no longer an advisor must not hear how their applicants fare. */
+static int leave_applicants(struct intake *intake, const char *id,
+                            const struct account_state *before, const struct account_state *after,
+                            struct wf_plan *plan, struct wf_error *error)
+{
+    for (int32_t i = 0; intake && intake->worker && i < before->grant_count; i++) {
+        const struct account_grant *grant = &before->grants[i];
+        struct leaving leaving = {plan, grant->person[0] ? grant->person : id};
+        if (grant->role == STAFF_ADVISOR &&
+            !(account_roles_at(after, grant->association) & STAFF_ADVISOR) &&
+            read_files_each(intake, grant->association, leave_file, &leaving, error))
+            return -1;
+    }
+    return 0;
+}
+
 static int account_plan(void *service, const void *before, const void *event,
                         struct wf_verdict verdict, const void *after, const void *effects,
                         struct wf_plan *plan, struct wf_error *error)
@@ -133,7 +164,6 @@ static int account_plan(void *service, const void *before, const void *event,
     const struct account_event *act = event;
     struct outcome_plan outcomes = {.plan = plan, .meta = &act->meta};
     char place[STAFF_PLACE_MAX + 1];
-    (void)service, (void)before, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
     if (changes_team(act->kind))
@@ -149,7 +179,7 @@ static int account_plan(void *service, const void *before, const void *event,
         letter.to = act->coordinators[i];
         send_letter(&outcomes, act, letter);
     }
-    return 0;
+    return leave_applicants(service, act->meta.self.id, before, after, plan, error);
 }
 
 /* Where it fails, the account's deadline comes back to it. */

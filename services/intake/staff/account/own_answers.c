@@ -171,14 +171,16 @@ static json_t *view_addressed(void *context, const json_t *asked, struct wf_erro
     return json_pack("{s:o}", "ids", ids);
 }
 
-/* "conflict" {people}: {isInvolved} if the member is one of them, and a {namesake} if one has their name */
+/* "conflict" {people, file}: {isInvolved} if the member is one of them or has a part in the file, and a {namesake} if one has their name */
 static json_t *view_conflict(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct own *own = &((const struct asking *)context)->own;
     const json_t *people = json_object_get(asked, "people");
     const char *namesake = NULL;
     bool is_involved = false;
-    (void)error;
+    const char *file = wf_text_in(asked, "file");
+    if (wf_id_is_valid(file) && own_has_part(own, file, NULL, &is_involved, error))
+        return NULL;
     for (size_t i = 0; i < json_array_size(people); i++) {
         const char *person = json_string_value(json_array_get(people, i));
         const char *id = own_continued(own->intake, person ? person : "");

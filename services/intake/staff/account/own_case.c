@@ -2,9 +2,11 @@
 #include "own_case.h"
 
 #include "application_codec.h"
+#include "application_details.h"
 #include "application_judge.h"
 #include "person_codec.h"
 #include "person_directory.h"
+#include "wf_member.h"
 
 enum {
     JOINS_MOST = 32 /* two records that are joined into each other make a circle for a moment */
@@ -343,6 +345,25 @@ static bool names(const struct own *own, const struct application_state *state, 
     for (int32_t i = 0; i < state->provider_count; i++)
         does |= strcmp(own_continued(own->intake, state->providers[i].id), person) == 0;
     return does;
+}
+
+int own_has_part(const struct own *own, const char *application,
+                 const struct application_state *state, bool *has, struct wf_error *error)
+{
+    g_autofree struct application_state *stored = g_new0(struct application_state, 1);
+    g_autoptr(GList) records = g_hash_table_get_keys(own->tied);
+    if (!state && load_application(own, application, stored, error))
+        return -1;
+    state = state ? state : stored;
+    *has = false;
+    if (strcmp(state->registration.association, own->place) != 0)
+        return 0;
+    json_auto_t *entries = application_supervision_open(own->intake, application, state, error);
+    for (const GList *record = records; record; record = record->next)
+        *has |= names(own, state, record->data);
+    for (void *at = json_object_iter(entries); at; at = json_object_iter_next(entries, at))
+        *has |= own_has_address(own, wf_text_in(json_object_iter_value(at), "providerEmail"));
+    return entries ? 0 : -1;
 }
 
 int own_load_person(const struct own *own, const char *id, struct person_state *person,

@@ -256,6 +256,18 @@ static int judge_helpers(struct own *own, const struct wf_staff_request *request
     return is_helper ? refuse(error, TEXT_OWN_HELPER) : 0;
 }
 
+/* A rater can get a reviewer's address at any time, and a portal assigns reviewers by their IDs alone. */
+static int judge_review(const struct own *own, const struct wf_staff_request *request,
+                        struct wf_error *error)
+{
+    const Endorse__V1__FileAct *act = (const void *)request->payload;
+    bool has_part = false;
+    if (act->kind == ENDORSE__V1__FILE_ACT_KIND__FILE_REVIEW &&
+        own_has_part(own, request->to.id, NULL, &has_part, error) && error->code != WF_BROKEN)
+        return -1;
+    return has_part ? refuse(error, TEXT_OWN_PART) : 0;
+}
+
 static bool is_inactive_at(const struct person_state *person, const char *association)
 {
     bool is = false;
@@ -401,6 +413,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
     int result = judge(&own, request, arguments, error);
     if (result == 0)
         result = judge_helpers(&own, request, error);
+    if (result == 0 && request->message == WF_MESSAGE_FILE_ACT)
+        result = judge_review(&own, request, error);
     if (result == 0 && request->to.service != WF_INTAKE)
         result = judge_passing_on(&own, &request->to, error);
     if (result == 0 && request->message == WF_MESSAGE_ACCOUNT_ACT)
