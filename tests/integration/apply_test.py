@@ -75,7 +75,7 @@ def entries_are_kept_as_typed(ada):
     sees(ada.add("education"), "Adds nothing to a minimum")
     sees(ada.add("work"), "Counts")
     sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "all that the rules ask")
-    sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?")
+    sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?").submit("Remove")
     sees(ada.add("rsc"), "Sage Sample", "Only the application says that the provider is endorsed")
 
 
