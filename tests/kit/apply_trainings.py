@@ -110,10 +110,14 @@ def proof_reaches_the_coordinator(house, ada, robin):
 
 def their_copy_is_the_one_that_staff_give(house, ada, pia, robin):
     person = robin.get(ada.staff_url).follow("Ada Example").path
+    robin.get(ada.staff_url).submit("Save the note", note="Sage told me more by phone.")
     page = sees(ada.get(ada.home).follow("My data"), "erased")
     own = sees(page.submit("Download as data")).body
-    assert json.loads(own) == json.loads(robin.get(person).follow("Download what").follow("Download as data").body)
-    assert b"A sample" in own and b"New this year" in own and b"Pia Example" not in own
+    whole = robin.get(person).follow("Download what").follow("Download as data").body
+    assert json.loads(own)["person"] == json.loads(whole)["person"]
+    for note in b"A sample", b"On their registry", b"Sage told me":
+        assert note in whole and note not in own, note
+    assert b"New this year" in own and b"Pia Example" not in own
     sees(page.submit("Download to read"), "holds about Ada Example", "proof.pdf")
     sees(pia.get(pia.home + "/data").submit("Download to read"), "Session 196")
 

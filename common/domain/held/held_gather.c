@@ -214,3 +214,22 @@ void wf_held_add_exam_work(json_t *held, json_t *work)
             (void)json_array_remove(left_out, i);
     }
 }
+
+static void drop_notes(json_t *value)
+{
+    const char *name = NULL;
+    json_t *member = NULL;
+    (void)json_object_del(value, "notes");
+    (void)json_object_del(value, "reason");
+    json_object_foreach(value, name, member) drop_notes(member);
+    for (size_t i = 0; i < json_array_size(value); i++)
+        drop_notes(json_array_get(value, i));
+}
+
+json_t *wf_held_without_notes(const json_t *held)
+{
+    json_t *copy = json_deep_copy(held);
+    drop_notes(copy);
+    (void)json_array_append_new(json_object_get(copy, "leftOut"), json_string(TEXT_OUT_NOTES));
+    return copy;
+}

@@ -31,5 +31,7 @@ json_t *wf_held_sections(const json_t *held);
 
 /* What an erasure takes and leaves, as a new object: {goes: [text], stays: [text]}. */
 json_t *wf_held_erasure(const json_t *held);
+/* A new copy for a download that no one of the staff reads first. */
+json_t *wf_held_without_notes(const json_t *held);
 
 #endif

@@ -27,7 +27,8 @@ static void download(const struct visit *visit)
                                  wf_text_in(visit->person, "id"), wf_held_read_rating});
     if (!held)
         return;
-    struct wf_held_file file = wf_held_file(page, held, wf_text_in(visit->person, "name"));
+    struct wf_held_file file = wf_held_file(page, page_keep(page, wf_held_without_notes(held)),
+                                            wf_text_in(visit->person, "name"));
     if (page_send(page, 200, file.type, wf_bytes_of(file.text)))
         http_field(&page->web.run.response, "Content-Disposition",
                    page_format(page, "attachment; filename=\"%s\"", file.name));

@@ -329,5 +329,7 @@ void apply_paste(struct page *page)
         return;
     if (page->web.is_post && (page_field(page, "row")[0] || apply_read_pasted(&visit)))
         preview(&visit, entries);
+    wf_put_flag(visit.model, "only_asks",
+                !page_field(page, "save")[0] && page_field(page, "row")[0]);
     apply_show(&visit, "apply_paste.html", TEXT_PASTE);
 }
