@@ -208,6 +208,7 @@ static void print_list(FILE *stream)
         (void)fprintf(stream, "  %-8s %s\n", benches[i].name, benches[i].sentence);
     (void)fputs(
         "  staff    how long the pages of the workspace take, with ten people at work\n"
+        "  applying the same for applicants and staff, among 1,000 full portfolios\n"
         "  doors    events a second through each door of the shipped programs\n"
         "  registry how long ten people wait for a search among 20,000 names\n"
         "  store    an installation that has had 1,000 applications, or as many as you say\n",

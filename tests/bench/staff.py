@@ -85,28 +85,35 @@ def pages_of(member, *more):
     return [page.path for page in member.tour("/staff", *more) if "html" in page.headers["Content-Type"]]
 
 
-def work(member, paths, search, is_over):
-    """Returns (kind, milliseconds) of each request."""
+def search_at(path):
+    def search(fetch, chance):
+        name = name_of(chance.randrange(1000))
+        fetch("search", path, urllib.parse.urlencode({"find": chance.choice([name, *name.split(), name[:-1] + "q"])}))
+    return search
+
+
+def work(member, paths, then, is_over):
+    """Returns (kind, milliseconds) of each request.  `then` makes further requests after each page."""
     connection = http.client.HTTPConnection("127.0.0.1", member.workspace.port)
     headers = {"Cookie": member.cookie(), "Content-Type": "application/x-www-form-urlencoded"}
-    chance, times = random.Random(member.account), []
+    chance, times = random.Random(member.account or member.email), []
 
     def fetch(kind, path, body=None):
         start = time.monotonic()
         connection.request("POST" if body else "GET", path, body, headers)
         answer = connection.getresponse()
-        answer.read()
+        page = answer.read()
         times.append((kind, 1000 * (time.monotonic() - start)))
         assert answer.status in (200, 303), (path, answer.status)
+        return page.decode()
 
     while not is_over():
         time.sleep(chance.expovariate(1 / PAUSE))
         path = chance.choice(paths)
         fetch("livez", "/livez")
         fetch(re.sub(r"Bench-\w+", "A", kind_of(path)), path)
-        if search:
-            name = name_of(chance.randrange(1000))
-            fetch("search", search, urllib.parse.urlencode({"find": chance.choice([name, *name.split(), name[:-1] + "q"])}))
+        if then:
+            then(fetch, chance)
     return times
 
 
@@ -114,8 +121,8 @@ def percentile(times, share):
     return round(sorted(times)[math.ceil(share * len(times)) - 1], 1)
 
 
-def peak_mib(system, service):
-    return round(int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{system.pid(service)}/status").read_text())[1]) / 1024)
+def peak_mib(system, service, field="VmHWM"):
+    return round(int(re.search(field + r":\s*(\d+)", pathlib.Path(f"/proc/{system.pid(service)}/status").read_text())[1]) / 1024)
 
 
 def watch(member, page):
@@ -175,7 +182,7 @@ def jobs_of(workspace, rated):
     for association in [ASSOCIATIONS[0], *ASSOCIATIONS[:COORDINATORS - 1]]:
         member = workspace.add("coordinator", association)
         files = [f"/staff/{association}/applications/{file.id}" for file in rated if file.association == association]
-        jobs.append((member, pages_of(member, *files), f"/staff/{association}/people"))
+        jobs.append((member, pages_of(member, *files), search_at(f"/staff/{association}/people")))
     for member in workspace.add("reviewer", ASSOCIATIONS[0], person=rated[0].reviewers()[0]), workspace.add("operations"):
         jobs.append((member, pages_of(member), None))
     return jobs
