@@ -60,6 +60,7 @@ static const struct {
     {"transferred", "undecide -"},
     {"slowly; in endorsed", "answer held"},
     {"in endorsed; S: looked recall; +30", "looked tick superseded"},
+    {"return FA Quarter", "former"},
     {"S: register MHM_P; member; S: ethics; S: agreement; S: fee; S: training t1; S: rater r1 "
      "supervisor endorsed; known r1; "
      "report 1 completed; S: submit; S: assign; S: decide v1 approve; S: record",

@@ -107,6 +107,7 @@ def raters_stay_unseen(house, ada, robin):
     sees(robin.get(ada.staff_url), "Patricia Quince Placeholder, rater")
     sees(ada.name_rater("Patricia Placeholder", known.email, RATERS[1][2]), "already asked")
     refused(ada.name_rater("Another Name", known.email.upper()), "already asked")
+    refused(ada.name_rater("patricia placeholder", "her.other@work.example"), "can rate only once")
     sees(ada.name_rater(*RATERS[2]), "Cam Madeup")
     sees(ada.get(house.link_of(RATERS[2][1])), "waived")
     refused(ada.post(ada.url + "/raters", item="4", remind="yes"), "three days")
@@ -247,6 +248,9 @@ def an_exam_needs_no_portal(house, robin):
     assert "come off the registry" in house.letter(mia.email, "disregard your last exam result")
     wait_until("its end", lambda: "Active" not in mia.get(mia.home).text)
     sees(enter("2026-01-05", "neither"), "part one is not passed")
+    enter("2026-02-05", "both")
+    wait_until("the endorsement", lambda: "Active" in mia.get(mia.home).text)
+    return mia
 
 
 def main():
@@ -267,7 +271,7 @@ def main():
         a_portals_application_is_only_shown(house)
         from_the_last_rating_to_the_registry(house, ada, robin, raters)
         apply_trainings.run(house, ada, robin)
-        an_exam_needs_no_portal(house, robin)
+        apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, an_exam_needs_no_portal(house, robin))
 
 
 if __name__ == "__main__":

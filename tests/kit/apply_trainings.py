@@ -89,6 +89,12 @@ def a_renewal_takes_them(house, ada):
     renewal = ada.get(ada.home).follow("Renewal and hours")
     assert renewal.text.count("New this year") == 1
     sees(renewal.follow("Edit").submit("Save", title="Renamed"), "Renamed")
+    trainings = ada.url + "/entries?of=training"
+    sees(ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1.5"), "and corrected where you use it")
+    sees(ada.get(renewal.path), "1.5 hours").follow("Edit").submit("Save", amount="1")
+    sees(ada.get(ada.url + "/check"), "Which is right?", "other figures: 1 hour")
+    assert "Which is right?" not in ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1").text
+    sees(ada.get(trainings).submit("Remove: New this year"), "still counts for your renewal").follow("Put it back").submit("Save")
     sees(renewal.follow("Add hours").submit("Save", topic="Training", amount="2", title="Only for renewal", **{"from": str(yesterday)}), "saved")
     sees(ada.get(ada.url + "/entries?of=training"), "entered elsewhere: 2", "Only for renewal")
     sees(renewal.follow("Proof for an audit"), "Add a document")
@@ -165,6 +171,20 @@ def a_lapse_has_one_way_back(house, ada, robin):
     boxes = {box.attributes["name"]: box.attributes["value"] for box in request.all("input") if box.attributes["type"] == "checkbox"}
     request.submit("Send my request", **boxes)
     assert "By reinstatement" not in sees(ada.get(start), "We have your request").text
+
+
+def a_late_renewal_comes_before_a_reinstatement(house, robin, mia):
+    """Mia is endorsed.  Her rules take a late renewal for some months, but off the registry."""
+    due = house.office.today() + datetime.timedelta(days=3)
+    with open(f"{house.rules}/{MASS}.conf", "a", encoding="utf-8") as file:
+        file.write(f'edition "{due - datetime.timedelta(days=1)}" {{\n  grace_listed = false # assumed\n'
+                   f"  grace_until = {due + datetime.timedelta(days=90):%m}-15 # assumed\n}}\n")
+    house.system.doors.ctl("policy", "reload")
+    robin.get(mia.staff_url).follow("Mia Example").follow("Correct the due date").submit("Save", on=str(due), reason="Typo")
+    house.pass_time("40d")
+    home = sees(mia.sign_in().get(mia.home), "Lapsed", "You can still renew late")
+    assert "reinstatement" not in home.text
+    sees(home.follow("Renew now"), "you can still renew through")
 
 
 def run(house, ada, robin):

@@ -78,6 +78,9 @@ static bool name_provider(struct visit *visit, const json_t *old, json_t *data, 
     const char *was =
         strcmp(wf_text_in(old, "providerName"), name) == 0 ? wf_text_in(old, "providerId") : "";
     const char *found = apply_find_endorsed(visit, name);
+    if (found && !found[0] && strchr(name, ',')) /* "Ann Example, LMSW" */
+        found = apply_find_endorsed(
+            visit, page_format(visit->page, "%.*s", (int)strcspn(name, ","), name));
     if (found && !found[0] && email[0])
         found = apply_find_endorsed(visit, email);
     if (!found)
@@ -113,7 +116,8 @@ static bool add_provider(struct visit *visit, const json_t *data)
         ->has_come;
 }
 
-/* A new entry's ID comes from the form, so one that is sent twice is saved once.  Returns the ID, or NULL. */
+/* A new entry's ID comes from the form, so one that is sent twice is saved once.  Returns the sentence for the next page, or
+ * NULL. */
 static const char *save(struct visit *visit, const struct kind *kind, const json_t *old)
 {
     struct page *page = visit->page;
@@ -135,9 +139,11 @@ static const char *save(struct visit *visit, const struct kind *kind, const json
                                                                  .is_dry = true}) ||
                             !add_provider(visit, data)))
         return NULL;
-    return apply_act(visit, (struct page_call){.message = kind->message, .data = json_copy(data)})
-               ? id
-               : NULL;
+    if (!apply_act(visit, (struct page_call){.message = kind->message, .data = json_copy(data)}))
+        return NULL;
+    bool has_followed =
+        old && kind->message == WF_MESSAGE_TRAINING_ADDED && apply_correct_copies(visit, data);
+    return page_is_waiting(page) ? NULL : has_followed ? TEXT_COPIES_SAVED : TEXT_ENTRY_SAVED;
 }
 
 /* ---- the pages ---- */
@@ -172,9 +178,14 @@ void apply_entries(struct page *page)
     const json_t *all = kind ? apply_all_entries(&visit) : NULL;
     if (!all)
         return;
-    if (page->web.is_post && apply_send(&visit, ENTRY_WITHDRAWN,
-                                        json_pack("{s:s}", "entryId", page_field(page, "remove"))))
-        apply_done(&visit, list_of(&visit, kind), TEXT_ENTRY_REMOVED);
+    if (kind->message == WF_MESSAGE_TRAINING_ADDED)
+        apply_compare_copies(&visit, all);
+    bool stays =
+        wf_flag_in(apply_find(all, "entryId", page_field(page, "remove")), "counts_for_renewal");
+    if (page->web.is_post && !page_is_waiting(page) &&
+        apply_send(&visit, ENTRY_WITHDRAWN,
+                   json_pack("{s:s}", "entryId", page_field(page, "remove"))))
+        apply_done(&visit, list_of(&visit, kind), stays ? TEXT_COPY_STAYS : TEXT_ENTRY_REMOVED);
     if (kind->message == WF_MESSAGE_TRAINING_ADDED)
         (void)apply_add_known(&visit);
     json_t *kept = json_array(), *removed = json_array();
@@ -221,11 +232,12 @@ void apply_entry(struct page *page)
     }
     if (old && !page->web.is_post)
         apply_fill_fields(&visit, kind->name, old);
-    if (page->web.is_post && save(&visit, kind, old))
+    const char *saved = page->web.is_post ? save(&visit, kind, old) : NULL;
+    if (saved)
         apply_done(&visit,
                    page_field(page, "another")[0] ? page_format(page, "/entry?of=%s", kind->name)
                                                   : list_of(&visit, kind),
-                   TEXT_ENTRY_SAVED);
+                   saved);
     mark_chosen(page, areas);
     wf_put(visit.model, "fields", apply_fields(&visit, kind->name));
     wf_put(visit.model, "areas", json_incref(areas));

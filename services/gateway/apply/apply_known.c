@@ -6,6 +6,8 @@
 #include "wf_locale.h"
 #include "wf_slice.h"
 
+#include "wf_labels.h"
+
 #include "apply_trainings_texts.def"
 
 enum { ID_DIGITS = 12, DAY_HUNDREDTHS = 2400, HOURS_MOST = 208000 };
@@ -121,6 +123,58 @@ json_t *apply_add_known(struct visit *visit)
     return add_offers(visit, wf_text_in(visit->model, "id"), "");
 }
 
+static bool has_same_figures(const json_t *one, const json_t *other)
+{
+    static const char *const figures[] = {"hoursHundredths", "completedOn", "topic"};
+    bool has = true;
+    for (size_t i = 0; i < G_N_ELEMENTS(figures); i++)
+        has &= json_equal(json_object_get(one, figures[i]), json_object_get(other, figures[i]));
+    return has;
+}
+
+/* The trainings of RECORD and of the other drafts, each with its "source". */
+static json_t *open_copies(struct visit *visit)
+{
+    const json_t *applications = json_object_get(visit->person, "applications");
+    json_t *copies = page_keep(visit->page, json_array());
+    for (size_t n = 0; n <= json_array_size(applications); n++) { /* the last is RECORD */
+        const json_t *other = json_array_get(applications, n);
+        const char *source = wf_text_in(other, "id");
+        bool is_open = !other || (wf_flag_in(other, "is_open") &&
+                                  strcmp(source, wf_text_in(visit->model, "id")) != 0);
+        const json_t *rows = is_open ? trainings_of(visit, source) : NULL;
+        for (size_t i = 0; i < json_array_size(rows); i++) {
+            wf_put_text(json_array_get(rows, i), "source", source);
+            if (!wf_flag_in(json_array_get(rows, i), "dropped"))
+                (void)json_array_append(copies, json_array_get(rows, i));
+        }
+    }
+    return copies;
+}
+
+void apply_compare_copies(struct visit *visit, const json_t *entries)
+{
+    const json_t *copies = open_copies(visit);
+    for (size_t i = 0; i < json_array_size(entries) * json_array_size(copies); i++) {
+        json_t *entry = json_array_get(entries, i % json_array_size(entries));
+        json_t *other = json_array_get(copies, i / json_array_size(entries));
+        if (strcmp(wf_text_in(entry, "entryId"), wf_text_in(other, "id")) != 0)
+            continue;
+        bool is_record = !wf_text_in(other, "source")[0];
+        if (is_record)
+            wf_put_flag(entry, "counts_for_renewal", true);
+        if (wf_flag_in(entry, "dropped") || has_same_figures(entry, other))
+            continue;
+        wf_put(entry, "differs",
+               json_pack("{s:s s:s s:s s:b}", "amount",
+                         apply_hours_words(visit, wf_number_in(other, "hoursHundredths")),
+                         "otherOn", wf_text_in(other, "completedOn"), "topic_words",
+                         apply_in(visit, wf_label("topic", wf_text_in(other, "topic"), "")),
+                         "in_renewal", is_record));
+        wf_put_flag(visit->model, "has_differing", true);
+    }
+}
+
 /* ---- copying them ---- */
 
 /* "All" leaves out those that may be there under another name. */
@@ -158,6 +212,43 @@ static struct page_call copy_of(struct visit *visit, const json_t *training, boo
         .data = data,
         .number = g_str_hash(id), /* the same if the form comes again, when fewer are offered */
         .is_optional = true};
+}
+
+/* Hours that a renewal has used stay, and so do those that a portal or the staff entered. */
+static bool can_follow(const struct visit *visit, const json_t *renewal, const json_t *other,
+                       const json_t *training)
+{
+    wf_date from = (wf_date)wf_number_in(renewal, "hoursFrom");
+    if (wf_text_in(other, "source")[0])
+        return strcmp(wf_text_in(other, "entryId"), wf_text_in(other, "id")) == 0;
+    return from && g_str_has_prefix(wf_text_in(other, "entryId"), RENEW_OWN) &&
+           g_str_has_suffix(wf_text_in(other, "entryId"), wf_text_in(other, "id")) &&
+           strcmp(wf_text_in(other, "completedOn"), apply_iso(visit, from)) >= 0 &&
+           wf_number_in(training, "hoursHundredths") <= DAY_HUNDREDTHS;
+}
+
+bool apply_correct_copies(struct visit *visit, json_t *training)
+{
+    struct page *page = visit->page;
+    const json_t *copies = open_copies(visit), *renewal = apply_renewal(visit);
+    const char *actor = page->actor;
+    bool has_followed = false;
+    wf_put_text(training, "id", wf_text_in(training, "entryId"));
+    for (size_t i = 0; i < json_array_size(copies) && !page_is_waiting(page); i++) {
+        const json_t *other = json_array_get(copies, i);
+        const char *source = wf_text_in(other, "source");
+        if (strcmp(wf_text_in(other, "id"), wf_text_in(training, "id")) != 0 ||
+            has_same_figures(other, training) || !can_follow(visit, renewal, other, training))
+            continue;
+        struct page_call call = copy_of(visit, training, !source[0]);
+        wf_put_flag(call.data, "replaces", true);
+        wf_put(call.data, "competencies", json_deep_copy(json_object_get(other, "competencies")));
+        call.to = source[0] ? page_format(page, "intake/application/%s", source) : call.to;
+        page->actor = source[0] ? actor : "self";
+        has_followed |= page_act(page, &call)->is_ok;
+    }
+    page->actor = actor;
+    return has_followed;
 }
 
 /* Returns the sentence for the next page. */

@@ -94,7 +94,9 @@ static bool is_same_mailbox(struct page *page, const char *one, const char *othe
                                               page_own(page, wf_watcher_id(key, other))) == 0;
 }
 
-static bool is_asked(struct visit *visit, const char *email, const json_t *replaced)
+/* By the address, or without one by the name. */
+static bool is_asked(struct visit *visit, const char *name, const char *email,
+                     const json_t *replaced)
 {
     const json_t *raters = json_object_get(visit->model, "raters");
     bool is = false;
@@ -102,7 +104,8 @@ static bool is_asked(struct visit *visit, const char *email, const json_t *repla
         const json_t *rater = json_array_get(raters, i);
         is |= rater != replaced &&
               (wf_flag_in(rater, "is_awaited") || wf_flag_in(rater, "has_answered")) &&
-              is_same_mailbox(visit->page, email, wf_text_in(rater, "address"));
+              (email ? is_same_mailbox(visit->page, email, wf_text_in(rater, "address"))
+                     : wf_names_are_same(name, wf_text_in(rater, "rater")));
     }
     return is;
 }
@@ -124,8 +127,10 @@ static const char *recognize(struct visit *visit, const char *name, const char *
         page_problem(page, "email", TEXT_OWN_ADDRESS);
     else if (wf_names_are_same(name, wf_text_in(visit->person, "name")))
         page_problem(page, "name", TEXT_OWN_NAME);
-    else if (wf_flag_in(known, "is_asked") || is_asked(visit, email, replaced))
+    else if (wf_flag_in(known, "is_asked") || is_asked(visit, name, email, replaced))
         page_problem(page, "email", TEXT_ASKED_ALREADY);
+    else if (is_asked(visit, name, NULL, replaced))
+        page_problem(page, "name", TEXT_SAME_RATER);
     if (wf_text_in(known, "person")[0])
         return wf_text_in(known, "person");
     return strcmp(named, addressed) == 0 ? named : "";

@@ -51,7 +51,15 @@ static void add_entry(struct visit *visit, json_t *row)
     wf_put_flag(row, "has_certificate", registry_shown(entry) == WF_SHOWN_ACTIVE);
 }
 
-/* A request and an application each ask for their own fee, so only one of them is offered. */
+/* False for an endorsement that lapsed before the renewal that is due now. */
+static bool is_of_renewal(const json_t *renewal, const json_t *row)
+{
+    wf_date due = (wf_date)wf_number_in(renewal, "due"), own = due;
+    (void)wf_date_parse(wf_text_in(row, "dueOn"), &own);
+    return due && own <= due && wf_date_add_months(own, 12) > due;
+}
+
+/* A late renewal leaves no break, and costs the least.  A request and an application each ask for their own fee, so only one of them is offered. */
 static void add_way(struct visit *visit, const json_t *renewal, json_t *row)
 {
     const json_t *applications = json_object_get(visit->person, "applications");
@@ -65,7 +73,11 @@ static void add_way(struct visit *visit, const json_t *renewal, json_t *row)
     }
     if (status == STATUS(ACTIVE) || status >= STATUS(ARCHIVED))
         return;
-    if (wf_flag_in(renewal, "isReturn") && !wf_flag_in(renewal, "lacksForm"))
+    wf_date last = (wf_date)wf_number_in(renewal, "lastDay");
+    if (status == STATUS(LAPSED) && !wf_flag_in(renewal, "isReturn") && last >= visit->today &&
+        is_of_renewal(renewal, row))
+        wf_put_text(row, "lateOn", apply_iso(visit, last));
+    else if (wf_flag_in(renewal, "isReturn") && !wf_flag_in(renewal, "lacksForm"))
         wf_put_flag(row, "is_requested", true);
     else if (has_applied)
         wf_put_flag(row, "has_applied", true);
@@ -85,6 +97,12 @@ void apply_add_standings(struct visit *visit, json_t *standings)
     for (size_t i = 0; i < json_array_size(standings); i++) {
         json_t *row = json_array_get(standings, i);
         const char *due = wf_text_in(row, "dueOn");
+        if (due[0] && strcmp(due, apply_iso(visit, visit->today)) < 0 &&
+            is_of_renewal(renewal, row)) {
+            due = apply_iso(visit,
+                            (wf_date)wf_number_in(renewal, "due")); /* an import can put it off */
+            wf_put_text(row, "dueOn", due);
+        }
         wf_put_text(row, "status_words",
                     apply_in(visit, status_words(wf_number_in(row, "status"))));
         wf_put_flag(row, "is_late", due[0] && strcmp(due, apply_iso(visit, visit->today)) < 0);

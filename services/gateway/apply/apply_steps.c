@@ -1,5 +1,5 @@
 /* Signing, fees, messages to the coordinator, submitting, and what comes afterward.  GATEWAY 8.3 and 8.5. */
-#include "apply.h"
+#include "apply_trainings.h"
 
 #include "wf_labels.h"
 #include "wf_locale.h"
@@ -174,7 +174,10 @@ void apply_check(struct page *page)
     }
     if (page->web.is_post && submit(&visit))
         apply_done(&visit, "", TEXT_SUBMITTED_NOW);
-    wf_put(model, "groups", by_kind(&visit, apply_all_entries(&visit)));
+    const json_t *entries = apply_all_entries(&visit);
+    if (wf_flag_in(model, "can_edit"))
+        apply_compare_copies(&visit, entries);
+    wf_put(model, "groups", by_kind(&visit, entries));
     (void)apply_add_documents(&visit);
     apply_add_tasks(&visit);
     for (size_t i = 0; i < json_array_size(json_object_get(model, "raters")); i++) {

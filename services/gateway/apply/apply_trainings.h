@@ -22,6 +22,11 @@ const char *apply_hours_words(const struct visit *visit, int64_t hundredths);
 /* Adds the "offers" of trainings that the person has elsewhere, and returns them.  NULL: not yet. */
 json_t *apply_add_known(struct visit *visit);
 
+/* Marks the entries that also count for a renewal, and those whose copy there or in another open application "differs". */
+void apply_compare_copies(struct visit *visit, const json_t *entries);
+/* Gives the copies of an edited training its new figures, where they can still change.  True: one took them. */
+bool apply_correct_copies(struct visit *visit, json_t *training);
+
 /* ---- apply_standings.c ---- */
 
 /* What renewal tells the person's renewal page; empty if they were never endorsed.  NULL: not yet. */

@@ -134,11 +134,12 @@ static void put_missing(struct draft *draft)
     }
 }
 
-/* Only for associations that review on set dates. */
+/* Only for associations that review on set dates, and for applications that need a review. */
 static void put_next_review(struct draft *draft)
 {
     const struct wf_edition *edition = edition_on(draft, draft->today + 1);
-    if (edition && edition->review_windows != WF_WINDOWS_ROLLING)
+    if (edition && edition->review_windows != WF_WINDOWS_ROLLING &&
+        application_route(draft->policy, draft->state, draft->today) == ROUTE_REVIEW)
         put_day(draft, "review-on", wf_policy_review_opens(edition, draft->today + 1));
 }
 
