@@ -235,15 +235,16 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
     const char *id = event->meta.self.id;
     bool ends =
         application_state_is_final(after->state) && !application_state_is_final(before->state);
+    bool has_no_exam = after->state == APPLICATION_ENDORSED && after->exam.attempt == 0;
     json_auto_t *had = members_of(before), *has = members_of(after);
     for (void *at = json_object_iter(had); at; at = json_object_iter_next(had, at)) {
         const char *member = json_object_iter_key(at);
         if (ends || !json_object_get(has, member))
             application_details_write(plan, details_index, id, member, "");
-        if (!json_object_get(has, member))
+        if ((ends && has_no_exam) || !json_object_get(has, member))
             application_details_write(plan, identifiers_index, id, member, "");
     }
-    if (json_object_size(had) > 0 && json_object_size(has) == 0)
+    if (json_object_size(had) > 0 && (json_object_size(has) == 0 || (ends && has_no_exam)))
         application_details_write(plan, identifiers_index, id, merged_member, "");
     else if (ends && json_object_size(has) > 0)
         merge_identifiers(intake, plan, id);
