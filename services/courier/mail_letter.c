@@ -13,6 +13,7 @@
 #include "wf_people.h"
 #include "wf_renew_link.h"
 #include "wf_sign_in.h"
+#include "wf_staff.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -58,7 +59,10 @@ static void write_secure_link(const struct courier *courier, const struct effect
     if (!mail->link_application[0])
         return;
     if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_STAFF && !link.request) {
-        wf_buffer_format(out, "%s/staff", door.url); /* news, which signs no one in */
+        bool has_place = mail->association[0] && strcmp(mail->association, STAFF_OPS) != 0;
+        /* It is news, which signs no one in.  Some people work for several associations. */
+        wf_buffer_format(out, "%s/staff%s%s", door.url, has_place ? "/" : "",
+                         has_place ? mail->association : "");
         return;
     }
     memcpy(link.id, mail->link_application, sizeof link.id);

@@ -189,27 +189,36 @@ def an_advisor_learns_nothing_of_ratings(house, robin, ada):
 
 
 def no_one_reviews_their_own_part(house, robin):
-    """Each takes part under another name and ID, and has only the address in common with their account."""
+    """Each takes part under another ID, and has only the address or the name in common with their account."""
     case = house.submitted("Dee Specimen")
-    rex, sam = (house.workspace.add("reviewer", MASS, name=name) for name in ("Rex Readwell", "Sam Readwell"))
-    robin.get(case.url + "/reviewers").submit("Assign", reviewer=[rex.person])
+    rex, sam, nia = (house.workspace.add("reviewer", MASS, name=name) for name in ("Rex Readwell", "Sam Looksharp", "Nia Newrev"))
+    robin.get(case.url + "/reviewers").submit("Assign", reviewer=[rex.person, nia.person])
+    assert f"/staff/{MASS}" in house.letter(rex.email, "waits for your review"), "some review for two associations"
     rex.get(case.review_url).submit("Send my review", decision="more", words="One more reference, please.")
     robin.get(case.url + "/decision").submit("Continue", decision="more", words="One more.", reason="Agreed").submit("Record it")
     house.pass_time()
     house.office.tell(case.event("person.name.changed", {"displayName": "Rexford Other"}, "person/rexford"),
                       case.event("person.address.changed", {"email": rex.email}, "person/rexford"),
                       case.event("application.rater.named", {"raterId": "rexford", "role": "RATER_COLLEAGUE"}))
+    house.office.tell(case.event("person.name.changed", {"displayName": "Nia Newrev"}, "person/nia"),
+                      case.event("person.address.changed", {"email": "nia@home.example"}, "person/nia"),
+                      case.event("application.rater.named", {"raterId": "nia", "role": "RATER_COLLEAGUE"}))
     assert send(house, case, "rsc.added", entryId="late", providerId="samuel", providerEmail=sam.email.upper(), hoursHundredths=100,
                 fromOn="2020-01-06", untilOn="2020-02-03") == "applied"
     robin.get(case.url + "/do/submit").submit("Submit it")
-    wait_until("the reviewer's end", lambda: "now have a part in it" in robin.get(case.url).text)
-    sees(robin.get(case.url), "It needs a reviewer")
+    wait_until("the reviewer's end", lambda: robin.get(case.url).text.count("now have a part in it") == 2)
+    sees(robin.get(case.url), "It needs a reviewer", "last asked for “One more.”")
     assert rex.get(case.review_url).status == 404
+    house.office.tell(case.event("person.name.changed", {"displayName": "Nia Newrev"}, "person/rexford"))
+    for address in rex.email, "nia@home.example":
+        answer_form(house.link_of(address), case.raters[0])
+    wait_until("the warning", lambda: "Two raters have a name like Nia Newrev" in robin.get(case.url).text)
     assert robin.get(case.url + "/reviewers").text.count("Has a part in this application") == 2
     enrollment = {"association": MASS, "category": "MHM_C", "ageLine": "IMH", "untilOn": "2199-12-31"}
     house.office.tell(case.event("reviewer.enrolled", enrollment, f"person/{sam.person}"),
                       case.event("application.reviewer.assigned", {"reviewerId": sam.person}))
     assert "Please hand it back" in sam.get(case.review_url).submit("Send my review", decision="approve").text
+    return case
 
 
 def details_outlast_the_working_copy(house, robin, case):
@@ -315,11 +324,14 @@ def main():
         the_fullest_portfolio_is_read_whole(house, robin)
         staff_enter_and_edit(house, robin, case)
         an_advisor_learns_nothing_of_ratings(house, robin, an_advisor_comments(house, robin, case))
-        no_one_reviews_their_own_part(house, robin)
+        stalled = no_one_reviews_their_own_part(house, robin)
         reviewers_check_items_off(house)
         the_coordinator_starts_from_the_request(house)
         reviewers_see_what_changed(house)
         details_outlast_the_working_copy(house, robin, case)
+        house.pass_time("50d")
+        robin.sign_in()
+        sees(robin.get(stalled.url), "has not sent a review for a long time")
         assert not house.system.doors.ctl("dead", "list")
 
 

@@ -280,13 +280,13 @@ static int drop_if_involved(const struct planning *planning, const char *account
 {
     Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
     struct own own;
-    bool has_part = false;
+    enum own_kind part = OWN_OTHER;
     if (own_open(&own, planning->intake, account, planning->after->registration.association, error))
         return -1;
-    int result = own_has_part(&own, planning->id, planning->after, &has_part, error);
+    int result = own_has_part(&own, planning->id, planning->after, &part, error);
     own_close(&own);
     message.person_id = (char *)reviewer;
-    if (has_part)
+    if (part != OWN_OTHER) /* the next assignment asks whether a namesake is someone else */
         wf_plan_send(planning->outcomes.plan, WF_MESSAGE_HELPER_DROPPED, planning->id,
                      &message.base);
     return result;

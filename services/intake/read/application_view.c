@@ -453,6 +453,22 @@ static const char *answer_to_reviewers(SHOWING *at)
     return step && wf_number_in(step, "round") == round ? opened(at, wf_text_in(step, "note")) : "";
 }
 
+/* What the applicant was asked before this round.  NULL: nothing, in words. */
+static json_t *last_request(SHOWING *at)
+{
+    bool was_asked = at->state->round > 1 && application_is_with_reviewers(at->state->state);
+    for (size_t i = 0; was_asked && i < json_array_size(at->log); i++) {
+        const json_t *step = json_array_get(at->log, i);
+        if (json_object_get(step, "told"))
+            return json_pack("{s:o}", "asked_for", words_told(at, step));
+        if (strcmp(wf_text_in(step, "did"), application_event_name(APPLICATION_EVENT_RULING)) ==
+                0 &&
+            wf_number_in(step, "round") == at->state->round - 1 && json_object_get(step, "words"))
+            return json_pack("{s:[s]}", "asked_for", words_of(at, step));
+    }
+    return NULL;
+}
+
 static json_t *words_to_applicant(SHOWING *at)
 {
     const char *words[APPLICATION_VOICES];

@@ -312,6 +312,8 @@ static bool can_review(const struct read_asked *asked, const struct read_reviewe
            (!reviewer->by_staff || !invited || json_object_get(invited, reviewer->id));
 }
 
+enum { SLOW_REVIEW_DAYS = 90 }; /* assumed */
+
 static struct read_place place_in_review(const struct read_asked *asked,
                                          const struct read_brief *brief)
 {
@@ -346,6 +348,9 @@ static struct read_place place_in_review(const struct read_asked *asked,
         return (struct read_place){"review", "gone", "me", gone->id, brief->since, 0};
     if (lacks_one)
         return (struct read_place){"review", "assignment", "me", NULL, brief->since, 0};
+    /* A portal's reviewers have no due date here. */
+    if (!first->due && asked->now - brief->since > SLOW_REVIEW_DAYS * WF_DAY)
+        return (struct read_place){"review", "slow-review", "me", first->id, brief->since, 0};
     bool is_late = first->due && first->due < asked->today;
     return (struct read_place){"review",
                                is_late ? "late-review" : "reviewer",

@@ -105,8 +105,11 @@ void files_decision(struct page *page)
     const json_t *approval =
         files_part(page, json_pack("{s:s s:i}", "part", "trial", "decision", APPROVE));
     const json_t *items = files_competencies(page);
-    if (!files_add_evidence(page, file) || !approval || !items)
+    const json_t *conflict =
+        staff_own_view(page, page->account, "conflict", json_pack("{s:s}", "file", page->id));
+    if (!files_add_evidence(page, file) || !approval || !items || !conflict)
         return;
+    wf_put_flag(file, "has_own_part", wf_flag_in(conflict, "isInvolved"));
     files_fill_verdict(page, file);
     if (!page->web.is_post && !wf_text_in(file, "typed_words")[0])
         wf_put_text(file, "typed_words",

@@ -1,6 +1,8 @@
 /* A file's ratings side by side, question by question. */
 #include "files.h"
 
+#include "wf_names.h"
+
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
@@ -170,6 +172,23 @@ static json_t *table_of(json_t *columns)
                      (json_int_t)wf_number_in(first, "most"));
 }
 
+/* One person with two addresses has two records, and so counts twice.  "" if no two names are alike. */
+static const char *alike_rater(const json_t *raters)
+{
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        const json_t *one = json_array_get(raters, i);
+        for (size_t n = 0;
+             n < i && wf_flag_in(one, "is_answered") && !wf_flag_in(one, "discounted"); n++) {
+            const json_t *other = json_array_get(raters, n);
+            if (wf_flag_in(other, "is_answered") && !wf_flag_in(other, "discounted") &&
+                !files_is(other, "rater_id", wf_text_in(one, "rater_id")) &&
+                wf_names_are_alike(wf_text_in(one, "rater_name"), wf_text_in(other, "rater_name")))
+                return wf_text_in(one, "rater_name");
+        }
+    }
+    return "";
+}
+
 void files_add_ratings(struct page *page, json_t *file)
 {
     json_t *ratings = page_keep(page, json_array()), *columns = page_keep(page, json_array());
@@ -185,6 +204,7 @@ void files_add_ratings(struct page *page, json_t *file)
         if (domain_of(rating, 0))
             files_append(columns, json_incref(rating));
     }
+    wf_put_optional(file, "rated_twice", alike_rater(json_object_get(file, "raters")));
     if (json_array_size(columns) > 0)
         wf_put(file, "table", table_of(columns));
     wf_put(file, "voices", json_incref(ratings));

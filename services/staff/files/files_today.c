@@ -13,6 +13,8 @@ static const struct line {
     {"gone", TEXT_TODO_ASSIGN, TEXT_TODO_GONE_MORE, TEXT_DO_ASSIGN, "/reviewers"},
     {"late-review", TEXT_TODO_LATE_REVIEW, TEXT_TODO_LATE_REVIEW_MORE, TEXT_DO_FOLLOW_UP,
      "/reviewers"},
+    {"slow-review", TEXT_TODO_LATE_REVIEW, TEXT_TODO_SLOW_REVIEW_MORE, TEXT_DO_FOLLOW_UP,
+     "/reviewers"},
     {"late-answer", TEXT_TODO_LATE_ANSWER, TEXT_TODO_LATE_ANSWER_MORE, TEXT_DO_FOLLOW_UP, ""},
     {"long", TEXT_TODO_LONG, TEXT_TODO_LONG_MORE, TEXT_DO_FOLLOW_UP, ""},
     {"untold", TEXT_TODO_UNTOLD, TEXT_TODO_UNTOLD_MORE, TEXT_DO_FOLLOW_UP, ""},

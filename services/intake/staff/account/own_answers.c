@@ -177,10 +177,11 @@ static json_t *view_conflict(void *context, const json_t *asked, struct wf_error
     const struct own *own = &((const struct asking *)context)->own;
     const json_t *people = json_object_get(asked, "people");
     const char *namesake = NULL;
-    bool is_involved = false;
+    enum own_kind part = OWN_OTHER;
     const char *file = wf_text_in(asked, "file");
-    if (wf_id_is_valid(file) && own_has_part(own, file, NULL, &is_involved, error))
+    if (wf_id_is_valid(file) && own_has_part(own, file, NULL, &part, error))
         return NULL;
+    bool is_involved = part == OWN_TIED;
     for (size_t i = 0; i < json_array_size(people); i++) {
         const char *person = json_string_value(json_array_get(people, i));
         const char *id = own_continued(own->intake, person ? person : "");

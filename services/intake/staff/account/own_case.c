@@ -4,6 +4,7 @@
 #include "application_codec.h"
 #include "application_details.h"
 #include "application_judge.h"
+#include "application_staff.h"
 #include "person_codec.h"
 #include "person_directory.h"
 #include "wf_member.h"
@@ -347,23 +348,43 @@ static bool names(const struct own *own, const struct application_state *state, 
     return does;
 }
 
+static void take_part(const struct own *own, const char *person, enum own_kind *part)
+{
+    const char *id = own_continued(own->intake, person);
+    if (id[0] && (g_hash_table_contains(own->tied, id) || strcmp(id, own->member->card.id) == 0))
+        *part = OWN_TIED;
+    else if (*part == OWN_OTHER && account_tie_of(&own->member->state, id) != ACCOUNT_UNTIED &&
+             own_has_name(own, person_directory_get(own->intake, id)->name))
+        *part = OWN_NAMESAKE;
+}
+
 int own_has_part(const struct own *own, const char *application,
-                 const struct application_state *state, bool *has, struct wf_error *error)
+                 const struct application_state *state, enum own_kind *part, struct wf_error *error)
 {
     g_autofree struct application_state *stored = g_new0(struct application_state, 1);
-    g_autoptr(GList) records = g_hash_table_get_keys(own->tied);
+    json_auto_t *log = json_array();
+    *part = OWN_OTHER;
     if (!state && load_application(own, application, stored, error))
         return -1;
     state = state ? state : stored;
-    *has = false;
     if (strcmp(state->registration.association, own->place) != 0)
         return 0;
     json_auto_t *entries = application_supervision_open(own->intake, application, state, error);
-    for (const GList *record = records; record; record = record->next)
-        *has |= names(own, state, record->data);
-    for (void *at = json_object_iter(entries); at; at = json_object_iter_next(entries, at))
-        *has |= own_has_address(own, wf_text_in(json_object_iter_value(at), "providerEmail"));
-    return entries ? 0 : -1;
+    if (!entries ||
+        application_log_read(wf_worker_store(own->intake->worker), application, log, error))
+        return -1;
+    take_part(own, state->advisor, part);
+    for (size_t i = 0; i < json_array_size(log); i++)
+        take_part(own, wf_text_in(json_array_get(log, i), "former_advisor"), part);
+    for (int32_t i = 0; i < state->rater_count; i++)
+        take_part(own, state->raters[i].id, part);
+    for (int32_t i = 0; i < state->provider_count; i++)
+        take_part(own, state->providers[i].id, part);
+    for (void *at = json_object_iter(entries); at; at = json_object_iter_next(entries, at)) {
+        if (own_has_address(own, wf_text_in(json_object_iter_value(at), "providerEmail")))
+            *part = OWN_TIED;
+    }
+    return 0;
 }
 
 int own_load_person(const struct own *own, const char *id, struct person_state *person,

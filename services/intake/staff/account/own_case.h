@@ -60,10 +60,10 @@ void own_subject_person(const struct own *own, const char *subject,
  * "person/N" or the applicant of "application/N". */
 int own_is_helped_by(struct own *own, const char *subject, bool *is,
                      struct wf_error *error) WF_MUST_CHECK;
-/* Whether the member is the advisor, a rater, or a provider of supervision, by a record or by an address.  `state` can be
- * NULL for the stored one. */
+/* OWN_TIED: by a record or an address, the member is a rater, a provider of supervision, or an advisor of now or before.
+ * OWN_NAMESAKE: one of these has their name.  `state` can be NULL for the stored one. */
 int own_has_part(const struct own *own, const char *application,
-                 const struct application_state *state, bool *has,
+                 const struct application_state *state, enum own_kind *part,
                  struct wf_error *error) WF_MUST_CHECK;
 /* Of the record that continues.  The state stays empty if there is none. */
 int own_load_person(const struct own *own, const char *id, struct person_state *person,

@@ -261,11 +261,11 @@ static int judge_review(const struct own *own, const struct wf_staff_request *re
                         struct wf_error *error)
 {
     const Endorse__V1__FileAct *act = (const void *)request->payload;
-    bool has_part = false;
+    enum own_kind part = OWN_OTHER;
     if (act->kind == ENDORSE__V1__FILE_ACT_KIND__FILE_REVIEW &&
-        own_has_part(own, request->to.id, NULL, &has_part, error) && error->code != WF_BROKEN)
+        own_has_part(own, request->to.id, NULL, &part, error) && error->code != WF_BROKEN)
         return -1;
-    return has_part ? refuse(error, TEXT_OWN_PART) : 0;
+    return part == OWN_TIED ? refuse(error, TEXT_OWN_PART) : 0;
 }
 
 static bool is_inactive_at(const struct person_state *person, const char *association)
