@@ -110,6 +110,7 @@ def raters_stay_unseen(house, ada, robin):
     refused(ada.name_rater("patricia placeholder", "her.other@work.example"), "can rate only once")
     sees(ada.name_rater(*RATERS[2]), "Cam Madeup")
     sees(ada.get(house.link_of(RATERS[2][1])), "waived")
+    refused(ada.post(ada.url + "/raters", item="4", waived="no"), "cannot take that back")
     refused(ada.post(ada.url + "/raters", item="4", remind="yes"), "three days")
     house.pass_time("3d")
     sees(ada.post(ada.url + "/raters", item="4", remind="yes"), "link again")
@@ -203,6 +204,9 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     file = robin.get(ada.staff_url)
     file.follow("Confirm").submit("Confirm", reason="On their registry")
     robin.get(ada.staff_url + "/documents").submit("Mark as official")
+    degree = sees(ada.get(ada.url + "/entries?of=education").follow("Change"), "check the transcript again")
+    degree.submit("Save", school="Other College")
+    sees(robin.get(ada.staff_url), "check their transcripts", "the degree has been changed").follow("Open the documents").submit("Mark as official")
     robin.post(ada.staff_url + "/do/vet", item="2", vetted="yes")
     for address, rater in zip(raters, application(1, "portal").raters):
         answer_form(house.link_of(address), rater)
@@ -224,13 +228,17 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     refused(ada.post(ada.home + "/start", category="FS-IMH", region="MA"), "hold this endorsement already")
 
 
+def waive_all_and_approve(house, robin, ada):
+    while missing := re.search(r'name="requirement"[^>]*value="([\w-]+)"|<option value="([\w-]+)"', robin.get(ada.staff_url + "/do/waive").html):
+        sees(robin.post(ada.staff_url + "/do/waive", requirement=missing[1] or missing[2], reason="Invented"))
+    sees(ada.post(ada.url + "/check"), "is submitted")
+    decide(house, robin, ada, decision="approve", reason="Complete")
+
+
 def an_exam_needs_no_portal(house, robin):
     mia = Applicant(house, "mia@home.example").sign_in()
     mia.start("Mia Example", "MHM_P-IMH")
-    while missing := re.search(r'name="requirement"[^>]*value="([\w-]+)"|<option value="([\w-]+)"', robin.get(mia.staff_url + "/do/waive").html):
-        sees(robin.post(mia.staff_url + "/do/waive", requirement=missing[1] or missing[2], reason="Invented"))
-    sees(mia.post(mia.url + "/check"), "is submitted")
-    decide(house, robin, mia, decision="approve", reason="Complete")
+    waive_all_and_approve(house, robin, mia)
 
     def enter(day, parts):
         return robin.get(mia.staff_url).follow("Enter the exam result").submit("Save", untilOn=day, requirement=parts, reason="Their letter")
@@ -271,7 +279,7 @@ def main():
         a_portals_application_is_only_shown(house)
         from_the_last_rating_to_the_registry(house, ada, robin, raters)
         apply_trainings.run(house, ada, robin)
-        apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, an_exam_needs_no_portal(house, robin))
+        apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, an_exam_needs_no_portal(house, robin), waive_all_and_approve)
 
 
 if __name__ == "__main__":

@@ -141,7 +141,9 @@ def an_advisor_comments(house, robin, case):
     assert "Only for staff" not in page.text and "Every family's own way" not in page.text
     assert (ada.get(f"{url}/documents/d-1").status, bo.get(f"{url}/documents/d-1").status) == (200, 404)
     sees(page.submit("Save my comments", on_work="x" * 1401, on_overall="Kept as typed."), "Kept as typed.", status=422)
-    page = sees(page.submit("Save my comments", on_work="Name the ages.", on_rsc="A slip.", on_training="First try."), "Saved.")
+    older, page = page, sees(page.submit("Save my comments", on_work="Name the ages.", on_rsc="A slip.", on_training="First try."), "Saved.")
+    sees(older.submit("Save my comments", on_rsc="Other."), "was changed to “A slip.”", status=422)
+    sees(older.submit("Save my comments"), "nothing changed", "Name the ages.")
     house.pass_time("20m")
     page = page.submit("Save my comments", on_rsc="", on_training=STORY, on_documents="Long. " * 200)
     sees(page.submit("Save my comments"), "nothing changed")
@@ -269,6 +271,7 @@ def reviewers_check_items_off(house):
     page = sees(ada.get(case.review_url), TITLE, unmet["text"])
     sees(page.submit("Add the unchecked"), "Nothing was added")
     page.submit("Save for later", met=met, all_met=areas)
+    sees(page.submit("Save for later", why="From an older tab."), "saved this review elsewhere", status=422)
     page = ada.get(case.review_url)
     assert page.fields("Send my review")["met"] == [item["code"] for item in items[1:]]
     page = page.submit("Add the unchecked", decision="more", words="Thank you.", met=[item["code"] for item in items[2:]])
@@ -283,6 +286,17 @@ def reviewers_check_items_off(house):
     house.pass_time()
     house.letter(case.email, unmet["text"])
     assert house.read(case)["words"] == [words, "I agree."], "a portal can show what the letter says"
+
+
+def leaving_a_split_settles_nothing(house):
+    case, coordinator, ada, bo = review(house, VIRGINIA, "Quin Specimen")
+    cy = house.workspace.add("reviewer", VIRGINIA, name="Cy Thirdly")
+    coordinator.get(case.url + "/reviewers").submit("Assign", reviewer=[cy.person])
+    bo.get(case.review_url).submit("Send my review", decision="defer", words="Not yet.")
+    for reviewer in ada, cy:
+        reviewer.get(case.review_url).submit("Send my review", decision="approve")
+    sees(bo.get(case.review_url).submit("Hand the file back"), "back with the coordinator")
+    sees(coordinator.get(case.url), "It needs a decision")
 
 
 def the_coordinator_starts_from_the_request(house):
@@ -326,6 +340,7 @@ def main():
         an_advisor_learns_nothing_of_ratings(house, robin, an_advisor_comments(house, robin, case))
         stalled = no_one_reviews_their_own_part(house, robin)
         reviewers_check_items_off(house)
+        leaving_a_split_settles_nothing(house)
         the_coordinator_starts_from_the_request(house)
         reviewers_see_what_changed(house)
         details_outlast_the_working_copy(house, robin, case)

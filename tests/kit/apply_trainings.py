@@ -92,6 +92,7 @@ def a_renewal_takes_them(house, ada):
     trainings = ada.url + "/entries?of=training"
     sees(ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1.5"), "and corrected where you use it")
     sees(ada.get(renewal.path), "1.5 hours").follow("Edit").submit("Save", amount="1")
+    ada.get(trainings).follow("Change: New this year").submit("Save", competencies=["safe-visits"])
     sees(ada.get(ada.url + "/check"), "Which is right?", "other figures: 1 hour")
     assert "Which is right?" not in ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1").text
     sees(ada.get(trainings).submit("Remove: New this year"), "still counts for your renewal").follow("Put it back").submit("Save")
@@ -123,7 +124,7 @@ def their_copy_is_the_one_that_staff_give(house, ada, pia, robin):
     assert json.loads(own)["person"] == json.loads(whole)["person"]
     for note in b"A sample", b"On their registry", b"Sage told me":
         assert note in whole and note not in own, note
-    assert b"New this year" in own and b"Pia Example" not in own
+    assert b"It was 2025." in own and b"New this year" in own and b"Pia Example" not in own
     sees(page.submit("Download to read"), "holds about Ada Example", "proof.pdf")
     sees(pia.get(pia.home + "/data").submit("Download to read"), "Session 196")
 
@@ -173,7 +174,7 @@ def a_lapse_has_one_way_back(house, ada, robin):
     assert "By reinstatement" not in sees(ada.get(start), "We have your request").text
 
 
-def a_late_renewal_comes_before_a_reinstatement(house, robin, mia):
+def a_late_renewal_comes_before_a_reinstatement(house, robin, mia, waive_all_and_approve):
     """Mia is endorsed.  Her rules take a late renewal for some months, but off the registry."""
     due = house.office.today() + datetime.timedelta(days=3)
     with open(f"{house.rules}/{MASS}.conf", "a", encoding="utf-8") as file:
@@ -185,6 +186,12 @@ def a_late_renewal_comes_before_a_reinstatement(house, robin, mia):
     home = sees(mia.sign_in().get(mia.home), "Lapsed", "You can still renew late")
     assert "reinstatement" not in home.text
     sees(home.follow("Renew now"), "you can still renew through")
+    house.pass_time("100d")
+    mia.sign_in().start("Mia Example", "FS-IMH")
+    robin.sign_in()
+    waive_all_and_approve(house, robin, mia)
+    home = wait_until("her second endorsement", lambda: "Active" in (page := mia.get(mia.home)).text and page)
+    assert "renew late" not in home.text, "the next renewal is the other endorsement's"
 
 
 def run(house, ada, robin):

@@ -142,7 +142,7 @@ static const char *save(struct visit *visit, const struct kind *kind, const json
     if (!apply_act(visit, (struct page_call){.message = kind->message, .data = json_copy(data)}))
         return NULL;
     bool has_followed =
-        old && kind->message == WF_MESSAGE_TRAINING_ADDED && apply_correct_copies(visit, data);
+        old && kind->message == WF_MESSAGE_TRAINING_ADDED && apply_correct_copies(visit, old, data);
     return page_is_waiting(page) ? NULL : has_followed ? TEXT_COPIES_SAVED : TEXT_ENTRY_SAVED;
 }
 
@@ -245,6 +245,7 @@ void apply_entry(struct page *page)
     wf_put_flag(visit.model, "edits", old);
     wf_put_flag(visit.model, "has_transcript",
                 wf_flag_in(old, "official") || wf_flag_in(old, "unofficial"));
+    wf_put_flag(visit.model, "has_official", wf_flag_in(old, "official"));
     wf_put_flag(visit.model, "restores", wf_flag_in(old, "dropped"));
     apply_show(&visit, "apply_entry.html", old ? TEXT_CHANGE_ENTRY : kind->adding);
 }

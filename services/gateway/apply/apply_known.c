@@ -123,9 +123,10 @@ json_t *apply_add_known(struct visit *visit)
     return add_offers(visit, wf_text_in(visit->model, "id"), "");
 }
 
+static const char *const figures[] = {"hoursHundredths", "completedOn", "topic"};
+
 static bool has_same_figures(const json_t *one, const json_t *other)
 {
-    static const char *const figures[] = {"hoursHundredths", "completedOn", "topic"};
     bool has = true;
     for (size_t i = 0; i < G_N_ELEMENTS(figures); i++)
         has &= json_equal(json_object_get(one, figures[i]), json_object_get(other, figures[i]));
@@ -227,22 +228,34 @@ static bool can_follow(const struct visit *visit, const json_t *renewal, const j
            wf_number_in(training, "hoursHundredths") <= DAY_HUNDREDTHS;
 }
 
-bool apply_correct_copies(struct visit *visit, json_t *training)
+/* The copy with only those figures that the edit changed, since it may have corrections of its own. */
+static json_t *corrected(struct page *page, const json_t *other, const json_t *was,
+                         const json_t *is)
+{
+    json_t *copy = page_keep(page, json_deep_copy(other));
+    for (size_t i = 0; i < G_N_ELEMENTS(figures); i++) {
+        if (!json_equal(json_object_get(was, figures[i]), json_object_get(is, figures[i])))
+            wf_put(copy, figures[i], json_deep_copy(json_object_get(is, figures[i])));
+    }
+    return copy;
+}
+
+bool apply_correct_copies(struct visit *visit, const json_t *was, const json_t *is)
 {
     struct page *page = visit->page;
     const json_t *copies = open_copies(visit), *renewal = apply_renewal(visit);
     const char *actor = page->actor;
     bool has_followed = false;
-    wf_put_text(training, "id", wf_text_in(training, "entryId"));
     for (size_t i = 0; i < json_array_size(copies) && !page_is_waiting(page); i++) {
         const json_t *other = json_array_get(copies, i);
         const char *source = wf_text_in(other, "source");
-        if (strcmp(wf_text_in(other, "id"), wf_text_in(training, "id")) != 0 ||
-            has_same_figures(other, training) || !can_follow(visit, renewal, other, training))
+        if (strcmp(wf_text_in(other, "id"), wf_text_in(is, "entryId")) != 0)
+            continue;
+        const json_t *training = corrected(page, other, was, is);
+        if (has_same_figures(other, training) || !can_follow(visit, renewal, other, training))
             continue;
         struct page_call call = copy_of(visit, training, !source[0]);
         wf_put_flag(call.data, "replaces", true);
-        wf_put(call.data, "competencies", json_deep_copy(json_object_get(other, "competencies")));
         call.to = source[0] ? page_format(page, "intake/application/%s", source) : call.to;
         page->actor = source[0] ? actor : "self";
         has_followed |= page_act(page, &call)->is_ok;

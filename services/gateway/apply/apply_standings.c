@@ -51,12 +51,18 @@ static void add_entry(struct visit *visit, json_t *row)
     wf_put_flag(row, "has_certificate", registry_shown(entry) == WF_SHOWN_ACTIVE);
 }
 
-/* False for an endorsement that lapsed before the renewal that is due now. */
+/* Whether the renewal that is due next is for this endorsement. */
 static bool is_of_renewal(const json_t *renewal, const json_t *row)
 {
-    wf_date due = (wf_date)wf_number_in(renewal, "due"), own = due;
-    (void)wf_date_parse(wf_text_in(row, "dueOn"), &own);
-    return due && own <= due && wf_date_add_months(own, 12) > due;
+    const json_t *all = json_object_get(renewal, "endorsements");
+    bool is = false;
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        is |= wf_flag_in(one, "isDue") &&
+              wf_number_in(one, "category") == wf_number_in(row, "category") &&
+              wf_number_in(one, "ageLine") == wf_number_in(row, "age_line");
+    }
+    return is && wf_number_in(renewal, "due");
 }
 
 /* A late renewal leaves no break, and costs the least.  A request and an application each ask for their own fee, so only one of them is offered. */

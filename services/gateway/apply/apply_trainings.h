@@ -25,7 +25,7 @@ json_t *apply_add_known(struct visit *visit);
 /* Marks the entries that also count for a renewal, and those whose copy there or in another open application "differs". */
 void apply_compare_copies(struct visit *visit, const json_t *entries);
 /* Gives the copies of an edited training its new figures, where they can still change.  True: one took them. */
-bool apply_correct_copies(struct visit *visit, json_t *training);
+bool apply_correct_copies(struct visit *visit, const json_t *was, const json_t *is);
 
 /* ---- apply_standings.c ---- */
 

@@ -88,15 +88,25 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
 }
 
 /* A bachelor's transcript proves no master's degree.  Journals of earlier releases replay without this. */
-static void forget_transcript(struct application_state *state, const struct application_entry *was,
+static void forget_transcript(struct application_work *work, const struct application_entry *was,
                               const struct application_entry *is)
 {
-    if (!state->is_checked || was->kind != ENTRY_EDUCATION ||
-        (is->kind == was->kind && is->level == was->level))
+    struct application_state *state = work->after;
+    bool is_same_kind = is->kind == was->kind && is->level == was->level;
+    /* The school is among the sealed details, so any change of them by the applicant needs a new look. */
+    bool needs_look = wf_is_applicant(work->event->meta.actor) &&
+                      (is->until != was->until || is->details != was->details);
+    if (!state->is_checked || was->kind != ENTRY_EDUCATION || (is_same_kind && !needs_look))
         return;
     for (int32_t i = 0; i < state->transcript_count; i++) {
         if (strcmp(state->transcripts[i].entry, was->id) != 0)
             continue;
+        if (is_same_kind) {
+            if (state->transcripts[i].official && !state->noticed_at[NOTICE_TRANSCRIPTS])
+                state->noticed_at[NOTICE_TRANSCRIPTS] = work->now;
+            state->transcripts[i].official = false;
+            continue;
+        }
         state->transcripts[i] = state->transcripts[--state->transcript_count];
         memset(&state->transcripts[state->transcript_count], 0, sizeof state->transcripts[0]);
     }
@@ -122,7 +132,7 @@ struct wf_verdict application_rule_entry(struct application_work *work)
     else if (strcmp(after->entries[place].provider, entry->provider) != 0 ||
              after->entries[place].provider_category != entry->provider_category)
         application_unconfirm(after, entry);
-    forget_transcript(after, &after->entries[place], entry);
+    forget_transcript(work, &after->entries[place], entry);
     after->entries[place] = *entry;
     after->entries[place].replaces = false;
     if (differs)

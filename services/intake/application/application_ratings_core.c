@@ -372,6 +372,11 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
     bool *waived = said ? &said->waived : &work->after->raters[place].waived;
     if (*waived == wish->yes)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    const struct application_rater *rater = place >= 0 ? &work->after->raters[place] : NULL;
+    /* The rater was promised the waiver, and may be writing under it. */
+    if (rater && !wish->yes && wf_is_applicant(work->event->meta.actor) &&
+        (application_rating_is_open(rater) || rater->state == RATING_IS_COMPLETED))
+        return application_refuse(APPLICATION_REASON_WAIVER_STANDS);
     *waived = wish->yes;
     if (place >= 0 && work->after->raters[place].asked)
         application_push(work, APPLICATION_CHANGE_WAIVER)->index = place;

@@ -74,8 +74,15 @@ struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *w
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
     after->reviewers[place].withdrawn = true;
     application_link(work, ROLE_REVIEWER, place, true);
-    if (after->state == APPLICATION_UNDER_REVIEW)
-        application_resolve(work);
+    if (after->state != APPLICATION_UNDER_REVIEW)
+        return wf_applied();
+    /* Those who are left may agree, but one click must not send a decision.  Journals of earlier releases replay without this. */
+    int32_t mind = application_mind(work);
+    if (after->is_checked && after->split && !after->pending.kind && mind != DECIDES_NOTHING &&
+        mind != OF_TWO_MINDS &&
+        (application_by_staff(work) || work->event->kind == APPLICATION_EVENT_DROPPED))
+        after->is_stopped = true;
+    application_resolve(work);
     return wf_applied();
 }
 

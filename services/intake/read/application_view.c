@@ -453,6 +453,17 @@ static const char *answer_to_reviewers(SHOWING *at)
     return step && wf_number_in(step, "round") == round ? opened(at, wf_text_in(step, "note")) : "";
 }
 
+static json_t *messages_of(SHOWING *at)
+{
+    json_t *list = json_array();
+    for (size_t i = json_array_size(at->log); i-- > 0;) {
+        const json_t *step = json_array_get(at->log, i);
+        if (json_object_get(step, "topic") && json_object_get(step, "note"))
+            (void)json_array_append_new(list, json_string(opened(at, wf_text_in(step, "note"))));
+    }
+    return list;
+}
+
 /* What the applicant was asked before this round.  NULL: nothing, in words. */
 static json_t *last_request(SHOWING *at)
 {

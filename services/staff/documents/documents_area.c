@@ -94,6 +94,9 @@ static json_t *row_of(struct page *page, const json_t *file, json_t *document)
                     wf_counted(wf_number_in(row, "reads"), TEXT_DOCUMENT_DOWNLOAD,
                                TEXT_DOCUMENT_DOWNLOADS));
     wf_put_flag(row, "is_unofficial", is_unofficial);
+    wf_put_flag(row, "is_outdated",
+                wf_flag_in(document, "official") && wf_flag_in(entry, "is_degree") &&
+                    !wf_flag_in(entry, "official"));
     /* A degree loses its transcript when its kind is changed. */
     wf_put_flag(
         row, "can_mark",

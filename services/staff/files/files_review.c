@@ -94,6 +94,11 @@ static json_t *read_review(struct page *page, json_t *file, bool is_draft)
     const char *seen = page_field(page, "amendment");
     if (!is_draft && seen[0] && g_ascii_strtoll(seen, NULL, 10) != wf_number_in(file, "amendment"))
         page_problem(page, NULL, TEXT_AMENDED_MEANWHILE);
+    const char *saved = page_field(page, "saved");
+    if (is_draft && saved[0] &&
+        g_ascii_strtoll(saved, NULL, 10) !=
+            wf_number_in(json_object_get(file, "last_form"), "saved"))
+        page_problem(page, NULL, TEXT_SAVED_MEANWHILE);
     wf_put_optional(act, "words", words);
     wf_put_text(
         act, "why",
@@ -135,7 +140,8 @@ void files_send_review(struct page *page)
         files_log(page, (struct staff_record_entry){.what = TEXT_DID_REVIEW});
     bool is_done = files_act(page, act);
     if (is_done && is_draft)
-        page_done(page, staff_url(page, "/reviews"), TEXT_DRAFT_SAVED);
+        page_done(page, staff_url(page, "/reviews"),
+                  wf_flag_in(file, "has_sent") ? TEXT_DRAFT_BESIDE : TEXT_DRAFT_SAVED);
     else if (is_done)
         thank(page);
     else if (!page_is_waiting(page))
