@@ -559,6 +559,7 @@ shapes:
     submission?        Submission    An incomplete submission that waits.
     round              integer       The round of review.
     reasons?           string[]      The codes that the reviewers gave.
+    answerBy?          date          The day by which the coordinator asked for an answer. Nothing expires then.
     words?             string[]      What the reviewers or the coordinator wrote to the applicant, while an answer is owed. Show it with `reasons`.
     sector?            Sector        Where the applicant works, as you sent it.
     discipline?        string        Their profession, as you sent it.

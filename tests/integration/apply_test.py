@@ -76,7 +76,7 @@ def entries_are_kept_as_typed(ada):
     sees(ada.add("work"), "Counts")
     sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "all that the rules ask")
     sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?").submit("Remove")
-    sees(ada.add("rsc"), "Sage Sample", "Only the application says that the provider is endorsed")
+    sees(ada.add("rsc"), "Sage Sample", "Only the application says that the provider is endorsed", "within 24 months")
 
 
 def documents_are_their_own(ada, robin):
@@ -88,6 +88,7 @@ def documents_are_their_own(ada, robin):
         saved = sees(page.submit("Save the document", what=what, file=("mine.pdf", pdf("Mine"))), "Unofficial copy")
     assert saved.html.count("/document?item=") == 1 and saved.follow("mine.pdf").body == pdf("Mine")
     refused(saved.submit("Remove"), "only transcript")
+    sees(robin.get(ada.staff_url), "check their transcripts").follow("Answer the applicant").submit("Send the answer", note="I will ask the school.")
     theirs = sees(robin.post(ada.staff_url + "/documents", file=("rating.pdf", pdf("Secret")), kind="DOCUMENT_OTHER"), "by the applicant")
     secret = theirs.named("a", "rating.pdf").attributes["href"].split("/")[-1]
     assert "rating.pdf" not in ada.get(ada.url + "/documents").text
@@ -194,7 +195,7 @@ def a_draft_can_change(house, eve, robin):
 
 
 def decide(house, robin, ada, **fields):
-    robin.get(ada.staff_url + "/decision").submit("Continue", **fields).submit("Record it")
+    sees(robin.get(ada.staff_url + "/decision").submit("Continue", **fields), ada.url).submit("Record it")
     house.pass_time()
 
 

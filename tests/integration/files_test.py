@@ -165,7 +165,7 @@ def a_request_does_not_stall(house, case, vale, kai):
     sees(vale.get(case.url), "Something was entered since we asked", "Send back to review")
     sees(vale.get(today), f"{case.name} has something new").follow("Send back").submit("Submit it")
     page = sees(kai.get(case.review_url), "Your earlier review", "Please send the titles, Zephyrine.")
-    assert "one more rater" not in page.text
+    assert "one more rater" in page.text and "Words that were undone" not in page.text, "only what the applicant was told"
     page = sees(vale.get(case.url + "/enter").follow("Correct the category"), "It is too late", "Withdraw the application")
     assert "The right endorsement" not in page.text
 

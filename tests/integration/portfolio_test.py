@@ -197,8 +197,10 @@ def no_one_reviews_their_own_part(house, robin):
     robin.get(case.url + "/reviewers").submit("Assign", reviewer=[rex.person, nia.person])
     assert f"/staff/{MASS}" in house.letter(rex.email, "waits for your review"), "some review for two associations"
     rex.get(case.review_url).submit("Send my review", decision="more", words="One more reference, please.")
-    robin.get(case.url + "/decision").submit("Continue", decision="more", words="One more.", reason="Agreed").submit("Record it")
+    robin.get(case.url + "/decision").submit("Continue", decision="more", words="One more.", reason="Agreed",
+                                             until=house.office.day(9)).submit("Record it")
     house.pass_time()
+    assert house.read(case)["answerBy"] == house.office.day(9) and "no deadline" not in str(house.read(case))
     house.office.tell(case.event("person.name.changed", {"displayName": "Rexford Other"}, "person/rexford"),
                       case.event("person.address.changed", {"email": rex.email}, "person/rexford"),
                       case.event("application.rater.named", {"raterId": "rexford", "role": "RATER_COLLEAGUE"}))
@@ -207,6 +209,8 @@ def no_one_reviews_their_own_part(house, robin):
                       case.event("application.rater.named", {"raterId": "nia", "role": "RATER_COLLEAGUE"}))
     assert send(house, case, "rsc.added", entryId="late", providerId="samuel", providerEmail=sam.email.upper(), hoursHundredths=100,
                 fromOn="2020-01-06", untilOn="2020-02-03") == "applied"
+    boss = house.workspace.add("reviewer", MASS, name="Ruth Bossworth")
+    assert send(house, case, "work.added", entryId="job", supervisorName=boss.name, fromOn="2019-01-07", hoursPerWeek=9, paid=True) == "applied"
     robin.get(case.url + "/do/submit").submit("Submit it")
     wait_until("the reviewer's end", lambda: robin.get(case.url).text.count("now have a part in it") == 2)
     sees(robin.get(case.url), "It needs a reviewer", "last asked for “One more.”")
@@ -215,7 +219,7 @@ def no_one_reviews_their_own_part(house, robin):
     for address in rex.email, "nia@home.example":
         answer_form(house.link_of(address), case.raters[0])
     wait_until("the warning", lambda: "Two raters have a name like Nia Newrev" in robin.get(case.url).text)
-    assert robin.get(case.url + "/reviewers").text.count("Has a part in this application") == 2
+    assert sees(robin.get(case.url + "/reviewers"), "the same person as Ruth Bossworth").text.count("Has a part in this application") == 2
     enrollment = {"association": MASS, "category": "MHM_C", "ageLine": "IMH", "untilOn": "2199-12-31"}
     house.office.tell(case.event("reviewer.enrolled", enrollment, f"person/{sam.person}"),
                       case.event("application.reviewer.assigned", {"reviewerId": sam.person}))

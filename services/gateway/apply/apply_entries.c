@@ -158,6 +158,11 @@ static const struct kind *open_kind(struct page *page, struct visit *visit)
             continue;
         apply_add_section(visit, kind->name);
         wf_put_text(visit->model, "of", kind->name);
+        int32_t within =
+            visit->edition->categories[wf_number_in(visit->model, "category")].rsc_months_max;
+        if (kind->message == WF_MESSAGE_RSC_ADDED && within &&
+            !wf_flag_in(visit->model, "is_return"))
+            wf_put_number(visit->model, "within", within);
         wf_put_text(visit->model, "adding", apply_in(visit, kind->adding));
         wf_put_flag(visit->model, page_format(page, "is_%s", kind->name), true);
         return kind;

@@ -103,8 +103,7 @@ void apply_add_standings(struct visit *visit, json_t *standings)
     for (size_t i = 0; i < json_array_size(standings); i++) {
         json_t *row = json_array_get(standings, i);
         const char *due = wf_text_in(row, "dueOn");
-        if (due[0] && strcmp(due, apply_iso(visit, visit->today)) < 0 &&
-            is_of_renewal(renewal, row)) {
+        if (due[0] && is_of_renewal(renewal, row)) {
             due = apply_iso(visit,
                             (wf_date)wf_number_in(renewal, "due")); /* an import can put it off */
             wf_put_text(row, "dueOn", due);

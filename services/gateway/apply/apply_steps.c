@@ -30,6 +30,14 @@ static bool give_notice(struct visit *visit, const char *topic, const char *note
     return apply_send(visit, NOTICE_GIVEN, data);
 }
 
+/* A second message replaces the one that waits, so it begins with those words. */
+static void offer_waiting_note(struct visit *visit)
+{
+    const json_t *notice = json_object_get(visit->model, "notice");
+    if (!wf_flag_in(notice, "answered"))
+        apply_fill(visit->page, "note", wf_text_in(notice, "note"));
+}
+
 /* ---- signing ---- */
 
 static bool sign(struct visit *visit, const char *version)
@@ -124,6 +132,7 @@ void apply_message(struct page *page)
     apply_add_section(&visit, topic->value);
     wf_put_flag(visit.model, page_format(page, "about_%s", topic->value), true);
     wf_put_flag(visit.model, "is_question", is_question);
+    offer_waiting_note(&visit);
     wf_put_text(visit.model, "website", page->frame.branding->contact.website);
     apply_show(&visit, "apply_message.html", wf_text_in(visit.model, "heading"));
 }
@@ -271,5 +280,6 @@ void apply_exam(struct page *page)
     wf_put(
         visit.model, "notice",
         json_incref(apply_find(json_object_get(visit.model, "notices"), "topic", "NOTICE_EXAM")));
+    offer_waiting_note(&visit);
     apply_show(&visit, "apply_exam.html", TEXT_EXAM);
 }

@@ -150,6 +150,17 @@ static bool awaits_raters(const struct application_state *state)
     return does;
 }
 
+/* Whoever has named fewer knows that more is to do. */
+static bool has_named_enough(const struct application_work *work)
+{
+    struct requirement_list list;
+    bool has = application_judge(work->policy, work->after, work->now, &list);
+    for (int32_t i = 0; has && i < list.count; i++)
+        has = list.results[i].id != REQUIREMENT_RATINGS ||
+              work->after->rater_count >= list.results[i].needed;
+    return has;
+}
+
 void application_mind_applicant(struct application_work *work)
 {
     const struct application_state *before = work->before;
@@ -171,13 +182,17 @@ void application_mind_applicant(struct application_work *work)
         if ((lacked & ~lacks) >> topic & 1)
             after->noticed_at[topic] = 0;
     }
+    if (is_theirs && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&
+        lacks >> NOTICE_TRANSCRIPTS & 1 && !after->noticed_at[NOTICE_TRANSCRIPTS])
+        after->noticed_at[NOTICE_TRANSCRIPTS] =
+            work->now; /* only the coordinator can make it official */
     /* The last thing to arrive is often someone else's, and then only a letter tells the applicant. */
     if (!after->by_applicant || after->portal[0] || is_theirs || before->state != after->state ||
         !application_is_draft(after->state) || mails_applicant(work))
         return;
     if (lacked && !lacks)
         application_mail(work, APPLICATION_MAIL_READY, ready_on);
-    else if (awaits_raters(before) && !awaits_raters(after))
+    else if (awaits_raters(before) && !awaits_raters(after) && has_named_enough(work))
         application_mail(work, APPLICATION_MAIL_REMINDER,
                          application_last_day(work->policy, after));
 }

@@ -358,7 +358,8 @@ json_t *application_supervision_open(const struct intake *intake, const char *id
 {
     json_auto_t *members = json_object(), *found = json_object();
     for (int32_t i = 0; i < state->entry_count; i++) {
-        if (state->entries[i].kind == ENTRY_RSC && !state->entries[i].withdrawn)
+        if ((state->entries[i].kind == ENTRY_RSC || state->entries[i].kind == ENTRY_WORK) &&
+            !state->entries[i].withdrawn)
             add_member(members, &state->entries[i]);
     }
     json_auto_t *rows = json_object_size(members)

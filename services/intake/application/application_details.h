@@ -23,7 +23,7 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
  * Only inside the answer to a question about that application, which must fail at once on NULL. */
 json_t *application_details_open(const struct intake *intake, const char *id,
                                  const struct application_state *state, struct wf_error *error);
-/* The same for the supervision alone, and from the working copy, so it can be called anywhere. */
+/* The same for work and supervision alone, and from the working copy, so it can be called anywhere. */
 json_t *application_supervision_open(const struct intake *intake, const char *id,
                                      const struct application_state *state, struct wf_error *error);
 /* A new object with a list of names for each identifying detail of the entries, or NULL. */

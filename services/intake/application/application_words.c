@@ -521,6 +521,8 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
         wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
     if (state->late_letter[0])
         wf_buffer_text(spaced(out), TEXT_LETTER_LATE);
+    else if (state->ruling.answer_by && state->state == APPLICATION_MORE_INFORMATION)
+        wf_say(spaced(out), TEXT_ANSWER_ASKED, {"date", wf_day(locale, state->ruling.answer_by)});
     else if (application_public_deadline(state) == WF_NEVER &&
              state->pending.kind != PENDING_RESUMPTION)
         wf_buffer_text(spaced(out), TEXT_NO_DEADLINE);

@@ -446,6 +446,13 @@ static const json_t *step_with(const SHOWING *at, const char *name, int64_t numb
 #define newest_notice(at, topic) step_with(at, "topic", topic)
 
 /* What the applicant wrote in answer to the latest request. */
+/* A transcript gives notice by itself, and then an older message is not its own. */
+static const json_t *current_notice(SHOWING *at, int32_t topic)
+{
+    const json_t *step = newest_notice(at, topic);
+    return wf_number_in(step, "at") < at->state->noticed_at[topic] - WF_SECOND ? NULL : step;
+}
+
 static const char *answer_to_reviewers(SHOWING *at)
 {
     const json_t *step = newest_notice(at, NOTICE_ANSWER);
@@ -471,11 +478,11 @@ static json_t *last_request(SHOWING *at)
     for (size_t i = 0; was_asked && i < json_array_size(at->log); i++) {
         const json_t *step = json_array_get(at->log, i);
         if (json_object_get(step, "told"))
-            return json_pack("{s:o}", "asked_for", words_told(at, step));
+            return words_told(at, step);
         if (strcmp(wf_text_in(step, "did"), application_event_name(APPLICATION_EVENT_RULING)) ==
                 0 &&
             wf_number_in(step, "round") == at->state->round - 1 && json_object_get(step, "words"))
-            return json_pack("{s:[s]}", "asked_for", words_of(at, step));
+            return json_pack("[s]", words_of(at, step));
     }
     return NULL;
 }

@@ -29,7 +29,10 @@ static bool is_involved(struct page *page, const json_t *file, const json_t *col
 /* The name of someone in the file who may be this reviewer; "" if there is none. */
 static const char *namesake_of(struct page *page, const json_t *file, const json_t *colleague)
 {
-    return staff_name(page, wf_text_in(conflict_of(page, file, colleague), "namesake"));
+    const json_t *conflict = conflict_of(page, file, colleague);
+    if (!json_object_get(conflict, "namesake") && wf_flag_in(conflict, "isNamed"))
+        return wf_text_in(colleague, "name"); /* a supervisor at work has no record */
+    return staff_name(page, wf_text_in(conflict, "namesake"));
 }
 
 static const json_t *colleague_named(struct page *page, const char *person)

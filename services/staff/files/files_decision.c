@@ -147,7 +147,7 @@ static void pack_letter(struct page *page, const json_t *file, const json_t *let
     mail.template_name = (char *)wf_text_in(letter, "template");
     mail.association = (char *)page->association;
     mail.to_person_id = mail.about_person_id = (char *)wf_text_in(file, "applicant_id");
-    mail.has_no_portal = wf_flag_in(file, "by_hand");
+    mail.has_no_portal = wf_flag_in(file, "by_hand") || wf_flag_in(file, "by_applicant");
     wf_pack(&mail.base, packed);
     g_free(mail.arguments);
     g_free(arguments);

@@ -171,7 +171,7 @@ static json_t *view_addressed(void *context, const json_t *asked, struct wf_erro
     return json_pack("{s:o}", "ids", ids);
 }
 
-/* "conflict" {people, file}: {isInvolved} if the member is one of them or has a part in the file, and a {namesake} if one has their name */
+/* "conflict" {people, file}: {isInvolved} if the member is one of them or has a part in the file, and {isNamed} and perhaps the {namesake} if one has their name */
 static json_t *view_conflict(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct own *own = &((const struct asking *)context)->own;
@@ -179,7 +179,7 @@ static json_t *view_conflict(void *context, const json_t *asked, struct wf_error
     const char *namesake = NULL;
     enum own_kind part = OWN_OTHER;
     const char *file = wf_text_in(asked, "file");
-    if (wf_id_is_valid(file) && own_has_part(own, file, NULL, &part, error))
+    if (wf_id_is_valid(file) && own_has_stored_part(own, file, &part, error))
         return NULL;
     bool is_involved = part == OWN_TIED;
     for (size_t i = 0; i < json_array_size(people); i++) {
@@ -190,7 +190,8 @@ static json_t *view_conflict(void *context, const json_t *asked, struct wf_error
             own_has_name(own, person_directory_get(own->intake, id)->name))
             namesake = person;
     }
-    return json_pack("{s:b s:s*}", "isInvolved", is_involved, "namesake", namesake);
+    return json_pack("{s:b s:b s:s*}", "isInvolved", is_involved, "isNamed", part == OWN_NAMESAKE,
+                     "namesake", namesake);
 }
 
 /* "entering" {rows: [{id, name, email}]}: the gate knows a record as the member's own only once it has their address, or

@@ -361,12 +361,8 @@ static void take_part(const struct own *own, const char *person, enum own_kind *
 int own_has_part(const struct own *own, const char *application,
                  const struct application_state *state, enum own_kind *part, struct wf_error *error)
 {
-    g_autofree struct application_state *stored = g_new0(struct application_state, 1);
     json_auto_t *log = json_array();
     *part = OWN_OTHER;
-    if (!state && load_application(own, application, stored, error))
-        return -1;
-    state = state ? state : stored;
     if (strcmp(state->registration.association, own->place) != 0)
         return 0;
     json_auto_t *entries = application_supervision_open(own->intake, application, state, error);
@@ -383,8 +379,22 @@ int own_has_part(const struct own *own, const char *application,
     for (void *at = json_object_iter(entries); at; at = json_object_iter_next(entries, at)) {
         if (own_has_address(own, wf_text_in(json_object_iter_value(at), "providerEmail")))
             *part = OWN_TIED;
+        else if (*part == OWN_OTHER &&
+                 own_has_name(own, wf_text_in(json_object_iter_value(at), "supervisorName")))
+            *part = OWN_NAMESAKE;
     }
     return 0;
+}
+
+int own_has_stored_part(const struct own *own, const char *application, enum own_kind *part,
+                        struct wf_error *error)
+{
+    struct application_state *state = g_new0(struct application_state, 1);
+    int result = load_application(own, application, state, error)
+                     ? -1
+                     : own_has_part(own, application, state, part, error);
+    g_free(state);
+    return result;
 }
 
 int own_load_person(const struct own *own, const char *id, struct person_state *person,

@@ -61,10 +61,12 @@ void own_subject_person(const struct own *own, const char *subject,
 int own_is_helped_by(struct own *own, const char *subject, bool *is,
                      struct wf_error *error) WF_MUST_CHECK;
 /* OWN_TIED: by a record or an address, the member is a rater, a provider of supervision, or an advisor of now or before.
- * OWN_NAMESAKE: one of these has their name.  `state` can be NULL for the stored one. */
+ * OWN_NAMESAKE: one of these, or a supervisor at work, has their name. */
 int own_has_part(const struct own *own, const char *application,
                  const struct application_state *state, enum own_kind *part,
                  struct wf_error *error) WF_MUST_CHECK;
+int own_has_stored_part(const struct own *own, const char *application, enum own_kind *part,
+                        struct wf_error *error) WF_MUST_CHECK;
 /* Of the record that continues.  The state stays empty if there is none. */
 int own_load_person(const struct own *own, const char *id, struct person_state *person,
                     struct wf_error *error) WF_MUST_CHECK;

@@ -263,7 +263,7 @@ static int judge_review(const struct own *own, const struct wf_staff_request *re
     const Endorse__V1__FileAct *act = (const void *)request->payload;
     enum own_kind part = OWN_OTHER;
     if (act->kind == ENDORSE__V1__FILE_ACT_KIND__FILE_REVIEW &&
-        own_has_part(own, request->to.id, NULL, &part, error) && error->code != WF_BROKEN)
+        own_has_stored_part(own, request->to.id, &part, error) && error->code != WF_BROKEN)
         return -1;
     return part == OWN_TIED ? refuse(error, TEXT_OWN_PART) : 0;
 }
