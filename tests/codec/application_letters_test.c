@@ -61,6 +61,9 @@ static const struct {
     {"slowly; in endorsed", "answer held"},
     {"in endorsed; S: looked recall; +30", "looked tick superseded"},
     {"return FA Quarter", "former"},
+    {"A: register FA One p1 2026-03-02; member; A: notice; S: rater r1 supervisor endorsed; known "
+     "r1",
+     "report 1 completed"},
     {"S: register MHM_P; member; S: ethics; S: agreement; S: fee; S: training t1; S: rater r1 "
      "supervisor endorsed; known r1; "
      "report 1 completed; S: submit; S: assign; S: decide v1 approve; S: record",

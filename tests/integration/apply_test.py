@@ -54,7 +54,7 @@ def no_one_can_be_flooded(house):
     assert tagged.count(200) == 23, tagged
 
 
-def entries_are_kept_as_typed(ada):
+def entries_are_kept_as_typed(ada, robin):
     form = ada.get(ada.url + "/entry?of=training")
     wrong = refused(form.submit("Save", **ENTRIES["training"] | {"hoursHundredths": "three", "completedOn": "2199-01-01",
                                                                  "description": "Línea <1>", "competencies": ["safe-visits"]}),
@@ -75,7 +75,9 @@ def entries_are_kept_as_typed(ada):
     sees(ada.add("education"), "Adds nothing to a minimum")
     sees(ada.add("work"), "Counts")
     sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "all that the rules ask")
-    sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?").submit("Remove")
+    twice = sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?")
+    sees(robin.get(ada.staff_url), "Something may be entered twice", "and both count")
+    twice.submit("Remove")
     sees(ada.add("rsc"), "Sage Sample", "Only the application says that the provider is endorsed", "within 24 months")
 
 
@@ -271,7 +273,7 @@ def main():
         a_link_works_once(house)
         no_one_can_be_flooded(house)
         sees(ada.start("Ada Example", "FS-IMH"), "Not submitted yet", "30 more hours of training")
-        entries_are_kept_as_typed(ada)
+        entries_are_kept_as_typed(ada, robin)
         documents_are_their_own(ada, robin)
         raters = raters_stay_unseen(house, ada, robin)
         their_word_sets_nothing(house, ada, robin)

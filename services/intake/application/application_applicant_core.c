@@ -88,6 +88,12 @@ enum application_topic application_topic_of(enum requirement_id requirement)
                : NOTICE_NONE;
 }
 
+bool application_is_reported(const struct application_state *state, enum application_topic topic)
+{
+    return (topic == NOTICE_FEES || topic == NOTICE_MEMBERSHIP || topic == NOTICE_TRANSCRIPTS) &&
+           state->noticed_at[topic];
+}
+
 wf_time application_first_notice(const struct application_state *state)
 {
     wf_time first = 0;
@@ -156,7 +162,7 @@ static bool has_named_enough(const struct application_work *work)
     struct requirement_list list;
     bool has = application_judge(work->policy, work->after, work->now, &list);
     for (int32_t i = 0; has && i < list.count; i++)
-        has = list.results[i].id != REQUIREMENT_RATINGS ||
+        has = application_topic_of(list.results[i].id) != NOTICE_RATERS ||
               work->after->rater_count >= list.results[i].needed;
     return has;
 }
@@ -190,9 +196,12 @@ void application_mind_applicant(struct application_work *work)
     if (!after->by_applicant || after->portal[0] || is_theirs || before->state != after->state ||
         !application_is_draft(after->state) || mails_applicant(work))
         return;
+    unsigned theirs = lacks;
+    for (enum application_topic topic = NOTICE_FEES; topic < NOTICE_EXAM; topic++)
+        theirs &= ~((unsigned)application_is_reported(after, topic) << topic);
     if (lacked && !lacks)
         application_mail(work, APPLICATION_MAIL_READY, ready_on);
-    else if (awaits_raters(before) && !awaits_raters(after) && has_named_enough(work))
+    else if (theirs && awaits_raters(before) && !awaits_raters(after) && has_named_enough(work))
         application_mail(work, APPLICATION_MAIL_REMINDER,
                          application_last_day(work->policy, after));
 }

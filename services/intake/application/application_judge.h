@@ -103,6 +103,8 @@ bool application_can_resend(const struct application_rater *rater);
 /* From when the applicant can remind the rater; WF_NEVER: they cannot. */
 wf_time application_remindable_at(const struct application_rater *rater);
 /* The topic of the notice that a requirement can be the reason for, or NOTICE_NONE. */
+/* The applicant has done their part of it, and waits for the coordinator. */
+bool application_is_reported(const struct application_state *state, enum application_topic topic);
 enum application_topic application_topic_of(enum requirement_id requirement);
 /* Since when the oldest notice has waited for staff; 0: none does. */
 wf_time application_first_notice(const struct application_state *state);

@@ -111,6 +111,13 @@ static void put_state(struct draft *draft)
 }
 
 /* What a submission would lack today. */
+static void say_missing(struct draft *draft, const struct requirement_list *list, bool is_reported)
+{
+    requirements_say_missing(draft->state, list, &draft->text);
+    if (is_reported)
+        wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_CONFIRMATION));
+}
+
 static void put_missing(struct draft *draft)
 {
     struct requirement_list list;
@@ -123,10 +130,19 @@ static void put_missing(struct draft *draft)
                                id == REQUIREMENT_TRANSFER || id == REQUIREMENT_HOLDS ||
                                id == REQUIREMENT_LAPSED;
     }
-    requirements_say_missing(draft->state, &list, &draft->text);
+    /* Nor for what the applicant has reported, least of all for the money again. */
+    bool is_reported = false;
+    for (int32_t i = 0; i < list.count; i++) {
+        bool waits =
+            !list.results[i].met &&
+            application_is_reported(draft->state, application_topic_of(list.results[i].id));
+        list.results[i].met |= waits;
+        is_reported |= waits;
+    }
+    say_missing(draft, &list, is_reported);
     put_text(draft, "missing");
     memcpy(list.locale, SPANISH, sizeof SPANISH);
-    requirements_say_missing(draft->state, &list, &draft->text);
+    say_missing(draft, &list, is_reported);
     put_text(draft, "missing-es");
     for (int32_t i = 0; i < list.count; i++) {
         if (!list.results[i].met && requirement_row(list.results[i].id)->of == REQUIREMENT_OF_FEES)

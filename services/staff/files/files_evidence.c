@@ -178,6 +178,24 @@ void files_add_lapses(struct page *page, json_t *model, const char *person)
     wf_put(model, "holds", holds);
 }
 
+/* Two sessions of a day can look the same, so the rules count both, and people are asked. */
+static void mark_repeats(struct page *page, json_t *file, const json_t *entries)
+{
+    json_auto_t *seen = json_object();
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        json_t *entry = json_array_get(entries, i);
+        const char *same =
+            page_format(page, "%s\n%s", wf_text_in(entry, "title"), wf_text_in(entry, "text"));
+        if (wf_flag_in(entry, "dropped") || json_object_get(entry, "doubt") ||
+            json_object_get(entry, "provider_id"))
+            continue;
+        wf_put_flag(entry, "is_repeated", json_object_get(seen, same));
+        if (json_object_get(seen, same))
+            wf_put_text(file, "repeated", wf_text_in(entry, "entry"));
+        wf_put_flag(seen, same, true);
+    }
+}
+
 bool files_add_evidence(struct page *page, json_t *file)
 {
     json_t *evidence = files_part(page, json_pack("{s:s}", "part", "evidence"));
@@ -189,6 +207,7 @@ bool files_add_evidence(struct page *page, json_t *file)
            *exceptions = json_object_get(file, "exceptions");
     json_t *missing = json_array();
     (void)json_object_update(file, evidence);
+    mark_repeats(page, file, entries);
     explain_fees(page, file, requirements);
     for (size_t i = 0; i < json_array_size(exceptions); i++)
         name_exception(file, json_array_get(exceptions, i));
