@@ -124,7 +124,7 @@ def review(doors: Any, files: list[Any]) -> None:
         reviewer = sign_in(doors, key)
         for file, (*_, advice) in zip(files, FILES):
             fields = {"decision": "approve", "all_met": AREAS} if advice.get(key) == "APPROVE" else {
-                "decision": "more", "all_met": [area for area in AREAS if area != "working-with-others"], "about": "reference-rating",
+                "decision": "more", "all_met": [area for area in AREAS if area != "working-with-others"], "about": "references-question",
                 "words": "Please name one more rater who has seen you with families."}
             if advice.get(key):
                 reviewer.fill(f"/staff/{ASSOCIATION}/reviews/{file.id}", why=COMMENTS[f"{key} {advice[key]}"], read="yes", **fields)

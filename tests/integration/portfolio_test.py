@@ -296,7 +296,12 @@ def leaving_a_split_settles_nothing(house):
     case, coordinator, ada, bo = review(house, VIRGINIA, "Quin Specimen")
     cy = house.workspace.add("reviewer", VIRGINIA, name="Cy Thirdly")
     coordinator.get(case.url + "/reviewers").submit("Assign", reviewer=[cy.person])
+    sees(bo.get(case.review_url).submit("Send my review", decision="more", about="reference-rating", words="Why?"), "Only a deferral", status=422)
     bo.get(case.review_url).submit("Send my review", decision="defer", words="Not yet.")
+    for twin, name, email, reason in (("cy", cy.name, cy.email, "reviewer-twice"), ("rater", case.raters[0].name, case.raters[0].email, "conflict")):
+        house.office.tell(case.event("person.name.changed", {"displayName": name}, f"person/{twin}"),
+                          case.event("person.address.changed", {"email": email.upper()}, f"person/{twin}"))
+        assert send(house, case, "reviewer.assigned", reviewerId=twin) == reason, "the same person under another ID"
     for reviewer in ada, cy:
         reviewer.get(case.review_url).submit("Send my review", decision="approve")
     sees(bo.get(case.review_url).submit("Hand the file back"), "back with the coordinator")

@@ -424,7 +424,8 @@ struct application_event {
     const char *marks; /* of a review: the competencies that are met.  SPEC 2.26 */
     /* What intake found of the person whom the event names (person_check.h).  SPEC 2.20 */
     bool names_different, names_unrecognized, names_undescribed, names_erased;
-    bool is_second; /* it reopens an application beside another that is open */
+    bool names_involved, names_assigned; /* the reviewer is in the file under another ID */
+    bool is_second;                      /* it reopens an application beside another that is open */
     bool grant_has_moved, grant_is_superseded; /* SPEC 2.12 */
     bool is_checked;        /* the record was looked up; not so for the acts of earlier releases */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */

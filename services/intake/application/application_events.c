@@ -545,6 +545,8 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     event->names_unrecognized = found->is_unrecognized;
     event->names_erased = found->is_erased;
     event->names_undescribed = found->is_undescribed;
+    event->names_involved = found->has_part;
+    event->names_assigned = found->is_assigned;
     event->grant_has_moved = found->has_moved;
     event->grant_is_superseded = found->is_superseded;
     endorse__v1__sender_checked__free_unpacked(found, NULL);

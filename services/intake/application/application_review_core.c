@@ -43,9 +43,9 @@ struct wf_verdict application_rule_reviewer_assigned(struct application_work *wo
 {
     struct application_state *after = work->after;
     const char *person = work->event->is.person.id;
-    if (application_find_reviewer(after, person) >= 0)
+    if (application_find_reviewer(after, person) >= 0 || work->event->names_assigned)
         return application_refuse(APPLICATION_REASON_REVIEWER_TWICE);
-    if (has_part_in_file(after, person))
+    if (has_part_in_file(after, person) || work->event->names_involved)
         return application_refuse(APPLICATION_REASON_CONFLICT);
     int32_t place = place_for(after, person);
     if (place == APPLICATION_REVIEWERS)

@@ -1,6 +1,7 @@
 #include "person_check.h"
 
 #include "application_core.h"
+#include "application_twins.h"
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "person_belonging_core.h"
@@ -198,8 +199,13 @@ static int check_application(struct checking *checking, struct wf_error *error)
     id = member[0] ? id : file->registration.person;
     if (!id[0])
         return 0;
-    if (person_check_read(checking->intake, id, checking->person, error))
+    struct application_twins twins = {0};
+    if ((meta->message == WF_MESSAGE_REVIEWER_ASSIGNED &&
+         application_find_twins(checking->intake, file, id, &twins, error)) ||
+        person_check_read(checking->intake, id, checking->person, error))
         return -1;
+    checking->found.has_part = twins.has_part;
+    checking->found.is_assigned = twins.is_assigned;
     /* A file that began after the erasure would keep whatever its portal sends. */
     checking->found.is_erased =
         meta->message == WF_MESSAGE_APPLICATION_REGISTERED && !file->registration.person[0] &&

@@ -71,6 +71,11 @@ json_t *files_read_verdict(struct page *page, const json_t *file, const char *ki
     }
     if (is_final && decision == NO_DECISION)
         page_problem(page, "decision", TEXT_CHOOSE_DECISION);
+    /* Raters are promised that only a deferral may tell of their ratings. */
+    if (is_final && decision == MORE &&
+        wf_flag_in(files_find(reasons, "value", page_keep(page, json_string("reference-rating"))),
+                   "chosen"))
+        page_problem(page, "about", TEXT_RATINGS_ONLY_DEFER);
     if (is_final && decision == APPROVE && wf_flag_in(file, "has_against") &&
         !page_field(page, "read")[0])
         page_problem(page, "read", TEXT_CONFIRM_READ);

@@ -1,0 +1,16 @@
+/* application_twins.h - finds a reviewer who is in an application already, under another ID.  SPEC 2.6. */
+#ifndef APPLICATION_TWINS_H
+#define APPLICATION_TWINS_H
+
+#include "application_core.h"
+#include "intake_service.h"
+
+struct application_twins {
+    bool has_part, is_assigned;
+};
+
+int application_find_twins(struct intake *intake, const struct application_state *file,
+                           const char *reviewer, struct application_twins *twins,
+                           struct wf_error *error) WF_MUST_CHECK;
+
+#endif
