@@ -104,6 +104,8 @@ void apply_add_tasks(struct visit *visit);
 
 /* All entries, also the removed ones, as the pages show them.  NULL: not yet. */
 json_t *apply_all_entries(struct visit *visit);
+/* Only those of that kind, or with that ID; "" is any. */
+json_t *apply_some_entries(struct visit *visit, const char *kind, const char *id);
 void apply_add_raters(struct visit *visit);
 bool apply_add_documents(struct visit *visit); /* false: not yet */
 /* Leads a form whose file is too large back to its page.  False: the refusal is another. */

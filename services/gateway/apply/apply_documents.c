@@ -108,7 +108,7 @@ static bool upload(struct visit *visit, struct wf_document_visit *shelf)
 
 static bool add_degrees(struct visit *visit)
 {
-    const json_t *all = apply_all_entries(visit);
+    const json_t *all = apply_some_entries(visit, "education", "");
     json_t *degrees = json_array();
     for (size_t i = 0; i < json_array_size(all); i++) {
         json_t *entry = json_array_get(all, i);

@@ -23,8 +23,19 @@ static json_t *ask(void *visit, enum wf_message message, const char *to, json_t 
 
 json_t *apply_all_entries(struct visit *visit)
 {
-    json_auto_t *all = wf_slices_ask(ask, visit, WF_MESSAGE_OWN_FILE_ASKED, "",
-                                     json_pack("{s:s}", "part", "entries"));
+    return apply_some_entries(visit, "", "");
+}
+
+json_t *apply_some_entries(struct visit *visit, const char *kind, const char *id)
+{
+    int number = G_N_ELEMENTS(kinds); /* intake counts them from 1, in this order */
+    while (number > 0 && strcmp(kinds[number - 1].name, kind) != 0)
+        number--;
+    json_auto_t *all =
+        wf_slices_ask(ask, visit, WF_MESSAGE_OWN_FILE_ASKED, "",
+                      json_pack("{s:s s:i s:s}", "part", "entries", "kind", number, "entry", id));
+    if (page_is_waiting(visit->page))
+        return NULL;
     json_t *rows = page_keep(visit->page, json_deep_copy(json_object_get(all, "rows")));
     json_auto_t *seen = json_object();
     for (size_t i = 0; i < json_array_size(rows); i++) {
@@ -180,7 +191,10 @@ void apply_entries(struct page *page)
 {
     struct visit visit;
     const struct kind *kind = open_kind(page, &visit);
-    const json_t *all = kind ? apply_all_entries(&visit) : NULL;
+    if (kind && kind->message == WF_MESSAGE_TRAINING_ADDED)
+        apply_compare_copies(&visit,
+                             NULL); /* asks at once, since each answer runs the page again */
+    const json_t *all = kind ? apply_some_entries(&visit, kind->name, "") : NULL;
     if (!all)
         return;
     if (kind->message == WF_MESSAGE_TRAINING_ADDED)
@@ -192,7 +206,7 @@ void apply_entries(struct page *page)
                    json_pack("{s:s}", "entryId", page_field(page, "remove"))))
         apply_done(&visit, list_of(&visit, kind), stays ? TEXT_COPY_STAYS : TEXT_ENTRY_REMOVED);
     if (kind->message == WF_MESSAGE_TRAINING_ADDED)
-        (void)apply_add_known(&visit);
+        (void)apply_add_known(&visit, all);
     json_t *kept = json_array(), *removed = json_array();
     for (size_t i = json_array_size(all); i-- > 0;) {
         json_t *entry = json_array_get(all, i);
@@ -226,7 +240,7 @@ void apply_entry(struct page *page)
     if (!kind)
         return;
     const char *item = page_field(page, "item");
-    const json_t *all = item[0] ? apply_all_entries(&visit) : NULL;
+    const json_t *all = item[0] ? apply_some_entries(&visit, kind->name, item) : NULL;
     const json_t *old = apply_find(all, "entryId", item);
     json_t *areas = competencies_of(&visit);
     if (page_is_waiting(page))

@@ -46,6 +46,18 @@ static const char *lasting_id(struct page *page, const char *source, const char 
     return page_format(page, "%.*s", ID_DIGITS, digest);
 }
 
+static json_t *trainings_among(struct page *page, const char *source, const json_t *rows)
+{
+    json_t *trainings = page_keep(page, json_array());
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_auto_t *row = json_copy(json_array_get(rows, i));
+        wf_put_text(row, "id", lasting_id(page, source, wf_text_in(row, "entryId")));
+        if (json_object_get(row, "topic"))
+            (void)json_array_append(trainings, row);
+    }
+    return trainings;
+}
+
 /* The trainings of an application, also the removed ones, or those of RECORD. */
 static json_t *trainings_of(struct visit *visit, const char *source)
 {
@@ -58,15 +70,7 @@ static json_t *trainings_of(struct visit *visit, const char *source)
             : wf_slices_ask(ask, page, WF_MESSAGE_PEOPLE_READ, "intake",
                             json_pack("{s:s s:s}", "view", "trainings", "person",
                                       wf_text_in(visit->person, "id")));
-    const json_t *rows = json_object_get(all, "rows");
-    json_t *trainings = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_auto_t *row = json_copy(json_array_get(rows, i));
-        wf_put_text(row, "id", lasting_id(page, source, wf_text_in(row, "entryId")));
-        if (json_object_get(row, "topic"))
-            (void)json_array_append(trainings, row);
-    }
-    return trainings;
+    return trainings_among(page, source, json_object_get(all, "rows"));
 }
 
 /* Each that is there stands for one training of a source, since two sessions of a day can look the same. */
@@ -89,10 +93,10 @@ static bool is_there(json_t *training, const json_t *there, const char *source)
 }
 
 /* Adds the model's "offers": what other sources have since that day, and the target lacks.  NULL: not yet. */
-static json_t *add_offers(struct visit *visit, const char *target, const char *since)
+static json_t *add_offers(struct visit *visit, json_t *there, const char *target, const char *since)
 {
     const json_t *applications = json_object_get(visit->person, "applications");
-    json_t *there = trainings_of(visit, target), *offers = json_array();
+    json_t *offers = json_array();
     size_t plain = 0;
     wf_put(visit->model, "offers", offers);
     for (size_t n = 0; n <= json_array_size(applications); n++) { /* the last is RECORD */
@@ -118,9 +122,10 @@ static json_t *add_offers(struct visit *visit, const char *target, const char *s
     return page_is_waiting(visit->page) ? NULL : offers;
 }
 
-json_t *apply_add_known(struct visit *visit)
+json_t *apply_add_known(struct visit *visit, const json_t *entries)
 {
-    return add_offers(visit, wf_text_in(visit->model, "id"), "");
+    const char *id = wf_text_in(visit->model, "id");
+    return add_offers(visit, trainings_among(visit->page, id, entries), id, "");
 }
 
 static const char *const figures[] = {"hoursHundredths", "completedOn", "topic"};
@@ -281,7 +286,7 @@ void apply_known(struct page *page)
 {
     struct visit visit;
     const json_t *entries = apply_open_draft(page, &visit) ? apply_all_entries(&visit) : NULL;
-    const json_t *offers = entries ? apply_add_known(&visit) : NULL;
+    const json_t *offers = entries ? apply_add_known(&visit, entries) : NULL;
     if (!offers)
         return;
     const json_t *chosen = chosen_of(page, offers);
@@ -299,7 +304,9 @@ void apply_hours(struct page *page)
     wf_date from = (wf_date)wf_number_in(renewal, "hoursFrom");
     if (renewal && !from)
         apply_done(&visit, "", NULL);
-    const json_t *offers = from ? add_offers(&visit, RECORD, apply_iso(&visit, from)) : NULL;
+    const json_t *offers =
+        from ? add_offers(&visit, trainings_of(&visit, RECORD), RECORD, apply_iso(&visit, from))
+             : NULL;
     if (!offers)
         return;
     page->actor = "self"; /* as on the renewal page, to which this sign-in leads anyway */

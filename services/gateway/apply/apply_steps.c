@@ -183,11 +183,11 @@ void apply_check(struct page *page)
     }
     if (page->web.is_post && submit(&visit))
         apply_done(&visit, "", TEXT_SUBMITTED_NOW);
+    (void)apply_add_documents(&visit);
     const json_t *entries = apply_all_entries(&visit);
     if (wf_flag_in(model, "can_edit"))
         apply_compare_copies(&visit, entries);
     wf_put(model, "groups", by_kind(&visit, entries));
-    (void)apply_add_documents(&visit);
     apply_add_tasks(&visit);
     for (size_t i = 0; i < json_array_size(json_object_get(model, "raters")); i++) {
         if (wf_flag_in(json_array_get(json_object_get(model, "raters"), i), "is_awaited"))

@@ -20,7 +20,7 @@ bool apply_read_pasted(struct visit *visit);
 bool apply_titles_fit(const json_t *one, const json_t *other);
 const char *apply_hours_words(const struct visit *visit, int64_t hundredths);
 /* Adds the "offers" of trainings that the person has elsewhere, and returns them.  NULL: not yet. */
-json_t *apply_add_known(struct visit *visit);
+json_t *apply_add_known(struct visit *visit, const json_t *entries);
 
 /* Marks the entries that also count for a renewal, and those whose copy there or in another open application "differs". */
 void apply_compare_copies(struct visit *visit, const json_t *entries);

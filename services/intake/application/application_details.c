@@ -337,9 +337,12 @@ static int search_journal(const struct intake *intake, struct search *search,
 }
 
 json_t *application_details_open(const struct intake *intake, const char *id,
-                                 const struct application_state *state, struct wf_error *error)
+                                 const struct application_state *state, const int32_t *places,
+                                 size_t count, struct wf_error *error)
 {
-    json_auto_t *missing = members_of(state), *found = json_object();
+    json_auto_t *missing = json_object(), *found = json_object();
+    for (size_t i = 0; i < count; i++)
+        add_member(missing, &state->entries[places[i]]);
     if (json_object_size(missing) == 0)
         return json_incref(found);
     json_auto_t *rows = application_details_rows(intake, details_index, id, error);

@@ -19,10 +19,11 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
                               const struct application_state *before,
                               const struct application_state *after);
 
-/* A new object with the details of each entry under its ID, or NULL.  Those that no journal has any more are missing.
+/* A new object with the details of the entries at those places, each under its ID, or NULL.  Those that no journal has any more are missing.
  * Only inside the answer to a question about that application, which must fail at once on NULL. */
 json_t *application_details_open(const struct intake *intake, const char *id,
-                                 const struct application_state *state, struct wf_error *error);
+                                 const struct application_state *state, const int32_t *places,
+                                 size_t count, struct wf_error *error);
 /* The same for work and supervision alone, and from the working copy, so it can be called anywhere. */
 json_t *application_supervision_open(const struct intake *intake, const char *id,
                                      const struct application_state *state, struct wf_error *error);

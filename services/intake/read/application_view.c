@@ -561,16 +561,11 @@ static json_t *entry_in_words(void *showing, int32_t i)
 
 static json_t *portfolio_view(SHOWING *at, enum read_part part)
 {
-    if (!read_portfolio_open(at))
-        return NULL;
     if (part == READ_COMPETENCIES)
         return read_competencies(at);
-    json_t *page = read_entries(at, at->audience == TO_APPLICANT ? entry_in_words
-                                    : at->audience == TO_SELF    ? own_entry_view
-                                                                 : entry_view);
-    if (!page)
-        (void)wf_fail(at->error, WF_INVALID, "the cursor names no entry");
-    return page;
+    return read_entries(at, at->audience == TO_APPLICANT ? entry_in_words
+                            : at->audience == TO_SELF    ? own_entry_view
+                                                         : entry_view);
 }
 
 json_t *application_view(struct application_showing at, enum read_part part)

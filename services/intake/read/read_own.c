@@ -256,6 +256,8 @@ int read_own_file(void *service, struct wf_worker *worker, const ProtobufCMessag
                                      .asked = &asked,
                                      .log = log,
                                      .after = wf_text_in(asked.arguments, "after"),
+                                     .kind = (int32_t)wf_number_in(asked.arguments, "kind"),
+                                     .entry = wf_text_in(asked.arguments, "entry"),
                                      .locale = locale[0] ? locale : asked.association->locale,
                                      .now = asked.now,
                                      .error = error});

@@ -11,43 +11,60 @@
 
 #include "read_texts.def"
 
-bool read_portfolio_open(struct application_showing *at)
+enum {
+    PAGE_ENTRIES = 60
+}; /* opening the details costs most, so few are opened that do not fit the page */
+
+static json_t *list_of(const struct application_showing *at)
 {
     const struct application_registration *registration = &at->state->registration;
-    at->details = application_details_open(at->intake, at->id, at->state, at->error);
-    at->competencies =
-        wf_competencies_in(at->intake->competencies, at->locale, registration->association,
-                           registration->category, registration->age_line, registration->on);
-    return at->details != NULL;
+    return wf_competencies_in(at->intake->competencies, at->locale, registration->association,
+                              registration->category, registration->age_line, registration->on);
+}
+
+/* The places of the entries that are asked for, by kind.  -1: the cursor names none. */
+static int32_t choose(const struct application_showing *at,
+                      int32_t places[static APPLICATION_ENTRIES])
+{
+    const struct application_state *state = at->state;
+    bool has_begun = !at->after[0];
+    int32_t count = 0;
+    for (int32_t n = 0; n < ENTRY_RSC * state->entry_count; n++) {
+        int32_t kind = ENTRY_EDUCATION + n / state->entry_count, i = n % state->entry_count;
+        if (state->entries[i].kind != kind || (at->kind && at->kind != kind) ||
+            (at->entry && at->entry[0] && strcmp(state->entries[i].id, at->entry) != 0))
+            continue;
+        if (has_begun)
+            places[count++] = i;
+        else
+            has_begun = strcmp(state->entries[i].id, at->after) == 0;
+    }
+    return has_begun ? count : -1;
 }
 
 json_t *read_entries(struct application_showing *at, wf_show_f *view)
 {
-    const struct application_state *state = at->state;
+    int32_t places[APPLICATION_ENTRIES], count = choose(at, places);
+    if (count < 0) {
+        (void)wf_fail(at->error, WF_INVALID, "the cursor names no entry");
+        return NULL;
+    }
+    size_t most = MIN((size_t)count, at->limit ? at->limit : PAGE_ENTRIES), bytes = 0, n = 0;
+    at->competencies = list_of(at);
+    at->details = application_details_open(at->intake, at->id, at->state, places, most, at->error);
+    if (!at->details)
+        return NULL;
     json_t *rows = json_array();
-    json_auto_t *page = at->audience == TO_PORTAL ? json_pack("{s:o s:n}", "entries", rows, "next")
-                                                  : json_pack("{s:o}", "rows", rows);
-    const char *last = at->after;
-    bool has_begun = !last[0];
-    size_t bytes = 0;
-    for (int32_t n = 0; n < ENTRY_RSC * state->entry_count; n++) {
-        int32_t kind = ENTRY_EDUCATION + n / state->entry_count, i = n % state->entry_count;
-        if (state->entries[i].kind != kind)
-            continue;
-        if (!has_begun) {
-            has_begun = strcmp(state->entries[i].id, at->after) == 0;
-            continue;
-        }
-        if (bytes >= READ_PAGE_BYTES || (at->limit && json_array_size(rows) == at->limit)) {
-            wf_put_text(page, "next", last);
-            break;
-        }
-        json_t *row = view(at, i);
+    json_t *page = at->audience == TO_PORTAL ? json_pack("{s:o s:n}", "entries", rows, "next")
+                                             : json_pack("{s:o}", "rows", rows);
+    for (; n < most && bytes < READ_PAGE_BYTES; n++) {
+        json_t *row = view(at, places[n]);
         bytes += json_dumpb(row, NULL, 0, JSON_COMPACT);
         (void)json_array_append_new(rows, row);
-        last = state->entries[i].id;
     }
-    return has_begun ? json_incref(page) : NULL;
+    if (n < (size_t)count)
+        wf_put_text(page, "next", at->state->entries[places[n - 1]].id);
+    return page;
 }
 
 /* The codes of a list as the members of an object, to look each item up at once. */
@@ -60,8 +77,18 @@ static json_t *codes_in(const json_t *details)
     return set;
 }
 
-json_t *read_competencies(const struct application_showing *at)
+/* Pages have the entries anyway, and count for themselves. */
+json_t *read_competencies(struct application_showing *at)
 {
+    int32_t places[APPLICATION_ENTRIES];
+    at->competencies = list_of(at);
+    if (at->audience != TO_PORTAL)
+        return json_incref(at->competencies);
+    at->after = "";
+    at->details = application_details_open(at->intake, at->id, at->state, places,
+                                           (size_t)choose(at, places), at->error);
+    if (!at->details)
+        return NULL;
     const json_t *items = json_object_get(at->competencies, "items");
     for (size_t n = 0; n < json_array_size(items); n++)
         wf_put_number(json_array_get(items, n), "entries", 0);

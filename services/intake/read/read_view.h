@@ -27,7 +27,9 @@ struct application_showing {
     int64_t paid;                           /* in the list behind a figure of fees */
     json_t *log;                            /* as it is stored */
     const char *after;                      /* the entries go on after this one */
-    size_t limit;                           /* of entries; 0: as many as fit */
+    size_t limit;                           /* of entries; 0: a usual page */
+    int32_t kind;                           /* only entries of this kind; 0: any */
+    const char *entry;                      /* only this entry; NULL or "": any */
     const char *locale;                     /* of the applicant's own pages */
     wf_time now;
     struct wf_error *error;
@@ -45,12 +47,10 @@ json_t *application_view(struct application_showing at, enum read_part part);
 /* read_application.c: what it waits for, or NULL once it has ended, and the codes of what it lacks. */
 json_t *read_waiting(const struct intake_policy *policy, const struct application_state *state);
 json_t *read_missing(const struct requirement_list *list);
-/* read_portfolio.c: of a showing that has its details and competencies open. */
-bool read_portfolio_open(struct application_showing *at);
-/* A page of the entries, by kind.  NULL: the cursor names no entry. */
+/* A page of the entries, by kind.  NULL and WF_INVALID: the cursor names no entry. */
 json_t *read_entries(struct application_showing *at, wf_show_f *view);
-/* The list, with the number of entries that name each item. */
-json_t *read_competencies(const struct application_showing *at);
+/* The list; for a portal, with the number of entries that name each item. */
+json_t *read_competencies(struct application_showing *at);
 json_t *read_unknown_competencies(const struct application_showing *at, const json_t *details);
 /* The advisor's comments as a new list of {section, words, by, on}.  It needs only `intake`, `state`, and `error`, and
  * only works inside the answer to a question about that application, which must fail at once on NULL. */

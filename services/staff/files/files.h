@@ -84,6 +84,8 @@ void files_add_advice(struct page *page, json_t *file);
 /* A copy of the file's entries; NULL until all have come. */
 json_t *files_entries(struct page *page);
 bool files_add_evidence(struct page *page, json_t *file); /* false: not yet */
+/* Asks early for the competencies and the documents, so that the entries are worked on fewer times. */
+void files_ask_beside_evidence(struct page *page, json_t *file);
 /* Adds `lapses`: the person's lapsed endorsements, which a reinstatement could bring back. */
 void files_add_lapses(struct page *page, json_t *model, const char *person);
 /* Adds "other_way" if the person's own page has a request for reinstatement, or money for one. */

@@ -132,6 +132,7 @@ void files_advise(struct page *page)
     if (!sections || (page->web.is_post && save(page, sections)) || page_is_waiting(page))
         return;
     wf_put_flag(file, "is_advisor", true);
+    files_ask_beside_evidence(page, file);
     if (!files_add_evidence(page, file) || !documents_add_part(page, file) ||
         !files_add_competencies(page, file, NULL))
         return;

@@ -190,6 +190,8 @@ bool files_add_competencies(struct page *page, json_t *file, const char *own_mar
     add_entries(items, json_object_get(file, "entries"));
     for (size_t i = 0; i < json_array_size(items); i++) {
         json_t *item = json_array_get(items, i);
+        wf_put_number(item, "entries",
+                      (int64_t)json_array_size(json_object_get(item, "covered_by")));
         gaps += wf_number_in(item, "entries") == 0;
         wf_put_flag(item, "is_checked", own_marks && is_marked(own_marks, i));
         wf_put(item, "verdicts", verdicts_on(json_object_get(file, "reviews"), i));

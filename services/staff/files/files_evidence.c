@@ -1,6 +1,8 @@
 /* A file's requirements, each with what is asked for and what is there. */
 #include "files.h"
 
+#include "documents/documents_area.h"
+
 #include "people/people.h"
 #include "people/person_payment.h"
 
@@ -194,6 +196,12 @@ static void mark_repeats(struct page *page, json_t *file, const json_t *entries)
             wf_put_text(file, "repeated", wf_text_in(entry, "entry"));
         wf_put_flag(seen, same, true);
     }
+}
+
+void files_ask_beside_evidence(struct page *page, json_t *file)
+{
+    (void)files_competencies(page);
+    (void)documents_add_part(page, page_keep(page, json_copy(file)));
 }
 
 bool files_add_evidence(struct page *page, json_t *file)

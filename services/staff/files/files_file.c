@@ -141,6 +141,7 @@ void files_file(struct page *page)
     files_add_ratings(page, file);
     files_add_story(page, file);
     files_add_advice(page, file);
+    files_ask_beside_evidence(page, file);
     if (!files_add_evidence(page, file) || !files_add_competencies(page, file, NULL) ||
         !documents_add_part(page, file) || page_is_waiting(page))
         return;

@@ -118,6 +118,17 @@ static const struct worded {
 #include "../../intake/read/application_members.def"
 };
 
+static const struct worded *worded_as(const char *name)
+{
+    static GHashTable *rows;
+    if (!rows) {
+        rows = g_hash_table_new(g_str_hash, g_str_equal);
+        for (size_t i = 0; i < G_N_ELEMENTS(worded); i++)
+            (void)g_hash_table_insert(rows, (char *)worded[i].name, (void *)&worded[i]);
+    }
+    return g_hash_table_lookup(rows, name);
+}
+
 void files_dress(struct page *page, json_t *value)
 {
     const char *key;
@@ -126,10 +137,18 @@ void files_dress(struct page *page, json_t *value)
         files_dress(page, json_array_get(value, i));
     if (!json_is_object(value))
         return;
-    json_object_foreach(value, key, member) files_dress(page, member);
-    for (const struct worded *row = worded; row < worded + G_N_ELEMENTS(worded); row++) {
+    const struct worded *found[G_N_ELEMENTS(worded)];
+    size_t count = 0;
+    json_object_foreach(value, key, member)
+    {
+        files_dress(page, member);
+        if (worded_as(key))
+            found[count++] = worded_as(key);
+    }
+    for (size_t i = 0; i < count; i++) {
+        const struct worded *row = found[i];
         int64_t when = wf_number_in(value, row->name);
-        if (row->kind == WORDED_PERSON && json_object_get(value, row->name))
+        if (row->kind == WORDED_PERSON)
             wf_put_text(value, row->words, files_person(page, wf_text_in(value, row->name)));
         else if (when)
             wf_put_text(value, row->words,
@@ -200,9 +219,10 @@ json_t *files_entries(struct page *page)
     bool edits = page->second_id && g_str_has_prefix(page->second_id, "edit-");
     json_t *asked =
         json_pack("{s:s s:s}", "part", "entries", "edited", edits ? page_field(page, "item") : "");
-    return json_object_get(dressed(page, staff_ask_list(page, WF_MESSAGE_FILE_ASKED,
-                                                        files_address(page, page->id), asked)),
-                           "rows");
+    const json_t *all =
+        staff_ask_list(page, WF_MESSAGE_FILE_ASKED, files_address(page, page->id), asked);
+    /* Each answer runs the page again, and a hundred entries are the most work. */
+    return page_is_waiting(page) ? NULL : json_object_get(dressed(page, all), "rows");
 }
 
 json_t *files_open(struct page *page)

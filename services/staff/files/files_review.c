@@ -37,6 +37,7 @@ void files_review(struct page *page)
     if (!file)
         return;
     files_add_ratings(page, file);
+    files_ask_beside_evidence(page, file);
     if (!files_add_evidence(page, file) || !documents_add_part(page, file))
         return;
     const json_t *items = files_competencies(page);
