@@ -306,6 +306,8 @@ def leaving_a_split_settles_nothing(house):
         reviewer.get(case.review_url).submit("Send my review", decision="approve")
     sees(bo.get(case.review_url).submit("Hand the file back"), "back with the coordinator")
     sees(coordinator.get(case.url), "It needs a decision")
+    assert send(house, case, "rsc.added", entryId="late", providerId="cy", hoursHundredths=100, fromOn="2020-01-06", untilOn="2020-02-03") == "applied"
+    wait_until("his approval to stop counting", lambda: "Cy Thirdly was taken off the file" in coordinator.get(case.url).text)
 
 
 def the_coordinator_starts_from_the_request(house):

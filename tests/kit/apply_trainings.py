@@ -90,12 +90,14 @@ def a_renewal_takes_them(house, ada):
     assert renewal.text.count("New this year") == 1
     sees(renewal.follow("Edit").submit("Save", title="Renamed"), "Renamed")
     trainings = ada.url + "/entries?of=training"
-    sees(ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1.5"), "and corrected where you use it")
+    sees(ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1.5"), "also corrected where you use it")
+    for day, words in ("2020-01-06", "Which is right?"), (str(today), "Your entry is saved"):
+        sees(ada.get(trainings).follow("Change: New this year").submit("Save", completedOn=day), words)
     sees(ada.get(renewal.path), "1.5 hours").follow("Edit").submit("Save", amount="1")
     ada.get(trainings).follow("Change: New this year").submit("Save", competencies=["safe-visits"])
     sees(ada.get(ada.url + "/check"), "Which is right?", "other figures: 1 hour")
     assert "Which is right?" not in ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1").text
-    sees(ada.get(trainings).submit("Remove: New this year"), "still counts for your renewal").follow("Put it back").submit("Save")
+    sees(ada.get(trainings).submit("Remove: New this year"), "stays among your hours").follow("Put it back").submit("Save")
     sees(renewal.follow("Add hours").submit("Save", topic="Training", amount="2", title="Only for renewal", **{"from": str(yesterday)}), "saved")
     sees(ada.get(ada.url + "/entries?of=training"), "entered elsewhere: 2", "Only for renewal")
     sees(renewal.follow("Proof for an audit"), "Add a document")

@@ -89,9 +89,10 @@ static bool name_provider(struct visit *visit, const json_t *old, json_t *data, 
     const char *was =
         strcmp(wf_text_in(old, "providerName"), name) == 0 ? wf_text_in(old, "providerId") : "";
     const char *found = apply_find_endorsed(visit, name);
-    if (found && !found[0] && strchr(name, ',')) /* "Ann Example, LMSW" */
+    const char *bare = name + (g_str_has_prefix(name, "Dr. ") ? strlen("Dr. ") : 0);
+    if (found && !found[0]) /* "Dr. Ann Example, LMSW" */
         found = apply_find_endorsed(
-            visit, page_format(visit->page, "%.*s", (int)strcspn(name, ","), name));
+            visit, page_format(visit->page, "%.*s", (int)strcspn(bare, ","), bare));
     if (found && !found[0] && email[0])
         found = apply_find_endorsed(visit, email);
     if (!found)

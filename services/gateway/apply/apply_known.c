@@ -220,7 +220,8 @@ static struct page_call copy_of(struct visit *visit, const json_t *training, boo
         .is_optional = true};
 }
 
-/* Hours that a renewal has used stay, and so do those that a portal or the staff entered. */
+/* Hours that a renewal has used stay, and so do those that a portal or the staff entered.  None move into an earlier
+ * period, where the person could not reach them to take that back. */
 static bool can_follow(const struct visit *visit, const json_t *renewal, const json_t *other,
                        const json_t *training)
 {
@@ -230,6 +231,7 @@ static bool can_follow(const struct visit *visit, const json_t *renewal, const j
     return from && g_str_has_prefix(wf_text_in(other, "entryId"), RENEW_OWN) &&
            g_str_has_suffix(wf_text_in(other, "entryId"), wf_text_in(other, "id")) &&
            strcmp(wf_text_in(other, "completedOn"), apply_iso(visit, from)) >= 0 &&
+           strcmp(wf_text_in(training, "completedOn"), apply_iso(visit, from)) >= 0 &&
            wf_number_in(training, "hoursHundredths") <= DAY_HUNDREDTHS;
 }
 

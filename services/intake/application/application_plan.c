@@ -10,6 +10,7 @@
 #include "application_outcomes.h"
 #include "application_retention.h"
 #include "application_staff.h"
+#include "application_twins.h"
 #include "application_words.h"
 #include "documents.h"
 #include "intake_machines.h"
@@ -275,43 +276,60 @@ static int touch_papers(const struct planning *planning, const struct applicatio
     return 0;
 }
 
-static int drop_if_involved(const struct planning *planning, const char *account,
-                            const char *reviewer, struct wf_error *error)
+/* A namesake counts too, since the next assignment asks whether that is someone else.  After that answer they must be
+ * able to review. */
+static int has_part(const struct planning *planning, const json_t *team,
+                    const struct application_reviewer *reviewer, bool *has, struct wf_error *error)
 {
-    Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
-    struct own own;
+    struct application_twins twins = {0};
     enum own_kind part = OWN_OTHER;
-    if (own_open(&own, planning->intake, account, planning->after->registration.association, error))
-        return -1;
-    int result = own_has_part(&own, planning->id, planning->after, &part, error);
-    own_close(&own);
-    message.person_id = (char *)reviewer;
-    if (part != OWN_OTHER) /* the next assignment asks whether a namesake is someone else */
-        wf_plan_send(planning->outcomes.plan, WF_MESSAGE_HELPER_DROPPED, planning->id,
-                     &message.base);
+    int result = reviewer->by_staff ? 0
+                                    : application_find_twins(planning->intake, planning->after,
+                                                             reviewer->id, &twins, error);
+    for (size_t i = 0; result == 0 && reviewer->by_staff && i < json_array_size(team); i++) {
+        const json_t *member = json_array_get(team, i);
+        struct own own;
+        if (strcmp(wf_text_in(member, "person"), reviewer->id) != 0)
+            continue;
+        if (own_open(&own, planning->intake, wf_text_in(member, "account"),
+                     planning->after->registration.association, error))
+            return -1;
+        result = own_has_part(&own, planning->id, planning->after, &part, error);
+        own_close(&own);
+    }
+    *has = twins.has_part || part == OWN_TIED ||
+           (part == OWN_NAMESAKE && planning->event->kind != APPLICATION_EVENT_REVIEW);
     return result;
 }
 
-/* The core compares only IDs, and an applicant can name their reviewer under a new one.  SPEC 2.6 */
+/* The core compares only IDs, and a reviewer can be named under a new one.  A review is checked too, since an address can
+ * arrive at any time, and the one that settles the round is held.  SPEC 2.6 */
 static int check_reviewers(const struct planning *planning, const struct application_state *before,
                            struct wf_error *error)
 {
     const struct application_state *after = planning->after;
+    enum application_event_id kind = planning->event->kind;
+    bool may_differ = !application_is_with_reviewers(before->state) ||
+                      after->rater_count != before->rater_count ||
+                      (kind == APPLICATION_EVENT_ENTRY && planning->event->is.entry.provider[0]) ||
+                      kind == APPLICATION_EVENT_ADVISOR || kind == APPLICATION_EVENT_REVIEW;
     if (!planning->intake->worker || after->reviewer_count == 0 ||
-        !application_is_with_reviewers(after->state) ||
-        (application_is_with_reviewers(before->state) && after->rater_count == before->rater_count))
+        !application_is_with_reviewers(after->state) || !may_differ)
         return 0;
     json_auto_t *team =
         account_team(planning->intake, after->registration.association, STAFF_REVIEWER, error);
-    int result = team ? 0 : -1;
-    for (size_t i = 0; result == 0 && i < json_array_size(team); i++) {
-        const char *person = wf_text_in(json_array_get(team, i), "person");
-        const struct application_reviewer *reviewer = read_reviewer_of(after, person);
-        if (reviewer && reviewer->by_staff)
-            result = drop_if_involved(planning, wf_text_in(json_array_get(team, i), "account"),
-                                      person, error);
+    for (int32_t i = 0; team && i < after->reviewer_count; i++) {
+        Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
+        bool has = false;
+        if (!after->reviewers[i].withdrawn &&
+            has_part(planning, team, &after->reviewers[i], &has, error))
+            return -1;
+        message.person_id = (char *)after->reviewers[i].id;
+        if (has)
+            wf_plan_send(planning->outcomes.plan, WF_MESSAGE_HELPER_DROPPED, planning->id,
+                         &message.base);
     }
-    return result;
+    return team ? 0 : -1;
 }
 
 /* ---- courier ---- */
