@@ -234,6 +234,8 @@ void ops_mail_today(struct page *page)
                               .url = url,
                               .button = TEXT_SEE_EMAILS,
                               .button_url = url};
+    if (page_is_waiting(page))
+        return; /* the look holds up all pages, and this run will be repeated anyway */
     ops_look(page, &health);
     const struct wf_finding *trouble = ops_mail_trouble(&health);
     if (trouble) {

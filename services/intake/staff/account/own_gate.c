@@ -359,12 +359,14 @@ static int judge_portal_set(const Endorse__V1__PortalSet *set, struct wf_error *
 }
 
 /* Reading what has changed costs more than a step of a bulk act, so those go by what was read in the last second, and
- * since their bulk act began.  Dry runs that arrive together share one reading. */
+ * since their bulk act began.  Dry runs and questions that arrive together share one reading. */
 static int refresh(struct intake *intake, const struct wf_staff_request *request,
                    struct wf_error *error)
 {
     wf_time now = wf_worker_now(intake->worker), age = now - intake->gate_read_at;
-    if ((request->is_bulk_step && age >= 0 && age < WF_SECOND) || (request->is_dry && age == 0))
+    bool only_reads =
+        request->is_dry || request->payload->descriptor == &endorse__v1__staff_question__descriptor;
+    if ((request->is_bulk_step && age >= 0 && age < WF_SECOND) || (only_reads && age == 0))
         return 0;
     if (own_refresh(intake, error))
         return -1;
