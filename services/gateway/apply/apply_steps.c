@@ -251,10 +251,15 @@ static bool ask_for_retake(struct visit *visit, const json_t *exam)
                                    .number = part})))
             return false;
     }
+    const json_t *last =
+        apply_find(json_object_get(visit->model, "notices"), "topic", "NOTICE_EXAM");
+    const char *waits = wf_flag_in(last, "answered") ? "" : wf_text_in(last, "note");
+    const char *wish = page_say(page, apply_in(visit, TEXT_RETAKE_NOTE),
+                                {"date", wf_day(page->web.locale, sitting)});
+    /* What waits may be an accommodation, which the new message must not push out of sight. */
+    bool keeps = waits[0] && strlen(waits) + strlen(wish) < NOTE_MOST;
     return give_notice(visit, "NOTICE_EXAM",
-                       page_say(page, apply_in(visit, TEXT_RETAKE_NOTE),
-                                {"date", wf_day(page->web.locale, sitting)}),
-                       false);
+                       keeps ? page_format(page, "%s\n%s", waits, wish) : wish, false);
 }
 
 void apply_exam(struct page *page)
