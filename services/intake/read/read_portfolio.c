@@ -62,8 +62,10 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
         bytes += json_dumpb(row, NULL, 0, JSON_COMPACT);
         (void)json_array_append_new(rows, row);
     }
-    if (n < (size_t)count)
-        wf_put_text(page, "next", at->state->entries[places[n - 1]].id);
+    if (n < (size_t)count) {
+        const char *cursor = at->state->entries[places[n - 1]].id;
+        wf_put_text(page, "next", cursor);
+    }
     return page;
 }
 
