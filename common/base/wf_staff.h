@@ -9,7 +9,8 @@
 #include <string.h>
 
 #define STAFF_ACTOR "staff/"
-#define STAFF_OPS "ops" /* in place of an association: the whole installation */
+#define STAFF_OPS "ops"         /* in place of an association: the whole installation */
+#define STAFF_NETWORK "network" /* in place of an association: the exam office of them all */
 #define STAFF_ACCOUNT "staff."
 /* Why intake turns a request away: it is about the asker's own record, or about one with their name. */
 #define STAFF_OWN_CASE "own-case"
@@ -24,8 +25,22 @@ enum staff_role {
     STAFF_OPERATIONS = 4,
     STAFF_AUDITOR = 8,
     STAFF_STAND_IN = 16, /* works as a coordinator, on the coordinators' own cases only */
-    STAFF_ADVISOR = 64   /* 32 is STAFF_FORMER */
+    STAFF_ADVISOR = 64,  /* 32 is STAFF_FORMER */
+    STAFF_REGISTRAR = 128,
+    STAFF_CHIEF_READER = 256,
+    STAFF_COMMITTEE = 512
 };
+enum {
+    STAFF_BLIND = STAFF_CHIEF_READER | STAFF_COMMITTEE, /* they never learn who wrote a paper */
+    STAFF_EXAM_OFFICE = STAFF_REGISTRAR | STAFF_BLIND,
+    STAFF_WITH_TODAY = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_EXAM_OFFICE
+};
+
+/* Whether the exam office at `place` handles this association's exams. */
+static inline bool wf_office_serves(const char *place, const char *association)
+{
+    return association[0] && (strcmp(place, association) == 0 || strcmp(place, STAFF_NETWORK) == 0);
+}
 
 static inline bool wf_is_staff(const char *actor)
 {

@@ -133,11 +133,12 @@ struct wf_watched {
 /* ---- a request of the workspace, before it is served or passed on (SPEC 4.6) ---- */
 struct wf_staff_request {
     enum wf_message message;
-    const char *actor;
+    const char *actor, *key;
     struct wf_address to;            /* kind and id are "" in a question to the program */
     const ProtobufCMessage *payload; /* not validated yet */
     bool is_bulk_step, is_dry;
-    const char *reason; /* set with a refusal: its stable code */
+    const char *reason;       /* set with a refusal: its stable code */
+    struct wf_buffer *passed; /* if filled, another program gets this in place of the payload */
 };
 
 /* ---- what holds free text (SPEC 6); the bytes of the first two end with a NUL, which does not count ---- */

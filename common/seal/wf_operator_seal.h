@@ -26,6 +26,9 @@ struct wf_operator_place {
     const char *type;      /* of messages.def */
     const char *aggregate; /* "exam/paper/<handle>" */
     wf_time time;
+    /* An account's act is bound to its idempotency key and not to a time, so that a repeat has the same bytes.  The
+     * key and a NUL then follow the aggregate, and the time is 0.  NULL for an operator's act. */
+    const char *key;
 };
 
 void wf_operator_keys(uint8_t public_key[static WF_OPERATOR_PUBLIC],

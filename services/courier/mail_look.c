@@ -36,7 +36,8 @@ void mail_look_standard(const struct courier *courier, const struct effect_mail 
                                    wf_policy_association(courier->policies, mail->association)};
     if (look->association)
         wf_branding_default(look->association, &look->branding);
-    else if (strcmp(mail->association, STAFF_OPS) == 0)
+    else if (strcmp(mail->association, STAFF_OPS) == 0 ||
+             strcmp(mail->association, STAFF_NETWORK) == 0)
         (void)g_strlcpy(look->branding.name, TEXT_PRODUCT, sizeof look->branding.name);
     else
         (void)g_strlcpy(look->branding.name, mail->association, sizeof look->branding.name);

@@ -53,9 +53,10 @@ static void add_place(struct page *page, json_t *frame)
     wf_put_text(frame, "role", staff_role_name(page->is_stand_in ? STAFF_STAND_IN : page->role));
     wf_put_text(frame, "home", staff_home(page, page->association, page->role));
     wf_put_flag(frame, "finds_people",
-                page->policy && !(page->role & (STAFF_REVIEWER | STAFF_ADVISOR)) &&
+                page->policy &&
+                    !(page->role & (STAFF_REVIEWER | STAFF_ADVISOR | STAFF_EXAM_OFFICE)) &&
                     !page->is_stand_in);
-    wf_put_flag(frame, "finds_numbers", !page->policy);
+    wf_put_flag(frame, "finds_numbers", staff_is_at_ops(page));
     json_object_set(frame, "menu", menu_of(page));
     json_object_set(frame, "alarms", run->alarms);
     json_object_set(frame, "question", run->question ? run->question : json_false());

@@ -105,6 +105,23 @@ static void ask_to_sign_in(struct page *page)
 
 /* ---- the role ---- */
 
+bool staff_is_at_ops(const struct page *page)
+{
+    return strcmp(page->association, STAFF_OPS) == 0;
+}
+
+unsigned staff_roles_here(const struct page *page)
+{
+    const json_t *grants = json_object_get(page->me, "grants");
+    unsigned roles = 0;
+    for (size_t i = 0; i < json_array_size(grants); i++) {
+        const json_t *grant = json_array_get(grants, i);
+        if (strcmp(wf_text_in(grant, "association"), page->association) == 0)
+            roles |= (unsigned)wf_number_in(grant, "role");
+    }
+    return roles;
+}
+
 static bool changes_something(const struct staff_route *route)
 {
     return route->method != STAFF_GET && route->method != STAFF_SEARCH;
@@ -125,7 +142,7 @@ static bool choose_role(struct page *page)
         const char *place = wf_text_in(grant, "association");
         unsigned role = (unsigned)wf_number_in(grant, "role");
         bool is_here = strcmp(place, page->association) == 0 ||
-                       (role == STAFF_AUDITOR && strcmp(place, STAFF_OPS) == 0);
+                       (role == STAFF_AUDITOR && page->policy && strcmp(place, STAFF_OPS) == 0);
         bool is_better =
             !page->role || role == chosen || (page->role != chosen && role < page->role);
         if (is_here && role & allowed && is_better) {
@@ -159,8 +176,8 @@ void staff_gate(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
     bool is_open = visit->route && !visit->route->roles;
-    if (!is_open && page->association[0] && !page->policy &&
-        strcmp(page->association, STAFF_OPS) != 0) {
+    if (!is_open && page->association[0] && !page->policy && !staff_is_at_ops(page) &&
+        strcmp(page->association, STAFF_NETWORK) != 0) {
         visit->association[0] = '\0';
         visit->route = NULL;
     }

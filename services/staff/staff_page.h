@@ -26,8 +26,8 @@ struct page {
     struct page_base web;
     struct wf_store *intake; /* reads only the associations' branding */
     const struct wf_policy_book *book;
-    const struct wf_association *policy; /* NULL under /staff/ops */
-    const char *association;             /* its code, or STAFF_OPS */
+    const struct wf_association *policy; /* NULL under /staff/ops and /staff/network */
+    const char *association;             /* its code, STAFF_OPS, or STAFF_NETWORK */
     const char *locale;
     const char *id, *second_id; /* the {} of the route: valid ids (wf_id_is_valid), or "" */
     enum staff_role role;       /* the one role in which this page is used */
@@ -51,8 +51,9 @@ enum staff_method {
 #define STAFF_TOO_LARGE "too-large"
 struct staff_route {
     enum staff_method method;
-    const char *pattern; /* "/A/applications/{}", "/ops/dead"; A stands for the association */
-    unsigned roles;      /* enum staff_role bits; auditors never POST */
+    const char
+        *pattern;   /* "/A/applications/{}", "/ops/dead"; A is an association, or the network */
+    unsigned roles; /* enum staff_role bits; auditors never POST */
     page_f *serve;
 };
 /* An entry of the menu on top, or of the page More.  Shown to those whom its route lets in. */
@@ -65,10 +66,15 @@ struct staff_area {
     const struct staff_route *routes; /* end with {0}; the first that matches serves */
     const struct staff_link *links;   /* end with {0}; may be NULL, as may the rest */
     page_f *today;                    /* calls staff_todo and staff_beside */
-    bool is_for_stand_ins;            /* its lines of Today are theirs too */
-    page_f *frame; /* before each page that is shown: staff_alarm, staff_place_name */
+    unsigned
+        exam_roles; /* if any, the lines are for the first of these that the person has, and for no one else */
+    bool is_for_stand_ins; /* its lines of Today are theirs too */
+    page_f *frame;         /* before each page that is shown: staff_alarm, staff_place_name */
     wf_time (*turn)(struct wf_worker *worker, wf_time monotonic); /* as wf_domain.turn */
 };
+
+bool staff_is_at_ops(const struct page *page);
+unsigned staff_roles_here(const struct page *page); /* all that the person has at this place */
 
 /* ---- asking and recording ---- */
 

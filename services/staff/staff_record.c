@@ -58,9 +58,11 @@ void staff_record(struct page *page, const struct staff_record_entry *logged)
                                     .undoes = cut(page, logged->undoes, WORDS_MOST),
                                     .people = logged->people,
                                     .association = logged->association};
-    /* Reviewers work side by side and must not hear of each other.  An import is judged anew when it is sent. */
+    /* Reviewers work side by side and must not hear of each other.  An import is judged anew when it is sent.
+     * The exam office does not read the Record. */
     if (logged->about && logged->about[0] && !g_str_has_prefix(logged->about, STAFF_IMPORT) &&
-        page->web.is_post && page->role && !(page->role & (STAFF_REVIEWER | STAFF_ADVISOR)) &&
+        page->web.is_post && page->role &&
+        !(page->role & (STAFF_REVIEWER | STAFF_ADVISOR | STAFF_EXAM_OFFICE)) &&
         !logged->is_independent)
         tell_changes(page, logged->about);
 }

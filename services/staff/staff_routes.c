@@ -74,7 +74,11 @@ static gint by_order(gconstpointer one, gconstpointer other)
 
 json_t *staff_links(struct page *page, unsigned where)
 {
-    const char *place = page->policy ? "/A" : "/ops";
+    const char *place = staff_is_at_ops(page) ? "/ops" : "/A";
+    /* A coordinator who is the registrar too has one menu. */
+    unsigned roles = page->role;
+    if (roles & STAFF_WITH_TODAY)
+        roles |= staff_roles_here(page) & STAFF_WITH_TODAY;
     g_autoptr(GSList) found = NULL;
     struct http_params params;
     for (const struct staff_area *const *area = staff_areas; *area; area++) {
@@ -83,7 +87,7 @@ json_t *staff_links(struct page *page, unsigned where)
                 link->where == where && g_str_has_prefix(link->path, place)
                     ? find(false, link->path, &params)
                     : NULL;
-            if (route && route->roles & page->role &&
+            if (route && route->roles & roles &&
                 (!page->is_stand_in || staff_route_is_for_stand_ins(route)))
                 found = g_slist_insert_sorted(found, (gpointer)link, by_order);
         }

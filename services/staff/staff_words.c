@@ -49,9 +49,11 @@ const char *staff_age(struct page *page, wf_time since)
 const char *staff_role_name(unsigned role)
 {
     static const char *const names[] = {
-        [STAFF_COORDINATOR] = TEXT_COORDINATOR, [STAFF_REVIEWER] = TEXT_REVIEWER,
-        [STAFF_OPERATIONS] = TEXT_OPERATIONS,   [STAFF_AUDITOR] = TEXT_AUDITOR,
-        [STAFF_STAND_IN] = TEXT_STAND_IN,       [STAFF_ADVISOR] = TEXT_ADVISOR};
+        [STAFF_COORDINATOR] = TEXT_COORDINATOR,   [STAFF_REVIEWER] = TEXT_REVIEWER,
+        [STAFF_OPERATIONS] = TEXT_OPERATIONS,     [STAFF_AUDITOR] = TEXT_AUDITOR,
+        [STAFF_STAND_IN] = TEXT_STAND_IN,         [STAFF_ADVISOR] = TEXT_ADVISOR,
+        [STAFF_REGISTRAR] = TEXT_REGISTRAR,       [STAFF_CHIEF_READER] = TEXT_CHIEF_READER,
+        [STAFF_COMMITTEE] = TEXT_COMMITTEE_MEMBER};
     return role < G_N_ELEMENTS(names) && names[role] ? names[role] : TEXT_TERMINAL;
 }
 
@@ -60,6 +62,8 @@ const char *staff_association_name(struct page *page, const char *association)
     const struct wf_association *policy = wf_policy_association(page->book, association);
     if (strcmp(association, STAFF_OPS) == 0)
         return TEXT_INSTALLATION;
+    if (strcmp(association, STAFF_NETWORK) == 0)
+        return TEXT_NETWORK;
     return policy ? policy->name : association;
 }
 

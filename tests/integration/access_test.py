@@ -38,16 +38,18 @@ RULES = {"2026-02-02": ["decided_by = coordinator", "reviewers = 1", "review_win
          f"{YEAR}-11-03": ["decided_by = reviewers"]}
 STAFF = {"coordinator": ("coordinator", HOME), "concerned": ("coordinator", HOME), "auditor": ("auditor", HOME),
          "reviewer": ("reviewer", HOME), "unassigned": ("reviewer", HOME), "advisor": ("advisor", HOME),
-         "operations": ("operations", None),
+         "operations": ("operations", None), **{role: (role, HOME) for role in ("registrar", "chief-reader", "committee")},
+         **{f"other-{role}": (role, OTHER) for role in ("registrar", "chief-reader")},
          "overseer": ("auditor", None), **{f"other-{role}": (role, OTHER) for role in ("coordinator", "reviewer", "auditor")}}
-GROUPS = {"signed-in": STAFF, "auditors": ("auditor", "overseer")}
+GROUPS = {"signed-in": STAFF, "auditors": ("auditor", "overseer"), "exam-office": ("registrar", "chief-reader", "committee")}
 PORTS = {"gateway": 0, "desk": 1, "staff": 3}
 PATIENCE = 10  # seconds for a link or a code to appear
 FAULTS_MOST = 20
 CASES = {"application", "person", "standing", "ratings", "account"}
 
 NAME, ADDRESS, SECRET, IDS = "Zebrawood", "quillfeather", "marzipan", r"\b(?:APP|PER|IMP)-\d+|inkwell"
-HIDDEN = {"concerned": [SECRET], "advisor": [SECRET], "anyone": [ADDRESS, SECRET], "operations": [NAME, ADDRESS, SECRET]} | dict.fromkeys(
+HIDDEN = {"concerned": [SECRET], "advisor": [SECRET], "registrar": [], "chief-reader": [], "committee": [NAME, ADDRESS],
+          "anyone": [ADDRESS, SECRET], "operations": [NAME, ADDRESS, SECRET]} | dict.fromkeys(
     ["portal", "coordinator", "auditor", "overseer", "reviewer", "link", "token", "redactor", "reader", "applicant"], [])
 SERVED = {"200", "202", "303", "ok", "applied", "pending"}
 REFUSED = {"401", "403", "404", "410", "422", "sent-away", "refused", "denied", "not_found", "closed"}

@@ -17,7 +17,7 @@ from system import PATIENCE, ROOT, wait_until
 
 PROTO = pathlib.Path(ROOT, "proto")
 REQUEST = b"EW\x01\x05"
-ROLES = {"coordinator": 1, "reviewer": 2, "operations": 4, "auditor": 8}
+ROLES = {"coordinator": 1, "reviewer": 2, "operations": 4, "auditor": 8, "registrar": 128, "chief-reader": 256, "committee": 512}
 
 Message = collections.namedtuple("Message", "type payload senders receiver kind")
 Reply = collections.namedtuple("Reply", "word text")  # word: ok, refused, denied, ..., or an event's result

@@ -32,11 +32,20 @@ uint32_t wf_account_link_number(const uint8_t random[static 4], bool is_printed)
 static const char *const codes[] = {
     [STAFF_COORDINATOR] = "coordinator", [STAFF_REVIEWER] = "reviewer",
     [STAFF_OPERATIONS] = "operations",   [STAFF_AUDITOR] = "auditor",
-    [STAFF_STAND_IN] = "stand-in",       [STAFF_ADVISOR] = "advisor"};
+    [STAFF_STAND_IN] = "stand-in",       [STAFF_ADVISOR] = "advisor",
+    [STAFF_REGISTRAR] = "registrar",     [STAFF_CHIEF_READER] = "chief-reader",
+    [STAFF_COMMITTEE] = "committee"};
 
 const char *wf_role_code(uint32_t role)
 {
     return role < G_N_ELEMENTS(codes) && codes[role] ? codes[role] : "";
+}
+
+const char *wf_role_words(uint32_t role)
+{
+    return role == STAFF_CHIEF_READER ? "chief reader"
+           : role == STAFF_COMMITTEE  ? "committee member"
+                                      : wf_role_code(role);
 }
 
 uint32_t wf_role_of(const char *code)

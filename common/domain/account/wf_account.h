@@ -14,7 +14,7 @@
 #define STAFF_ERASURE_WAIT (30 * WF_MINUTE) /* in which it can be undone */
 
 enum {
-    STAFF_ANY_ROLE = 31 | STAFF_ADVISOR,
+    STAFF_ANY_ROLE = 31 | STAFF_ADVISOR | STAFF_EXAM_OFFICE,
     STAFF_FORMER = 32 /* in a question about the team: those whose last role has ended */,
     STAFF_NAMES_MOST = 160 /* in one answer */,
     STAFF_LINK_PRINTED = 1 /* bit of its number */
@@ -28,7 +28,8 @@ void wf_account_id(const uint8_t link_key[static 32], const char *email,
 uint32_t wf_account_link_end(wf_time wall);
 uint32_t wf_account_link_number(const uint8_t random[static 4], bool is_printed);
 
-const char *wf_role_code(uint32_t role); /* "coordinator"; "" if it is none */
-uint32_t wf_role_of(const char *code);   /* 0 if it is none */
+const char *wf_role_code(uint32_t role);  /* "coordinator"; "" if it is none */
+const char *wf_role_words(uint32_t role); /* "chief reader", for a sentence */
+uint32_t wf_role_of(const char *code);    /* 0 if it is none */
 
 #endif

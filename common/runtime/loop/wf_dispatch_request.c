@@ -97,7 +97,7 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
         return "another program answers this";
     if (request->payload.len > row->bytes_max)
         return "the payload is too large";
-    if (is_ours && from == WF_STAFF && passes_intake(request, row)) {
+    if (is_ours && from == WF_STAFF && (row->to == WF_EXAM || passes_intake(request, row))) {
         *status = WF_REPLY_DENIED;
         return "staff ask for that through intake";
     }
@@ -250,11 +250,14 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
 
 /* Answers the request unless the service lets it in. */
 static bool is_admitted(struct wf_worker *worker, const struct wf_frame *frame,
-                        const Endorse__V1__Request *request, enum wf_message message)
+                        const Endorse__V1__Request *request, enum wf_message message,
+                        struct wf_buffer *passed)
 {
     struct wf_bytes payload = {.data = request->payload.data, .length = request->payload.len};
     struct wf_staff_request asked = {.message = message,
                                      .actor = request->actor,
+                                     .key = request->key,
+                                     .passed = passed,
                                      .is_bulk_step = is_bulk_step(request),
                                      .is_dry = request->dry_key[0] != '\0',
                                      .reason = "denied"};
@@ -334,10 +337,14 @@ void wf_dispatch_request(struct wf_worker *worker, const struct wf_frame *frame,
         reply(worker, frame, request->request, status, "refused", why);
         return;
     }
-    if (!is_admitted(worker, frame, request, message))
+    struct wf_buffer passed = {0};
+    if (!is_admitted(worker, frame, request, message, &passed))
         return;
     if (row->to != WF_ANY && row->to != worker->domain->service) {
+        if (passed.length)
+            request->payload = (ProtobufCBinaryData){.len = passed.length, .data = passed.data};
         pass_on(worker, frame, request, message);
+        wf_buffer_fini(&passed);
         return;
     }
     const struct wf_handler *handler = g_hash_table_lookup(worker->handlers, row->type);

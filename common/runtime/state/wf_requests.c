@@ -98,7 +98,8 @@ static void frame_request(struct wf_worker *worker, const struct wf_ask *ask,
 
 bool wf_requests_pass_intake(const struct wf_message_row *row, const struct wf_address *to)
 {
-    return (to->service == WF_REFERENCE || to->service == WF_RENEWAL) && row->to == to->service;
+    return (to->service == WF_REFERENCE || to->service == WF_RENEWAL || to->service == WF_EXAM) &&
+           row->to == to->service;
 }
 
 void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask)

@@ -3,6 +3,7 @@
 #include "exam_service.h"
 
 #include "wf_operator_seal.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
@@ -78,6 +79,8 @@ static bool is_signed(const struct exam_service *service, const struct operator_
     struct wf_operator_place place = {.type = wf_message_row((enum wf_message)meta->message)->type,
                                       .aggregate = address,
                                       .time = seal->time_ms};
+    if (wf_is_staff(meta->actor))
+        place.key = meta->message_id;
     wf_time now = service->worker ? wf_worker_now(service->worker) : seal->time_ms;
     return wf_operator_verify(card->public_key, &place, act, seal->signature.data, now, &error) ==
            0;

@@ -160,7 +160,7 @@ static void sign_in(struct page *page)
 static const struct mail_choice {
     const char *field;
     unsigned mail, role;
-} mail_choices[] = {{"waiting", STAFF_MAIL_WAITING, STAFF_COORDINATOR},
+} mail_choices[] = {{"waiting", STAFF_MAIL_WAITING, STAFF_COORDINATOR | STAFF_EXAM_OFFICE},
                     {"file", STAFF_MAIL_FILE, STAFF_REVIEWER},
                     {"due", STAFF_MAIL_DUE, STAFF_REVIEWER},
                     {0}};

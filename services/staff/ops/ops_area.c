@@ -38,7 +38,7 @@ static void frame(struct page *page)
     struct wf_health health;
     ops_look(page, &health);
     ops_queues_alarm(page, &health);
-    if (!page->policy && ops_mail_trouble(&health))
+    if (staff_is_at_ops(page) && ops_mail_trouble(&health))
         staff_alarm(page, TEXT_NO_MAIL_LEAVES, NULL, staff_url(page, "/mail"));
 }
 

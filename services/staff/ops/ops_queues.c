@@ -90,7 +90,7 @@ void ops_queues_alarm(struct page *page, const struct wf_health *health)
                                ? TEXT_ALL_HALTED
                                : page_say(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
     wf_buffer_fini(&list);
-    if (page->policy)
+    if (!staff_is_at_ops(page))
         staff_alarm(page, headline, TEXT_HALTED_MEANS, NULL);
     else
         staff_alarm(page, headline, NULL, staff_url(page, "/queues"));

@@ -344,7 +344,9 @@ static void add_lines(struct page *page)
     }
 }
 
-enum { OWNERS = STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_ADVISOR | STAFF_AUDITOR };
+enum {
+    OWNERS = STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_ADVISOR | STAFF_AUDITOR | STAFF_EXAM_OFFICE
+};
 
 static const struct staff_route routes[] = {
     {STAFF_GET, "/A/my-records", OWNERS, my_records},

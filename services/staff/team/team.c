@@ -7,9 +7,22 @@
 
 static unsigned roles_here(const struct page *page)
 {
-    return STAFF_AUDITOR |
+    if (page->role == STAFF_CHIEF_READER)
+        return STAFF_COMMITTEE;
+    return STAFF_AUDITOR | STAFF_EXAM_OFFICE |
            (page->policy ? STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_ADVISOR | STAFF_STAND_IN
                          : STAFF_OPERATIONS);
+}
+
+static unsigned roles_offered(const struct page *page)
+{
+    return roles_here(page) | (staff_is_at_ops(page) ? STAFF_COORDINATOR : 0);
+}
+
+/* Where a role that this page gives or ends is held. */
+static const char *place_of(const struct page *page, unsigned role)
+{
+    return staff_is_at_ops(page) && role & STAFF_EXAM_OFFICE ? STAFF_NETWORK : page->association;
 }
 
 static json_t *member_model(struct page *page, json_t *member)
@@ -26,10 +39,15 @@ static json_t *member_model(struct page *page, json_t *member)
                 is_here        ? ""
                 : page->policy ? TEXT_ALL_ASSOCIATIONS
                                : staff_association_name(page, association));
-    wf_put_text(row, "records", page->policy ? staff_url(page, "/records-of/%s", account) : "");
+    wf_put_text(row, "records",
+                page->policy && page->role != STAFF_CHIEF_READER &&
+                        strcmp(association, STAFF_NETWORK) != 0
+                    ? staff_url(page, "/records-of/%s", account)
+                    : "");
     wf_put_text(row, "change",
-                is_here && !is_me ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
-                                  : "");
+                strcmp(association, place_of(page, role)) == 0 && !is_me
+                    ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
+                    : "");
     wf_put_flag(row, "is_me", is_me);
     return row;
 }
@@ -46,25 +64,29 @@ static json_t *former_model(struct page *page, json_t *member)
 static void show_team(struct page *page)
 {
     const json_t *team =
-        staff_team(page, roles_here(page) | STAFF_COORDINATOR | STAFF_STAND_IN, true);
-    const json_t *left = staff_colleagues(page, STAFF_FORMER);
+        staff_team(page, roles_offered(page) | (staff_is_at_ops(page) ? STAFF_STAND_IN : 0), true);
+    bool is_committee = page->role == STAFF_CHIEF_READER;
+    const json_t *left = is_committee ? NULL : staff_colleagues(page, STAFF_FORMER);
     json_t *rows = json_array(), *former = json_array();
     for (size_t i = 0; i < json_array_size(left); i++)
         json_array_append_new(former, former_model(page, json_array_get(left, i)));
     for (size_t i = 0; i < json_array_size(team); i++)
         json_array_append_new(rows, member_model(page, json_array_get(team, i)));
-    page_show(page, "team.html", page->policy ? TEXT_TITLE : TEXT_MENU,
-              json_pack("{s:o, s:o, s:b, s:b}", "rows", rows, "former", former, "has_former",
-                        json_array_size(left) > 0, "is_ops", !page->policy));
+    page_show(page, "team.html",
+              is_committee   ? TEXT_COMMITTEE
+              : page->policy ? TEXT_TITLE
+                             : TEXT_MENU,
+              json_pack("{s:b, s:o, s:o, s:b, s:b}", "is_committee", is_committee, "rows", rows,
+                        "former", former, "has_former", json_array_size(left) > 0, "is_ops",
+                        staff_is_at_ops(page)));
 }
 
 static const char *role_choices(struct page *page, unsigned roles)
 {
-    json_t *model = page_keep(page, json_pack("{s:b}", "is_ops", !page->policy));
-    for (unsigned role = 1; role <= STAFF_AUDITOR; role <<= 1)
-        wf_put_flag(model, wf_role_code(role), roles & role);
-    wf_put_flag(model, "stand_in", roles & STAFF_STAND_IN);
-    wf_put_flag(model, "advisor", roles & STAFF_ADVISOR);
+    json_t *model = page_keep(page, json_pack("{s:b}", "is_ops", staff_is_at_ops(page)));
+    for (unsigned role = 1; role <= STAFF_COMMITTEE; role <<= 1)
+        wf_put_flag(model, page_own(page, g_strdelimit(g_strdup(wf_role_code(role)), "-", '_')),
+                    roles & role);
     return page_render(page, "team_roles.html", model);
 }
 
@@ -81,19 +103,19 @@ static unsigned role_field(struct page *page, unsigned roles)
 static void show_invitation(struct page *page)
 {
     json_t *places = json_array();
-    for (int32_t i = 0; !page->policy && i < page->book->count; i++)
+    for (int32_t i = 0; staff_is_at_ops(page) && i < page->book->count; i++)
         json_array_append_new(places, json_pack("{s:s, s:s}", "id", page->book->associations[i].id,
                                                 "name", page->book->associations[i].name));
     page_show(page, "team_invite.html", TEXT_TITLE_INVITE,
-              json_pack("{s:b, s:b, s:o, s:s}", "narrow", true, "is_ops", !page->policy, "places",
-                        places, "roles", role_choices(page, roles_here(page) | STAFF_COORDINATOR)));
+              json_pack("{s:b, s:b, s:o, s:s}", "narrow", true, "is_ops", staff_is_at_ops(page),
+                        "places", places, "roles", role_choices(page, roles_offered(page))));
 }
 
 /* Someone other than `account` who has the role, and this value as their member `name`. */
 static const json_t *other_with(struct page *page, const char *account, unsigned role,
                                 const char *name, const char *value)
 {
-    const json_t *team = staff_team(page, role, !page->policy);
+    const json_t *team = staff_team(page, role, staff_is_at_ops(page));
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);
         if (strcmp(wf_text_in(member, name), value) == 0 &&
@@ -144,14 +166,14 @@ static void invite(struct page *page)
     if (!wf_email_is_valid(act.email))
         page_problem(page, "email", TEXT_BAD_EMAIL);
     wf_account_id(visit_of(page)->server->link_key, act.email, account);
-    act.role = role_field(page, roles_here(page) | STAFF_COORDINATOR);
-    act.association = (char *)page->association;
-    if (act.role == STAFF_COORDINATOR && !page->policy)
+    act.role = role_field(page, roles_offered(page));
+    act.association = (char *)place_of(page, act.role);
+    if (act.role == STAFF_COORDINATOR && staff_is_at_ops(page))
         act.association = (char *)association_without_coordinator(page, account);
     act.person = (char *)person_field(page, account, act.role);
     staff_record(page,
                  &(struct staff_record_entry){
-                     .what = page_say(page, TEXT_RECORD_GRANTED, {"role", wf_role_code(act.role)}),
+                     .what = page_say(page, TEXT_RECORD_GRANTED, {"role", wf_role_words(act.role)}),
                      .about = page_format(page, "account/%s", account),
                      .reason = staff_reason(page),
                      .association = act.association});
@@ -172,10 +194,13 @@ static void invite(struct page *page)
 
 static json_t *find_member(struct page *page)
 {
-    const json_t *team = staff_colleagues(page, wf_role_of(page->second_id));
+    unsigned role = wf_role_of(page->second_id) & roles_here(page);
+    const json_t *team = staff_team(page, role, true);
     for (size_t i = 0; i < json_array_size(team); i++) {
-        if (strcmp(wf_text_in(json_array_get(team, i), "account"), page->id) == 0)
-            return json_array_get(team, i);
+        json_t *member = json_array_get(team, i);
+        if (strcmp(wf_text_in(member, "account"), page->id) == 0 &&
+            strcmp(wf_text_in(member, "association"), place_of(page, role)) == 0)
+            return member;
     }
     if (page->web.is_post)
         page_done(page, staff_url(page, "/staff"), TEXT_ROLE_GONE);
@@ -201,7 +226,7 @@ static bool act_on_role(struct page *page, Endorse__V1__AccountActKind kind, uns
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;
-    act.association = (char *)page->association;
+    act.association = (char *)place_of(page, role);
     act.role = role;
     return staff_account_act(page, page->id, &act)->is_ok;
 }
@@ -224,15 +249,16 @@ static void change(struct page *page)
     bool ends = strcmp(page_field(page, "role"), "none") == 0;
     unsigned old = wf_role_of(page->second_id),
              role = ends ? old : role_field(page, roles_here(page) & ~old);
-    staff_record(page, &(struct staff_record_entry){
-                           .what = page_say(page, ends ? TEXT_RECORD_ENDED : TEXT_RECORD_CHANGED,
-                                            {"old", page->second_id}, {"role", wf_role_code(role)}),
-                           .about = page_format(page, "account/%s", page->id),
-                           .reason = staff_reason(page)});
+    staff_record(page,
+                 &(struct staff_record_entry){
+                     .what = page_say(page, ends ? TEXT_RECORD_ENDED : TEXT_RECORD_CHANGED,
+                                      {"old", wf_role_words(old)}, {"role", wf_role_words(role)}),
+                     .about = page_format(page, "account/%s", page->id),
+                     .reason = staff_reason(page)});
     if (replace_role(page, old, ends ? 0 : role))
         page_done(page, staff_url(page, "/staff"),
                   page_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
-                           {"name", wf_text_in(member, "name")}, {"role", wf_role_code(role)}));
+                           {"name", wf_text_in(member, "name")}, {"role", wf_role_words(role)}));
     else
         show_change(page);
 }
@@ -290,11 +316,11 @@ static const struct staff_route routes[] = {
     {STAFF_GET, "/ops/former-staff/{}", STAFF_OPERATIONS, erase},
     {STAFF_POST, "/ops/former-staff/{}", STAFF_OPERATIONS, erase},
     {STAFF_POST, "/ops/former-staff/{}/keep", STAFF_OPERATIONS, keep},
-    {STAFF_GET, "/A/staff", STAFF_COORDINATOR | STAFF_AUDITOR, show_team},
-    {STAFF_GET, "/A/staff/invite", STAFF_COORDINATOR, show_invitation},
-    {STAFF_POST, "/A/staff/invite", STAFF_COORDINATOR, invite},
-    {STAFF_GET, "/A/staff/{}/{}", STAFF_COORDINATOR, show_change},
-    {STAFF_POST, "/A/staff/{}/{}", STAFF_COORDINATOR, change},
+    {STAFF_GET, "/A/staff", STAFF_COORDINATOR | STAFF_CHIEF_READER | STAFF_AUDITOR, show_team},
+    {STAFF_GET, "/A/staff/invite", STAFF_COORDINATOR | STAFF_CHIEF_READER, show_invitation},
+    {STAFF_POST, "/A/staff/invite", STAFF_COORDINATOR | STAFF_CHIEF_READER, invite},
+    {STAFF_GET, "/A/staff/{}/{}", STAFF_COORDINATOR | STAFF_CHIEF_READER, show_change},
+    {STAFF_POST, "/A/staff/{}/{}", STAFF_COORDINATOR | STAFF_CHIEF_READER, change},
     {STAFF_GET, "/ops/staff", STAFF_OPERATIONS | STAFF_AUDITOR, show_team},
     {STAFF_GET, "/ops/staff/invite", STAFF_OPERATIONS, show_invitation},
     {STAFF_POST, "/ops/staff/invite", STAFF_OPERATIONS, invite},
@@ -311,7 +337,7 @@ static const struct staff_link links[] = {
 /* The holder reads it too, if the death is a mistake and they still sign in. */
 static void today(struct page *page)
 {
-    const json_t *team = staff_colleagues(page, roles_here(page) | STAFF_COORDINATOR);
+    const json_t *team = staff_colleagues(page, roles_offered(page));
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);
         const char *account = wf_text_in(member, "account");

@@ -1,4 +1,4 @@
-/* Today: what only the coordinator can move.  SPEC 5. */
+/* Today: what only the coordinator, or the exam office, can move.  SPEC 5. */
 #include "today.h"
 
 #include "today_texts.def"
@@ -27,7 +27,7 @@ static void note_visit(struct page *page)
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(VISIT);
     act.association = (char *)page->association;
-    if (page->role == STAFF_COORDINATOR &&
+    if (page->role & STAFF_WITH_TODAY &&
         page->web.now - wf_number_in(page->me, "visit") >= visit_noted_every)
         (void)page_side_act(
             page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
@@ -53,6 +53,7 @@ static void show_today(struct page *page)
     wf_put_optional(model, "aside_count",
                     json_array_size(lines.aside) ? wf_number(json_array_size(lines.aside)) : NULL);
     wf_put_optional(model, "visit", visit ? staff_day(page, staff_date_of(page, visit)) : NULL);
+    wf_put_flag(model, "tells_news", !(page->role & STAFF_EXAM_OFFICE));
     add_sides(page, model);
     note_visit(page);
     page_show(page, "today.html", TEXT_TITLE, model);
@@ -114,10 +115,10 @@ static void bring_back(struct page *page)
 }
 
 static const struct staff_route routes[] = {
-    {STAFF_GET, "/A/today", STAFF_COORDINATOR | STAFF_AUDITOR, show_today},
-    {STAFF_GET, "/A/today/{}/aside", STAFF_COORDINATOR, show_aside},
-    {STAFF_POST, "/A/today/{}/aside", STAFF_COORDINATOR, set_aside},
-    {STAFF_POST, "/A/today/{}/back", STAFF_COORDINATOR, bring_back},
+    {STAFF_GET, "/A/today", STAFF_COORDINATOR | STAFF_EXAM_OFFICE | STAFF_AUDITOR, show_today},
+    {STAFF_GET, "/A/today/{}/aside", STAFF_COORDINATOR | STAFF_EXAM_OFFICE, show_aside},
+    {STAFF_POST, "/A/today/{}/aside", STAFF_COORDINATOR | STAFF_EXAM_OFFICE, set_aside},
+    {STAFF_POST, "/A/today/{}/back", STAFF_COORDINATOR | STAFF_EXAM_OFFICE, bring_back},
     {0},
 };
 static const struct staff_link links[] = {{STAFF_MENU, 10, "/A/today", TEXT_TITLE, NULL}, {0}};

@@ -153,13 +153,26 @@ static wf_date aside_until(const struct page *page, const json_t *line)
     return WF_NO_DATE;
 }
 
+/* The role in which the person gets the area's lines; 0: they get none. */
+static unsigned role_for(const struct page *page, const struct staff_area *area)
+{
+    unsigned held = staff_roles_here(page) & area->exam_roles;
+    if (area->exam_roles)
+        return held & -held;
+    if (page->role & STAFF_EXAM_OFFICE || (page->is_stand_in && !area->is_for_stand_ins))
+        return 0;
+    return page->role;
+}
+
 struct today_lines today_gather(struct page *page)
 {
     struct today_lines lines = {page_keep(page, json_array()), page_keep(page, json_array()), true};
     for (size_t area = 0; staff_areas[area]; area++) {
-        if (staff_areas[area]->today &&
-            (!page->is_stand_in || staff_areas[area]->is_for_stand_ins) && !read_area(page, area))
+        enum staff_role role = page->role;
+        page->role = role_for(page, staff_areas[area]);
+        if (staff_areas[area]->today && page->role && !read_area(page, area))
             lines.is_whole = false;
+        page->role = role;
     }
     const json_t *all = staff_sorted(page, visit_of(page)->run.todos, "rank");
     for (size_t i = 0; i < json_array_size(all); i++) {

@@ -6,6 +6,7 @@
 #include "wf_arena.h"
 #include "wf_messages.h"
 #include "wf_operator_seal.h"
+#include "wf_staff.h"
 
 #include <glib.h>
 #include <string.h>
@@ -178,6 +179,11 @@ static int is_first(const struct intake *intake, const char *self,
 static int check_own_key(const struct intake *intake, const char *self,
                          const Endorse__V1__OperatorPut *put, struct wf_error *error)
 {
+    bool is_for_accounts = wf_is_staff_account(self);
+    for (size_t i = 0; i < put->n_roles; i++)
+        is_for_accounts |= (int)put->roles[i] > ROLES;
+    if (is_for_accounts)
+        return wf_fail(error, WF_DENIED, "only a staff account can have this ID or role");
     g_auto(GStrv) ids = operator_ids(intake, error);
     if (!ids)
         return -1;

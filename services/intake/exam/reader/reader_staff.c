@@ -19,19 +19,24 @@ static bool is_account_of(const struct account_member *member, const struct wf_p
            (person->sign_in[0] && g_ascii_strcasecmp(member->card.email, person->sign_in) == 0);
 }
 
+static void add_place(struct conflict_set *set, const char *place)
+{
+    conflict_of_staff(set, strcmp(place, STAFF_NETWORK) == 0 ? STAFF_OPS : place);
+}
+
 /* No one forgets a portfolio when their role ends.  Applications know a reviewer or an advisor by the account's ID, or
  * by one that is tied to it. */
 static void add_account(struct conflict_set *set, const struct account_member *member)
 {
-    enum { READ_PORTFOLIOS = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR };
+    enum { READ_PORTFOLIOS = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR | STAFF_REGISTRAR };
     const struct account_state *account = &member->state;
     for (int32_t i = 0; i < account->grant_count; i++) {
         if (account->grants[i].role & (READ_PORTFOLIOS | STAFF_OPERATIONS))
-            conflict_of_staff(set, account->grants[i].association);
+            add_place(set, account->grants[i].association);
     }
     for (int32_t i = 0; i < account->former_count; i++) {
         if (account->former[i].roles & READ_PORTFOLIOS)
-            conflict_of_staff(set, account->former[i].association);
+            add_place(set, account->former[i].association);
     }
     conflict_of_id(set, member->card.id);
     for (int32_t i = 0; i < account->grant_count; i++)

@@ -44,7 +44,7 @@ static void add_today(json_t *answer, const struct account_state *account, const
     wf_put(answer, "aside", aside);
     for (int32_t i = 0; i < account->grant_count; i++) {
         const struct account_grant *grant = &account->grants[i];
-        if (!(grant->role & (STAFF_COORDINATOR | STAFF_STAND_IN)) ||
+        if (grant->role != account_today_role(account, association) ||
             strcmp(grant->association, association) != 0)
             continue;
         wf_put_number(answer, "visit", grant->visit);
@@ -106,7 +106,8 @@ static int add_deaths(struct intake *intake, const char *association, const json
     return 0;
 }
 
-/* {roles, everywhere?}, in slices.  Of everywhere, an association gets only the auditors of all. */
+/* {roles, everywhere?}, in slices.  Of everywhere, an association gets only the auditors of all, and the
+ * network's exam office. */
 int account_team_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
@@ -123,7 +124,13 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
             ? account_team(service, STAFF_OPS,
                            (uint32_t)wf_number_in(asked, "roles") & STAFF_AUDITOR, error)
             : json_array();
+    json_auto_t *office =
+        team && is_wide && !is_all && strcmp(question->association, STAFF_NETWORK) != 0
+            ? account_team(service, STAFF_NETWORK,
+                           (uint32_t)wf_number_in(asked, "roles") & STAFF_EXAM_OFFICE, error)
+            : json_array();
     uint32_t mark = 0;
+    json_array_extend(team, office);
     json_array_extend(team, auditors);
     for (size_t i = 0; i < json_array_size(team); i++)
         mark = wf_slice_mark(mark, wf_text_in(json_array_get(team, i), "account"));
@@ -131,7 +138,7 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     json_auto_t *answer = slice.answer;
     for (size_t i = slice.from; i < slice.to; i++)
         json_array_append(slice.rows, json_array_get(team, i));
-    if (!team || !auditors || add_names(service, slice.rows, "account", error) ||
+    if (!team || !auditors || !office || add_names(service, slice.rows, "account", error) ||
         add_deaths(service, question->association, slice.rows, error))
         return -1;
     wf_json_dump(answer, reply);
@@ -151,7 +158,7 @@ int account_names_answer(void *service, struct wf_worker *worker, const Protobuf
     for (size_t i = 0; i < MIN(json_array_size(ids), STAFF_NAMES_MOST); i++) {
         const char *person = json_string_value(json_array_get(ids, i));
         if (person && wf_id_is_valid(person) &&
-            (question->role != STAFF_OPERATIONS || wf_is_staff_account(person)))
+            (!(question->role & (STAFF_OPERATIONS | STAFF_BLIND)) || wf_is_staff_account(person)))
             json_array_append_new(rows, json_pack("{s:s}", "id", person));
     }
     if (add_names(service, rows, "id", error) ||

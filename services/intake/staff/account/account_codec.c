@@ -160,6 +160,9 @@ static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__Accoun
     const char *at = json_string_value(json_object_get(member, "association"));
     json_int_t role = wf_number_in(member, "role");
     bool is_here = strcmp(at, act->association) == 0;
+    if (act->kind == KIND(GRANT) && strcmp(act->association, STAFF_NETWORK) == 0)
+        return role == STAFF_OPERATIONS ||
+               (role == STAFF_COORDINATOR && act->role == STAFF_REGISTRAR);
     if (act->kind == KIND(GRANT) && strcmp(act->association, STAFF_OPS) == 0)
         return role == STAFF_OPERATIONS ||
                (role == STAFF_COORDINATOR && act->role == STAFF_AUDITOR);
@@ -175,7 +178,7 @@ static int add_witnesses(struct intake *intake, const struct wf_event_meta *meta
     const char *actor = wf_staff_account(meta->actor);
     bool denies = act->kind == KIND(UNTIE) && strcmp(actor, meta->self.id) == 0;
     bool opens_files =
-        act->kind == KIND(GRANT) && !(act->role & (STAFF_REVIEWER | STAFF_ADVISOR)) &&
+        act->kind == KIND(GRANT) && !(act->role & (STAFF_REVIEWER | STAFF_ADVISOR | STAFF_BLIND)) &&
         wf_is_staff_of(meta->actor, act->association) && strcmp(act->association, STAFF_OPS) != 0;
     char here[STAFF_PLACE_MAX + 1];
     struct own own;

@@ -123,7 +123,8 @@ static bool is_by_owner(const struct account_event *event)
     return strcmp(wf_staff_account(event->meta.actor), event->meta.self.id) == 0;
 }
 
-/* In an association, operations names the first coordinator and does nothing else. */
+/* In an association, operations names the first coordinator and does nothing else.  It also staffs the network's exam
+ * office. */
 static uint16_t check_actor(const struct account_event *event)
 {
     bool names_coordinator =
@@ -134,7 +135,8 @@ static uint16_t check_actor(const struct account_event *event)
     if (is_by_owner(event))
         return ACCOUNT_REASON_OWN;
     if (!wf_is_staff_of(actor, event->grant.association) &&
-        !(names_coordinator && wf_is_staff_of(actor, STAFF_OPS)))
+        !((names_coordinator || strcmp(event->grant.association, STAFF_NETWORK) == 0) &&
+          wf_is_staff_of(actor, STAFF_OPS)))
         return ACCOUNT_REASON_ELSEWHERE;
     return ACCOUNT_REASON_NONE;
 }
@@ -144,10 +146,47 @@ static bool fits_its_place(const struct work *work)
     const struct account_grant *grant = &work->event->grant;
     if (is_here(work, STAFF_OPS))
         return grant->role == STAFF_OPERATIONS || grant->role == STAFF_AUDITOR;
+    bool is_for_exams = grant->role == STAFF_REGISTRAR || grant->role == STAFF_CHIEF_READER ||
+                        grant->role == STAFF_COMMITTEE;
+    if (is_here(work, STAFF_NETWORK))
+        return is_for_exams;
     return wf_policy_association(work->policy->book, grant->association) &&
-           (grant->role == STAFF_COORDINATOR || grant->role == STAFF_REVIEWER ||
+           (is_for_exams || grant->role == STAFF_COORDINATOR || grant->role == STAFF_REVIEWER ||
             grant->role == STAFF_AUDITOR || grant->role == STAFF_STAND_IN ||
             grant->role == STAFF_ADVISOR);
+}
+
+static bool is_everywhere(const char *place)
+{
+    return strcmp(place, STAFF_OPS) == 0 || strcmp(place, STAFF_NETWORK) == 0;
+}
+
+/* Readers serve all associations, so a registrar is kept from them everywhere.  The other roles see when an
+ * application's exam moves, which names the writer to someone who sees when its paper does. */
+static bool unblinds(const struct account_grant *grant, uint32_t roles, const char *place)
+{
+    uint32_t naming = STAFF_REGISTRAR;
+    if (is_everywhere(place) || is_everywhere(grant->association) ||
+        strcmp(place, grant->association) == 0)
+        naming |= STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR | STAFF_OPERATIONS;
+    return (grant->role & STAFF_BLIND && roles & naming) ||
+           (grant->role & naming && roles & STAFF_BLIND);
+}
+
+/* People remember, so changing sides takes an operator, who can wait until the sitting is over. */
+static uint16_t check_blindness(const struct work *work)
+{
+    const struct account_state *account = work->after;
+    const struct account_grant *grant = &work->event->grant;
+    for (int32_t i = 0; i < account->grant_count; i++) {
+        if (unblinds(grant, account->grants[i].role, account->grants[i].association))
+            return ACCOUNT_REASON_UNBLINDS;
+    }
+    for (int32_t i = 0; wf_is_staff(work->event->meta.actor) && i < account->former_count; i++) {
+        if (unblinds(grant, account->former[i].roles, account->former[i].association))
+            return ACCOUNT_REASON_CHANGES_SIDES;
+    }
+    return ACCOUNT_REASON_NONE;
 }
 
 static struct wf_verdict rule_grant(struct work *work)
@@ -163,6 +202,9 @@ static struct wf_verdict rule_grant(struct work *work)
     uint32_t held = account_roles_at(work->after, event->grant.association);
     if (held && (held | event->grant.role) & STAFF_STAND_IN)
         return wf_refused(ACCOUNT_REASON_STAND_IN);
+    refusal = check_blindness(work);
+    if (refusal)
+        return wf_refused(refusal);
     if (work->after->grant_count == ACCOUNT_GRANTS)
         return wf_refused(ACCOUNT_REASON_ROLES_FULL);
     if (!set_tie(work->after, event->grant.person, ACCOUNT_TIED))
@@ -223,7 +265,7 @@ static struct wf_verdict rule_end(struct work *work)
     if (!set_tie(after, grant->person, account_tie_of(after, grant->person)))
         return wf_refused(ACCOUNT_REASON_TIES_FULL);
     remember_place(work);
-    if (grant->role & (STAFF_COORDINATOR | STAFF_STAND_IN)) {
+    if (grant->role & STAFF_WITH_TODAY) {
         forget_marks_here(work, after->aside, &after->aside_count);
         forget_marks_here(work, after->told, &after->told_count);
     }
@@ -445,10 +487,15 @@ static struct wf_verdict rule_sign_out(struct work *work)
 
 /* ---- Today, and emails about work ---- */
 
+uint32_t account_today_role(const struct account_state *account, const char *association)
+{
+    uint32_t roles = account_roles_at(account, association) & STAFF_WITH_TODAY;
+    return roles & -roles;
+}
+
 static struct account_grant *grant_with_today(struct work *work)
 {
-    struct account_grant *grant = grant_here(work, STAFF_COORDINATOR);
-    return grant ? grant : grant_here(work, STAFF_STAND_IN);
+    return grant_here(work, account_today_role(work->after, work->event->grant.association));
 }
 
 static struct wf_verdict rule_visit(struct work *work)

@@ -138,6 +138,8 @@ wf_time account_next_deadline(const void *policy, const void *state);
 enum account_tie_kind account_tie_of(const struct account_state *account, const char *person);
 /* The roles that the account has there, as bits. */
 uint32_t account_roles_at(const struct account_state *account, const char *association);
+/* Of several roles with a Today, the first keeps the visits and gets the daily email.  0: none. */
+uint32_t account_today_role(const struct account_state *account, const char *association);
 bool account_holds(const void *state, const char **broken);
 bool account_has_session(const struct account_state *account, const uint8_t sha256[static 32],
                          wf_time wall);

@@ -2,6 +2,7 @@
 #include "account.h"
 
 #include "erasure.h"
+#include "office.h"
 #include "outcome_plan.h"
 #include "read_staff.h"
 #include "reader_staff.h"
@@ -62,7 +63,7 @@ static void write_to_account(struct outcome_plan *outcomes, const struct account
         send_letter(outcomes, event,
                     (struct letter){.name = "staff-invited",
                                     .signs_in = true,
-                                    .values = {{"role", wf_role_code(event->grant.role)}}});
+                                    .values = {{"role", wf_role_words(event->grant.role)}}});
         break;
     case ACCOUNT_MAIL_LINK:
         send_letter(outcomes, event,
@@ -109,13 +110,13 @@ static struct letter letter_to_others(const struct account_event *event, const c
                                .association = place};
     if (event->is_concerned)
         return (struct letter){.name = "staff-role-near-own-case",
-                               .values = {{"role", wf_role_code(event->grant.role)}}};
+                               .values = {{"role", wf_role_words(event->grant.role)}}};
     if (is_at_ops && event->grant.role == STAFF_AUDITOR)
         return (struct letter){.name = "staff-auditor-added"};
-    if (!is_at_ops && wf_is_staff_of(event->meta.actor, STAFF_OPS))
+    if (event->grant.role == STAFF_COORDINATOR && wf_is_staff_of(event->meta.actor, STAFF_OPS))
         return (struct letter){.name = "staff-first-coordinator"};
     return (struct letter){.name = "staff-role-given",
-                           .values = {{"role", wf_role_code(event->grant.role)}}};
+                           .values = {{"role", wf_role_words(event->grant.role)}}};
 }
 
 /* Sessions and Today change often, and no one else needs them. */
@@ -173,6 +174,8 @@ static int account_plan(void *service, const void *before, const void *event,
     if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END ||
         act->kind == ACCOUNT_EVENT_TIE || act->kind == ACCOUNT_EVENT_UNTIE || destroys_key)
         wf_plan_perform(plan, &erased_at, sizeof erased_at);
+    if (act->grant.role & STAFF_BLIND)
+        office_plan_card(service, plan, act->meta.self.id, after);
     write_to_account(&outcomes, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++) {
         struct letter letter = letter_to_others(act, wf_staff_association(act->meta.actor, place));

@@ -233,6 +233,8 @@ void own_find_namesakes(struct own *own)
 
 bool own_sees(const struct own *own, const struct person_entry *entry)
 {
+    if (strcmp(own->place, STAFF_NETWORK) == 0)
+        return entry->associations[0];
     if (strcmp(own->place, STAFF_OPS) != 0)
         return person_entry_is_at(entry, own->place);
     return entry->associations[0] &&

@@ -2,6 +2,7 @@
  * covered without a line here. */
 #include "own_case.h"
 
+#include "office.h"
 #include "person_core.h"
 #include "person_directory.h"
 #include "wf_say.h"
@@ -412,13 +413,16 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
                      wf_staff_association(request->actor, place));
     if (request->is_bulk_step)
         recall_closed(&own, request->actor);
-    int result = judge(&own, request, arguments, error);
+    int result = office_admit(&own, request, error);
+    if (result == 0)
+        result = judge(&own, request, arguments, error);
     if (result == 0)
         result = judge_helpers(&own, request, error);
     if (result == 0 && request->message == WF_MESSAGE_FILE_ACT)
         result = judge_review(&own, request, error);
     if (result == 0 && request->to.service != WF_INTAKE)
-        result = judge_passing_on(&own, &request->to, error);
+        result = request->to.service == WF_EXAM ? office_pass_on(&own, request, error)
+                                                : judge_passing_on(&own, &request->to, error);
     if (result == 0 && request->message == WF_MESSAGE_ACCOUNT_ACT)
         result = judge_account_act(&own, request, error);
     if (result == 0 && request->message == WF_MESSAGE_INACTIVE_LIST_HIDDEN)

@@ -28,7 +28,7 @@ static int seal_line(struct intake *intake, const struct wf_event_meta *meta,
 {
     struct wf_buffer reason = {0};
     if (wf_is_staff(meta->actor) && !wf_is_staff_of(meta->actor, meta->self.id) &&
-        !wf_is_staff_of(meta->actor, STAFF_OPS))
+        !wf_is_staff_of(meta->actor, STAFF_OPS) && !wf_is_staff_of(meta->actor, STAFF_NETWORK))
         return wf_fail(error, WF_DENIED, "this is the record of another association");
     line.actor = (char *)meta->actor;
     line.association = (char *)meta->self.id;

@@ -9,7 +9,7 @@
 
 static void name_association(const Endorse__V1__Deed *line, struct wf_about *about)
 {
-    if (strcmp(line->association, STAFF_OPS) != 0)
+    if (strcmp(line->association, STAFF_OPS) != 0 && strcmp(line->association, STAFF_NETWORK) != 0)
         (void)g_strlcpy(about->association, line->association, sizeof about->association);
 }
 

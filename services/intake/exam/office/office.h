@@ -1,0 +1,21 @@
+/* office.h - what the exam office's accounts may send, and their signatures.  SPEC.md. */
+#ifndef OFFICE_H
+#define OFFICE_H
+
+#include "own_case.h"
+
+/* office_gate.c: holds a request of the workspace against office_rights.def. */
+int office_admit(const struct own *own, const struct wf_staff_request *request,
+                 struct wf_error *error) WF_MUST_CHECK;
+/* office_relay.c: checks a request that exam answers, and fills `request->passed`. */
+int office_pass_on(const struct own *own, struct wf_staff_request *request,
+                   struct wf_error *error) WF_MUST_CHECK;
+
+/* office_seal.c.  Appends the packed act, with the seal of the actor's account in its member "seal". */
+void office_sign(const struct intake *intake, const struct wf_staff_request *request,
+                 struct wf_buffer *packed);
+/* Tells exam the account's public key and its blind roles. */
+void office_plan_card(const struct intake *intake, struct wf_plan *plan, const char *id,
+                      const struct account_state *account);
+
+#endif
