@@ -213,13 +213,21 @@ groups:
       brings: [exam.part.recorded, exam.result.released, application.endorsed]
       example: {examId: exam-1, part: 1, correct: 52, items: 60}
     exam.part.withdrawn:
-      does: Takes back the result of part one. An endorsement based on it is revoked.
+      does: Takes back the result of part one, or with `part` 2 the essays and their result. An endorsement based on it is revoked. It also undoes a failure or an expiry for a part that never arrived.
       brings: [application.corrected, standing.changed]
       example: {examId: exam-1, part: 1, reason: Copied from the wrong row}
     exam.essay.submitted:
       does: Hands in part two. Exam readers score it without knowing who wrote it, and you see no scores until the result is released.
       brings: [exam.review.started, exam.result.released, application.endorsed]
       example: {examId: exam-1, form: mentor-policy-1, language: en, answers: [I would begin by listening to the families., I would bring the agencies to one table.]}
+    exam.missed:
+      does: Says that the examinee was absent. If nothing has arrived, the sitting is canceled and is no attempt. Otherwise the missing part is not passed. No deadline does this for you.
+      brings: [application.corrected, exam.result.released]
+      example: {examId: exam-1, reason: Did not come}
+    exam.hold.changed:
+      does: Holds back the results of the examinee's sitting, or releases them. Only staff can release what staff hold.
+      brings: [exam.part.recorded, exam.result.released, application.endorsed]
+      example: {sittingOn: 2026-11-02, held: true}
     exam.retake.requested:
       does: Asks to retake a failed part. Once it is accepted, schedule the exam for that day under a new `examId`.
       brings: [exam.retake.accepted]
@@ -381,6 +389,8 @@ fields:
   examId: Your ID for this attempt.
   exceptionId: Your ID for the exception.
   expiredOn: The first day without membership.
+  held: True holds the results back, and false releases them.
+  holdResults: Holds the results back until `exam.hold.changed` releases them.
   families: The number of families served in that time.
   field: Your code for the field of study.
   fieldOfStudy: The field of study, in the applicant's words.

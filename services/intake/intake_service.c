@@ -334,6 +334,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_DOCUMENTS_ASKED, &documents_machine, NULL, documents_answer},
     {WF_MESSAGE_OWN_FILE_ASKED, &application_machine, NULL, read_own_file},
     {WF_MESSAGE_SESSION_ASKED, NULL, NULL, read_session},
+    {WF_MESSAGE_EXAMINEES_ASKED, NULL, NULL, read_examinees},
     {WF_MESSAGE_FILES_ASKED, NULL, NULL, read_files},
     {WF_MESSAGE_READ_APPLICATIONS, NULL, NULL, read_applications},
     {WF_MESSAGE_READ_PERSON, &person_machine, NULL, read_person},

@@ -69,6 +69,15 @@ struct wf_event_meta {
     struct wf_address from;         /* who sent it over a lane; kind "" for acts and ticks */
     wf_time happened;               /* business time said by the sender; 0 if none */
     uint8_t entropy[32];            /* the same at every replay of this event */
+    uint32_t revisions_behind;      /* 0, except in the replay of a line that older cores decided */
 };
+
+/* A deadline has no payload that could mark a changed rule, so each journal line names its revision.  Only append. */
+enum wf_revision { WF_REVISION_FIRST, WF_REVISION_EXAM_OFFICE, WF_REVISIONS };
+
+static inline bool wf_event_predates(const struct wf_event_meta *meta, enum wf_revision revision)
+{
+    return meta->revisions_behind >= (uint32_t)(WF_REVISIONS - revision);
+}
 
 #endif

@@ -119,6 +119,9 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
             worker, &work,
             (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
             line->entropy.data, &error);
+    if (line->revision < WF_REVISIONS)
+        ((struct wf_event_meta *)worker->event)->revisions_behind =
+            WF_REVISIONS - 1 - line->revision;
     state->has_gap |= status && error.code == WF_NOT_FOUND;
     if (!status)
         status = decide(worker, &work, line->time_ms, state, result, &error);
@@ -154,6 +157,7 @@ void wf_replay_tick(struct wf_worker *worker, const struct wf_address *self, wf_
     line.type = (char *)wf_message_row(WF_MESSAGE_TICK)->type;
     line.time_ms = line.happened_ms = due;
     line.version = state->version;
+    line.revision = WF_REVISIONS - 1;
     line.entropy =
         (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)no_entropy, .len = sizeof no_entropy};
     wf_replay_line(worker, self, &line, state, result);

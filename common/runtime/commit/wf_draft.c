@@ -185,6 +185,7 @@ void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_com
     if (entropy)
         line.entropy = (ProtobufCBinaryData){.data = (uint8_t *)entropy, .len = 32};
     line.release = (char *)WF_VERSION;
+    line.revision = WF_REVISIONS - 1;
     line.ended = step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED && work->plan &&
                  work->plan->is_ending;
     commit->journal = wf_journal_encode(&worker->pool, &line, work->entity->head);

@@ -53,14 +53,13 @@ static bool is_bulk_step(const Endorse__V1__Request *request)
            wf_is_bulk_step(request->actor, request->key);
 }
 
-/* Staff enter by hand what a portal would publish, and so does an operator's list.  Essays and exam readers never pass
+/* Staff enter by hand what a portal would publish, and so does an operator's list.  Exam readers never pass
  * through them. */
 static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_message_row *row,
                         enum wf_service from)
 {
     return ((from == WF_STAFF && wf_is_staff(request->actor)) || is_bulk_step(request)) &&
            (row->from & (WF_FROM_PORTAL | WF_FROM_STAFF)) && row->kind[0] &&
-           row != wf_message_row(WF_MESSAGE_ESSAY_SUBMITTED) &&
            row != wf_message_row(WF_MESSAGE_EXAM_READER_ENROLLED);
 }
 

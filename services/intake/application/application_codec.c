@@ -115,26 +115,52 @@ static const struct record_member head[] = {
     RECORD(146, LONG, application_state, noticed_at[NOTICE_EXAM]),
 };
 static const struct record_member exam[] = {
-    RECORD(1, INT, application_state, exam.step),
-    RECORD(2, INT, application_state, exam.attempt),
-    RECORD(3, TEXT, application_state, exam.id),
-    RECORD(4, DATE, application_state, exam.sitting_on),
-    RECORD(5, INT, application_state, exam.part_one),
-    RECORD(6, INT, application_state, exam.part_two),
-    RECORD(7, INT, application_state, exam.sat_one),
-    RECORD(8, INT, application_state, exam.correct),
-    RECORD(9, INT, application_state, exam.items),
-    RECORD(10, TEXT, application_state, exam.paper),
-    RECORD(11, TEXT, application_state, exam.form),
-    RECORD(12, DATE, application_state, exam.retake_from),
-    RECORD(13, DATE, application_state, exam.retake_on),
-    RECORD(14, INT, application_state, exam.retake_parts),
-    RECORD(15, INT, application_state, exam.appeals),
-    RECORD(16, INT, application_state, exam.resolution),
-    RECORD(17, INT, application_state, exam.score_hundredths),
-    RECORD(18, INT, application_state, exam.most),
-    RECORD(19, DATE, application_state, exam.resolved_on),
-    RECORD(20, INT, application_state, exam.essays_on),
+    RECORD(1, INT, application_exam, step),
+    RECORD(2, INT, application_exam, attempt),
+    RECORD(3, TEXT, application_exam, id),
+    RECORD(4, DATE, application_exam, sitting_on),
+    RECORD(5, INT, application_exam, part_one),
+    RECORD(6, INT, application_exam, part_two),
+    RECORD(7, INT, application_exam, sat_one),
+    RECORD(8, INT, application_exam, correct),
+    RECORD(9, INT, application_exam, items),
+    RECORD(10, TEXT, application_exam, paper),
+    RECORD(11, TEXT, application_exam, form),
+    RECORD(12, DATE, application_exam, retake_from),
+    RECORD(13, DATE, application_exam, retake_on),
+    RECORD(14, INT, application_exam, retake_parts),
+    RECORD(15, INT, application_exam, appeals),
+    RECORD(16, INT, application_exam, resolution),
+    RECORD(17, INT, application_exam, score_hundredths),
+    RECORD(18, INT, application_exam, most),
+    RECORD(19, DATE, application_exam, resolved_on),
+    RECORD(20, INT, application_exam, essays_on),
+    RECORD(21, INT, application_exam, parts),
+    RECORD(22, INT, application_exam, missed),
+    RECORD(23, INT, application_exam, hold),
+    RECORD(24, BOOL, application_exam, is_one_untold),
+    RECORD(25, BOOL, application_exam, is_paper_gone),
+    RECORD(26, INT, application_exam, owed_on),
+    RECORD(27, INT, application_exam, ready_on),
+    RECORD(28, INT, application_exam, result_on),
+    RECORD(29, INT, application_exam, appealed_on),
+};
+static const struct record_member attempt[] = {
+    RECORD(1, INT, application_attempt, number),
+    RECORD(2, INT, application_attempt, parts),
+    RECORD(3, INT, application_attempt, part_one),
+    RECORD(4, INT, application_attempt, part_two),
+    RECORD(5, INT, application_attempt, correct),
+    RECORD(6, INT, application_attempt, items),
+    RECORD(7, INT, application_attempt, score_hundredths),
+    RECORD(8, INT, application_attempt, most),
+    RECORD(9, INT, application_attempt, appeals),
+    RECORD(10, INT, application_attempt, sitting_on),
+    RECORD(11, INT, application_attempt, essays_on),
+    RECORD(12, INT, application_attempt, result_on),
+    RECORD(13, BOOL, application_attempt, is_elsewhere),
+    RECORD(14, BOOL, application_attempt, is_lapsed),
+    RECORD(15, TEXT, application_attempt, form),
 };
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),
@@ -305,6 +331,12 @@ static const struct record_collection collections[] = {
                       held_content),
     RECORD_COLLECTION("removed", application_state, removed_fees.count, removed_fees.entries,
                       WF_REMOVED_MAX, removed, NULL),
+    RECORD_COLLECTION("attempt", application_state, attempts.count, attempts.list, EXAM_EARLIER,
+                      attempt, NULL),
+    RECORD_COLLECTION("here-criterion", application_state, exam_here.criterion_count,
+                      exam_here.criteria, EXAM_CRITERIA, criterion, NULL),
+    RECORD_COLLECTION("here-comment", application_state, exam_here.comment_count,
+                      exam_here.comments, EXAM_COMMENTS, comment, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 
@@ -327,7 +359,9 @@ void application_write(const void *state, struct wf_fields *fields)
     if (application->pending.kind)
         record_write_field(RECORD_TABLE(ruling), "pending", &application->pending.ruling, fields);
     if (sitting->attempt > 0 || sitting->sitting_on != WF_NO_DATE)
-        record_write_field(RECORD_TABLE(exam), "exam", state, fields);
+        record_write_field(RECORD_TABLE(exam), "exam", sitting, fields);
+    if (application->exam_here.attempt > 0)
+        record_write_field(RECORD_TABLE(exam), "exam-here", &application->exam_here, fields);
     (application_is_folded(state) ? record_fold_collections : record_write_collections)(
         collections, COLLECTIONS, state, fields);
     wf_fields_sort(fields);
@@ -344,15 +378,17 @@ int application_read(const struct wf_fields *fields, void *state, struct wf_erro
 {
     const struct wf_field *head_field = wf_fields_find(fields, "head");
     const struct wf_field *exam_field = wf_fields_find(fields, "exam");
+    const struct wf_field *here = wf_fields_find(fields, "exam-here");
+    struct application_state *application = state;
     if (fields->count == 0)
         return 0;
     if (!head_field)
         return wf_fail(error, WF_BROKEN, "application has fields but no head");
     if (record_read(RECORD_TABLE(head), head_field->value, state, error) < 0 ||
         record_read(RECORD_TABLE(exam), exam_field ? exam_field->value : (struct wf_bytes){0},
-                    state, error) < 0)
+                    &application->exam, error) < 0 ||
+        (here && record_read(RECORD_TABLE(exam), here->value, &application->exam_here, error) < 0))
         return -1;
-    struct application_state *application = state;
     if (read_ruling(fields, "ruling", &application->ruling, error) < 0 ||
         read_ruling(fields, "pending", &application->pending.ruling, error) < 0)
         return -1;

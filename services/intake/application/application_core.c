@@ -617,6 +617,9 @@ static bool is_of_other_portal(const struct application_work *work)
     bool is_operator = strncmp(actor, "operator/", 9) == 0; /* limited by messages.def */
     const char *association = work->after->registration.association;
     bool registers = work->event->kind == APPLICATION_EVENT_REGISTERED;
+    /* The network has only an exam office, which office_rights.def keeps to the exam. */
+    if (wf_is_staff_of(actor, STAFF_NETWORK))
+        return !association[0];
     if (application_by_staff(work))
         return !wf_is_staff_of(actor, registers && !association[0]
                                           ? work->event->is.registration.association
@@ -672,6 +675,7 @@ static struct wf_verdict take_event(struct application_work *work)
         application_mind_sanction(work);
         application_tell_opposed(work);
         application_mind_applicant(work);
+        application_mind_exam(work);
     }
     verdict = application_follow_up(work, verdict);
     if (!is_tick || application_next_staff_timer(work->after) > work->now)

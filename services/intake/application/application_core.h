@@ -118,7 +118,10 @@ enum {
 enum { EXAM_PART_ONE = 1, EXAM_PART_TWO = 2 };
 enum exam_part_state { EXAM_OPEN, EXAM_PASSED, EXAM_NOT_PASSED };
 enum exam_step { EXAM_ELIGIBLE, EXAM_SCHEDULED, EXAM_SCORING, EXAM_FAILED, EXAM_OVER };
+/* Stored: never change a number. */
+enum exam_hold { EXAM_NOT_HELD, EXAM_HELD_BY_PORTAL, EXAM_HELD_BY_OFFICE };
 enum {
+    EXAM_EARLIER = 8, /* attempts that are remembered after a retake */
     EXAM_HANDLE = 26, /* of a paper */
     EXAM_FORM = 40,
     EXAM_CRITERIA = 6,
@@ -152,6 +155,28 @@ struct application_exam {
     int32_t criterion_count, comment_count;
     struct application_criterion criteria[EXAM_CRITERIA];
     struct application_comment comments[EXAM_COMMENTS]; /* codes of the form's bank */
+    int32_t
+        parts; /* of this attempt, one bit for each; 0: it began while deadlines still failed parts */
+    int32_t missed;     /* the parts for which the examinee was absent */
+    int32_t hold;       /* enum exam_hold */
+    bool is_one_untold; /* part one came during the hold */
+    bool is_paper_gone; /* the application was closed for a while, which destroyed it */
+    /* These four are 0 where they do not apply. */
+    wf_date owed_on;     /* since when a part is missing */
+    wf_date ready_on;    /* since when a whole result is held */
+    wf_date result_on;   /* when the result first went out */
+    wf_date appealed_on; /* of the appeal that has no answer yet */
+};
+/* What lists and reports keep of an attempt. */
+struct application_attempt {
+    int32_t number, parts, part_one, part_two, correct, items, score_hundredths, most, appeals;
+    wf_date sitting_on, essays_on, result_on;
+    bool is_elsewhere, is_lapsed;
+    char form[EXAM_FORM + 1];
+};
+struct application_attempts {
+    int32_t count;
+    struct application_attempt list[EXAM_EARLIER];
 };
 
 /* Its results come from an exam that was taken elsewhere, which has no ID and no scores. */
@@ -377,6 +402,7 @@ union application_content {
     struct application_sitting {
         char exam[WF_ID_MAX + 1];
         wf_date on;
+        bool is_held;
     } sitting;
     struct application_part {
         char exam[WF_ID_MAX + 1];
@@ -545,6 +571,8 @@ struct application_state {
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
     wf_date ratings_removed_on, removed_on;  /* SPEC 2.23; 0: they are kept */
     struct application_exam exam;
+    struct application_exam exam_here; /* as it was before a result from elsewhere was recorded */
+    struct application_attempts attempts; /* those before the current one */
     wf_date registered_under; /* first day of the edition at registration; 0: before format 4 */
     struct application_sanction sanction;
     int32_t told_bar;  /* the requirements_bar that the applicant was last told of */
@@ -589,7 +617,7 @@ enum application_effect_id {
     APPLICATION_UNGRANT,      /* day: of the endorsement that was a mistake */
     APPLICATION_PAPER,        /* the event's essays become a paper */
     APPLICATION_PAPER_APPEAL, /* index: kind */
-    APPLICATION_PAPER_END,
+    APPLICATION_PAPER_END,    /* of the paper that it had before this step */
     APPLICATION_MAIL /* mail; index: of the rater, or 1 if a correction revokes an endorsement */
 };
 enum application_mail_id {
@@ -601,6 +629,11 @@ enum application_mail_id {
     X(MORE_INFORMATION, "application-more-information")                                            \
     X(DEFERRED, "application-deferred")                                                            \
     X(EXAM_ELIGIBLE, "application-exam-eligible")                                                  \
+    X(EXAM_SCHEDULED, "application-exam-scheduled")                                                \
+    X(EXAM_MOVED, "application-exam-moved")                                                        \
+    X(EXAM_CANCELED, "application-exam-canceled")                                                  \
+    X(EXAM_RETAKE, "application-exam-retake")                                                      \
+    X(EXAM_APPEAL, "application-exam-appeal")                                                      \
     X(EXAM_FEEDBACK, "exam-feedback")                                                              \
     X(ENDORSED, "application-endorsed")                                                            \
     X(EMERGING, "application-emerging")                                                            \

@@ -181,6 +181,9 @@ static void restore(struct application_work *work, struct application_left left,
 static void forget_paper(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_EXAM_OFFICE))
+        exam->is_paper_gone = exam->paper[0] && exam->part_two != EXAM_OPEN;
+    exam->appealed_on = 0;
     if (!exam->paper[0] || exam->part_two != EXAM_OPEN)
         return;
     memset(exam->paper, 0, sizeof exam->paper);

@@ -3,9 +3,11 @@
 #include "application_codec.h"
 
 #include "application_details.h"
+#include "application_staff.h"
 #include "person_check.h"
 #include "wf_messages.h"
 #include "wf_payload.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -328,6 +330,7 @@ DECODING(mail_reported, MailReported)
 DECODING(sitting, ExamScheduled)
 {
     PAYLOAD_FIELD(reader, is->sitting.exam, exam_scheduled, from, exam_id);
+    is->sitting.is_held = from->hold_results;
     PAYLOAD_DATE(reader, is->sitting.on, from, sitting_on);
 }
 DECODING(part, ExamPartResult)
@@ -336,6 +339,17 @@ DECODING(part, ExamPartResult)
     is->part.part = from->part;
     is->part.correct = from->correct;
     is->part.items = from->items;
+}
+DECODING(missed, ExamMissed)
+{
+    PAYLOAD_FIELD(reader, is->correction.id, exam_missed, from, exam_id);
+    PAYLOAD_FIELD(reader, is->correction.reason, exam_missed, from, reason);
+    is->correction.on = WF_NO_DATE;
+}
+DECODING(exam_hold, ExamHoldChanged)
+{
+    PAYLOAD_DATE(reader, is->sitting.on, from, sitting_on);
+    is->sitting.is_held = from->held;
 }
 DECODING(retake, RetakeRequested)
 {
@@ -497,6 +511,8 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_CONFIRMATION_ORDERED] = {APPLICATION_EVENT_CONFIRMATION, decode_nothing},
     [WF_MESSAGE_EXAM_SCHEDULED] = {APPLICATION_EVENT_EXAM_SCHEDULED, decode_sitting},
     [WF_MESSAGE_EXAM_PART_RESULT] = {APPLICATION_EVENT_EXAM_PART, decode_part},
+    [WF_MESSAGE_EXAM_MISSED] = {APPLICATION_EVENT_EXAM_MISSED, decode_missed},
+    [WF_MESSAGE_EXAM_HOLD_CHANGED] = {APPLICATION_EVENT_EXAM_HOLD, decode_exam_hold},
     [WF_MESSAGE_RETAKE_REQUESTED] = {APPLICATION_EVENT_EXAM_RETAKE, decode_retake},
     [WF_MESSAGE_APPEAL_REQUESTED] = {APPLICATION_EVENT_EXAM_APPEAL, decode_appeal},
     [WF_MESSAGE_PAPER_RESULT] = {APPLICATION_EVENT_PAPER_RESULT, decode_paper_result},
@@ -590,6 +606,10 @@ int application_decode(void *service, const ProtobufCMessage *payload, void *eve
     application_decode_check(payload, decoded);
     decode_sent(&reader, payload, &decoded->is);
     decoding->decode(&reader, payload, decoded);
+    /* The office's reason may name a held score or another examinee, so only the Record shows it. */
+    if (wf_is_staff(decoded->meta.actor) && (decoded->kind == APPLICATION_EVENT_PART_WITHDRAWN ||
+                                             decoded->kind == APPLICATION_EVENT_EXAM_MISSED))
+        strcpy(decoded->is.correction.reason, APPLICATION_STAFF_REASON);
     if (decoded->kind == APPLICATION_EVENT_ENTRY)
         application_details_decode(payload, decoded);
     return reader.bad ? -1 : 0;

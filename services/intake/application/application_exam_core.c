@@ -1,9 +1,15 @@
 /* The exam of an application: sittings, parts, retakes, appeals.  SPEC 2.10. */
 #include "application_rules.h"
 
+#include "application_exam.h"
+
 #include <string.h>
 
-#define BOTH_PARTS (1 << EXAM_PART_ONE | 1 << EXAM_PART_TWO)
+/* Journals from before the exam office replay by the rules of their time. */
+static bool is_of_old(const struct application_work *work)
+{
+    return wf_event_predates(&work->event->meta, WF_REVISION_EXAM_OFFICE);
+}
 
 static int32_t *part_of(struct application_exam *exam, int32_t part)
 {
@@ -20,6 +26,77 @@ static bool has_results(const struct application_exam *exam)
     return exam->step == EXAM_SCORING;
 }
 
+static int32_t senders_hold(const struct application_work *work)
+{
+    return application_by_staff(work) ? EXAM_HELD_BY_OFFICE : EXAM_HELD_BY_PORTAL;
+}
+
+/* The time that went by on our side is not held against the examinee. */
+static void leave_time(struct application_work *work, int32_t more_days)
+{
+    struct application_state *after = work->after;
+    wf_date least = application_today(work) + work->policy->held_days + more_days;
+    if (after->eligible_until == WF_NO_DATE)
+        return;
+    if (after->eligible_until < least)
+        after->eligible_until = least;
+    after->due = application_end_of(work, after->eligible_until);
+}
+
+static void forget_scores(struct application_exam *exam)
+{
+    exam->appeals = exam->appealed_on = 0;
+    exam->resolution = 0;
+    exam->resolved_on = WF_NO_DATE;
+    exam->criterion_count = exam->comment_count = 0;
+    memset(exam->criteria, 0, sizeof exam->criteria);
+    memset(exam->comments, 0, sizeof exam->comments);
+    exam->score_hundredths = exam->most = 0;
+}
+
+static void forget_essays(struct application_exam *exam)
+{
+    memset(exam->paper, 0, sizeof exam->paper);
+    exam->essays_on = 0;
+    exam->is_paper_gone = false;
+    forget_scores(exam);
+}
+
+/* ---- attempts ---- */
+
+void application_sum_up_attempt(const struct application_exam *exam,
+                                struct application_attempt *attempt)
+{
+    memset(attempt, 0, sizeof *attempt);
+    attempt->number = exam->attempt;
+    attempt->parts =
+        exam_parts_in(exam) | exam_parts_owed(exam) | exam_parts_lapsed(exam) | exam->missed;
+    attempt->part_one = exam->part_one;
+    attempt->part_two = exam->part_two;
+    attempt->correct = exam->part_one == EXAM_OPEN ? 0 : exam->correct;
+    attempt->items = exam->part_one == EXAM_OPEN ? 0 : exam->items;
+    attempt->score_hundredths = exam->score_hundredths;
+    attempt->most = exam->most;
+    attempt->appeals = exam->appeals;
+    attempt->sitting_on = exam->sitting_on;
+    attempt->essays_on = exam->essays_on;
+    attempt->result_on = exam->result_on;
+    attempt->is_elsewhere = application_exam_is_recorded(exam);
+    attempt->is_lapsed = exam_parts_lapsed(exam) != 0;
+    memcpy(attempt->form, exam->form, sizeof attempt->form);
+}
+
+static void remember_attempt(struct application_work *work)
+{
+    struct application_attempts *attempts = &work->after->attempts;
+    if (is_of_old(work) || work->after->exam.step != EXAM_FAILED)
+        return;
+    if (attempts->count == EXAM_EARLIER)
+        memmove(attempts->list, attempts->list + 1,
+                (size_t)--attempts->count * sizeof attempts->list[0]);
+    application_sum_up_attempt(&work->after->exam, &attempts->list[attempts->count++]);
+}
+
 /* ---- sittings ---- */
 
 /* After a failed attempt a sitting needs a retake that was asked for in time. */
@@ -33,6 +110,12 @@ static enum application_reason_id may_sit(const struct application_work *work,
         return APPLICATION_REASON_RETAKE_NOT_REQUESTED;
     if (exam->step == EXAM_FAILED && is_current(exam, wish->exam))
         return APPLICATION_REASON_EXAM_ID_USED;
+    /* A new attempt drops the appeal, which therefore has until the day of the retake. */
+    if (exam->appealed_on && wish->on > application_today(work))
+        return APPLICATION_REASON_APPEAL_OPEN;
+    if (exam->step != EXAM_FAILED && exam->parts && exam->retake_from != WF_NO_DATE &&
+        wish->on < exam->retake_from)
+        return APPLICATION_REASON_RETAKE_EARLY;
     if (wish->on < work->after->decided_on)
         return APPLICATION_REASON_SITTING_EARLY;
     if (work->after->eligible_until != WF_NO_DATE && wish->on > work->after->eligible_until)
@@ -41,24 +124,21 @@ static enum application_reason_id may_sit(const struct application_work *work,
 }
 
 /* A passed part carries forward; only the parts being retaken are reopened.  SPEC 2.10 */
-static void begin_attempt(struct application_exam *exam)
+static void begin_attempt(struct application_work *work)
 {
-    int32_t parts = exam->step == EXAM_FAILED ? exam->retake_parts : BOTH_PARTS;
+    struct application_exam *exam = &work->after->exam;
+    remember_attempt(work);
+    memset(&work->after->exam_here, 0, sizeof work->after->exam_here);
+    int32_t parts = exam->step == EXAM_FAILED ? exam->retake_parts : EXAM_BOTH;
     for (int32_t part = EXAM_PART_ONE; part <= EXAM_PART_TWO; part++) {
         if (parts >> part & 1 && *part_of(exam, part) != EXAM_PASSED)
             *part_of(exam, part) = EXAM_OPEN;
     }
     exam->essays_on = 0;
-    if (exam->part_two == EXAM_OPEN) {
-        memset(exam->paper, 0, sizeof exam->paper);
-        exam->appeals = 0;
-        exam->resolution = 0;
-        exam->resolved_on = WF_NO_DATE;
-        exam->criterion_count = exam->comment_count = 0;
-        memset(exam->criteria, 0, sizeof exam->criteria);
-        memset(exam->comments, 0, sizeof exam->comments);
-        exam->score_hundredths = exam->most = 0;
-    }
+    if (exam->part_two == EXAM_OPEN)
+        forget_essays(exam);
+    exam->parts = is_of_old(work) ? 0 : exam_parts_owed(exam);
+    exam->missed = exam->result_on = exam->appealed_on = 0;
     exam->attempt++;
     exam->retake_on = WF_NO_DATE;
     exam->retake_parts = 0;
@@ -68,18 +148,34 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     const struct application_sitting *wish = &work->event->is.sitting;
-    if (is_current(exam, wish->exam) && exam->sitting_on == wish->on && exam->step != EXAM_FAILED)
+    bool moves = exam->step == EXAM_SCHEDULED;
+    bool was_canceled = exam->step == EXAM_ELIGIBLE && exam->attempt > 0;
+    bool adds_hold = wish->is_held && exam->hold < senders_hold(work);
+    /* A portal or a vendor goes on using the ID that it knows. */
+    bool keeps_id = (moves || was_canceled) && application_by_staff(work) && !is_of_old(work);
+    if ((keeps_id || is_current(exam, wish->exam)) && exam->sitting_on == wish->on &&
+        exam->step != EXAM_FAILED && !was_canceled && !adds_hold)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     enum application_reason_id reason = may_sit(work, wish);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    if (exam->step != EXAM_SCHEDULED)
-        begin_attempt(exam);
+    if (!moves && !was_canceled)
+        begin_attempt(work);
+    /* A sitting that is entered afterward is no news to the examinee. */
+    bool is_news = wish->on + application_by_staff(work) > application_today(work) &&
+                   !(moves && exam->sitting_on == wish->on);
+    exam->owed_on = 0;
     exam->step = EXAM_SCHEDULED;
-    memcpy(exam->id, wish->exam, sizeof exam->id);
+    if (adds_hold)
+        exam->hold = senders_hold(work);
+    if (!keeps_id)
+        memcpy(exam->id, wish->exam, sizeof exam->id);
     exam->sitting_on = wish->on;
     work->after->due = application_end_of(work, wish->on + work->policy->held_days);
     application_tell(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
+    if (is_news)
+        application_mail(
+            work, moves ? APPLICATION_MAIL_EXAM_MOVED : APPLICATION_MAIL_EXAM_SCHEDULED, wish->on);
     return wf_applied();
 }
 
@@ -122,8 +218,10 @@ static void endorse(struct application_work *work)
 static void decide(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    if (exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN)
+    if (exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN || exam->hold)
         return;
+    if (!is_of_old(work))
+        exam->result_on = application_today(work);
     if (exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED) {
         endorse(work);
         return;
@@ -133,17 +231,12 @@ static void decide(struct application_work *work)
     tell_result(work);
 }
 
-static bool is_waited_for(const struct application_exam *exam)
-{
-    return exam->part_one == EXAM_OPEN || (exam->part_two == EXAM_OPEN && !exam->paper[0]);
-}
-
-/* Results that the portal still owes have a deadline.  A paper with the readers has none here. */
+/* The deadline is for old journals: application_mind_exam takes it away. */
 static void begin_scoring(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     exam->step = EXAM_SCORING;
-    work->after->due = is_waited_for(exam)
+    work->after->due = exam_parts_owed(exam)
                            ? application_end_of(work, exam->sitting_on + work->policy->held_days)
                            : 0;
 }
@@ -154,6 +247,12 @@ struct wf_verdict application_rule_tick_exam(struct application_work *work)
     bool over = application_emerging_over(work);
     if (!application_is_over(work->after, work->after->due, work->now))
         return application_remind(work) || over ? wf_applied() : wf_ignored();
+    bool is_our_wait =
+        exam_is_under_way(exam) || exam_is_appealed(exam) || exam->retake_on != WF_NO_DATE;
+    if (is_our_wait && !is_of_old(work)) {
+        work->after->due = 0;
+        return wf_applied();
+    }
     if (exam->step != EXAM_SCORING)
         return application_rule_expiry(work);
     if (exam->part_one == EXAM_OPEN)
@@ -163,6 +262,156 @@ struct wf_verdict application_rule_tick_exam(struct application_work *work)
     work->after->due = 0;
     decide(work);
     return wf_applied();
+}
+
+void application_mind_exam(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    bool waits = work->after->state == APPLICATION_EXAM_ELIGIBLE && exam_is_under_way(exam);
+    if (is_of_old(work))
+        return;
+    if (waits)
+        work->after->due = 0;
+    if (!waits || !exam_parts_owed(exam))
+        exam->owed_on = 0;
+    else if (!exam->owed_on)
+        exam->owed_on = exam->sitting_on;
+    if (!waits || exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN)
+        exam->ready_on = 0;
+    else if (!exam->ready_on)
+        exam->ready_on = application_today(work);
+}
+
+/* ---- an absence, and a hold ---- */
+
+struct wf_verdict application_rule_exam_missed(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    if (!is_current(exam, work->event->is.correction.id))
+        return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
+    if (exam->step == EXAM_ELIGIBLE || (exam->missed && !exam_parts_owed(exam)))
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (!exam_parts_owed(exam))
+        return application_refuse(APPLICATION_REASON_NOTHING_MISSING);
+    if (!exam_parts_in(exam)) {
+        exam->step = EXAM_ELIGIBLE;
+        work->after->due = 0;
+        leave_time(work, 0);
+        application_corrected(work);
+        application_mail(work, APPLICATION_MAIL_EXAM_CANCELED, exam->sitting_on);
+        return wf_applied();
+    }
+    exam->missed = exam_parts_owed(exam);
+    *part_of(exam, exam->missed == EXAM_ONE ? EXAM_PART_ONE : EXAM_PART_TWO) = EXAM_NOT_PASSED;
+    if (exam->missed == EXAM_ONE)
+        exam->correct = exam->items = 0;
+    decide(work);
+    return wf_applied();
+}
+
+struct wf_verdict application_rule_exam_hold(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    const struct application_sitting *wish = &work->event->is.sitting;
+    int32_t hold = senders_hold(work);
+    if (!exam->id[0] || exam->sitting_on != wish->on)
+        return application_refuse(APPLICATION_REASON_OTHER_SITTING);
+    if (wish->is_held ? exam->hold >= hold : !exam->hold)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (exam_is_finished(exam))
+        return application_refuse(APPLICATION_REASON_RESULT_OUT);
+    if (exam->hold > hold)
+        return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
+    exam->hold = wish->is_held ? hold : EXAM_NOT_HELD;
+    if (!exam->hold && exam->is_one_untold) {
+        exam->is_one_untold = false;
+        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
+    }
+    decide(work);
+    return wf_applied();
+}
+
+/* ---- taking a part back, SPEC 2.12 ---- */
+
+static void take_endorsement_back(struct application_work *work)
+{
+    if (work->after->state != APPLICATION_ENDORSED)
+        return;
+    application_push(work, APPLICATION_UNGRANT)->day = work->after->decided_on;
+    application_enter(work, APPLICATION_EXAM_ELIGIBLE);
+    application_come_back(work);
+}
+
+/* Undoes what these parts caused and waits for the right ones. */
+static void reopen_parts(struct application_work *work, int32_t parts)
+{
+    struct application_state *after = work->after;
+    struct application_exam *exam = &after->exam;
+    bool was_out = exam_is_finished(exam);
+    take_endorsement_back(work);
+    if (parts & EXAM_ONE) {
+        exam->part_one = EXAM_OPEN;
+        exam->correct = exam->items = 0;
+        exam->is_one_untold = false;
+    }
+    if (parts & EXAM_TWO) {
+        if (exam->paper[0])
+            application_push(work, APPLICATION_PAPER_END);
+        exam->part_two = EXAM_OPEN;
+        forget_essays(exam);
+    }
+    exam->missed &= ~parts;
+    exam->retake_parts = exam->result_on = 0;
+    exam->step = exam_parts_in(exam) || is_of_old(work) ? EXAM_SCORING : EXAM_SCHEDULED;
+    if (was_out || is_of_old(work))
+        exam->retake_from = exam->retake_on = after->eligible_until = WF_NO_DATE;
+    if (is_of_old(work))
+        after->due = application_end_of(work, application_today(work) + work->policy->held_days);
+    else
+        exam->owed_on = application_today(work);
+    if (was_out)
+        application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, application_today(work));
+}
+
+/* A part that arrives shows that it was taken.  After a retake of an earlier release, only a person can tell whether it
+ * belonged to the attempt. */
+static void take_late(struct application_work *work, int32_t part)
+{
+    const struct application_exam *exam = &work->after->exam;
+    if (!is_of_old(work) &&
+        (exam->missed | (exam->attempt == 1 ? exam_parts_lapsed(exam) : 0)) & part)
+        reopen_parts(work, part);
+}
+
+struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    const struct application_correction *wish = &work->event->is.correction;
+    int32_t part = wish->part == EXAM_PART_ONE ? EXAM_ONE : EXAM_TWO;
+    int32_t unsat = is_of_old(work) ? 0 : exam->missed | exam_parts_lapsed(exam);
+    bool has_one = exam->part_one != EXAM_OPEN && exam->sat_one == exam->attempt;
+    if (part == EXAM_TWO && is_of_old(work))
+        return application_refuse(APPLICATION_REASON_PART_SCORED_HERE);
+    if (!is_current(exam, wish->id))
+        return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
+    if (!((exam_parts_in(exam) | unsat | (has_one ? EXAM_ONE : 0)) & part))
+        return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
+    /* A part counts as missed only beside one that was taken. */
+    reopen_parts(work, part | unsat);
+    application_corrected(work);
+    return wf_applied();
+}
+
+struct wf_verdict application_rule_lapse_undone(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    if (is_of_old(work) || !exam_has_lapsed(exam, work->after->state))
+        return application_rule_refuse_ended(work);
+    if (!is_current(exam, work->event->is.correction.id))
+        return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
+    struct wf_verdict verdict = application_rule_reopening(work);
+    reopen_parts(work, exam_parts_lapsed(exam));
+    return verdict;
 }
 
 /* ---- part one ---- */
@@ -194,6 +443,10 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
         reason = APPLICATION_REASON_DATE_AHEAD;
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
+    take_late(work, EXAM_ONE);
+    /* Whether a score is the same would tell a portal what is held. */
+    if (exam->is_one_untold && exam->hold == EXAM_HELD_BY_OFFICE && !application_by_staff(work))
+        return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
     if (exam->part_one != EXAM_OPEN)
         return part->correct == exam->correct
                    ? application_unchanged(work, APPLICATION_REASON_KNOWN)
@@ -203,41 +456,10 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
     exam->correct = part->correct;
     exam->items = part->items;
     begin_scoring(work);
-    application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
+    exam->is_one_untold = exam->hold != EXAM_NOT_HELD;
+    if (!exam->hold)
+        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
     decide(work);
-    return wf_applied();
-}
-
-static void take_endorsement_back(struct application_work *work)
-{
-    if (work->after->state != APPLICATION_ENDORSED)
-        return;
-    application_push(work, APPLICATION_UNGRANT)->day = work->after->decided_on;
-    application_enter(work, APPLICATION_EXAM_ELIGIBLE);
-    application_come_back(work);
-}
-
-/* Undoes what the wrong result caused and waits for the right one.  SPEC 2.12 */
-struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
-{
-    struct application_state *after = work->after;
-    struct application_exam *exam = &after->exam;
-    const struct application_correction *wish = &work->event->is.correction;
-    if (wish->part != EXAM_PART_ONE)
-        return application_refuse(APPLICATION_REASON_PART_SCORED_HERE);
-    if (!is_current(exam, wish->id))
-        return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
-    if (exam->part_one == EXAM_OPEN || exam->sat_one != exam->attempt)
-        return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
-    take_endorsement_back(work);
-    exam->part_one = EXAM_OPEN;
-    exam->correct = exam->items = 0;
-    exam->retake_from = exam->retake_on = WF_NO_DATE;
-    exam->retake_parts = 0;
-    exam->step = EXAM_SCORING;
-    after->eligible_until = WF_NO_DATE;
-    after->due = application_end_of(work, application_today(work) + work->policy->held_days);
-    application_corrected(work);
     return wf_applied();
 }
 
@@ -251,7 +473,7 @@ static enum application_reason_id may_hand_in(const struct application_work *wor
         return APPLICATION_REASON_EXAM_UNKNOWN;
     if (application_is_ahead(work, exam->sitting_on))
         return APPLICATION_REASON_DATE_AHEAD;
-    if (exam->part_two == EXAM_PASSED)
+    if (exam->part_two == EXAM_PASSED && !exam->hold)
         return APPLICATION_REASON_PART_PASSED;
     if (exam->part_two != EXAM_OPEN || exam->paper[0])
         return APPLICATION_REASON_ESSAY_TWICE;
@@ -265,6 +487,7 @@ static enum application_reason_id may_hand_in(const struct application_work *wor
 struct wf_verdict application_rule_exam_essay(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
+    take_late(work, EXAM_TWO);
     enum application_reason_id reason = may_hand_in(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
@@ -283,9 +506,11 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
     struct application_exam *exam = &work->after->exam;
     const struct application_paper_result *result = &work->event->is.paper_result;
     bool appealed = exam->step == EXAM_FAILED;
-    if (strcmp(result->handle, exam->paper) != 0 || result->resolution <= exam->resolution)
+    if (strcmp(result->handle, exam->paper) != 0 || result->resolution <= exam->resolution ||
+        application_exam_is_recorded(exam))
         return wf_ignored();
     exam->resolution = result->resolution;
+    exam->appealed_on = 0;
     exam->resolved_on = application_today(work);
     exam->part_two = result->passed ? EXAM_PASSED : EXAM_NOT_PASSED;
     exam->score_hundredths = result->score_hundredths;
@@ -298,6 +523,9 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
         decide(work);
         return wf_applied();
     }
+    const struct wf_edition *edition = application_edition(work, application_today(work));
+    if (edition && !is_of_old(work))
+        leave_time(work, edition->exam_retake_notice_days);
     if (exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED)
         endorse(work);
     else
@@ -307,21 +535,39 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
 
 /* ---- an exam that was taken elsewhere ---- */
 
+/* The paper's handle stays, so that the paper still ends with the application. */
+static void set_exam_aside(struct application_state *after)
+{
+    struct application_exam *exam = &after->exam;
+    after->exam_here = *exam;
+    memset(exam->id, 0, sizeof exam->id);
+    exam->correct = exam->items = exam->essays_on = exam->parts = exam->missed = 0;
+    exam->hold = EXAM_NOT_HELD;
+    forget_scores(exam);
+}
+
 struct wf_verdict application_rule_exam_recorded(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     const struct application_correction *result = &work->event->is.correction;
-    if (work->after->portal[0] || exam->id[0] || exam->step == EXAM_OVER)
+    bool was_canceled = exam->step == EXAM_ELIGIBLE && exam->attempt > 0;
+    if ((is_of_old(work) && (work->after->portal[0] || exam->id[0])) || exam_is_under_way(exam) ||
+        exam->step == EXAM_OVER)
         return application_refuse(APPLICATION_REASON_EXAM_NOT_OURS);
+    if (exam->appealed_on)
+        return application_refuse(APPLICATION_REASON_APPEAL_OPEN);
     if (result->on > application_today(work))
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
-    if (result->on <= exam->sitting_on)
+    if (result->on <= exam->sitting_on && !was_canceled)
         return application_refuse(APPLICATION_REASON_EXAM_NOT_LATER);
+    remember_attempt(work);
+    if (exam->id[0])
+        set_exam_aside(work->after);
     for (int32_t part = EXAM_PART_ONE; part <= EXAM_PART_TWO; part++) {
         if (*part_of(exam, part) != EXAM_PASSED)
             *part_of(exam, part) = result->part >> part & 1 ? EXAM_PASSED : EXAM_NOT_PASSED;
     }
-    exam->attempt++;
+    exam->attempt += !was_canceled;
     exam->sitting_on = result->on;
     exam->retake_on = WF_NO_DATE;
     exam->retake_parts = 0;
@@ -330,7 +576,6 @@ struct wf_verdict application_rule_exam_recorded(struct application_work *work)
     return wf_applied();
 }
 
-/* The time that the wrong result took is not held against the applicant. */
 struct wf_verdict application_rule_exam_unrecorded(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -338,14 +583,17 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     if (!application_exam_is_recorded(&after->exam))
         return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
     take_endorsement_back(work);
-    memset(&after->exam, 0, sizeof after->exam);
-    after->exam.sitting_on = after->exam.retake_on = WF_NO_DATE;
-    after->exam.retake_from = after->exam.resolved_on = WF_NO_DATE;
-    if (after->eligible_until != WF_NO_DATE) {
-        if (after->eligible_until < today + work->policy->held_days)
-            after->eligible_until = today + work->policy->held_days;
-        after->due = application_end_of(work, after->eligible_until);
+    after->exam_here.is_paper_gone |= after->exam.is_paper_gone;
+    after->exam = after->exam_here;
+    memset(&after->exam_here, 0, sizeof after->exam_here);
+    if (!after->exam.attempt) {
+        after->exam.sitting_on = after->exam.retake_on = WF_NO_DATE;
+        after->exam.retake_from = after->exam.resolved_on = WF_NO_DATE;
     }
+    struct application_attempts *attempts = &after->attempts;
+    while (attempts->count && attempts->list[attempts->count - 1].number >= after->exam.attempt)
+        memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
+    leave_time(work, 0);
     application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, today);
     return wf_applied();
 }
@@ -382,11 +630,14 @@ struct wf_verdict application_rule_exam_retake(struct application_work *work)
     enum application_reason_id reason = may_retake(work, wish);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    if (exam->retake_on != wish->sitting_on)
+    bool is_news = exam->retake_on != wish->sitting_on;
+    if (is_news)
         exam->retake_parts = 0;
     exam->retake_on = wish->sitting_on;
     exam->retake_parts |= 1 << wish->part;
     application_tell(work, INTAKE_OUTCOME_EXAM_RETAKE, 0);
+    if (is_news)
+        application_mail(work, APPLICATION_MAIL_EXAM_RETAKE, wish->sitting_on);
     return wf_applied();
 }
 
@@ -408,10 +659,15 @@ struct wf_verdict application_rule_exam_appeal(struct application_work *work)
         return application_refuse(APPLICATION_REASON_NOTHING_FAILED);
     if (exam->appeals >> appeal->kind & 1)
         return application_refuse(APPLICATION_REASON_APPEAL_TWICE);
-    if (appeal->kind == APPEAL_RESCORE && is_text_gone(work))
+    if (exam->is_paper_gone || (appeal->kind == APPEAL_RESCORE && is_text_gone(work)))
         return application_refuse(APPLICATION_REASON_APPEAL_LATE);
+    if (exam->appealed_on) /* endorse-exam takes one at a time */
+        return application_refuse(APPLICATION_REASON_APPEAL_OPEN);
+    if (!is_of_old(work))
+        exam->appealed_on = application_today(work);
     exam->appeals |= 1 << appeal->kind;
     application_push(work, APPLICATION_PAPER_APPEAL)->index = appeal->kind;
     application_tell(work, INTAKE_OUTCOME_EXAM_APPEAL, appeal->kind);
+    application_mail(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work));
     return wf_applied();
 }

@@ -74,11 +74,13 @@ void application_appeal_paper(struct wf_plan *plan, const struct application_sta
     wf_plan_send(plan, WF_MESSAGE_PAPER_APPEAL_WANTED, after->exam.paper, &message.base);
 }
 
-void application_end_paper(struct wf_plan *plan, const struct application_state *after)
+void application_end_paper(struct wf_plan *plan, const struct application_state *before,
+                           enum application_state_id state)
 {
     Endorse__V1__PaperEnded message = ENDORSE__V1__PAPER_ENDED__INIT;
-    message.reason = (char *)application_state_name(after->state);
-    wf_plan_send(plan, WF_MESSAGE_PAPER_ENDED, after->exam.paper, &message.base);
+    message.reason = (char *)application_state_name(
+        application_state_is_final(state) ? state : APPLICATION_WITHDRAWN);
+    wf_plan_send(plan, WF_MESSAGE_PAPER_ENDED, before->exam.paper, &message.base);
 }
 
 /* ---- to the portal ---- */

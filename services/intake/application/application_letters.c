@@ -308,7 +308,8 @@ static void say_part(struct draft *draft, const char *locale, const char *text, 
            {"score", wf_hundredths(score, "", "")}, {"most", most ? wf_number(most) : ""},
            {"mark", most && mark ? wf_number(mark) : ""});
     if (!most && part != EXAM_PASSED && !application_exam_is_recorded(exam))
-        wf_buffer_format(out, " %s", wf_in(locale, TEXT_PART_ABSENT));
+        wf_buffer_format(out, " %s",
+                         wf_in(locale, exam->missed ? TEXT_PART_MISSED : TEXT_PART_ABSENT));
 }
 
 static void put_parts(struct draft *draft, const char *name, const char *locale)
@@ -470,6 +471,18 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_EXAM_ELIGIBLE:
         put_day(draft, "eligible-until", effect->day);
         (void)put_reasons(draft, false);
+        break;
+    case APPLICATION_MAIL_EXAM_SCHEDULED:
+    case APPLICATION_MAIL_EXAM_MOVED:
+    case APPLICATION_MAIL_EXAM_RETAKE:
+        put_day(draft, "sitting-on", effect->day);
+        break;
+    case APPLICATION_MAIL_EXAM_CANCELED:
+        put_day(draft, "sitting-on", effect->day);
+        put_day(draft, "eligible-until", state->eligible_until);
+        break;
+    case APPLICATION_MAIL_EXAM_APPEAL:
+        put_day(draft, "appealed-on", effect->day);
         break;
     case APPLICATION_MAIL_EXAM_FEEDBACK:
         put_exam(draft);

@@ -1,6 +1,7 @@
 /* Who gets a letter, and what happens when one is late or fails.  SPEC 7 and 2.16. */
 #include "application_rules.h"
 
+#include "application_exam.h"
 #include "application_judge.h"
 
 #include <string.h>
@@ -141,17 +142,13 @@ static void mind_transfer(struct application_work *work)
 
 static const wf_time reminder_lead = 30 * WF_DAY; /* assumed */
 
-static bool is_sitting(const struct application_state *state)
-{
-    return state->exam.step == EXAM_SCHEDULED || state->exam.step == EXAM_SCORING;
-}
-
 /* A deadline that is already closer than that gets no reminder: its own letter has just named it. */
 static void set_reminder(struct application_work *work)
 {
     struct application_state *after = work->after;
-    bool is_applicants_turn = after->state == APPLICATION_REGISTERED ||
-                              (after->state == APPLICATION_EXAM_ELIGIBLE && !is_sitting(after));
+    bool is_applicants_turn =
+        after->state == APPLICATION_REGISTERED ||
+        (after->state == APPLICATION_EXAM_ELIGIBLE && !exam_is_under_way(&after->exam));
     wf_time at = after->due - reminder_lead;
     if (!is_applicants_turn)
         after->remind_at = 0;
@@ -255,7 +252,7 @@ static wf_time announced(const struct application_state *state, const char *temp
         return state->emerging ? state->emerging_ends : 0;
     for (size_t i = 0; i < sizeof letters / sizeof letters[0]; i++) {
         if (strcmp(template_name, letters[i].template_name) == 0 &&
-            state->state == letters[i].state && !is_sitting(state))
+            state->state == letters[i].state && !exam_is_under_way(&state->exam))
             return state->due;
     }
     return 0;

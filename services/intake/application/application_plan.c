@@ -34,7 +34,7 @@ struct planning {
     struct outcome_plan outcomes;
     struct intake *intake;
     const struct application_event *event;
-    const struct application_state *after;
+    const struct application_state *before, *after;
     const char *id; /* of the application */
 };
 
@@ -427,7 +427,7 @@ static void carry_out(struct planning *planning, const struct application_effect
         application_appeal_paper(planning->outcomes.plan, planning->after, effect->index);
         break;
     case APPLICATION_PAPER_END:
-        application_end_paper(planning->outcomes.plan, planning->after);
+        application_end_paper(planning->outcomes.plan, planning->before, planning->after->state);
         break;
     case APPLICATION_EFFECT_NONE:
         break;
@@ -463,6 +463,7 @@ static int application_plan(void *service, const void *before, const void *event
     struct planning planning = {.outcomes = {.plan = plan, .meta = &told->meta},
                                 .intake = service,
                                 .event = told,
+                                .before = before,
                                 .after = after,
                                 .id = told->meta.self.id};
     outcome_plan_hold(&planning.outcomes);

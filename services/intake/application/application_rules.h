@@ -55,7 +55,10 @@ application_rule_f application_rule_entry_late, application_rule_entry,
 application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
     application_rule_exam_part, application_rule_part_withdrawn, application_rule_exam_recorded,
     application_rule_exam_unrecorded, application_rule_exam_essay, application_rule_paper_result,
-    application_rule_exam_retake, application_rule_exam_appeal;
+    application_rule_exam_retake, application_rule_exam_appeal, application_rule_exam_missed,
+    application_rule_exam_hold, application_rule_lapse_undone;
+/* After each step: no deadline runs while the examinee waits for us, and each such wait has its first day. */
+void application_mind_exam(struct application_work *work);
 /* application_letters_core.c */
 application_rule_f application_rule_mail_reported;
 /* application_people_core.c */

@@ -259,6 +259,8 @@ static void note_review_over(const struct application_news *news,
 static bool is_private(const struct application_news *news, const struct application_event *event)
 {
     enum application_event_id kind = event->kind;
+    if (kind == APPLICATION_EVENT_EXAM_MISSED) /* beside another part, it is a failure */
+        return news->after->exam.hold && news->after->exam.missed;
     if (kind == APPLICATION_EVENT_REVIEW)
         return strcmp(news->after->pending.reviewer, event->is.act.decision.reviewer) == 0;
     return kind == APPLICATION_EVENT_RULING || kind == APPLICATION_EVENT_RECALL ||

@@ -1,6 +1,7 @@
 /* An application's story and what it waits for.  People appear by ID only. */
 #include "application_words.h"
 
+#include "application_exam.h"
 #include "application_judge.h"
 #include "application_outcomes.h"
 #include "requirements_words.h"
@@ -387,6 +388,12 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_EXAM_SCHEDULED:
         wf_say(out, TEXT_EXAM_SCHEDULED, {"date", wf_day(locale, is->sitting.on)});
         break;
+    case APPLICATION_EVENT_EXAM_MISSED:
+        say_correction(TEXT_EXAM_MISSED, &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_EXAM_HOLD:
+        wf_buffer_text(out, is->sitting.is_held ? TEXT_EXAM_HELD : TEXT_EXAM_RELEASED);
+        break;
     case APPLICATION_EVENT_EXAM_RETAKE:
         wf_say(out, TEXT_EXAM_RETAKE, {"date", wf_day(locale, is->retake.sitting_on)});
         break;
@@ -409,7 +416,9 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         say_correction(TEXT_EXCEPTION_WITHDRAWN, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_PART_WITHDRAWN:
-        say_correction(TEXT_PART_WITHDRAWN, &is->correction, locale, out);
+        say_correction(is->correction.part == EXAM_PART_TWO ? TEXT_ESSAYS_WITHDRAWN
+                                                            : TEXT_PART_WITHDRAWN,
+                       &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_REOPENED:
         say_correction(TEXT_REOPENED, &is->correction, locale, out);
@@ -489,6 +498,10 @@ static const char *waiting_text(const struct intake_policy *policy,
     const char *step = NTH(exam_steps, state->exam.step);
     if (requirements_bar(state) == BAR_NOT_NEEDED && !application_state_is_final(state->state))
         return TEXT_WAIT_NOT_NEEDED;
+    if (state->state == APPLICATION_EXAM_ELIGIBLE && exam_is_appealed(&state->exam))
+        return TEXT_WAIT_APPEAL;
+    if (state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.retake_parts)
+        return TEXT_WAIT_RETAKE_SITTING;
     if (application_is_being_scored(state))
         return TEXT_WAIT_BEING_SCORED;
     if (state->pending.kind == PENDING_RESUMPTION)

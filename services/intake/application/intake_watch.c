@@ -1,5 +1,7 @@
 #include "intake_watch.h"
 
+#include "application_exam.h"
+
 static const wf_time reviewer_patience = 7 * WF_DAY;
 
 wf_time intake_watch_raters(const struct application_state *application)
@@ -28,6 +30,11 @@ wf_time intake_watch_reviewer(const struct application_state *application)
     return since + reviewer_patience;
 }
 
+static wf_time late_after(wf_date day)
+{
+    return day ? wf_time_from_utc_date(day + EXAM_LATE_DAYS + 1) : WF_NEVER;
+}
+
 void intake_watch_application(struct wf_plan *plan, const struct application_state *before,
                               const struct application_state *after)
 {
@@ -35,11 +42,17 @@ void intake_watch_application(struct wf_plan *plan, const struct application_sta
                   intake_watch_raters(after));
     wf_plan_watch(plan, WF_CONDITION_REVIEWER_MISSING, intake_watch_reviewer(before),
                   intake_watch_reviewer(after));
+    wf_plan_watch(plan, WF_CONDITION_EXAM_RESULTS_MISSING, late_after(before->exam.owed_on),
+                  late_after(after->exam.owed_on));
+    wf_plan_watch(plan, WF_CONDITION_EXAM_RESULTS_HELD, late_after(before->exam.ready_on),
+                  late_after(after->exam.ready_on));
 }
 
 /* The number of waiting papers is secret, because it could reveal the progress of one paper. */
 const struct wf_watched intake_watched[] = {
     {.condition = WF_CONDITION_RATERS_SILENT, .noun = "application"},
+    {.condition = WF_CONDITION_EXAM_RESULTS_MISSING, .noun = "application"},
+    {.condition = WF_CONDITION_EXAM_RESULTS_HELD, .noun = "application", .is_number_secret = true},
     {.condition = WF_CONDITION_REVIEWER_MISSING, .noun = "application"},
     {.condition = WF_CONDITION_PAPER_UNCHECKED,
      .index = "redaction",

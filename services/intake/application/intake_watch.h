@@ -10,7 +10,7 @@ wf_time intake_watch_raters(const struct application_state *application);
 /* When a missing reviewer starts to need attention, or WF_NEVER. */
 wf_time intake_watch_reviewer(const struct application_state *application);
 
-/* Updates the index rows of both conditions. */
+/* Updates the index rows of all conditions of an application. */
 void intake_watch_application(struct wf_plan *plan, const struct application_state *before,
                               const struct application_state *after);
 

@@ -99,7 +99,8 @@ static void add_ends(struct read_brief *brief, const struct application_state *s
     if (state->state == APPLICATION_EXPIRED)
         brief->ended[READ_END_FILE] = state->since;
     else if ((is_draft && state->state != APPLICATION_EMERGING) ||
-             (state->state == APPLICATION_EXAM_ELIGIBLE && !brief->is_scored))
+             (state->state == APPLICATION_EXAM_ELIGIBLE && !exam_is_under_way(&state->exam) &&
+              !exam_is_appealed(&state->exam) && !state->exam.retake_parts))
         brief->ends[READ_END_FILE] = state->due;
     if (state->emerging)
         brief->ends[READ_END_EMERGING] = state->emerging_ends;
@@ -130,15 +131,33 @@ static void add_payments(struct read_brief *brief, const struct application_stat
     }
 }
 
-static size_t size_with(int32_t reviewers)
+static size_t size_with(int32_t reviewers, bool has_exam)
 {
-    return sizeof(struct read_brief) + (size_t)reviewers * sizeof(struct read_reviewer);
+    return sizeof(struct read_brief) + (size_t)reviewers * sizeof(struct read_reviewer) +
+           (has_exam ? sizeof(struct read_exam) : 0);
+}
+
+const struct read_exam *read_exam_of(const struct read_brief *brief)
+{
+    return brief->has_exam ? (const void *)&brief->reviewers[brief->reviewer_count] : NULL;
+}
+
+static void add_exam(struct read_brief *brief, const struct application_state *state)
+{
+    struct read_exam *kept = (void *)&brief->reviewers[brief->reviewer_count];
+    brief->has_exam = true;
+    memcpy(&kept->exam, &state->exam, sizeof kept->exam);
+    memcpy(&kept->attempts, &state->attempts, sizeof kept->attempts);
+    kept->eligible_until = state->eligible_until;
+    kept->has_portal = state->portal[0];
+    kept->can_reopen = !state->ratings_removed_on;
 }
 
 struct read_brief *read_brief_new(const struct intake_policy *policy,
                                   const struct application_state *state, wf_time now)
 {
-    struct read_brief *brief = g_malloc0(size_with(state->reviewer_count));
+    bool has_exam = state->state == APPLICATION_EXAM_ELIGIBLE || state->exam.attempt > 0;
+    struct read_brief *brief = g_malloc0(size_with(state->reviewer_count, has_exam));
     memcpy(brief->association, state->registration.association, sizeof brief->association);
     memcpy(brief->applicant, state->registration.person, sizeof brief->applicant);
     brief->state = state->state;
@@ -176,6 +195,8 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
         if (!state->reviewers[i].withdrawn)
             add_reviewer(brief, state, &state->reviewers[i]);
     }
+    if (has_exam)
+        add_exam(brief, state);
     if (application_is_draft(state->state) &&
         (brief->awaited || brief->trouble || brief->by_hand)) {
         brief->needs = application_needs(policy, state, now);
@@ -190,8 +211,8 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
 
 bool read_brief_equal(const struct read_brief *one, const struct read_brief *other)
 {
-    return one->reviewer_count == other->reviewer_count &&
-           memcmp(one, other, size_with(one->reviewer_count)) == 0;
+    return one->reviewer_count == other->reviewer_count && one->has_exam == other->has_exam &&
+           memcmp(one, other, size_with(one->reviewer_count, one->has_exam)) == 0;
 }
 
 /* ---- where it stands ---- */
@@ -360,6 +381,51 @@ static struct read_place place_in_review(const struct read_asked *asked,
                                first->due};
 }
 
+/* The coordinator hears of what the exam office has left for too long, and of all that no one else would do. */
+static struct read_place place_in_exam(const struct read_asked *asked,
+                                       const struct read_brief *brief)
+{
+    const struct read_exam *kept = read_exam_of(brief);
+    const struct application_exam *exam = &kept->exam;
+    bool is_alone = !asked->has_registrar && !kept->has_portal;
+    wf_date late = asked->today - EXAM_LATE_DAYS,
+            owed_on = exam->owed_on ? exam->owed_on : exam->sitting_on;
+    if (exam_parts_lapsed(exam))
+        return (struct read_place){
+            "exam", "exam-lapsed", "me", NULL, start_of(asked, exam->sitting_on), 0};
+    if (exam_is_under_way(exam) && exam_parts_owed(exam) && owed_on < asked->today)
+        return (struct read_place){
+            "exam", "exam-results",           is_alone || owed_on <= late ? "me" : "exam",
+            NULL,   start_of(asked, owed_on), 0};
+    if (exam->ready_on && (is_alone || exam->ready_on <= late))
+        return (struct read_place){"exam", "exam-held", "me", NULL, start_of(asked, exam->ready_on),
+                                   0};
+    if (exam_is_appealed(exam))
+        return (struct read_place){"exam",
+                                   "appeal",
+                                   "exam",
+                                   NULL,
+                                   exam->appealed_on ? start_of(asked, exam->appealed_on)
+                                                     : brief->since,
+                                   0};
+    if (exam->retake_parts ? is_alone || exam->retake_on <= late
+                           : is_alone && exam->step == EXAM_ELIGIBLE)
+        return (struct read_place){
+            "exam", "exam-office", "me",
+            NULL,   brief->since,  exam->retake_parts ? exam->retake_on : last_day(asked, brief)};
+    if (brief->is_scored)
+        return (struct read_place){"exam",
+                                   "scoring",
+                                   "exam",
+                                   NULL,
+                                   brief->essays_on ? start_of(asked, brief->essays_on)
+                                                    : brief->since,
+                                   0};
+    return (struct read_place){"exam",       brief->exam_step == EXAM_FAILED ? "retake" : "sitting",
+                               "exam",       NULL,
+                               brief->since, last_day(asked, brief)};
+}
+
 static struct read_place place_by_state(const struct read_asked *asked,
                                         const struct read_brief *brief)
 {
@@ -372,17 +438,7 @@ static struct read_place place_by_state(const struct read_asked *asked,
     if (brief->state != APPLICATION_EXAM_ELIGIBLE)
         return (struct read_place){
             "closed", application_state_name(brief->state), "", NULL, brief->since, 0};
-    if (brief->is_scored)
-        return (struct read_place){"exam",
-                                   "scoring",
-                                   "exam",
-                                   NULL,
-                                   brief->essays_on ? start_of(asked, brief->essays_on)
-                                                    : brief->since,
-                                   0};
-    return (struct read_place){"exam",       brief->exam_step == EXAM_FAILED ? "retake" : "sitting",
-                               "exam",       NULL,
-                               brief->since, last_day(asked, brief)};
+    return place_in_exam(asked, brief);
 }
 
 static struct read_place place_by_bar(const struct read_asked *asked,

@@ -113,13 +113,18 @@ void read_files_close(struct intake *intake)
 int read_files_each(struct intake *intake, const char *association, read_brief_f *each,
                     void *context, struct wf_error *error)
 {
-    GHashTableIter files;
-    void *id, *brief;
+    GHashTableIter shelves, files;
+    void *at, *shelf, *id, *brief;
     if (refresh(intake, error) < 0)
         return -1;
-    g_hash_table_iter_init(&files, shelf_of(intake->files, association));
-    while (g_hash_table_iter_next(&files, &id, &brief))
-        each(context, id, brief);
+    g_hash_table_iter_init(&shelves, intake->files->shelves);
+    while (g_hash_table_iter_next(&shelves, &at, &shelf)) {
+        if (!wf_office_serves(association, at))
+            continue;
+        g_hash_table_iter_init(&files, shelf);
+        while (g_hash_table_iter_next(&files, &id, &brief))
+            each(context, id, brief);
+    }
     return 0;
 }
 

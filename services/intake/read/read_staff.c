@@ -1,7 +1,26 @@
 #include "read_view.h"
 
+#include "account.h"
 #include "wf_json.h"
 #include "wf_staff.h"
+
+/* The gate has just read the accounts for any question of staff. */
+static bool has_registrar(struct intake *intake, const char *association)
+{
+    GHashTable *members = intake->accounts ? account_members_read(intake) : NULL;
+    GHashTableIter all;
+    void *member;
+    if (!members)
+        return false;
+    g_hash_table_iter_init(&all, members);
+    while (g_hash_table_iter_next(&all, NULL, &member)) {
+        const struct account_state *account = &((struct account_member *)member)->state;
+        if ((account_roles_at(account, association) | account_roles_at(account, STAFF_NETWORK)) &
+            STAFF_REGISTRAR)
+            return true;
+    }
+    return false;
+}
 
 int read_asked_begin(struct read_asked *asked, struct intake *intake,
                      const Endorse__V1__StaffQuestion *question, struct wf_error *error)
@@ -14,6 +33,7 @@ int read_asked_begin(struct read_asked *asked, struct intake *intake,
     if (!asked->association)
         return wf_fail(error, WF_NOT_FOUND, "no such association");
     asked->today = wf_policy_local_date(intake->policy.book, asked->association, asked->now);
+    asked->has_registrar = has_registrar(intake, question->association);
     asked->arguments = json_loads(question->json, 0, NULL);
     return 0;
 }

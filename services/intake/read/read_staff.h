@@ -2,6 +2,7 @@
 #ifndef READ_STAFF_H
 #define READ_STAFF_H
 
+#include "application_exam.h"
 #include "application_judge.h"
 #include "intake_service.h"
 #include "outcome_plan.h"
@@ -11,7 +12,7 @@
 
 struct read_brief;
 
-read_answer_f read_one_file, read_files, read_own_file, read_session;
+read_answer_f read_one_file, read_files, read_examinees, read_own_file, read_session;
 /* {type, id, arguments}: a question of wf_held.h, whose answer must be about the question's person.  NULL: see the error. */
 json_t *read_own_copy(struct intake *intake, const Endorse__V1__StaffQuestion *question,
                       const json_t *asked, struct wf_error *error);
@@ -30,7 +31,7 @@ void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, c
                      const struct application_state *before, const struct application_state *after,
                      wf_time now);
 void read_files_close(struct intake *intake);
-/* Shows each of the association's applications as it is committed. */
+/* Shows each of the association's applications as it is committed, or with STAFF_NETWORK those of all. */
 typedef void read_brief_f(void *context, const char *id, const struct read_brief *brief);
 int read_files_each(struct intake *intake, const char *association, read_brief_f *each,
                     void *context, struct wf_error *error) WF_MUST_CHECK;
@@ -47,6 +48,7 @@ struct read_asked {
     json_t *arguments;
     wf_time now;
     wf_date today;
+    bool has_registrar; /* the association has one, or the network does */
 };
 /* WF_NOT_FOUND unless the role may see applications.  After success, end it with read_asked_reply. */
 int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMessage *payload,
@@ -82,7 +84,7 @@ struct read_brief {
     int32_t category, age_line, sector, exam_step, trouble;
     int32_t ratings, awaited, against, reviewer_count;
     bool by_hand, is_scored, has_ratings, is_removed, is_held, is_contested;
-    bool by_applicant;
+    bool by_applicant, has_exam;
     wf_time noticed_at;     /* application_first_notice */
     bool is_opposed_before; /* another application of theirs has a rating against them */
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
@@ -111,6 +113,14 @@ struct read_brief {
         wf_time drafted_at;
     } reviewers[]; /* those who are assigned */
 };
+/* Few applications have an exam, so only their briefs are followed by this. */
+struct read_exam {
+    struct application_exam exam;
+    struct application_attempts attempts;
+    wf_date eligible_until;
+    bool has_portal, can_reopen;
+};
+const struct read_exam *read_exam_of(const struct read_brief *brief); /* NULL: it has none */
 /* The caller frees it with g_free. */
 struct read_brief *read_brief_new(const struct intake_policy *policy,
                                   const struct application_state *state, wf_time now);

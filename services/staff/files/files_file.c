@@ -158,6 +158,8 @@ void files_file(struct page *page)
     wf_put_flag(file, "needs_reviewer",
                 files_is(file, "wait", "assignment") || files_is(file, "wait", "gone"));
     wf_put_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
+    wf_put_flag(file, "is_registrar", staff_roles_here(page) & STAFF_REGISTRAR);
+    wf_put_flag(file, "can_invite", page->role == STAFF_COORDINATOR && !page->is_stand_in);
     wf_put(file, "steps", steps_of(page, file));
     wf_put_text(file, "waits_for", files_say_wait(page, file));
     wf_put_text(file, "applicant_email", staff_email(page, wf_text_in(file, "applicant_id")));

@@ -71,6 +71,9 @@ static const struct {
     {"contested", "to return; against 1; submit"},
     {"waiting", "register; ready; member none; submit"},
     {"scoring", "in exam-eligible; sit; part; essay"},
+    {"failed by delay", "in exam-eligible; old sit; old part; @2026-04-02; old tick"},
+    {"expired by delay", "in exam-eligible; old sit; @2026-04-02; old tick"},
+    {"withheld", "in exam-eligible; sit; S: withhold; part; essay; result"},
     {"failed two", "scoring; result ex1 fail"},
     {"in expired", "register; @2026-07-01; tick; @2026-07-01"},
 };
@@ -124,6 +127,10 @@ bool application_script_event(struct application_script *script, const char *tex
     memset(event, 0, sizeof *event);
     if (set_scene(script, text))
         return false;
+    if (strncmp(text, "old ", 4) == 0) { /* a line of a journal from before the exam office */
+        event->meta.revisions_behind = WF_REVISIONS - WF_REVISION_EXAM_OFFICE;
+        text += 4;
+    }
     if (strncmp(text, "B: ", 3) == 0) { /* another portal says it */
         portal = "portal/B";
         text += 3;

@@ -627,6 +627,18 @@ static void verb_unpart(const struct words *words, struct application_event *eve
     correct(words, event, APPLICATION_EVENT_PART_WITHDRAWN, "ex1");
     event->is.correction.part = atoi(word_or(words, 2, "1"));
 }
+/* miss <exam> */
+static void verb_miss(const struct words *words, struct application_event *event)
+{
+    correct(words, event, APPLICATION_EVENT_EXAM_MISSED, "ex1");
+}
+/* withhold yes|no <day> */
+static void verb_withhold(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_EXAM_HOLD;
+    event->is.sitting.is_held = strcmp(word_or(words, 1, "yes"), "yes") == 0;
+    event->is.sitting.on = date_or_none(word_or(words, 2, "2026-03-02"));
+}
 /* record [bits of the parts passed] [day] */
 static void verb_record(const struct words *words, struct application_event *event)
 {
@@ -795,6 +807,8 @@ static const struct {
     {"sit", verb_sit, false},
     {"part", verb_part, false},
     {"essay", verb_essay, false},
+    {"miss", verb_miss, false},
+    {"withhold", verb_withhold, false},
     {"retake", verb_retake, false},
     {"appeal", verb_appeal, false},
     {"result", verb_result, true},

@@ -2,6 +2,7 @@
 
 #include "wf_say.h"
 
+#include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
 #include "office_texts.def"
@@ -23,6 +24,13 @@ static bool staffs_committee(const struct wf_staff_request *request)
             act->kind == ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_END);
 }
 
+static bool records_exam(const struct wf_staff_request *request)
+{
+    const Endorse__V1__FileAct *act = (const void *)request->payload;
+    return request->message == WF_MESSAGE_FILE_ACT &&
+           act->kind == ENDORSE__V1__FILE_ACT_KIND__FILE_EXAM;
+}
+
 /* Owners answer a question for the place and the role that it names, so those must be the asker's. */
 static uint32_t roles_used(const struct own *own, const struct wf_staff_request *request,
                            uint32_t held)
@@ -40,8 +48,9 @@ int office_admit(const struct own *own, const struct wf_staff_request *request,
                  struct wf_error *error)
 {
     uint32_t held = account_roles_at(&own->member->state, own->place);
-    uint32_t allowed =
-        staffs_committee(request) ? STAFF_CHIEF_READER : rights[request->message].roles;
+    uint32_t allowed = staffs_committee(request) ? STAFF_CHIEF_READER
+                       : records_exam(request)   ? STAFF_REGISTRAR
+                                                 : rights[request->message].roles;
     bool audits_all = account_roles_at(&own->member->state, STAFF_OPS) & STAFF_AUDITOR;
     bool needs_right = rights[request->message].is_only_theirs || request->to.service == WF_EXAM ||
                        strcmp(own->place, STAFF_NETWORK) == 0 ||

@@ -231,6 +231,8 @@ static bool decides(const struct wf_staff_request *request)
     case WF_MESSAGE_DECISION_WITHDRAWN:
     case WF_MESSAGE_APPLICATION_EXCEPTION_GRANTED:
     case WF_MESSAGE_APPLICATION_EXCEPTION_WITHDRAWN:
+    case WF_MESSAGE_ESSAY_SUBMITTED:
+    case WF_MESSAGE_EXAM_MISSED:
     case WF_MESSAGE_EXAM_PART_RESULT:
     case WF_MESSAGE_EXAM_PART_WITHDRAWN:
         return true;

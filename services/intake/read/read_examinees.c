@@ -1,0 +1,382 @@
+/* The registrar's lists of examinees and sittings, from the briefs.  SPEC 15.5. */
+#include "read_staff.h"
+
+#include "application_exam_plan.h"
+#include "own_case.h"
+#include "person_cards.h"
+#include "person_directory.h"
+#include "wf_category_names.h"
+#include "wf_slice.h"
+#include "wf_staff.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { ROWS_MOST = 80, SITTINGS_MOST = 200 }; /* fit one frame */
+
+/* One attempt, or the wait for the first. */
+struct row {
+    const char *id, *sort_key, *stage;
+    const struct read_brief *brief;
+    const struct read_exam *kept;
+    const struct wf_association *association;
+    struct application_attempt attempt;
+    bool is_earlier;
+};
+
+struct listing {
+    struct read_asked asked; /* without an association, since the network is none */
+    struct own own;
+    const struct view *view;
+    wf_date on, from, until;
+    GArray *rows;
+    int own_count;
+};
+
+/* ---- where an attempt stands ---- */
+
+static const char *stage_under_way(const struct application_exam *exam, wf_date today)
+{
+    if (exam->step == EXAM_SCHEDULED && exam->sitting_on >= today)
+        return "scheduled";
+    if (exam_parts_owed(exam))
+        return "missing";
+    if (exam->ready_on)
+        return "held";
+    return today >= MAX(exam->essays_on, exam->sitting_on) + EXAM_SLOW_DAYS ? "slow" : "scoring";
+}
+
+static const char *stage_of(const struct row *row, wf_date today)
+{
+    const struct application_exam *exam = &row->kept->exam;
+    enum application_state_id state = row->brief->state;
+    bool is_open = state == APPLICATION_EXAM_ELIGIBLE;
+    if (exam_has_lapsed(exam, state) &&
+        (is_open || (state == APPLICATION_EXPIRED && row->kept->can_reopen)))
+        return "lapsed";
+    if (is_open && exam_is_appealed(exam))
+        return today >= MAX(exam->appealed_on, exam->resolved_on) + EXAM_SLOW_DAYS ? "slow"
+                                                                                   : "appeal";
+    if (is_open && exam->retake_parts)
+        return "retake";
+    if (exam_is_finished(exam))
+        return exam->step == EXAM_OVER ? "passed" : "not-passed";
+    if (!is_open)
+        return "closed";
+    if (exam->step == EXAM_ELIGIBLE)
+        return exam->attempt ? "absent" : "waiting";
+    return stage_under_way(exam, today);
+}
+
+static bool is_open(const struct row *row)
+{
+    return !row->is_earlier && row->brief->state == APPLICATION_EXAM_ELIGIBLE;
+}
+
+/* ---- the views ---- */
+
+static bool picks_sat(const struct listing *listing, const struct row *row)
+{
+    (void)listing;
+    return row->attempt.number > 0 && !row->attempt.is_elsewhere;
+}
+
+static bool picks_sitting(const struct listing *listing, const struct row *row)
+{
+    const char *stage = wf_text_in(listing->asked.arguments, "stage");
+    return picks_sat(listing, row) && row->attempt.sitting_on == listing->on &&
+           (!stage[0] || strcmp(stage, row->stage) == 0);
+}
+
+static bool picks_waiting(const struct listing *listing, const struct row *row)
+{
+    (void)listing;
+    return is_open(row) && (row->kept->exam.step == EXAM_ELIGIBLE || row->kept->exam.retake_parts);
+}
+
+static bool picks_finished(const struct listing *listing, const struct row *row)
+{
+    return (row->is_earlier || exam_is_finished(&row->kept->exam)) &&
+           row->attempt.sitting_on >= listing->from && row->attempt.sitting_on <= listing->until;
+}
+
+static bool picks_one(const struct listing *listing, const struct row *row)
+{
+    return strcmp(row->id, wf_text_in(listing->asked.arguments, "application")) == 0;
+}
+
+static bool picks_found(const struct listing *listing, const struct row *row)
+{
+    const char *find = wf_text_in(listing->asked.arguments, "find");
+    const struct intake *intake = listing->asked.intake;
+    const char *name = person_directory_name(intake, own_continued(intake, row->brief->applicant),
+                                             row->brief->association);
+    return !row->is_earlier && (!find[0] || g_ascii_strcasecmp(find, row->id) == 0 ||
+                                wf_name_compare(find, name) != WF_NAME_OTHER);
+}
+
+static const struct view {
+    const char *name;
+    bool (*picks)(const struct listing *listing, const struct row *row);
+} views[] = {{"sittings", picks_sat},      {"sitting", picks_sitting}, {"waiting", picks_waiting},
+             {"attempts", picks_finished}, {"one", picks_one},         {"found", picks_found}};
+
+/* One's own released attempts count in a report, which names no one. */
+static void offer(struct listing *listing, struct row *row)
+{
+    const struct intake *intake = listing->asked.intake;
+    if (!listing->view->picks(listing, row))
+        return;
+    if (listing->view->picks != picks_finished &&
+        own_relation(&listing->own, row->brief->applicant) != OWN_OTHER) {
+        /* Under a stage, even the count would tell how one's own exam stands. */
+        listing->own_count += !wf_text_in(listing->asked.arguments, "stage")[0];
+        return;
+    }
+    row->sort_key =
+        person_directory_get(intake, own_continued(intake, row->brief->applicant))->sort_key;
+    g_array_append_val(listing->rows, *row);
+}
+
+static void take_file(void *context, const char *id, const struct read_brief *brief)
+{
+    struct listing *listing = context;
+    const struct wf_policy_book *book = listing->asked.intake->policy.book;
+    struct row row = {.id = id, .brief = brief, .kept = read_exam_of(brief)};
+    if (!row.kept || !(row.association = wf_policy_association(book, brief->association)))
+        return;
+    application_sum_up_attempt(&row.kept->exam, &row.attempt);
+    row.stage = stage_of(&row, wf_policy_local_date(book, row.association, listing->asked.now));
+    offer(listing, &row);
+    row.is_earlier = true;
+    row.stage = "not-passed";
+    for (int32_t i = 0; i < row.kept->attempts.count; i++) {
+        row.attempt = row.kept->attempts.list[i];
+        offer(listing, &row);
+    }
+}
+
+/* ---- the answer: days only, since a time of day could be matched with a reader's work ---- */
+
+static void put_day(json_t *object, const char *name, wf_date day)
+{
+    wf_put(object, name, day > 0 ? json_date(day) : NULL);
+}
+
+static void put_mark(json_t *object, const char *name, bool is)
+{
+    wf_put(object, name, is ? json_true() : NULL);
+}
+
+static json_t *attempt_json(const struct row *row)
+{
+    const struct application_attempt *attempt = &row->attempt;
+    json_t *shown = json_object();
+    wf_put_text(shown, "association", row->brief->association);
+    wf_put(shown, "category", json_category(row->brief->category));
+    wf_put_number(shown, "categoryNumber", row->brief->category);
+    wf_put(shown, "ageLine", json_age_line(row->brief->age_line));
+    wf_put_text(shown, "stage", row->stage);
+    wf_put_number(shown, "attempt", attempt->number);
+    put_day(shown, "on", attempt->sitting_on);
+    put_day(shown, "essaysOn", attempt->essays_on);
+    put_day(shown, "resultOn", attempt->result_on);
+    put_mark(shown, "satOne", attempt->parts & EXAM_ONE);
+    put_mark(shown, "satTwo", attempt->parts & EXAM_TWO);
+    wf_put_text(shown, "partOne", application_part_words[attempt->part_one]);
+    wf_put_text(shown, "partTwo", application_part_words[attempt->part_two]);
+    put_mark(shown, "passed", attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED);
+    wf_put_number(shown, "correct", attempt->correct);
+    wf_put_number(shown, "items", attempt->items);
+    wf_put_optional(shown, "form", attempt->form);
+    wf_put_number(shown, "scoreHundredths", attempt->score_hundredths);
+    wf_put_number(shown, "most", attempt->most);
+    wf_put_number(shown, "appeals",
+                  attempt->parts & EXAM_TWO ? __builtin_popcount((unsigned)attempt->appeals) : 0);
+    put_mark(shown, "isElsewhere", attempt->is_elsewhere);
+    put_mark(shown, "isLapsed", attempt->is_lapsed);
+    put_mark(shown, "isEarlier", row->is_earlier);
+    return shown;
+}
+
+/* What the current attempt has, and what can be done with it. */
+static void put_current(json_t *shown, const struct row *row)
+{
+    const struct application_exam *exam = &row->kept->exam;
+    const struct wf_edition *edition =
+        exam->id[0] ? wf_policy_edition(row->association, exam->sitting_on) : NULL;
+    int32_t wanted =
+        exam_parts_owed(exam) | exam->missed | (exam->attempt == 1 ? exam_parts_lapsed(exam) : 0);
+    wf_put_optional(shown, "examId", exam->id);
+    wf_put_number(shown, "questions", edition ? edition->exam_part1_items : 0);
+    put_mark(shown, "hasOne", exam_parts_in(exam) & EXAM_ONE);
+    put_mark(shown, "hasEssays", exam_parts_in(exam) & EXAM_TWO);
+    put_mark(shown, "canCorrect",
+             is_open(row) || (row->brief->state == APPLICATION_ENDORSED && row->kept->can_reopen));
+    if (exam->missed || strcmp(row->stage, "lapsed") == 0)
+        wf_put_number(shown, "unsatPart",
+                      (exam->missed | exam_parts_lapsed(exam)) & EXAM_ONE ? EXAM_PART_ONE
+                                                                          : EXAM_PART_TWO);
+    if (!is_open(row))
+        return;
+    put_mark(shown, "isOpen", true);
+    put_mark(shown, "wantsOne", exam->id[0] && wanted & EXAM_ONE);
+    put_mark(shown, "wantsEssays", exam->id[0] && wanted & EXAM_TWO);
+    put_mark(shown, "isHeld", exam->hold && exam_is_under_way(exam));
+    put_mark(shown, "canHold", !exam->hold && exam_is_under_way(exam));
+    put_mark(shown, "canSchedule", picks_waiting(NULL, row));
+    put_mark(shown, "canMove", exam->step == EXAM_SCHEDULED);
+    put_mark(shown, "canMiss", exam_is_under_way(exam) && exam_parts_owed(exam));
+    put_mark(shown, "canRecord", exam->step == EXAM_ELIGIBLE || exam->step == EXAM_FAILED);
+    put_day(shown, "eligibleUntil", exam->step == EXAM_SCORING ? 0 : row->kept->eligible_until);
+    if (exam->step != EXAM_FAILED)
+        return;
+    put_mark(shown, "canRetake", true);
+    put_mark(shown, "canAppeal",
+             exam->part_two == EXAM_NOT_PASSED && exam->resolution && !exam->appealed_on &&
+                 !exam->is_paper_gone);
+    put_mark(shown, "askedClerical", exam->appeals >> APPEAL_CLERICAL & 1);
+    put_mark(shown, "askedRescore", exam->appeals >> APPEAL_RESCORE & 1);
+    put_day(shown, "appealedOn", exam->appealed_on);
+    put_day(shown, "retakeFrom", exam->retake_from);
+    put_day(shown, "retakeOn", exam->retake_on);
+}
+
+static json_t *row_json(const struct listing *listing, const struct row *row)
+{
+    struct intake *intake = listing->asked.intake;
+    json_t *shown = attempt_json(row);
+    if (listing->view->picks == picks_finished)
+        return shown;
+    const char *here = row->brief->association,
+               *person = own_continued(intake, row->brief->applicant);
+    const char *name = person_cards_name(intake, person, here);
+    const struct person_entry *entry = person_directory_get(intake, person);
+    wf_put_text(shown, "id", row->id);
+    wf_put_text(shown, "person", row->brief->applicant);
+    wf_put_text(shown, "name", name[0] ? name : row->id);
+    wf_put_text(shown, "email",
+                name[0] && person_entry_is_open_to(entry, here) ? entry->email : "");
+    if (!row->is_earlier)
+        put_current(shown, row);
+    return shown;
+}
+
+static int by_name(const void *left, const void *right)
+{
+    const struct row *one = left, *other = right;
+    int order = strcmp(one->sort_key, other->sort_key);
+    order = order ? order : strcmp(one->id, other->id);
+    return order ? order : other->attempt.number - one->attempt.number;
+}
+
+static json_t *rows_json(const struct listing *listing)
+{
+    GArray *rows = listing->rows;
+    uint32_t mark = 0;
+    g_array_sort(rows, by_name);
+    for (guint i = 0; i < rows->len; i++)
+        mark = wf_slice_mark(mark, g_array_index(rows, struct row, i).id);
+    struct wf_slice slice = wf_slice_of(listing->asked.arguments, rows->len, ROWS_MOST, mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append_new(slice.rows,
+                                    row_json(listing, &g_array_index(rows, struct row, i)));
+    wf_put_number(slice.answer, "total", rows->len);
+    return slice.answer;
+}
+
+/* Adds the row to {count, holds, canHold, canMove, firstDue, stages: {stage: count}}. */
+static void count_row(json_t *counts, const struct row *row)
+{
+    const struct application_exam *exam = &row->kept->exam;
+    if (!json_object_get(counts, "stages"))
+        wf_put(counts, "stages", json_object());
+    wf_put_more(counts, "count", 1);
+    wf_put_more(json_object_get(counts, "stages"), row->stage, 1);
+    if (is_open(row) && exam_is_under_way(exam))
+        wf_put_more(counts, exam->hold ? "holds" : "canHold", 1);
+    if (is_open(row) && exam->step == EXAM_SCHEDULED)
+        wf_put_more(counts, "canMove", 1);
+    wf_date due = exam->retake_parts ? exam->retake_on : row->kept->eligible_until;
+    int64_t first = wf_number_in(counts, "firstDue");
+    if (picks_waiting(NULL, row) && due > 0 && (!first || due < first))
+        wf_put_number(counts, "firstDue", due);
+}
+
+static int by_day(const void *left, const void *right)
+{
+    return ((const struct row *)right)->attempt.sitting_on -
+           ((const struct row *)left)->attempt.sitting_on;
+}
+
+static json_t *sittings_json(const struct listing *listing)
+{
+    json_auto_t *all = json_array();
+    json_t *sitting = NULL;
+    g_array_sort(listing->rows, by_day);
+    for (guint i = 0; i < listing->rows->len; i++) {
+        const struct row *row = &g_array_index(listing->rows, struct row, i);
+        if (i == 0 || by_day(row, row - 1) != 0) {
+            sitting = json_pack("{s:o}", "on", json_date(row->attempt.sitting_on));
+            (void)json_array_append_new(all, sitting);
+        }
+        count_row(sitting, row);
+    }
+    size_t count = json_array_size(all);
+    struct wf_slice slice =
+        wf_slice_of(listing->asked.arguments, count, SITTINGS_MOST, (uint32_t)count);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append(slice.rows, json_array_get(all, i));
+    wf_put_number(slice.answer, "total", (int64_t)count);
+    return slice.answer;
+}
+
+static wf_date day_in(const json_t *arguments, const char *name, wf_date otherwise)
+{
+    wf_date day;
+    return wf_date_parse(wf_text_in(arguments, name), &day) ? day : otherwise;
+}
+
+static json_t *list(struct listing *listing, struct wf_error *error)
+{
+    const struct read_asked *asked = &listing->asked;
+    json_t *answer = NULL;
+    listing->on = day_in(asked->arguments, "on", 0);
+    listing->from = day_in(asked->arguments, "from", 0);
+    listing->until = day_in(asked->arguments, "until", INT32_MAX);
+    if (own_open(&listing->own, asked->intake, asked->question->account,
+                 asked->question->association, error))
+        return NULL;
+    own_find_namesakes(&listing->own);
+    if (read_files_each(asked->intake, asked->question->association, take_file, listing, error) ==
+        0) {
+        answer = listing->view->picks == picks_sat ? sittings_json(listing) : rows_json(listing);
+        wf_put_number(answer, "own", listing->own_count);
+        for (guint i = 0; i < listing->rows->len; i++)
+            count_row(answer, &g_array_index(listing->rows, struct row, i));
+    }
+    own_close(&listing->own);
+    return answer;
+}
+
+int read_examinees(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                   const char *id, const void *state, struct wf_buffer *reply,
+                   struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    g_autoptr(GArray) rows = g_array_new(false, false, sizeof(struct row));
+    struct listing listing = {.asked = {.intake = service,
+                                        .question = question,
+                                        .arguments = json_loads(question->json, 0, NULL),
+                                        .now = wf_worker_now(worker)},
+                              .rows = rows};
+    const char *view = wf_text_in(listing.asked.arguments, "view");
+    (void)id, (void)state;
+    for (size_t i = 0; i < G_N_ELEMENTS(views); i++) {
+        if (strcmp(views[i].name, view[0] ? view : "found") == 0)
+            listing.view = &views[i];
+    }
+    if (!listing.view)
+        (void)wf_fail(error, WF_INVALID, "there is no such view");
+    return read_asked_reply(&listing.asked, listing.view ? list(&listing, error) : NULL, reply);
+}

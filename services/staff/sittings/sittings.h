@@ -1,0 +1,21 @@
+/* sittings.h - the registrar's pages of sittings and examinees.  SPEC.md. */
+#ifndef SITTINGS_H
+#define SITTINGS_H
+
+#include "staff_form.h"
+
+page_f sittings_list, sittings_one, sittings_examinees, sittings_examinee;
+page_f sittings_form, sittings_schedule, sittings_act_on_many, sittings_today;
+
+/* A view of intake/read/read_examinees.c, with words for its rows.  It takes `arguments`, and the page keeps the answer.
+ * NULL: it has not come. */
+json_t *sittings_ask(struct page *page, const char *view, json_t *arguments);
+/* The current attempt of the route's application, with the others in "earlier".  NULL: return. */
+json_t *sittings_open_examinee(struct page *page);
+/* 0 unless the text is a date in its one spelling, "2027-03-02". */
+wf_date sittings_date(const char *text);
+const struct page_answer *sittings_send(struct staff_form *form, struct page_call call);
+/* Reads the day of a sitting into an ExamScheduled. */
+extern const struct staff_field sitting_field;
+
+#endif

@@ -1,0 +1,116 @@
+/* Scheduling, moving, holding, and releasing, for the examinees who are checked. */
+#include "sittings.h"
+
+#include "sittings_texts.def"
+
+static const struct staff_row forms[] = {
+#include "sittings_bulk_forms.def"
+    {0}};
+
+static bool starts_checked(const struct staff_form *form, const json_t *row)
+{
+    if (page_field(form->page, "all")[0])
+        return page_field(form->page, "all")[0] == 'y';
+    if (wf_flag_in(form->facts, "is_release"))
+        return strcmp(wf_text_in(row, "stage"), "held") == 0;
+    return wf_flag_in(form->facts, "is_hold");
+}
+
+static void offer(const struct staff_form *form, const json_t *rows)
+{
+    json_t *offered = json_array();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        wf_put_flag(row, "is_checked", !form->page->web.is_post && starts_checked(form, row));
+        if (wf_flag_in(row, form->row->source))
+            (void)json_array_append(offered, row);
+    }
+    wf_put_flag(form->facts, "has_offered", json_array_size(offered) > 0);
+    wf_put(form->facts, "offered", offered);
+}
+
+static void choose(struct staff_bulk *bulk, const json_t *rows)
+{
+    const json_t *ids = page_fields(bulk->form.page, "examinee");
+    json_auto_t *listed = json_object();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (!wf_flag_in(json_array_get(rows, i), "isEarlier"))
+            (void)json_object_set(listed, wf_text_in(json_array_get(rows, i), "id"),
+                                  json_array_get(rows, i));
+    }
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        if (!wf_id_is_valid(id))
+            continue;
+        json_t *row = json_object_get(listed, id);
+        json_auto_t *gone = json_pack("{s:s s:s}", "id", id, "name", id);
+        staff_bulk_add(bulk, row ? row : gone,
+                       wf_flag_in(row, bulk->form.row->source) ? "" : TEXT_MOVED_ON);
+    }
+    if (!bulk->chosen)
+        page_problem(bulk->form.page, "examinee", TEXT_CHOOSE_EXAMINEES);
+}
+
+/* True: it has answered. */
+static bool act(struct staff_bulk *bulk)
+{
+    struct staff_form *form = &bulk->form;
+    struct page *page = form->page;
+    size_t count = json_array_size(staff_bulk_send(bulk, false));
+    if (page_has_problems(page) || page_is_waiting(page))
+        return false;
+    const char *url = staff_url(page, "/sittings/%s", wf_text_in(form->data, "sittingOn"));
+    const char *done =
+        page_say(page, form->done,
+                 {"count", wf_counted((int64_t)count, TEXT_EXAMINEE_ONE, TEXT_EXAMINEE_MANY)});
+    if (count == json_object_size(bulk->chosen)) {
+        page_done(page, url, done);
+        return true;
+    }
+    (void)staff_bulk_count(bulk);
+    wf_put_text(form->facts, "lead", done);
+    wf_put_text(form->facts, "url", url);
+    staff_form_show(form, "sittings_left_out.html");
+    return true;
+}
+
+static void serve(struct page *page, const char *name, const char *view, const char *on)
+{
+    json_t *facts = page_keep(page, json_pack("{s:s}", "on", on));
+    struct staff_bulk bulk = {.form = {page, facts, "application", .send = sittings_send},
+                              .is_alone_a_form = true};
+    if (!staff_form_open(&bulk.form, forms, name)) {
+        page_not_found(page);
+        return;
+    }
+    const json_t *rows =
+        json_object_get(sittings_ask(page, view, json_pack("{s:s}", "on", on)), "rows");
+    if (!rows)
+        return;
+    if (page->web.is_post) {
+        choose(&bulk, rows);
+        if (act(&bulk))
+            return;
+    }
+    offer(&bulk.form, rows);
+    wf_put_text(facts, "lead", bulk.form.row->hint);
+    wf_put_text(facts, "sitting",
+                on[0] ? page_say(page, TEXT_SITTING, {"date", staff_day(page, sittings_date(on))})
+                      : "");
+    wf_put_flag(facts, "narrow", false);
+    staff_form_show(&bulk.form, "sittings_many.html");
+}
+
+void sittings_schedule(struct page *page)
+{
+    const char *on = page_field(page, "on");
+    serve(page, "schedule", "waiting", sittings_date(on) ? on : "");
+}
+
+void sittings_act_on_many(struct page *page)
+{
+    if (sittings_date(page->id))
+        serve(page, page->second_id, "sitting", page->id);
+    else
+        page_not_found(page);
+}

@@ -1,0 +1,131 @@
+/* The forms about one examinee. */
+#include "sittings.h"
+
+#include "wf_labels.h"
+
+#include "sittings_texts.def"
+
+enum { WORD_MOST = 64 };
+
+const struct page_answer *sittings_send(struct staff_form *form, struct page_call call)
+{
+    call.to = page_format(form->page, "intake/application/%s", form->id);
+    return page_act(form->page, &call);
+}
+
+/* ---- fields ---- */
+
+/* Whoever joins a sitting whose results are held is held too. */
+static void read_sitting(struct staff_form *form, const struct staff_row *row)
+{
+    date_field.read(form, row);
+    const char *on = wf_text_in(form->data, row->name);
+    if (!sittings_date(on))
+        return;
+    const json_t *sitting =
+        sittings_ask(form->page, "sitting", json_pack("{s:s s:i}", "on", on, "limit", 1));
+    wf_put_text(form->data, "examId", page_format(form->page, "sitting-%s", on));
+    wf_put_flag(form->data, "holdResults",
+                wf_number_in(sitting, "holds") > 0 || page_field(form->page, "hold")[0]);
+}
+const struct staff_field sitting_field = {read_sitting, "date", .is_short = true};
+
+static void read_score(struct staff_form *form, const struct staff_row *row)
+{
+    const char *typed = staff_typed(form, row, WORD_MOST);
+    int64_t most = wf_number_in(form->facts, "questions");
+    gint64 score = 0;
+    if (typed[0] && !g_ascii_string_to_signed(typed, 10, 0, most, &score, NULL))
+        page_problem(form->page, row->name,
+                     page_say(form->page, TEXT_NO_SCORE, {"most", wf_number(most)}));
+    wf_put_number(form->data, row->name, score);
+    wf_put_number(form->facts, "new_score", score);
+}
+static const struct staff_field score_field = {read_score, "text", .is_short = true,
+                                               .is_decimal = true};
+
+static void read_part(struct staff_form *form, const struct staff_row *row)
+{
+    wf_put_number(form->data, row->name, g_ascii_digit_value(row->source[0]));
+}
+static const struct staff_field part_field = {.read = read_part};
+
+static json_t *labels_of(const struct staff_form *form, const struct staff_row *row)
+{
+    json_t *choices = json_array();
+    (void)form;
+    for (const struct wf_label *label = NULL; (label = wf_label_next(row->source, label));)
+        (void)json_array_append_new(
+            choices, json_pack("{s:s s:s}", "value", label->code, "label", label->words));
+    return choices;
+}
+
+static void read_label(struct staff_form *form, const struct staff_row *row)
+{
+    const char *code = staff_typed(form, row, WORD_MOST);
+    if (code[0] && !wf_label(row->source, code, NULL))
+        page_problem(form->page, row->name, TEXT_NO_CHOICE);
+    wf_put_text(form->data, row->name, code);
+}
+static const struct staff_field label_field = {read_label, .choices = labels_of};
+
+/* ---- acts that take more than sending ---- */
+
+/* The same score again must not revoke an endorsement on its way. */
+static bool withdraw_other_score(struct staff_form *form, struct page_call call)
+{
+    if (wf_flag_in(form->facts, "hasOne") &&
+        wf_number_in(form->facts, "new_score") != wf_number_in(form->facts, "correct"))
+        return staff_form_act(form, call)->is_ok;
+    json_decref(call.data);
+    return true;
+}
+
+static bool retake_failed_parts(struct staff_form *form, struct page_call call)
+{
+    json_t *data = page_keep(form->page, call.data);
+    bool owes_one = strcmp(wf_text_in(form->facts, "partOne"), "passed") != 0;
+    bool owes_two = strcmp(wf_text_in(form->facts, "partTwo"), "passed") != 0;
+    for (call.number = owes_one ? 1 : 2; call.number <= (owes_one && !owes_two ? 1 : 2);
+         call.number++) {
+        call.data = json_copy(data);
+        wf_put_number(call.data, "part", call.number);
+        if (!staff_form_act(form, call)->is_ok)
+            return false;
+    }
+    return true;
+}
+
+static const struct staff_row forms[] = {
+#include "sittings_forms.def"
+    {0}};
+
+void sittings_form(struct page *page)
+{
+    json_t *examinee = sittings_open_examinee(page);
+    struct staff_form form = {page, examinee, "application", page->id, .send = sittings_send};
+    if (!examinee)
+        return;
+    if (!staff_form_open(&form, forms, page->second_id)) {
+        if (form.row)
+            page_done(page, wf_text_in(examinee, "url"), TEXT_MOVED_ON);
+        else
+            page_not_found(page);
+        return;
+    }
+    if (staff_form_read(&form)) {
+        staff_form_record(&form);
+        if (staff_form_send(&form)) {
+            if (!page->policy)
+                staff_record_also(page, wf_text_in(examinee, "association"));
+            page_done(page, wf_text_in(examinee, "url"),
+                      form.has_changed ? form.done : TEXT_UNCHANGED);
+            return;
+        }
+    }
+    wf_put_said(examinee, "lead", form.row->hint,
+                {"questions", wf_number(wf_number_in(examinee, "questions"))},
+                {"earliest", wf_text_in(examinee, "earliest_day")},
+                {"last", wf_text_in(examinee, "last_day")});
+    staff_form_show(&form, "sittings_form.html");
+}
