@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { YEARS_SHOWN = 5, FIRST_YEAR = 1970, NUMBERS_MAX = 8 };
+enum { YEARS_SHOWN = 5, FIRST_YEAR = 1970, NUMBERS_MAX = 9 };
 
 static const char *const figure_names[STANDING_FIGURE_COUNT] = {
 #define STANDING_X(symbol, name) name,
@@ -25,8 +25,8 @@ static int32_t year_of(wf_date date)
 
 /* In "year:<association>:<year>".  Only earlier releases put lapses there. */
 enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
-/* In "history:<association>". */
-enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN };
+/* In "history:<association>".  Earlier releases kept no IMPORTED_ON. */
+enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN, IMPORTED_ON };
 /* The ORDER of a record's last point before another record's took its place. */
 enum { BEFORE_JOIN = 3 };
 /* In "paid:<association>:<year>". */
@@ -142,7 +142,8 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
         for (size_t n = 0; n < count; n++)
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan),
                  event->kind == STANDING_ON_JOINED ? BEFORE_JOIN : (int64_t)n, i, passed[n].status,
-                 passed[n].since, passed[n].figure, passed[n].on, passed[n].began);
+                 passed[n].since, passed[n].figure, passed[n].on, passed[n].began,
+                 passed[n].imported_on);
         /* A join leaves its places empty too, so one that was a mistake must say so now. */
         if (event->kind == STANDING_ON_JOINED && !before->joined_to[0] &&
             i < before->designation_count && before->designations[i].status == STANDING_IS_NOTHING)
@@ -178,7 +179,6 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
                                    .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
                                    .applied_on = one->applied_on,
                                    .endorsed_on = one->endorsed_on,
-                                   .imported_on = one->imported_on,
                                    .began_earlier = one->began_earlier,
                                    .known_on = one->imported_on != 0 ? one->imported_on
                                                : one->edition[0]     ? one->active_since
@@ -196,6 +196,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
 struct kept {
     enum { KEPT_YEAR, KEPT_POINT, KEPT_PAYMENT } kind;
     int64_t numbers[NUMBERS_MAX];
+    int count;
 };
 
 struct row {
@@ -219,6 +220,7 @@ struct walk {
     struct kept reading;
     struct row row;                 /* the one being made */
     const struct roster_held *held; /* whose history is being counted */
+    wf_date first_import;           /* that a record still shows, or today */
     wf_date known_since; /* the first import, or the first endorsement that was earned here */
 };
 
@@ -230,8 +232,8 @@ static void take_kept(void *context, struct wf_bytes member, struct wf_bytes val
     struct kept one = {.kind = walk->reading.kind};
     GArray *all = g_hash_table_lookup(walk->kept, person);
     (void)value;
-    for (int i = 0; rest && i < NUMBERS_MAX; i++)
-        one.numbers[i] = g_ascii_strtoll(strsep(&rest, " "), NULL, 10);
+    while (rest && one.count < NUMBERS_MAX)
+        one.numbers[one.count++] = g_ascii_strtoll(strsep(&rest, " "), NULL, 10);
     if (all == NULL) {
         all = g_array_new(FALSE, FALSE, sizeof one);
         (void)g_hash_table_insert(walk->kept, g_strdup(person), all);
@@ -304,7 +306,7 @@ static void report_point(void *context, enum standing_figure figure,
     walk->row.detail = point->status;
     walk->row.is_missed =
         point->figure == STANDING_FIGURE_LAPSED &&
-        standing_is_of_season(walk->roster->at.association, point->on, walk->held->imported_on) &&
+        standing_is_of_season(walk->roster->at.association, point->on, point->imported_on) &&
         !needs_no_form(walk, walk->held, point->began, point->on);
     if (figure < STANDING_FIGURE_COUNT)
         walk->each(walk, &walk->row);
@@ -315,9 +317,9 @@ static struct standing_point old_lapse(const struct walk *walk, const struct ros
                                        wf_date since)
 {
     wf_date due = standing_due_after(walk->roster->at.association, wf_date_add_months(since, -12));
-    return (struct standing_point){STANDING_IS_LAPSED,     since,
-                                   STANDING_FIGURE_LAPSED, MIN(due, since - 1),
-                                   held->point.began,      0};
+    return (struct standing_point){
+        STANDING_IS_LAPSED, since, STANDING_FIGURE_LAPSED, MIN(due, since - 1),
+        held->point.began,  0,     held->point.imported_on};
 }
 
 /* Whether a point belongs to the designation that is at `place` after all the points up to `end`. */
@@ -377,6 +379,18 @@ static void add_or_take_up(GArray *history, struct standing_point point, GPtrArr
     add_point(history, point);
 }
 
+/* A reinstatement or an erasure makes the state forget its import.  Where the point lacks the day too, a history that
+ * begins with a lapse came from a list, and most likely from the first. */
+static wf_date import_day(const struct walk *walk, const struct roster_held *held,
+                          const struct kept *point, bool is_first)
+{
+    if (point->count > IMPORTED_ON)
+        return (wf_date)point->numbers[IMPORTED_ON];
+    if (held->point.imported_on == 0 && is_first && point->numbers[STATUS] == STANDING_IS_LAPSED)
+        return walk->first_import;
+    return held->point.imported_on;
+}
+
 /* Returns the history that the entry kept at a place.  What a join ended goes to `joined`. */
 static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint place,
                             GPtrArray *joined)
@@ -395,7 +409,8 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
         add_or_take_up(history,
                        (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
                                                (int32_t)is[FIGURE], (wf_date)is[ON],
-                                               (wf_date)is[BEGAN], 0},
+                                               (wf_date)is[BEGAN], 0,
+                                               import_day(walk, held, one, history->len == 0)},
                        joined);
         /* An active one goes on, and only its dates may change. */
         if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
@@ -455,6 +470,8 @@ static void walk_history(struct walk *walk, const struct roster_entry *entry, gu
     walk->held = held;
     for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++)
         standing_history_count(history, all->len, walk->row.year, report_point, walk);
+    if (all->len > 0 && history[0].imported_on != 0)
+        walk->known_since = MIN(walk->known_since, history[0].imported_on);
     if (all->len > 0 && (held->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))
         walk->known_since = MIN(walk->known_since, MAX(held->known_on, history[0].on));
 }
@@ -497,6 +514,11 @@ static void prepare_entry(void *person, void *item, void *context)
     GArray *all = g_hash_table_lookup(walk->kept, person);
     if (all)
         g_array_sort(all, by_step);
+    const GArray *held = ((const struct roster_entry *)item)->held;
+    for (guint i = 0; i < held->len; i++) {
+        wf_date on = g_array_index(held, struct roster_held, i).point.imported_on;
+        walk->first_import = on != 0 ? MIN(walk->first_import, on) : walk->first_import;
+    }
     if (owner == item)
         return;
     if (!g_hash_table_contains(walk->ended, owner))
@@ -563,7 +585,7 @@ static int walk_years(struct walk *walk, const json_t *asked, int32_t years, str
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     walk->last = (int32_t)CLAMP(wf_number_in(asked, "year"), FIRST_YEAR + YEARS_SHOWN, 2199);
     walk->first = walk->last - years + 1;
-    walk->known_since = walk->roster->at.today;
+    walk->known_since = walk->first_import = walk->roster->at.today;
     walk->kept = kept;
     walk->seen = seen;
     walk->ended = ended;

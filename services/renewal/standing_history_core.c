@@ -12,7 +12,8 @@ struct standing_point standing_point_of(const struct standing_designation *one)
                                    .since = one->since,
                                    .figure = STANDING_FIGURE_LEFT,
                                    .on = one->since,
-                                   .began = one->endorsed_on};
+                                   .began = one->endorsed_on,
+                                   .imported_on = one->imported_on};
     if (is_active(&point)) {
         point.figure = one->since > one->endorsed_on || one->began_earlier
                            ? STANDING_FIGURE_REINSTATED
@@ -72,6 +73,7 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
                                                  STANDING_FIGURE_MOVED_IN,
                                                  event->moved_on != 0 ? event->moved_on : today,
                                                  today,
+                                                 0,
                                                  0};
     return count;
 }
@@ -129,7 +131,8 @@ size_t standing_history_add(struct standing_point *history, size_t count,
         count--; /* its date was corrected */
     if (count == 0 && !is_active(&point) && point.began != 0)
         history[count++] = (struct standing_point){
-            STANDING_IS_ACTIVE, point.began, STANDING_FIGURE_ENDORSED, point.began, 0, 0};
+            STANDING_IS_ACTIVE, point.began, STANDING_FIGURE_ENDORSED, point.began, 0, 0,
+            point.imported_on};
     return push(history, count, point);
 }
 

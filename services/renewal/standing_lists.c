@@ -462,6 +462,8 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
             verdict = standing_step(roster->at.policy, after, &fee, roster->now, after, effects);
             if (verdict.step == WF_APPLIED && effects->told == STANDING_BECAUSE_PAID_ALREADY)
                 verdict.reason = STANDING_BECAUSE_PAID_ALREADY;
+            if (verdict.reason == STANDING_BECAUSE_LAPSED && standing_missed_due(&roster->at) != 0)
+                wf_put_flag(answer, "canBringBack", true);
             paid_by = person;
         }
         wf_put_flag(answer, "isTaken", verdict.step == WF_APPLIED);

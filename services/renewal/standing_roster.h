@@ -20,7 +20,6 @@ struct roster_held {
     wf_date renewed_for, renewed_before, due;
     wf_date known_on;                /* it was imported or granted; 0: not known */
     wf_date applied_on, endorsed_on; /* they say which due date is the first */
-    wf_date imported_on;             /* 0: it was earned here */
     bool began_earlier;
 };
 struct roster_payment {

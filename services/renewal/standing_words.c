@@ -136,6 +136,8 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
     struct standing_work view = standing_view(at->policy, standing, at->today);
     wf_date missed = standing->phase == STANDING_LAPSED ? standing_owed_due(&view) : 0;
+    if (standing->phase == STANDING_CURRENT && standing->audit == STANDING_AUDIT_FAILED)
+        text = TEXT_IS_BLOCKED;
     if (missed != 0) {
         text = TEXT_IS_LATE;
         late_until = standing_last_day(&view, missed);

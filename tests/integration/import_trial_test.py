@@ -121,6 +121,47 @@ def check_a_sanction_is_named(office):
     assert name not in office.system.doors.registry_names(ASSOCIATION)
 
 
+def check_an_ending_is_named(office):
+    day = f"{office.year}-10-01"
+    for name, form, button, fields, said in (
+            ("Tam Moved", "end", "End", {"cause": "ENDING_MOVE", "on": day}, "moved away"),
+            ("Uma Rested", "end", "End", {"cause": "ENDING_RETIREMENT", "on": day}, "retired"),
+            ("Wes Quit", "end", "End", {"cause": "ENDING_RESIGNATION", "on": day}, "resigned"),
+            ("Xan Away", "transfer", "Transfer", {"toAssociation": "VAIMH"}, "transferred to another association")):
+        office.endorse(office.row(name))
+        sees(office.robin.get(f"{office.person(name).path}/{form}").submit(button, reason="They wrote.", **fields))
+        office.system.wait_quiet()
+        trial = sees(office.trial(HEADINGS, [*office.row(name, "ECFA")[:3], "2020-03-15", office.due]), "0 ready", f"{said} on October")
+        sees(answer(trial, "Try again", {2: "import"}), "1 ready")
+    sam = office.workspace.add("coordinator", "VAIMH")  # it offers a leave
+    sees(sam.send("/staff/VAIMH/people", {"find": name}).follow(name).follow("Record a leave").submit("Save", until=f"{office.year + 1}-06-01"))
+    office.system.wait_quiet()
+    rows = as_csv(HEADINGS, [*office.row(name, "ECFA")[:3], "2020-03-15", office.due])
+    sees(sam.get("/staff/VAIMH/import").submit("Start", file=("list.csv", rows)), "0 ready", "went on leave")
+    for name, said in ("Ada Gone", "comes in as ended"), ("Jo Former", "lapsed on January 1"):
+        sees(office.trial(HEADINGS, [*office.row(name, "ECFA")[:3], "2020-03-15", office.due]), "0 ready", said)
+    sees(office.trial(HEADINGS, [*office.row("Jo Former", "ECFA")[:3], day, office.due]), "1 ready")
+
+
+def check_an_imported_lapse_stays_out_of_the_rate(office):
+    """After an erasure, as after a reinstatement, the record no longer shows that the lapse came from a list."""
+    name, year = "Yul Past", office.year - 1
+    office.trial([*HEADINGS, "Status"], [*office.row(name)[:4], f"{year}-12-31", "Lapsed"]).submit("Import")
+    sees(office.person(name).follow("Erase").submit("Erase", checked="yes", reason="They asked."), "will be erased")
+    office.advance("1d")
+    sees(office.get(f"/figures/lapsed?year={year}"), "An erased person")
+    assert "None yet" not in sees(office.get(f"/figures?year={year}"), "Renewal rate None", "There is no renewal rate").text
+
+
+def check_a_failed_audit_and_a_second_phone(office):
+    rows = ([*office.row(name)[:4], f"{office.year + 1}-12-31", phone] for name, phone in (("Abe Twice", "555-0101"), ("Bea Double", "555-0102")))
+    office.trial([*HEADINGS, "Phone"], *rows).submit("Import").follow("Release").submit("Release the import")
+    page, other = office.person("Abe Twice"), office.person("Bea Double").path.rpartition("/")[2]
+    sees(office.robin.get(f"{page.path}/join?other={other}"), "Phone: 555-0101", "Phone: 555-0102", "keeps only its own")
+    form = page.follow("Start an audit").submit("Start", reason="A doubt.").follow("Enter the result")
+    assert "Up to date" not in sees(form.submit("Save", result="failed"), "Audit failed").text
+
+
 def check_payments_after_a_lapse(office):
     """This one moves the clock into the next year, so it comes last."""
     both, late, year, head = "Rae Both", "Sol Late", office.year, ["Name", "Amount", "Date", "Purpose"]
@@ -135,6 +176,7 @@ def check_payments_after_a_lapse(office):
     office.robin = office.workspace.add("coordinator", ASSOCIATION, "Sam Colleague")
     sees(office.trial(head, [both, "25", f"{year + 1}-02-04", "Renewal"], kind="payments"), "0 ready", "the renewal that they missed")
     sees(office.trial(head, [both, "25", f"{year + 1}-02-04", f"Renewal {year + 1}"], kind="payments"), "1 ready")
+    sees(office.trial(head, [late, "25", f"{year + 1}-02-04", "Renewal"], kind="payments"), "0 ready", "Bring back")
     done = office.trial(head, *([name, "25", f"{year}-12-20", "Renewal"] for name in (late, "Ben Pays")), kind="payments").submit("Import")
     office.system.wait_quiet()
     undo = sees(done.follow("Undo"), f"Lapses again {late}")

@@ -137,6 +137,14 @@ static const struct {
      "*; 3 C IFS" READ "; *"},
     {IMPORT_ENDORSEMENTS, "Name,Endorsement,Since,Renewed to\nB,IFS" DAYS, NULL, "2 B IFS" READ},
     {IMPORT_MEMBERSHIPS, "Name,Renewed to\nB,2026-12-31", NULL, "2 B 2026-12-31"},
+    /* Words in place of a code or an address */
+    {IMPORT_PAYMENTS, PAYMENTS ",Check #\nB" PAID ",7 lost\nC" PAID ",none",
+     "Check #: # lost=import", "2 B 7 lost" TAKEN "; 3 ? Check #: none"},
+    {IMPORT_PAYMENTS, PAYMENTS ",Order ID\nB" PAID ",7-lost", NULL, "2 ? Order ID: *"},
+    {IMPORT_ENDORSEMENTS, HEAD ",ID\nB,IFS" DAYS ",7\nC,IFS" DAYS ",8\nD,IFS" DAYS ",quit", NULL,
+     "2 B 7 *; 4 ? ID: quit"},
+    {IMPORT_ENDORSEMENTS, HEAD ",Address\nB,IFS" DAYS ",left the state", NULL,
+     "2 ? Address: left the state"},
     /* A refund is a namesake's only if a payment has its email address */
     {IMPORT_PAYMENTS,
      PAYMENTS ",Email\nSam Lowe" PAID ",a@x.example\nSam Lowe" PAID
@@ -862,12 +870,108 @@ START_TEST(no_cell_takes_the_key_of_another_question)
 }
 END_TEST
 
+static const char *const worded[] = {"scholarship",
+                                     "to come",
+                                     "1001 stop payment",
+                                     "will pay",
+                                     "TBD",
+                                     "none",
+                                     "n/a",
+                                     "comp",
+                                     "1001 lost",
+                                     "1001 for Ned Sample",
+                                     "1001-lost",
+                                     "1001lost",
+                                     "1001/bad",
+                                     "COMP2027",
+                                     "TBD-1",
+                                     "1001?",
+                                     "?",
+                                     "no check",
+                                     "to pay",
+                                     "invoice",
+                                     "credit",
+                                     "will_pay",
+                                     "ch_3MmlLrLkdIwHu7ix0snN0B15 lost"},
+                         *const references[] = {"",
+                                                "-",
+                                                "1001",
+                                                "#1001",
+                                                "check 1001",
+                                                "Check no. 1001",
+                                                "ck1001",
+                                                "1001 & 1002",
+                                                "1001A",
+                                                "INV-2026-0042",
+                                                "cash",
+                                                "credit card",
+                                                "money order 77",
+                                                "PayPal 8MC585209K746392H",
+                                                "ch_3MmlLrLkdIwHu7ix0snN0B15",
+                                                "pi_ABcdEFghIJklMN",
+                                                "550e8400-e29b-41d4-abcd-446655440000",
+                                                "Zelle JPM99abcdxyz"};
+
+static bool asks_about_reference(const char *text)
+{
+    g_autofree char *csv = g_strconcat(PAYMENTS ",Check #\nBo Mock" PAID ",", text, NULL);
+    g_autoptr(GString) said = read_list("MassAIMH", IMPORT_PAYMENTS, csv, NULL);
+    return g_str_has_prefix(said->str, "2 ? ");
+}
+
+START_TEST(words_in_a_reference_are_a_question)
+{
+    ck_assert_msg(asks_about_reference(worded[_i]), "%s", worded[_i]);
+}
+END_TEST
+
+START_TEST(a_real_reference_is_none)
+{
+    ck_assert_msg(!asks_about_reference(references[_i]), "%s", references[_i]);
+}
+END_TEST
+
+/* Names and supervisors are left to the comparison with the records. */
+static const struct {
+    enum import_kind kind;
+    const char *headings, *cells;
+} full_rows[] = {
+    {IMPORT_ENDORSEMENTS,
+     "Member ID,Endorsement,Age line,Since,Until,Member through,Last renewed,Status,Phone,Zip",
+     "700,IFS,IMH" DAYS ",2026-12-31,2025-12-01,Active,555-0100,02139"},
+    {IMPORT_MEMBERSHIPS, "Member ID,Member through,Status,Paid", "700,2026-12-31,Active,yes"},
+    {IMPORT_PAYMENTS,
+     "Member ID,Date,Time,Time zone,Amount,Reference,Status,Paid,Refund,Currency,Purpose",
+     "700,2026-12-01,10:00:00,EST,25,1001,Paid,yes,0,USD,Renewal"},
+    {IMPORT_HOURS, "Member ID,Date,End date,Hours,Kind,Title,Status",
+     "700,2026-12-01,2026-12-01,1,Training,Play,Attended"}};
+
+START_TEST(no_used_column_swallows_words)
+{
+    g_auto(GStrv) cells = g_strsplit(full_rows[_i].cells, ",", 0);
+    g_autoptr(GString) wrong = g_string_new(NULL);
+    for (size_t place = 0; place <= g_strv_length(cells); place++) {
+        g_autoptr(GString) csv = g_string_new(NULL);
+        g_string_printf(csv, "Name,Address,%s\nBo Mock,1 Elm St", full_rows[_i].headings);
+        for (size_t i = 0; cells[i]; i++)
+            g_string_append_printf(csv, ",%s%s", cells[i], i == place ? " to come" : "");
+        g_autoptr(GString) said = read_list("MassAIMH", full_rows[_i].kind, csv->str, NULL);
+        if (g_str_has_prefix(said->str, "2 Bo Mock") != !cells[place])
+            g_string_append_printf(wrong, " %zu", place);
+    }
+    ck_assert_msg(!wrong->len, "wrong at the places%s", wrong->str);
+}
+END_TEST
+
 int main(void)
 {
     if (wf_policy_read(WF_SOURCE_DIR "/deploy/policy", &book, NULL))
         return EXIT_FAILURE;
     TCase *lists = tcase_create("lists");
     tcase_add_loop_test(lists, a_list_is_read_or_asks, 0, G_N_ELEMENTS(cases));
+    tcase_add_loop_test(lists, words_in_a_reference_are_a_question, 0, G_N_ELEMENTS(worded));
+    tcase_add_loop_test(lists, a_real_reference_is_none, 0, G_N_ELEMENTS(references));
+    tcase_add_loop_test(lists, no_used_column_swallows_words, 0, G_N_ELEMENTS(full_rows));
     tcase_add_test(lists, a_date_within_a_longer_cycle_is_asked_about);
     tcase_add_test(lists, an_own_name_is_only_for_the_age_lines_of_the_association);
     tcase_add_loop_test(lists, each_answer_changes_only_the_row_that_was_asked_about, 0,

@@ -1,5 +1,6 @@
 #include "import_ask.h"
 
+#include "endorse/v1/internal.pb-c.h"
 #include "import_entries.h"
 #include "import_reading.h"
 #include "wf_category_names.h"
@@ -470,6 +471,53 @@ static void judge_addition(const struct import_source *source, const struct impo
         import_add_note(list, row, TEXT_COMES_BESIDE);
 }
 
+/* How an endorsement on record ended, if the row would get around that; or NULL.  A sanction has its own question. */
+static const char *ending_of(const struct import_row *row, const json_t *one)
+{
+    int64_t status = wf_number_in(one, "status"), cause = wf_number_in(one, "endedBy");
+    bool is_older = row->endorsed <= wf_number_in(one, "since"),
+         brings_back = row->standing == IMPORT_ACTIVE && !row->whose.has_active;
+    if (status == STATUS(ARCHIVED) && (cause || wf_flag_in(one, "hasMoved")) &&
+        (is_older || brings_back))
+        return cause == ENDORSE__V1__ENDING_CAUSE__ENDING_RESIGNATION  ? TEXT_DID_RESIGN
+               : cause == ENDORSE__V1__ENDING_CAUSE__ENDING_RETIREMENT ? TEXT_DID_RETIRE
+               : cause == ENDORSE__V1__ENDING_CAUSE__ENDING_MOVE       ? TEXT_DID_MOVE
+               : cause                                                 ? TEXT_DID_END
+                                                                       : TEXT_DID_TRANSFER;
+    if (!brings_back || status == STATUS(INACTIVE_SANCTION))
+        return NULL;
+    if (status == STATUS(INACTIVE_VOLUNTARY))
+        return TEXT_DID_LEAVE;
+    /* Until the release, a list may correct the status that a list brought. */
+    if (status == STATUS(EMERITUS))
+        return row->whose.replaces.import ? NULL : TEXT_DID_EMERITUS;
+    if (status == STATUS(LAPSED))
+        return is_older && !wf_flag_in(one, "isReplaceable") ? TEXT_DID_LAPSE : NULL;
+    return is_older ? TEXT_DID_END : NULL;
+}
+
+/* The question names the latest ending. */
+static void note_ending(const struct import_source *source, const struct import_answers *answers,
+                        struct import_list *list, struct import_row *row, const json_t *held)
+{
+    const json_t *last = NULL;
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (ending_of(row, one) && wf_number_in(one, "since") >= wf_number_in(last, "since"))
+            last = one;
+    }
+    if (row->whose.has_died)
+        row->whose.ending =
+            import_say(list, TEXT_AFTER_DEATH, {"person", import_row_person(list, row)});
+    else if (last)
+        row->whose.ending = import_say(
+            list, TEXT_AFTER_ENDING, {"person", import_row_person(list, row)},
+            {"ended", ending_of(row, last)},
+            {"date", wf_day(import_locale(source), (wf_date)wf_number_in(last, "since"))},
+            {"endorsement", import_title(source, answers, last)},
+            {"effect", row->standing == IMPORT_ACTIVE ? TEXT_WOULD_BE_LISTED : TEXT_WOULD_OUTLAST});
+}
+
 /* As renewal judges the hours, but by the day of the endorsement, since a list has no day of the application. */
 static uint32_t unfit_supervisors(const struct wf_association *policy, const json_t *held,
                                   wf_date on)
@@ -571,6 +619,8 @@ bool import_judge_standings(const struct import_source *source,
             judge_endorsement(source, list, row, held, answers->today);
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
             judge_addition(source, answers, list, row, held, listed);
+        if (answers->kind == IMPORT_ENDORSEMENTS && !row->is_held)
+            note_ending(source, answers, list, row, held);
         note_shared(answers, list, row);
     }
     return all != NULL;

@@ -225,7 +225,7 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
     }
 }
 
-/* ---- a sanction ---- */
+/* ---- a sanction, or another ending ---- */
 
 static bool may_skip_return(const struct import_row *row)
 {
@@ -249,11 +249,26 @@ static void judge_sanctions(const struct comparing *at)
                                {"person", import_row_person(at->list, row)}),
             .choices = {{"lapsed", TEXT_AWAITS_RETURN}, {"active", TEXT_SKIPS_RETURN}}};
         const struct import_reading reading = {.list = at->list, .meanings = at->meanings};
+        if (wf_flag_in(found, "isSanctioned") && !row->whose.has_died)
+            row->whose.ending = NULL; /* it stays off the registry anyway */
         if (wf_flag_in(found, "isSanctioned"))
             import_add_note(at->list, row, TEXT_UNDER_SANCTION);
         else if (row->endorsed <= wf_number_in(found, "sanctionEnded") &&
                  g_strcmp0(import_choose(&reading, row, &question), "lapsed") == 0)
             row->standing = IMPORT_LAPSED;
+    }
+}
+
+/* A row that may be a correction is asked about that first. */
+static void ask_endings(const struct comparing *at, const GPtrArray *ready)
+{
+    for (guint i = 0; i < ready->len; i++) {
+        struct import_row *row = ready->pdata[i];
+        if (row->whose.ending && !row->whose.doubt && import_has_part(row, IMPORT_PART_FACT))
+            (void)is_confirmed(at, row, "status-unclear",
+                               import_say(at->list, "row {{row}} after an ending",
+                                          {"row", wf_number(row->number)}),
+                               row->whose.ending);
     }
 }
 
@@ -1257,6 +1272,7 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     if (!is_payments && !is_hours) {
         note_replaced_days(&at, ready);
         judge_sanctions(&at);
+        ask_endings(&at, ready);
         compare_memberships(&at);
         compare_contacts(&at);
         return true;
@@ -1345,6 +1361,8 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
             import_leave_out(paying->pdata[i],
                              text[0] ? import_say(list, TEXT_OUT_REFUSED, {"why", text})
                                      : TEXT_OUT_HERE);
+            if (wf_flag_in(json_array_get(all, i), "canBringBack"))
+                ((struct import_row *)paying->pdata[i])->whose.hint = TEXT_MAY_BRING_BACK;
             continue;
         }
         note_renewal(source, answers, list, paying->pdata[i], json_array_get(all, i));

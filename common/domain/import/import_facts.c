@@ -188,7 +188,7 @@ static void judge_total(const struct import_reading *reading, struct import_row 
         const char *text = wf_table_cell(reading->table, row->place, i);
         g_autofree char *words = import_words(text);
         if (row->is_left_out || row->questions || strchr(text, '@') ||
-            !import_has_any(words, "total|totals|subtotal|subtotals|sum"))
+            !import_has_any(words, IMPORT_TOTALS))
             continue;
         const char *heading = import_column_title(reading->table, reading->list, i);
         (void)import_confirm(reading, row, "total-unclear", import_form(reading, heading, text),

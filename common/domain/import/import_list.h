@@ -122,6 +122,7 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     const char *name, *email; /* as on record */
     const char *has;          /* what the record has already, as a sentence */
     const char *doubt;        /* the question whether its category corrects another */
+    const char *ending;       /* the question whether it comes in despite an ending on record */
     const char *hint;         /* a sentence that is shown if the row is left out */
     const char *choices;      /* the answers to the row's question: lines of "value\tlabel" */
     const char *application;  /* that a payment is for */

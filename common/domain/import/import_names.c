@@ -422,7 +422,8 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
         &(struct import_question){
             .code = "name-order",
             .about = row->name,
-            .text = import_say(reading->list, TEXT_WHICH_ORDER, {"name", turned}),
+            .text =
+                import_say(reading->list, TEXT_WHICH_ORDER, {"text", row->name}, {"name", turned}),
             .choices = {{"last-first", TEXT_LAST_FIRST}, {"as-written", TEXT_AS_WRITTEN}}});
 }
 
@@ -492,12 +493,15 @@ void import_contact_read(const struct import_reading *reading, struct import_row
 /* Notes, for each ID, the first two rows that have it under different names. */
 void import_ids_survey(struct import_reading *reading)
 {
+    int lead = 0; /* of the IDs with a digit over those without */
     for (size_t place = reading->list->header + 1; place < wf_table_rows(reading->table); place++) {
         struct import_row row = {.place = place,
                                  .number = wf_table_row_number(reading->table, place)};
         const char *id = import_cell(reading, place, IMPORT_ID);
         if (!*id || import_is_left_out(reading, row.number))
             continue;
+        lead += strpbrk(id, "0123456789") ? 1 : -1;
+        reading->are_ids_numbered = lead > 0;
         (void)import_name_read(reading, &row);
         struct import_holders *holders = g_hash_table_lookup(reading->ids, id);
         if (!holders) {

@@ -305,7 +305,8 @@ static bool cell_matters(const struct import_reading *reading, const struct impo
         return !agrees && import_is_status(text, kind);
     if (content == STOCK ||
         (content == CODES && !strchr(text, ' ') && strpbrk(text, "0123456789_")))
-        return import_names_other(words);
+        return import_names_other(words) || (content == CODES && kind == IMPORT_PAYMENTS &&
+                                             g_ascii_isdigit(*text) && !import_is_reference(text));
     return !agrees && !is_method(words) && (content == BALANCE || !is_code(text, words));
 }
 
@@ -448,16 +449,73 @@ static bool says_more_than_number(const char *phone)
     return !import_has_only(rest, "x", "ext|extension|cell|mobile|home|work|office|c|m|h|w|or");
 }
 
-/* These cells are stored as they are, and reach labels and letters. */
+/* A title may have any words, so only these can be caught. */
+static bool may_not_be_attended(const char *title)
+{
+    g_autofree char *words = import_words(title);
+    return import_has_any(words, "signed up|registered|will attend|to attend|to "
+                                 "come|upcoming|planned|postponed|rescheduled|missed|did not|didn "
+                                 "t|not completed|not finished|in progress|tbd|tba");
+}
+
+static bool says_more_than_ages(const char *text)
+{
+    struct import_named named;
+    import_endorsements_read(text, &named);
+    return import_ages_read(text) && *named.rest;
+}
+
+/* Whether a cell that is taken as it is, or read by one word, has more than belongs in its column. */
+static bool says_more(const struct import_reading *reading, const struct import_row *row,
+                      enum import_column column, const char *text)
+{
+    bool has_digit = strpbrk(text, "0123456789") != NULL;
+    if (column == IMPORT_TITLE)
+        return reading->answers->kind == IMPORT_PAYMENTS ? !import_is_reference(text)
+                                                         : may_not_be_attended(text);
+    if (column == IMPORT_ID)
+        return *row->given_id && !row->questions &&
+               (strchr(text, ' ') ? !import_is_reference(text)
+                                  : !has_digit && reading->are_ids_numbered);
+    if (column == IMPORT_AGE_LINE)
+        return says_more_than_ages(text);
+    if (column == IMPORT_PHONE)
+        return says_more_than_number(row->phone);
+    if (column == IMPORT_PROVIDER)
+        return *row->provider && import_has_aside(text);
+    return column >= IMPORT_STREET && column <= IMPORT_ZIP && *row->postal &&
+           (import_has_aside(text) || (column == IMPORT_ZIP && !import_is_reference(text)) ||
+            (column == IMPORT_STREET && !has_digit &&
+             !strpbrk(import_cell(reading, row->place, IMPORT_STREET_2), "0123456789")));
+}
+
+/* In place of a check's number, even "none" or "invoice" may say that no money came, though a note may say them. */
+static void judge_reference(const struct import_reading *reading, struct import_row *row,
+                            const char *text)
+{
+    const char *heading = import_heading(reading, IMPORT_TITLE);
+    g_autofree char *words = import_words(text);
+    if (import_has_any(words, IMPORT_TOTALS))
+        return; /* it has a question of its own */
+    if (import_names_fee(words) || import_has_any(words, "for") ||
+        import_has_alarm(text, IMPORT_PAYMENTS) ||
+        import_status_agrees(text, row, IMPORT_PAYMENTS)) {
+        import_note_judge(reading, row, heading, text);
+        return;
+    }
+    import_add_note(reading->list, row, import_column_says(reading, heading, text));
+    import_note_ask(reading, row, heading, text, import_form(reading, heading, text));
+}
+
 static void read_stored(const struct import_reading *reading, struct import_row *row)
 {
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         const char *text = import_cell(reading, row->place, column);
-        bool is_address = column >= IMPORT_STREET && column <= IMPORT_ZIP && *row->postal;
-        if (column == IMPORT_PHONE
-                ? says_more_than_number(row->phone)
-                : (is_address || (column == IMPORT_PROVIDER && *row->provider)) &&
-                      import_has_aside(text))
+        if (!*text || !says_more(reading, row, column, text))
+            continue;
+        if (column == IMPORT_TITLE && reading->answers->kind == IMPORT_PAYMENTS)
+            judge_reference(reading, row, text);
+        else
             import_note_judge(reading, row, import_heading(reading, column), text);
     }
 }

@@ -35,6 +35,7 @@ struct import_reading {
     int32_t time_in, time_out; /* the columns with times of day, or -1; one column may have both */
     GHashTable *sharings;      /* those answers */
     int dates;                 /* the order of month and day, as answered or as other rows show */
+    bool are_ids_numbered;     /* most have a digit */
     bool is_last_first;        /* the heading or most names say "Sample, Blake" */
     uint8_t watches[WF_TABLE_COLUMNS_MAX];  /* how import_status.c looks at each column */
     uint8_t contents[WF_TABLE_COLUMNS_MAX]; /* what import_notes.c expects in each column */
@@ -182,6 +183,10 @@ bool import_has_balance(const struct import_reading *reading, const struct impor
 /* The cell of an amount, without a note in parentheses after it. */
 const char *import_amount_cell(const struct import_reading *reading, const struct import_row *row);
 
+/* ---- import_codes.c ---- */
+/* Whether the text has nothing but codes and a way of paying, as "check 1001" has. */
+bool import_is_reference(const char *text);
+
 /* ---- import_unused.c ---- */
 /* Comes before any cell is read, since an answer can change which column is. */
 void import_unused_survey(struct import_reading *reading);
@@ -254,6 +259,7 @@ void import_times_judge(const struct import_answers *answers, struct import_list
 
 /* ---- import_endorsed.c and import_facts.c: each adds the row to the list ---- */
 void import_endorsed_read(struct import_reading *reading, struct import_row *row);
+#define IMPORT_TOTALS "total|totals|subtotal|subtotals|sum" /* a row with one may add up others */
 void import_fact_read(struct import_reading *reading, struct import_row *row);
 
 /* ---- import_namesakes.c ---- */

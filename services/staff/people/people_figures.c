@@ -241,6 +241,9 @@ void figures_page(struct page *page)
         wf_put_number(model, "later", number + 1);
     wf_put_flag(model, "is_open",
                 count_of(page, &year, OPEN, NULL) + wf_number_in(year.renewals, "late") > 0);
+    wf_put_flag(model, "is_final", !is_running(page, number) && !wf_flag_in(model, "is_open"));
+    wf_put_flag(model, "is_first",
+                number == wf_date_to_civil(people_int(renewals, "knownSince")).year);
     wf_put_text(model, "known_since", people_day(page, renewals, "knownSince"));
     wf_put_text(model, "registry_part", table_of(page, &year, TEXT_REGISTRY, registry));
     wf_put_text(model, "work_part", table_of(page, &year, TEXT_WORK, work));

@@ -184,6 +184,8 @@ static const char *stage_caveat(const json_t *person, const char *stage)
     if (strcmp(stage, "complete") == 0 &&
         files_find(json_object_get(person, "endorsements"), "isMissed", json_true()))
         return TEXT_PARTLY_LAPSED;
+    if (strcmp(stage, "complete") == 0 && wf_flag_in(person, "isAuditFailed"))
+        return TEXT_FAILED_AN_AUDIT;
     bool lacks_only_release = strcmp(stage, "missing") == 0 && !wf_text_in(person, "missing")[0];
     return (strcmp(stage, "late") == 0 || lacks_only_release) && wf_flag_in(person, "isUnreleased")
                ? TEXT_NOT_RELEASED

@@ -515,6 +515,8 @@ static void compare(struct page *page, const json_t *person, const json_t *other
         wf_put_flag(record, "must_end", wf_flag_in(both[!i], "mustStay"));
         wf_put_flag(record, "is_chosen", strcmp(chosen, wf_text_in(both[i], "id")) == 0);
         wf_put_flag(record, "has_portal", wf_flag_in(both[i], "hasPortal"));
+        wf_put_text(record, "phone", wf_text_in(both[i], "phone"));
+        wf_put_text(record, "postal", wf_text_in(both[i], "enteredPostal"));
         add_items(page, record, both[i], "payments", payment_model);
         json_t *files = people_files_by(page, "person", wf_text_in(both[i], "id"));
         wf_put(record, "files", files ? json_copy(files) : json_array());
