@@ -51,7 +51,7 @@ void exam_anonymity_add(struct exam_anonymity *anonymity, const struct paper *pa
     for (size_t i = 0; i < anonymity->readers; i++) {
         const struct pool_reader *reader = &anonymity->pool->readers[i];
         anonymity->excluded[anonymity->count * anonymity->readers + i] =
-            !pool_is_qualified(reader, like, anonymity->today) ||
+            !pool_is_qualified(anonymity->pool, reader, like, anonymity->today) ||
             pool_tokens_common(reader->card.tokens, reader->card.token_count, tokens,
                                paper->token_count);
     }

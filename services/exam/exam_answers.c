@@ -2,6 +2,7 @@
  * SPEC 6.7. */
 #include "exam_service.h"
 
+#include "pool_loads.h"
 #include "wf_config.h"
 #include "wf_member.h"
 #include "wf_seal.h"
@@ -205,6 +206,7 @@ static int answer_stats(void *service, struct wf_worker *worker, const ProtobufC
 const struct wf_question exam_questions[] = {
     {WF_MESSAGE_EXAM_STATS, NULL, NULL, answer_stats},
     {WF_MESSAGE_EXAM_LIST, NULL, NULL, answer_list},
+    {WF_MESSAGE_READER_LOADS_READ, &pool_machine, NULL, pool_answer_loads},
     {WF_MESSAGE_EXAM_SHOW, &paper_machine, NULL, answer_show},
     {WF_MESSAGE_EXAM_POOL, &pool_machine, NULL, answer_pool},
 };

@@ -61,6 +61,9 @@ void exam_pack_plan(struct pool_event *planned, struct wf_buffer *packed)
     message.made_on = made_on;
     message.repaired = planned->repaired;
     message.calibration_percent = (uint32_t)planned->calibration_percent;
+    message.rules = (uint32_t)planned->rules.version;
+    message.respond_days = (uint32_t)planned->rules.respond_days;
+    message.due_days = (uint32_t)planned->rules.due_days;
     message.slots = slot_rows;
     message.n_slots = (size_t)planned->row_count;
     message.lacking = lack_rows;
@@ -77,6 +80,7 @@ static int choose(struct exam_service *service, struct wf_worker *worker,
     WF_ASSERT(pool && planned);
     int result = load(service->store, &pool_machine, address->id, pool, error);
     if (result == 0) {
+        pool->rules = pool_newest_rules(&service->policy);
         pool_choose(pool, wf_time_to_utc_date(wf_worker_now(worker)), repair, planned);
         planned->calibration_percent = service->policy.calibration_percent;
         exam_pack_plan(planned, &packed);

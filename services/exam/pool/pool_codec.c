@@ -44,9 +44,10 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
     struct pool_card *card = &event->card;
     event->kind = POOL_EVENT_CARD;
     EXAM_NEED(reader, event->reader, from, reader);
-    event->too_large =
-        from->n_tokens > EXAM_TOKENS_MAX || from->n_qualifications > POOL_QUALIFICATIONS_MAX ||
-        from->n_languages > POOL_LANGUAGES_MAX || from->n_unavailable > POOL_SPANS_MAX;
+    event->too_large = from->n_tokens > EXAM_TOKENS_MAX || from->n_avoids > POOL_AVOIDS_MAX ||
+                       from->n_qualifications > POOL_QUALIFICATIONS_MAX ||
+                       from->n_languages > POOL_LANGUAGES_MAX ||
+                       from->n_unavailable > POOL_SPANS_MAX;
     if (event->too_large)
         return;
     event->has_left = from->has_left;
@@ -54,6 +55,7 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
     card->capacity = from->capacity > INT16_MAX ? INT16_MAX : (int32_t)from->capacity;
     card->window_days = from->window_days > INT16_MAX ? INT16_MAX : (int32_t)from->window_days;
     take_tokens(reader, from->tokens, from->n_tokens, card->tokens, &card->token_count);
+    take_tokens(reader, from->avoids, from->n_avoids, card->avoids, &card->avoid_count);
     take_qualifications(reader, from, card);
     take_times(reader, from, card);
     for (size_t i = 0; i < from->n_languages; i++)
@@ -148,6 +150,10 @@ static void decode_planned(struct wf_payload_reader *reader, const Endorse__V1__
     event->repaired = from->repaired;
     PAYLOAD_DATE(reader, event->made_on, from, made_on);
     event->calibration_percent = (int32_t)from->calibration_percent;
+    event->rules = (struct pool_rules){(int32_t)from->rules, (int32_t)from->respond_days,
+                                       (int32_t)from->due_days};
+    if (from->rules > POOL_RULES_NEWEST || from->respond_days > 365 || from->due_days > 365)
+        exam_complain(reader, "a plan names rules that this release does not have");
     if (from->calibration_percent > 50 || from->n_slots > POOL_ROWS_MAX ||
         from->n_lacking > POOL_LACKS_MAX) {
         exam_complain(reader, "a plan has too many rows, or calibrates above 50 percent");

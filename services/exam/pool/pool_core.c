@@ -127,6 +127,53 @@ static void add_author(struct pool *pool, int32_t who, const struct pool_token *
         pool->readers[i].author_at++;
 }
 
+static void drop_author(struct pool *pool, int32_t who, const struct pool_token *author)
+{
+    struct pool_reader *reader = &pool->readers[who];
+    int32_t at = reader->author_at, end = at + reader->author_count;
+    while (at < end && !pool_tokens_common(&pool->authors[at], 1, author, 1))
+        at++;
+    if (at == end)
+        return;
+    pool->author_count--;
+    reader->author_count--;
+    memmove(&pool->authors[at], &pool->authors[at + 1],
+            (size_t)(pool->author_count - at) * sizeof *author);
+    pool->authors[pool->author_count] = (struct pool_token){0};
+    for (int32_t i = who + 1; i < pool->reader_count; i++)
+        pool->readers[i].author_at--;
+}
+
+static void each_author(struct pool *pool, const struct pool_paper *paper, int32_t who,
+                        void (*change)(struct pool *, int32_t, const struct pool_token *))
+{
+    for (int32_t i = 0; i < paper->token_count; i++)
+        if (paper->tokens[i].kind == EXAM_TOKEN_AUTHOR)
+            change(pool, who, &paper->tokens[i]);
+}
+
+/* Puts the reader at the end of the paper's line.  If that is full, its first counts as never asked. */
+static void pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on)
+{
+    int32_t at = pool_passed_at(paper, reader);
+    if (at >= 0 && paper->passed[at].again_on > again_on)
+        again_on = paper->passed[at].again_on;
+    if (at < 0)
+        at = paper->passed_count < POOL_PASSED_MAX ? paper->passed_count++ : 0;
+    int32_t last = paper->passed_count - 1;
+    memmove(&paper->passed[at], &paper->passed[at + 1],
+            (size_t)(last - at) * sizeof paper->passed[0]);
+    paper->passed[last] = (struct pool_passed){reader, again_on};
+}
+
+/* The place is about to lose its reader.  One who never opened it can be asked again, once their time to answer is over. */
+static void note_missed(const struct pool *pool, struct pool_paper *paper,
+                        const struct pool_slot *slot)
+{
+    if (pool->rules.version >= POOL_RULES_FREEING && !slot->opened)
+        pass_over(paper, slot->reader, slot->on + pool->rules.respond_days);
+}
+
 static void pool_note_held(struct pool_paper *paper, int32_t reader)
 {
     for (int32_t i = 0; i < paper->held_count; i++)
@@ -142,9 +189,7 @@ static void pool_note_seat(const struct pool_turn *turn, struct pool_paper *pape
     struct pool_reader *reader = &turn->pool->readers[who];
     note_day(reader, turn->today);
     reader->seats++;
-    for (int32_t i = 0; i < paper->token_count; i++)
-        if (paper->tokens[i].kind == EXAM_TOKEN_AUTHOR)
-            add_author(turn->pool, who, &paper->tokens[i]);
+    each_author(turn->pool, paper, who, add_author);
     pool_note_held(paper, who);
 }
 
@@ -509,6 +554,7 @@ static void release_moved(const struct pool_turn *turn)
             reader == POOL_NOBODY ||
             !pool_may_read(turn->pool, &turn->pool->papers[at], reader, turn->today))
             continue;
+        note_missed(turn->pool, &turn->pool->papers[at], slot);
         pool_take(turn->pool, slot);
         slot->choice = turn->pool->papers[at].choice + 1;
         turn->effects->chosen[at] = turn->effects->changed[at][row->place - 1] = true;
@@ -563,6 +609,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
         pool_ask_plan(turn, pool->repairing);
         return wf_applied();
     }
+    pool->rules = turn->event->rules;
     release_moved(turn);
     struct pool_placed placed[POOL_ROWS_MAX];
     int32_t count = place_rows(turn, placed);
@@ -629,7 +676,7 @@ static bool is_named(const struct pool *pool, int32_t reader)
         for (int32_t place = 0; paper->handle[0] && place < EXAM_PLACES; place++)
             if (paper->slots[place].reader == reader)
                 return true;
-        if (has(paper->held, paper->held_count, reader) ||
+        if (has(paper->held, paper->held_count, reader) || pool_passed_at(paper, reader) >= 0 ||
             has(paper->pinned, paper->pinned_count, reader))
             return true;
     }
@@ -653,6 +700,18 @@ static int32_t free_reader(struct pool *pool)
     return place;
 }
 
+/* A paper that came as soon as a name is taken off the list would be that person's.  So the name goes on counting for
+ * the papers that are here. */
+static void keep_avoiding(struct pool *pool, int32_t who, const struct pool_card *next)
+{
+    for (int32_t i = 0; i < pool->paper_count; i++) {
+        struct pool_paper *paper = &pool->papers[i];
+        if (pool_avoids(pool, paper, who) &&
+            !pool_tokens_common(next->avoids, next->avoid_count, paper->tokens, paper->token_count))
+            pass_over(paper, who, POOL_NEVER_AGAIN);
+    }
+}
+
 static struct wf_verdict rule_take_card(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
@@ -665,6 +724,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
     if (at == POOL_NOBODY) /* only this card waits for a place */
         return wf_later(60000);
     memcpy(pool->readers[at].id, event->reader, sizeof event->reader);
+    keep_avoiding(pool, at, &event->card);
     pool->readers[at].card = event->card;
     if (pool->seed_count == 0)
         pool_new_seed(turn);
@@ -711,8 +771,10 @@ static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
     int32_t reader = wish ? pool_reader_of(turn->pool, wish->reader) : POOL_NOBODY;
     if (slot->choice > turn->event->seen)
         return;
-    if (slot->reader != POOL_NOBODY && slot->reader != reader)
+    if (slot->reader != POOL_NOBODY && slot->reader != reader) {
+        note_missed(turn->pool, &turn->pool->papers[at], slot);
         pool_take(turn->pool, slot);
+    }
     slot->wanted = wish != NULL;
     if (reader == POOL_NOBODY)
         return;
@@ -764,12 +826,32 @@ static void describe_paper(const struct pool_turn *turn, struct pool_paper *pape
                POOL_PINNED_MAX);
 }
 
+/* Only the paper knows who has seen its text, and it goes on naming those.  Everyone else is free again, for it and for
+ * its writer.  If a choice crossed this report, the next one puts that right. */
+static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper)
+{
+    struct pool *pool = turn->pool;
+    if (pool->rules.version < POOL_RULES_FREEING)
+        return;
+    for (int32_t i = paper->held_count; i-- > 0;) {
+        int32_t who = paper->held[i].reader;
+        if (is_among_held(turn->event, pool->readers[who].id)) {
+            each_author(pool, paper, who, add_author);
+        } else if (!pool_holds_place(paper, who)) {
+            each_author(pool, paper, who, drop_author);
+            paper->held[i] = paper->held[--paper->held_count];
+            paper->held[paper->held_count].reader = 0;
+        }
+    }
+}
+
 static void want_readers(const struct pool_turn *turn, int32_t at)
 {
     pool_unshelve(turn->pool, at);
     describe_paper(turn, &turn->pool->papers[at]);
     for (int32_t place = 0; place < EXAM_PLACES; place++)
         take_wish(turn, at, place);
+    free_unopened(turn, &turn->pool->papers[at]);
     vacate(turn, at);
 }
 
@@ -884,12 +966,21 @@ static wf_time next_night(wf_time after)
     return night > after ? night : night + WF_DAY;
 }
 
+/* Time away and capacity windows end without an event. */
+static bool waits_for_time(const struct pool *pool)
+{
+    for (int32_t i = 0; i < pool->paper_count && !pool->planning; i++)
+        if (pool->papers[i].lacking)
+            return true;
+    return false;
+}
+
 static wf_time night_of(const struct pool *pool)
 {
     wf_time since = pool->repaired_at;
     if (pool->seed_count > 0 && pool->seeds[0].since > since)
         since = pool->seeds[0].since;
-    return pool->dirty ? next_night(since) : WF_NEVER;
+    return pool->dirty || waits_for_time(pool) ? next_night(since) : WF_NEVER;
 }
 
 wf_time pool_next_deadline(const void *policy, const void *state)

@@ -16,6 +16,8 @@ enum {
     POOL_DAYS_MAX = 32,            /* rows per window; longer windows merge days */
     POOL_HELD_MAX = 32,            /* every seat of a paper, its calibrations too */
     POOL_PINNED_MAX = 8,
+    POOL_AVOIDS_MAX = 64,
+    POOL_PASSED_MAX = 32,
     POOL_ROWS_MAX = 400, /* of one plan */
     POOL_LACKS_MAX = 64,
     POOL_SEEDS_MAX = 8, /* kept after they were replaced */
@@ -26,6 +28,14 @@ enum {
     POOL_LENDINGS_MAX = 2 * POOL_READERS_MAX
 };
 #define POOL_NOBODY (-1)
+#define POOL_NEVER_AGAIN INT32_MAX
+
+/* Each plan names the rules that made it, and the pool goes by them from then on.  Journals replay only as long as
+ * every version stays as it is.  SPEC 6.8. */
+enum { POOL_RULES_FIRST, POOL_RULES_FREEING, POOL_RULES_NEWEST = POOL_RULES_FREEING };
+struct pool_rules {
+    int32_t version, respond_days, due_days;
+};
 
 /* A zeroed event is a tick. */
 enum pool_event_kind {
@@ -70,6 +80,8 @@ struct pool_card {
     int32_t capacity, window_days;
     int32_t token_count;
     struct pool_token tokens[EXAM_TOKENS_MAX];
+    int32_t avoid_count;
+    struct pool_token avoids[POOL_AVOIDS_MAX]; /* they bar new seats, and end none */
     int32_t qualification_count;
     struct pool_qualification qualifications[POOL_QUALIFICATIONS_MAX];
     int32_t language_count;
@@ -116,6 +128,12 @@ struct pool_held {
     int32_t reader;
 };
 
+/* A reader who comes after all others for a paper. */
+struct pool_passed {
+    int32_t reader;
+    wf_date again_on; /* and not before this day; or POOL_NEVER_AGAIN */
+};
+
 struct pool_paper {
     char handle[EXAM_ID_MAX + 1]; /* empty: free */
     uint32_t round;
@@ -131,6 +149,8 @@ struct pool_paper {
     struct pool_held held[POOL_HELD_MAX];
     int32_t pinned_count;
     struct pool_held pinned[POOL_PINNED_MAX];
+    int32_t passed_count; /* the earliest first */
+    struct pool_passed passed[POOL_PASSED_MAX];
     bool calibrates; /* released and on the shelf */
     bool resting;    /* no one gets it now */
     int32_t lent;    /* calibration seats, ever */
@@ -149,7 +169,8 @@ struct pool {
     wf_time planning_since;
     bool repairing; /* the nightly repair */
     wf_time repaired_at;
-    int32_t seed_count; /* the last one is in use, those before are shown */
+    struct pool_rules rules; /* of the last plan */
+    int32_t seed_count;      /* the last one is in use, those before are shown */
     struct pool_seed seeds[POOL_SEEDS_MAX];
     int32_t reader_count;
     struct pool_reader readers[POOL_READERS_MAX];
@@ -211,6 +232,7 @@ struct pool_event {
     uint64_t plan;
     wf_date made_on; /* WF_NO_DATE: the day it was committed */
     bool repaired;
+    struct pool_rules rules;
     int32_t calibration_percent;
     int32_t row_count;
     struct pool_row rows[POOL_ROWS_MAX];
@@ -275,8 +297,13 @@ bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int3
 int32_t pool_room(const struct pool_reader *reader, wf_date today);
 int32_t pool_load(const struct pool_reader *reader, wf_date today); /* seats within the window */
 bool pool_is_open(const struct pool_paper *paper);                  /* a place needs a reader */
+bool pool_holds_place(const struct pool_paper *paper, int32_t reader);
 bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
-bool pool_is_qualified(const struct pool_reader *reader, const struct pool_paper *paper,
-                       wf_date today);
+/* They have declared, now or since the paper came, that they know its writer. */
+bool pool_avoids(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
+int32_t pool_passed_at(const struct pool_paper *paper, int32_t reader); /* in passed[], or -1 */
+struct pool_rules pool_newest_rules(const struct exam_policy *policy);
+bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
+                       const struct pool_paper *paper, wf_date today);
 
 #endif

@@ -18,8 +18,9 @@ struct problem {
     struct assignment_reviewer *reviewers;
     uint32_t *lists; /* storage for the eligible lists */
     size_t listed;
-    int32_t *live; /* reader -> places held now */
-    bool whole;    /* include all papers, not only those that lack a reader */
+    int32_t *live;     /* reader -> places held now */
+    int32_t *recalled; /* paper -> how many of those whom it passed over may be asked again */
+    bool whole;        /* include all papers, not only those that lack a reader */
     int32_t
         *papers; /* exam -> place in pool->papers; those behind exam_count are closed readings */
     uint32_t exam_count, closed_count;
@@ -52,14 +53,6 @@ static void count_live(const struct problem *problem)
                 problem->live[pool->papers[i].slots[place].reader]++;
 }
 
-static bool holds_place(const struct pool_paper *paper, int32_t reader)
-{
-    for (int32_t i = 0; i < EXAM_PLACES; i++)
-        if (paper->slots[i].reader == reader)
-            return true;
-    return false;
-}
-
 static uint32_t places_of(const struct pool_paper *paper)
 {
     uint32_t places = 0;
@@ -77,8 +70,9 @@ static void add_paper(struct problem *problem, int32_t at)
     uint32_t readers[EXAM_PLACES];
     bool is_looked_at = problem->whole || pool_is_open(paper);
     for (int32_t i = 0; i < pool->reader_count; i++)
-        if (holds_place(paper, i) ||
-            (is_looked_at && pool_may_read(pool, paper, i, problem->today)))
+        if (pool_holds_place(paper, i) ||
+            (is_looked_at && pool_passed_at(paper, i) < problem->recalled[at] &&
+             pool_may_read(pool, paper, i, problem->today)))
             list[count++] = (uint32_t)i;
     problem->listed += count;
     struct assignment_exam row = {.handle = number_of(paper->handle),
@@ -159,7 +153,8 @@ static void end(struct problem *problem)
     free(problem->lists);
     free(problem->papers);
     free(problem->live);
-    *problem = (struct problem){.pool = problem->pool, .today = problem->today};
+    *problem = (struct problem){
+        .pool = problem->pool, .today = problem->today, .recalled = problem->recalled};
 }
 
 /* False: a paper still lacks a reader. */
@@ -170,6 +165,42 @@ static bool complete(const struct problem *problem)
         if (pool_is_open(&problem->pool->papers[problem->papers[exam]]))
             whole = assignment_complete(problem->plan, exam) == 0 && whole;
     return whole;
+}
+
+static void solve_whole(struct problem *problem)
+{
+    end(problem);
+    problem->whole = true;
+    pose(problem);
+    (void)complete(problem);
+}
+
+static int32_t empty_places(const struct problem *problem, uint32_t exam)
+{
+    const uint32_t *readers = assignment_readers(problem->plan, exam);
+    int32_t empty = 0;
+    for (uint32_t place = 0; place < places_of(&problem->pool->papers[problem->papers[exam]]);
+         place++)
+        empty += readers[place] == ASSIGNMENT_NOBODY;
+    return empty;
+}
+
+/* For each place that no one else can take, admits the next who let an offer pass.  False: there is no such reader. */
+static bool recall(const struct problem *problem)
+{
+    bool any = false;
+    for (uint32_t exam = 0; exam < problem->exam_count; exam++) {
+        const struct pool_paper *paper = &problem->pool->papers[problem->papers[exam]];
+        int32_t *next = &problem->recalled[problem->papers[exam]];
+        for (int32_t empty = empty_places(problem, exam);
+             empty > 0 && *next < paper->passed_count;) {
+            bool may = pool_may_read(problem->pool, paper, paper->passed[(*next)++].reader,
+                                     problem->today);
+            empty -= may;
+            any = any || may;
+        }
+    }
+    return any;
 }
 
 /* ---- what came out ---- */
@@ -218,13 +249,14 @@ static struct barred count_barred(const struct problem *problem, const struct po
     struct barred barred = {0};
     const struct pool *pool = problem->pool;
     for (int32_t i = 0; i < pool->reader_count; i++) {
-        if (!pool_is_qualified(&pool->readers[i], paper, problem->today))
+        if (!pool_is_qualified(pool, &pool->readers[i], paper, problem->today))
             continue;
         barred.qualified++;
-        if (pool_has_conflict(pool, paper, i)) {
+        if (pool_has_conflict(pool, paper, i) ||
+            (pool_avoids(pool, paper, i) && !pool_holds_place(paper, i))) {
             barred.conflict++;
             count_kinds(&pool->readers[i], paper, &barred);
-        } else if (!pool_may_read(pool, paper, i, problem->today) && !holds_place(paper, i)) {
+        } else if (!pool_may_read(pool, paper, i, problem->today) && !pool_holds_place(paper, i)) {
             bool held = pool_has_held(pool, paper, i);
             barred.held += held;
             barred.recalibrating += !held && pool->readers[i].recalibrating;
@@ -293,11 +325,9 @@ static void take_lacks(const struct problem *problem, struct pool_event *planned
             if (exam >= problem->exam_count || planned->lack_count == POOL_LACKS_MAX)
                 continue;
             const struct pool_paper *paper = &problem->pool->papers[problem->papers[exam]];
-            const uint32_t *readers = assignment_readers(problem->plan, exam);
-            bool lacks = false;
-            for (uint32_t place = 0; place < places_of(paper); place++)
-                lacks = lacks || readers[place] == ASSIGNMENT_NOBODY;
-            if (!lacks)
+            /* A plan has room for only so many, and those that were told must not crowd out the rest. */
+            bool is_told = paper->lacking && problem->pool->rules.version >= POOL_RULES_FREEING;
+            if (is_told || empty_places(problem, exam) == 0)
                 continue;
             struct pool_lack *lack = &planned->lacks[planned->lack_count++];
             memcpy(lack->handle, paper->handle, sizeof lack->handle);
@@ -310,18 +340,18 @@ static void take_lacks(const struct problem *problem, struct pool_event *planned
 
 void pool_choose(const struct pool *pool, wf_date today, bool repair, struct pool_event *planned)
 {
-    struct problem problem = {.pool = pool, .today = today, .whole = repair};
+    int32_t recalled[POOL_PAPERS_MAX] = {0};
+    struct problem problem = {.pool = pool, .today = today, .recalled = recalled, .whole = repair};
+    planned->rules = pool->rules;
     planned->kind = POOL_EVENT_PLANNED;
     planned->plan = pool->changes;
     planned->made_on = today;
     planned->repaired = repair;
     pose(&problem);
-    if (!complete(&problem) && !repair) { /* try moving other papers' readers */
-        end(&problem);
-        problem.whole = true;
-        pose(&problem);
-        (void)complete(&problem);
-    }
+    if (!complete(&problem) && !repair) /* try moving other papers' readers */
+        solve_whole(&problem);
+    while (recall(&problem))
+        solve_whole(&problem);
     if (repair)
         assignment_repair(problem.plan);
     take_rows(&problem, planned);

@@ -8,10 +8,12 @@
 #define COUNT(rows) (sizeof(rows) / sizeof(rows)[0])
 
 static const struct record_member head_rows[] = {
-    RECORD(1, LONG, pool, changes),     RECORD(2, BOOL, pool, dirty),
-    RECORD(3, BOOL, pool, planning),    RECORD(4, LONG, pool, planning_since),
-    RECORD(5, BOOL, pool, repairing),   RECORD(6, LONG, pool, repaired_at),
-    RECORD(7, INT, pool, reader_count), RECORD(8, INT, pool, paper_count),
+    RECORD(1, LONG, pool, changes),        RECORD(2, BOOL, pool, dirty),
+    RECORD(3, BOOL, pool, planning),       RECORD(4, LONG, pool, planning_since),
+    RECORD(5, BOOL, pool, repairing),      RECORD(6, LONG, pool, repaired_at),
+    RECORD(7, INT, pool, reader_count),    RECORD(8, INT, pool, paper_count),
+    RECORD(9, INT, pool, rules.version),   RECORD(10, INT, pool, rules.respond_days),
+    RECORD(11, INT, pool, rules.due_days),
 };
 static const struct record_member seed_rows[] = {
     RECORD(1, BYTES, pool_seed, bytes),
@@ -50,8 +52,9 @@ static const struct record_member reader_rows[] = {
     RECORD(23, INT, pool_reader, noticed_on),
     RECORD(24, INT, pool_reader, noticed_due),
     RECORD(25, BOOL, pool_reader, noticed_waiting),
+    RECORD(26, INT, pool_reader, card.avoid_count),
 };
-enum { TOKENS = 30, AUTHORS }; /* numbers of members that are as long as their lists */
+enum { TOKENS = 30, AUTHORS, AVOIDS }; /* numbers of members that are as long as their lists */
 
 #define FOUR(row, first) row(first), row(first + 1), row(first + 2), row(first + 3)
 #define SIXTEEN(row, first)                                                                        \
@@ -111,6 +114,7 @@ static struct record_table lists_of_reader(const struct pool *pool, int32_t at, 
     add_run(rows, AUTHORS,
             (size_t)((const uint8_t *)&pool->authors[reader->author_at] - (const uint8_t *)reader),
             reader->author_count);
+    add_run(rows, AVOIDS, offsetof(struct pool_reader, card.avoids), reader->card.avoid_count);
     return (struct record_table){rows->list, rows->count};
 }
 
@@ -125,6 +129,7 @@ static bool reader_is_bounded(const struct pool *pool, const struct pool_reader 
            is_within(reader->card.qualification_count, POOL_QUALIFICATIONS_MAX) &&
            is_within(reader->card.language_count, POOL_LANGUAGES_MAX) &&
            is_within(reader->card.span_count, POOL_SPANS_MAX) &&
+           is_within(reader->card.avoid_count, POOL_AVOIDS_MAX) &&
            is_within(reader->given_count, POOL_DAYS_MAX) &&
            is_within(reader->author_count, POOL_AUTHORS_MAX - pool->author_count);
 }
@@ -151,6 +156,7 @@ static const struct record_member paper_rows[] = {
     RECORD(11, BOOL, pool_paper, calibrates),
     RECORD(12, BOOL, pool_paper, resting),
     RECORD(13, INT, pool_paper, lent),
+    RECORD(14, INT, pool_paper, passed_count),
     SLOT(0),
     SLOT(1),
     SLOT(2),
@@ -158,9 +164,14 @@ static const struct record_member paper_rows[] = {
 enum { PAPER_TOKENS = 40 };
 #define HELD(at) RECORD(100 + (at), INT, pool_paper, held[at].reader)
 #define PINNED(at) RECORD(140 + (at), INT, pool_paper, pinned[at].reader)
+#define PASSED(at)                                                                                 \
+    RECORD(200 + 2 * (at), INT, pool_paper, passed[at].reader),                                    \
+        RECORD(201 + 2 * (at), INT, pool_paper, passed[at].again_on)
+static const struct record_member passed_rows[] = {SIXTEEN(PASSED, 0), SIXTEEN(PASSED, 16)};
 static const struct record_member held_rows[] = {SIXTEEN(HELD, 0), SIXTEEN(HELD, 16)};
 static const struct record_member pinned_rows[] = {FOUR(PINNED, 0), FOUR(PINNED, 4)};
-_Static_assert(COUNT(held_rows) == POOL_HELD_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX,
+_Static_assert(COUNT(held_rows) == POOL_HELD_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX &&
+                   COUNT(passed_rows) == 2 * POOL_PASSED_MAX,
                "every item of a list has its row");
 
 static struct record_table lists_of_paper(const struct pool_paper *paper, struct rows *rows)
@@ -168,6 +179,7 @@ static struct record_table lists_of_paper(const struct pool_paper *paper, struct
     rows->count = 0;
     add_rows(rows, held_rows, paper->held_count);
     add_rows(rows, pinned_rows, paper->pinned_count);
+    add_rows(rows, passed_rows, 2 * paper->passed_count);
     add_run(rows, PAPER_TOKENS, offsetof(struct pool_paper, tokens), paper->token_count);
     return (struct record_table){rows->list, rows->count};
 }
@@ -176,6 +188,7 @@ static bool paper_is_bounded(const struct pool_paper *paper)
 {
     return is_within(paper->token_count, EXAM_TOKENS_MAX) &&
            is_within(paper->held_count, POOL_HELD_MAX) &&
+           is_within(paper->passed_count, POOL_PASSED_MAX) &&
            is_within(paper->pinned_count, POOL_PINNED_MAX);
 }
 

@@ -232,6 +232,7 @@ static void make_again(struct pool_replay *replay, const struct pool_event *plan
     }
     guint before = replay->faults->len;
     memset(replay->again, 0, sizeof *replay->again);
+    replay->pool->rules = planned->rules;
     pool_choose(replay->pool, today, planned->repaired, replay->again);
     compare_rows(replay, planned, replay->again);
     compare_lacks(replay, planned, replay->again);

@@ -18,8 +18,31 @@ bool pool_tokens_common(const struct pool_token *a, int32_t a_count, const struc
     return false;
 }
 
-bool pool_is_qualified(const struct pool_reader *reader, const struct pool_paper *paper,
-                       wf_date today)
+struct pool_rules pool_newest_rules(const struct exam_policy *policy)
+{
+    return (struct pool_rules){POOL_RULES_NEWEST, policy->respond_days, policy->due_days};
+}
+
+/* A letter of a tag's language in lower case, or 0 behind it. */
+static int language_letter(char letter)
+{
+    if (letter == '-' || letter == '_')
+        return 0;
+    return letter >= 'A' && letter <= 'Z' ? letter - 'A' + 'a' : letter;
+}
+
+static bool is_same_language(const struct pool *pool, const char *one, const char *other)
+{
+    if (pool->rules.version < POOL_RULES_FREEING)
+        return strcmp(one, other) == 0;
+    size_t at = 0;
+    while (language_letter(one[at]) && language_letter(one[at]) == language_letter(other[at]))
+        at++;
+    return language_letter(one[at]) == language_letter(other[at]);
+}
+
+bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
+                       const struct pool_paper *paper, wf_date today)
 {
     const struct pool_card *card = &reader->card;
     bool qualified = false, speaks = card->language_count == 0;
@@ -30,16 +53,28 @@ bool pool_is_qualified(const struct pool_reader *reader, const struct pool_paper
                     (row->until == WF_NO_DATE || today <= row->until);
     }
     for (int32_t i = 0; i < card->language_count && !speaks; i++)
-        speaks = strcmp(card->languages[i].code, paper->language) == 0;
+        speaks = is_same_language(pool, card->languages[i].code, paper->language);
     return card->active && qualified && speaks;
 }
 
-static bool is_available(const struct pool_reader *reader, wf_date today)
+static bool is_there(const struct pool_reader *reader, wf_date today)
 {
     for (int32_t i = 0; i < reader->card.span_count; i++)
         if (today >= reader->card.spans[i].from && today <= reader->card.spans[i].until)
             return false;
     return true;
+}
+
+/* They must be there for the offer, for both of its deadlines, and for half of the time.  A weekend away in between is
+ * no reason to wait.  The first rules name no days, and so look only at today. */
+static bool is_available(const struct pool_rules *rules, const struct pool_reader *reader,
+                         wf_date today)
+{
+    int32_t away = 0;
+    for (int32_t day = 1; reader->card.span_count > 0 && day < rules->due_days; day++)
+        away += !is_there(reader, today + day);
+    return is_there(reader, today) && is_there(reader, today + rules->respond_days) &&
+           is_there(reader, today + rules->due_days) && 2 * away <= rules->due_days;
 }
 
 static bool has(const struct pool_held *rows, int32_t count, int32_t reader)
@@ -57,6 +92,30 @@ bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, 
            pool_tokens_common(card->tokens, card->token_count, paper->tokens, paper->token_count);
 }
 
+int32_t pool_passed_at(const struct pool_paper *paper, int32_t reader)
+{
+    for (int32_t i = 0; i < paper->passed_count; i++)
+        if (paper->passed[i].reader == reader)
+            return i;
+    return -1;
+}
+
+bool pool_avoids(const struct pool *pool, const struct pool_paper *paper, int32_t reader)
+{
+    const struct pool_card *card = &pool->readers[reader].card;
+    int32_t at = pool_passed_at(paper, reader);
+    return !has(paper->pinned, paper->pinned_count, reader) &&
+           ((at >= 0 && paper->passed[at].again_on == POOL_NEVER_AGAIN) ||
+            pool_tokens_common(card->avoids, card->avoid_count, paper->tokens, paper->token_count));
+}
+
+static bool was_just_asked(const struct pool_paper *paper, int32_t reader, wf_date today)
+{
+    int32_t at = pool_passed_at(paper, reader);
+    return at >= 0 && paper->passed[at].again_on != POOL_NEVER_AGAIN &&
+           today < paper->passed[at].again_on;
+}
+
 bool pool_may_read(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                    wf_date today)
 {
@@ -67,9 +126,10 @@ bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper,
                         wf_date today)
 {
     const struct pool_reader *who = &pool->readers[reader];
-    return pool_is_qualified(who, paper, today) && is_available(who, today) &&
+    return pool_is_qualified(pool, who, paper, today) && is_available(&pool->rules, who, today) &&
            pool->author_count < POOL_AUTHORS_MAX - POOL_AUTHORS_SPARE &&
-           !pool_has_held(pool, paper, reader) && !pool_has_conflict(pool, paper, reader);
+           !pool_has_held(pool, paper, reader) && !pool_has_conflict(pool, paper, reader) &&
+           !pool_avoids(pool, paper, reader) && !was_just_asked(paper, reader, today);
 }
 
 /* A reader has hundreds of writers, a paper one token of its own. */
@@ -95,8 +155,8 @@ enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *pap
 {
     if (pool_has_conflict(pool, paper, reader))
         return POOL_WHY_CONFLICT;
-    return pool_is_qualified(&pool->readers[reader], paper, today) ? POOL_WHY_NONE
-                                                                   : POOL_WHY_UNQUALIFIED;
+    return pool_is_qualified(pool, &pool->readers[reader], paper, today) ? POOL_WHY_NONE
+                                                                         : POOL_WHY_UNQUALIFIED;
 }
 
 int32_t pool_load(const struct pool_reader *reader, wf_date today)
@@ -120,6 +180,14 @@ bool pool_is_open(const struct pool_paper *paper)
 {
     for (int32_t i = 0; i < EXAM_PLACES; i++)
         if (paper->slots[i].wanted && paper->slots[i].reader == POOL_NOBODY)
+            return true;
+    return false;
+}
+
+bool pool_holds_place(const struct pool_paper *paper, int32_t reader)
+{
+    for (int32_t i = 0; i < EXAM_PLACES; i++)
+        if (paper->slots[i].reader == reader)
             return true;
     return false;
 }

@@ -416,6 +416,7 @@ void exam_world_plan(struct exam_world *world)
     if (!wanted)
         return;
     struct pool_event *planned = exam_world_event(WORLD_POOL);
+    world->pool->rules = pool_newest_rules(&world->policy);
     pool_choose(world->pool, wf_time_to_utc_date(world->now), repair, planned);
     planned->calibration_percent = world->policy.calibration_percent;
     (void)exam_world_give(world, WORLD_POOL, 0, planned);

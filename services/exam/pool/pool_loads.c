@@ -1,0 +1,37 @@
+#include "pool_loads.h"
+
+#include "wf_json.h"
+#include "wf_member.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+/* A calibration counts like any other paper, or a chief reader who reads could tell theirs apart. */
+static json_t *load_json(const struct pool *pool, int32_t who, wf_date today)
+{
+    const struct pool_reader *reader = &pool->readers[who];
+    int holds = reader->lent.paper != 0;
+    for (int32_t i = 0; i < pool->paper_count; i++)
+        holds += pool->papers[i].handle[0] && pool_holds_place(&pool->papers[i], who);
+    return json_pack("{s:i s:i s:b}", "given", pool_load(reader, today), "holds", holds,
+                     "isRecalibrating", reader->recalibrating);
+}
+
+int pool_answer_loads(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                      const char *id, const void *state, struct wf_buffer *reply,
+                      struct wf_error *error)
+{
+    const struct pool *pool = state;
+    json_auto_t *asked = json_loads(((const Endorse__V1__StaffQuestion *)payload)->json, 0, NULL);
+    json_auto_t *loads = json_object();
+    const json_t *readers = json_object_get(asked, "readers");
+    (void)service, (void)id, (void)error;
+    for (size_t i = 0; i < json_array_size(readers); i++)
+        (void)json_object_set_new(loads, json_string_value(json_array_get(readers, i)),
+                                  json_pack("{s:i s:i}", "given", 0, "holds", 0));
+    for (int32_t i = 0; pool && i < pool->reader_count; i++)
+        if (json_object_get(loads, pool->readers[i].id))
+            wf_put(loads, pool->readers[i].id,
+                   load_json(pool, i, wf_time_to_utc_date(wf_worker_now(worker))));
+    wf_json_dump(loads, reply);
+    return 0;
+}

@@ -1,0 +1,220 @@
+/* links: wf_exam_service */
+/* SPEC 6.3: what frees a paper that waits, and who is asked again. */
+#include "exam_service.h"
+
+#include <check.h>
+#include <stdio.h>
+
+enum { FIRST_DAY = 20500, RESPOND = 5, DUE = 21 };
+static struct pool pool, after;
+static struct pool_event event;
+static struct pool_effects effects;
+static struct pool_rules rules;
+static struct pool_card card;
+static wf_time now;
+static const struct pool_token writer = {EXAM_TOKEN_AUTHOR, {1}};
+
+static void setup(void)
+{
+    memset(&pool, 0, sizeof pool);
+    now = FIRST_DAY * WF_DAY + 12 * WF_HOUR;
+    rules = (struct pool_rules){POOL_RULES_NEWEST, RESPOND, DUE};
+    card = (struct pool_card){.active = true,
+                              .capacity = 9,
+                              .window_days = 30,
+                              .qualification_count = 1,
+                              .qualifications = {{.category = 7, .until = WF_NO_DATE}}};
+}
+
+/* The state passes through the store each time. */
+static void step(void)
+{
+    const char *broken = "";
+    struct wf_fields fields = {0};
+    static struct pool empty;
+    memset(&effects, 0, sizeof effects);
+    ck_assert_int_eq(pool_step(NULL, &pool, &event, now, &after, &effects).step, WF_APPLIED);
+    ck_assert_msg(pool_holds(&after, &broken), "%s", broken);
+    pool_write(&after, &fields);
+    pool_copy(&empty, &pool);
+    ck_assert_int_eq(pool_read(&fields, &pool, NULL), 0);
+    wf_fields_fini(&fields);
+    memset(&event, 0, sizeof event);
+}
+
+static void settle(void)
+{
+    step();
+    for (int plans = 0; effects.plan; plans++) {
+        ck_assert_int_lt(plans, 5);
+        pool.rules = rules;
+        pool_choose(&pool, (wf_date)(now / WF_DAY), effects.repair, &event);
+        step();
+    }
+}
+
+static void pass_days(int days)
+{
+    wf_time until = now + days * WF_DAY;
+    for (wf_time next; (next = pool_next_deadline(NULL, &pool)) <= until;) {
+        now = next > now ? next : now;
+        settle();
+    }
+    now = until;
+}
+
+static void give_card(int reader)
+{
+    event.kind = POOL_EVENT_CARD;
+    (void)snprintf(event.reader, sizeof event.reader, "R%d", reader);
+    event.card = card;
+    settle();
+}
+
+static int reader_of(int paper)
+{
+    return pool.papers[paper].slots[0].reader;
+}
+
+/* The paper has one empty place.  Those with even numbers are by one writer. */
+static int ask(int paper, const char *seen_by)
+{
+    event.kind = POOL_EVENT_NEEDS;
+    (void)snprintf(event.meta.from.id, sizeof event.meta.from.id, "P%d", paper);
+    (void)snprintf(event.held[0].id, sizeof event.held[0].id, "%s", seen_by);
+    strcpy(event.language, "es-MX");
+    event.held_count = seen_by[0] != '\0';
+    event.seen = pool.papers[paper].choice;
+    event.round = 1;
+    event.category = 7;
+    event.token_count = paper % 2 == 0;
+    event.tokens[0] = writer;
+    event.wish_count = event.wishes[0].place = 1;
+    settle();
+    return reader_of(paper);
+}
+
+static const struct {
+    int from, until, offered;
+} absences[] = {{-1, 4, 5}, {3, 10, 11}, {DUE, DUE + 1, 2},
+                {9, 10, 0}, {6, 20, 21}, {DUE + 1, 60, 0}};
+
+START_TEST(a_paper_is_offered_on_the_first_day_that_suits)
+{
+    int days = 0;
+    card.spans[card.span_count++] =
+        (struct pool_span){FIRST_DAY + absences[_i].from, FIRST_DAY + absences[_i].until};
+    give_card(0);
+    for (ask(0, ""); reader_of(0) == POOL_NOBODY && days < 99; days++)
+        pass_days(1);
+    ck_assert_int_eq(days, absences[_i].offered);
+}
+END_TEST
+
+START_TEST(the_end_of_a_window_frees_a_paper)
+{
+    card.capacity = 1;
+    give_card(0);
+    ck_assert_int_eq(ask(0, ""), 0);
+    pool.papers[0].slots[0].opened = true;
+    ask(1, "");
+    pass_days(29);
+    ck_assert_int_eq(reader_of(1), POOL_NOBODY);
+    pass_days(1);
+    ck_assert_int_eq(reader_of(1), 0);
+    ck_assert(pool_next_deadline(NULL, &pool) == WF_NEVER);
+}
+END_TEST
+
+START_TEST(silent_readers_take_turns_and_a_new_one_comes_first)
+{
+    int asked[9];
+    for (int i = 0; i < 3; i++)
+        give_card(i);
+    for (int i = 0; i < 9; i++) {
+        asked[i] = ask(0, "");
+        ck_assert(asked[i] != POOL_NOBODY && (i < 3 || asked[i] == asked[i - 3]));
+        pass_days(RESPOND + 1);
+    }
+    ck_assert_int_eq(1 << asked[0] | 1 << asked[1] | 1 << asked[2], 7);
+    give_card(3);
+    ck_assert_int_eq(ask(0, ""), 3);
+}
+END_TEST
+
+START_TEST(only_a_reader_who_saw_it_is_barred)
+{
+    give_card(0);
+    ck_assert_int_eq(ask(0, ""), 0);
+    ck_assert_int_eq(ask(0, ""), POOL_NOBODY); /* given back just now */
+    ck_assert_int_eq(pool.author_count, 0);
+    pass_days(RESPOND);
+    ck_assert_int_eq(reader_of(0), 0);
+    pass_days(RESPOND);
+    ck_assert_int_eq(ask(0, "R0"), POOL_NOBODY);
+    ck_assert_int_eq(ask(1, ""), 0);
+    ck_assert_int_eq(ask(2, ""), POOL_NOBODY);
+}
+END_TEST
+
+static const struct {
+    const char *tag;
+    int version, reader;
+} languages[] = {{"es", POOL_RULES_NEWEST, 0},
+                 {"ES-us", POOL_RULES_NEWEST, 0},
+                 {"est", POOL_RULES_NEWEST, POOL_NOBODY},
+                 {"es", POOL_RULES_FIRST, POOL_NOBODY}};
+
+START_TEST(a_regional_tag_matches_its_language)
+{
+    rules.version = languages[_i].version;
+    (void)snprintf(card.languages[card.language_count++].code, EXAM_LANGUAGE_MAX, "%s",
+                   languages[_i].tag);
+    give_card(0);
+    ck_assert_int_eq(ask(0, ""), languages[_i].reader);
+}
+END_TEST
+
+START_TEST(neither_adding_nor_removing_a_name_moves_a_paper)
+{
+    card.avoids[0] = writer;
+    card.avoid_count = _i;
+    give_card(0);
+    ask(0, "");
+    card.avoid_count = !_i;
+    give_card(0);
+    pass_days(3);
+    ck_assert_int_eq(reader_of(0), _i ? POOL_NOBODY : 0);
+}
+END_TEST
+
+START_TEST(more_papers_wait_than_one_plan_holds)
+{
+    for (int i = 0; i <= POOL_LACKS_MAX; i++)
+        ask(i, "");
+    ck_assert(pool.papers[0].lacking && pool.papers[POOL_LACKS_MAX].lacking);
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("the pool frees itself");
+    TCase *cases = tcase_create("freeing");
+    tcase_add_checked_fixture(cases, setup, NULL);
+    tcase_set_timeout(cases, 60);
+    tcase_add_loop_test(cases, a_paper_is_offered_on_the_first_day_that_suits, 0,
+                        sizeof absences / sizeof absences[0]);
+    tcase_add_test(cases, the_end_of_a_window_frees_a_paper);
+    tcase_add_test(cases, silent_readers_take_turns_and_a_new_one_comes_first);
+    tcase_add_test(cases, only_a_reader_who_saw_it_is_barred);
+    tcase_add_loop_test(cases, a_regional_tag_matches_its_language, 0,
+                        sizeof languages / sizeof languages[0]);
+    tcase_add_loop_test(cases, neither_adding_nor_removing_a_name_moves_a_paper, 0, 2);
+    tcase_add_test(cases, more_papers_wait_than_one_plan_holds);
+    suite_add_tcase(suite, cases);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed != 0;
+}
