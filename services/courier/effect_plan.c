@@ -73,19 +73,24 @@ bool effect_is_to_former(const struct effect_mail *mail)
            strcmp(mail->template_name, "records-joined") == 0;
 }
 
-/* The person's record notes it, whoever asked for the letter.  That of the desk would show who reads. */
+/* The person's record notes it, whoever asked for the letter.  That of the desk would show who reads, so only
+ * the reader's own record hears of it. */
 static void report_bounce(const struct effect *before, const struct effect *after,
                           struct wf_plan *plan)
 {
     const struct effect_mail *mail = &after->mail;
     Endorse__V1__MailReported reported = ENDORSE__V1__MAIL_REPORTED__INIT;
     if (after->state != EFFECT_BOUNCED || before->state == EFFECT_BOUNCED ||
-        effect_is_of_desk(mail) || wf_is_staff_account(mail->to_person) ||
-        wf_is_watcher(mail->to_person))
+        wf_is_staff_account(mail->to_person) || wf_is_watcher(mail->to_person))
         return;
     reported.state = ENDORSE__V1__MAIL_STATE__MAIL_BOUNCED;
     reported.at_ms = after->begun;
-    wf_plan_send(plan, WF_MESSAGE_MAIL_REPORTED_PERSON, mail->to_person, &reported.base);
+    if (strcmp(mail->asker.kind, "reader") == 0) {
+        reported.link_generation = mail->link_generation;
+        wf_plan_send(plan, WF_MESSAGE_MAIL_REPORTED_READER, mail->asker.id, &reported.base);
+    } else if (!effect_is_of_desk(mail)) {
+        wf_plan_send(plan, WF_MESSAGE_MAIL_REPORTED_PERSON, mail->to_person, &reported.base);
+    }
 }
 
 /* This report goes on to exam, so it names no person, letter, or answer of the relay.  Exam SPEC 6.10. */

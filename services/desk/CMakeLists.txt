@@ -5,13 +5,14 @@ wf_library(
   DEPENDS wf_core wf_forms)
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/*)
 list(APPEND templates ${CMAKE_SOURCE_DIR}/common/web/assets/style.css
-     ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg ${CMAKE_SOURCE_DIR}/common/web/assets/autosave.js)
+     ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg ${CMAKE_SOURCE_DIR}/common/web/assets/autosave.js
+     ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/(main|[a-z]+_core)\\.c$")
 wf_library(
   wf_desk
   SOURCES ${sources}
   DEPENDS desk_core wf_record wf_wire wf_port wf_page
-  PRIVATE wf_policy PkgConfig::SODIUM PkgConfig::GLIB)
+  PRIVATE wf_policy wf_reader_form PkgConfig::SODIUM PkgConfig::GLIB)
 wf_embed(wf_desk desk_assets ${templates})
 wf_program(endorse-desk LINKS wf_desk wf_program_main)

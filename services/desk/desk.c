@@ -132,6 +132,7 @@ static void on_request(void *context, const struct wf_http_request *request)
     }
     struct page *page = page_create(&desk->site, serve);
     page->desk = desk;
+    page->client = request->client;
     page->web.params = params;
     page->id = page->web.params.values[0];
     /* A query is no part of a sheet.  Nothing is trimmed, since a draft is saved in the middle of typing. */

@@ -9,12 +9,19 @@
 
 enum { DESK_SECRET = 32, DESK_SECRET_TEXT = 44 /* base64url and the NUL */ };
 
+/* A visitor who has asked for sign-in links.  DESK 4.5. */
+enum { DESK_ASKERS = 4093 };
+struct desk_asker {
+    uint64_t client;
+    wf_time paid_until; /* monotonic */
+};
+
 struct desk {
     struct desk_service service; /* first: machines and handlers take this one */
     struct page_site site;
     const struct wf_config *config;
     uint8_t link_key[32];
-    wf_time lookups_paid_until; /* monotonic; DESK 4.5 */
+    struct desk_asker askers[DESK_ASKERS];
 };
 
 int desk_create(struct desk **desk, struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
@@ -35,6 +42,7 @@ enum desk_visitor {
 struct page {
     struct page_base web;
     struct desk *desk;
+    uint64_t client;
     const char *id;    /* in the path: a seat's code, a paper's handle, or a link's token */
     const char *actor; /* of the next call */
     const struct page_answer *sent; /* desk_once() */
@@ -49,7 +57,7 @@ struct page {
     char new_session[WF_ID_MAX + 1 +
                      DESK_SECRET_TEXT]; /* its cookie, while the sign-in is under way */
 
-    bool is_wide, has_script, is_home; /* for the layout */
+    bool is_wide, has_script, is_home, is_details; /* for the layout */
 };
 
 /* ---- desk_session.c: sessions.  DESK 4 ---- */
@@ -131,6 +139,7 @@ void desk_seat_show(struct page *page, const struct desk_seat *seat,
 
 /* ---- the pages of desk_routes.def, and a redactor's home page ---- */
 page_f serve_front, serve_sign_in, serve_sign_in_post, serve_address_post, serve_link_post,
-    serve_sign_out, serve_seat, serve_seat_post, serve_print, serve_check, serve_checks;
+    serve_details, serve_sign_out, serve_seat, serve_seat_post, serve_print, serve_check,
+    serve_checks;
 
 #endif

@@ -38,7 +38,8 @@ const struct page_answer *desk_once(struct page *page, page_f *begin)
 static bool is_shown_back(const char *name)
 {
     return g_str_has_prefix(name, "score:") || g_str_has_prefix(name, "note:") ||
-           g_str_has_prefix(name, "passage:") || strcmp(name, "remarks") == 0;
+           g_str_has_prefix(name, "passage:") || strcmp(name, "remarks") == 0 ||
+           strcmp(name, "people") == 0 || strcmp(name, "workplaces") == 0;
 }
 
 /* Labels a field.  The form is not known here, so a criterion goes by the number in its ID, trait1
@@ -48,7 +49,7 @@ static const char *label_of(struct page *page, const char *name)
     static const char trait[] = "trait";
     const char *id = strchr(name, ':');
     if (!id)
-        return TEXT_KEPT_NOTES;
+        return strcmp(name, "remarks") == 0 ? TEXT_KEPT_NOTES : TEXT_TITLE_DETAILS;
     if (*name == 'p')
         return page_say(page, TEXT_KEPT_PASSAGE, {"number", id + 1});
     id += g_str_has_prefix(id + 1, trait) ? sizeof trait : 1;
@@ -147,6 +148,7 @@ static void add_frame(struct page *page, json_t *frame, const json_t *model)
     wf_put_text(frame, "kind", page->is_wide ? "wide" : "");
     wf_put_flag(frame, "script", page->has_script);
     wf_put_flag(frame, "home", page->is_home);
+    wf_put_flag(frame, "details", page->is_details);
     wf_put_text(frame, "csrf", page->csrf);
 }
 

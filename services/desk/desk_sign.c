@@ -126,14 +126,17 @@ static void show_welcome(struct page *page, unsigned status, const char *email, 
                                "email", email, "problem", problem));
 }
 
-/* Each lookup has intake read every account, and anyone can ask: 20 at once, then 20 a minute. */
-static bool may_look_up(struct desk *desk)
+/* Each visitor gets 20 at once, then 20 a minute.  Two who share a row never pay for each other. */
+static bool may_look_up(struct desk *desk, uint64_t client)
 {
+    struct desk_asker *asker = &desk->askers[client % DESK_ASKERS];
+    if (asker->client != client)
+        *asker = (struct desk_asker){.client = client};
     wf_time now = desk->service.clock->monotonic(desk->service.clock);
-    wf_time paid_until = MAX(desk->lookups_paid_until, now) + 3 * WF_SECOND;
+    wf_time paid_until = MAX(asker->paid_until, now) + 3 * WF_SECOND;
     if (paid_until > now + WF_MINUTE)
         return false;
-    desk->lookups_paid_until = paid_until;
+    asker->paid_until = paid_until;
     return true;
 }
 
@@ -147,7 +150,7 @@ static void look_up(struct page *page)
         show_welcome(page, 403, email, TEXT_ADDRESS_AGAIN);
     else if (!wf_email_is_valid(email))
         show_welcome(page, 422, email, TEXT_ADDRESS_WRONG);
-    else if (!may_look_up(page->desk))
+    else if (!may_look_up(page->desk, page->client))
         show_welcome(page, 429, email, TEXT_ADDRESS_BUSY);
     else
         page->sent = page_query(page, &call);

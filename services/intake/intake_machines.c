@@ -19,6 +19,7 @@
 #include "person_plan.h"
 #include "portal_codec.h"
 #include "reader_codec.h"
+#include "reader_knows.h"
 #include "staff_log.h"
 #include "watcher_codec.h"
 #include "wf_arena.h"
@@ -49,7 +50,8 @@ static bool is_question(enum wf_message message)
 {
     return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
            message == WF_MESSAGE_CHECK_VIEW || message == WF_MESSAGE_UNBLIND_VIEW ||
-           message == WF_MESSAGE_WORDING_ASKED || message == WF_MESSAGE_FEES_ASKED;
+           message == WF_MESSAGE_WORDING_ASKED || message == WF_MESSAGE_FEES_ASKED ||
+           message == WF_MESSAGE_READER_DETAILS_ASKED;
 }
 
 /* The seal steps that seal_and_check() runs first. */
@@ -118,6 +120,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->seal = documents_seal;
     if (message == WF_MESSAGE_WATCH_ASKED || message == WF_MESSAGE_SIGN_IN_WANTED)
         handler->seal = watcher_seal;
+    if (message == WF_MESSAGE_READER_DETAILS_SET)
+        handler->seal = reader_knows_seal;
     if (message == WF_MESSAGE_LISTING_CHOSEN)
         handler->seal = listing_seal;
     if (message == WF_MESSAGE_WEBHOOK_ORDERED)

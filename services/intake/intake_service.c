@@ -24,7 +24,9 @@
 #include "portal_plan.h"
 #include "read_staff.h"
 #include "reader_codec.h"
+#include "reader_office.h"
 #include "reader_people.h"
+#include "reader_roll.h"
 #include "staff_log.h"
 #include "watcher_codec.h"
 #include "wf_arena.h"
@@ -170,6 +172,7 @@ static void close_intake(void **service)
     free(intake->ethics);
     json_decref(intake->competencies);
     account_team_close(intake);
+    reader_roll_close(intake);
     explicit_bzero(intake, sizeof *intake);
     free(intake);
     *service = NULL;
@@ -345,6 +348,8 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_BADGE_ASKED, &person_machine, NULL, badge_answer},
     {WF_MESSAGE_BADGE_DOCUMENT_ASKED, NULL, NULL, badge_document_answer},
     {WF_MESSAGE_OPERATOR_LIST, NULL, NULL, operator_list},
+    {WF_MESSAGE_READERS_READ, NULL, NULL, reader_views_answer},
+    {WF_MESSAGE_READER_DETAILS_ASKED, &reader_machine, NULL, reader_details_answer},
     {WF_MESSAGE_DESK_PEOPLE_ASKED, NULL, NULL, reader_people_answer},
     {WF_MESSAGE_REDACTION_LIST, NULL, NULL, paper_list_redactions},
     {WF_MESSAGE_CHECK_LIST, NULL, NULL, paper_list_checks},

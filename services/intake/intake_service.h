@@ -14,6 +14,7 @@ struct door;
 struct intake {
     struct intake_policy policy;
     struct account_view *accounts; /* owned; made when first needed */
+    struct reader_roll *readers;   /* the same */
     struct wf_ethics_book *ethics; /* owned; NULL: any version of a code counts */
     struct wf_exam_book *forms;    /* owned: prompts, names and comments of the essays */
     struct json_t *competencies;   /* owned: the lists of wf_competencies.h */

@@ -14,7 +14,7 @@ endforeach()
 file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
 file(GLOB area_templates CONFIGURE_DEPENDS */templates/*)
 set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg
-  ${CMAKE_SOURCE_DIR}/common/domain/held/held.html)
+  ${CMAKE_SOURCE_DIR}/common/domain/held/held.html ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html)
 wf_library(
   wf_staff
   SOURCES ${sources}

@@ -173,15 +173,30 @@ static void make_reader(int kind)
     if (kind == READER_EVENT_PUT) {
         strcpy(made->is.put.person, "p-1");
         made->is.put.enrolment.active = true;
+        made->is.put.enrolment.window_days = 30;
+        made->is.put.enrolment.capacity = (int32_t)number(1);
+        made->is.put.office[0] = has("invited") ? 'A' : '\0';
     }
+    if (kind == READER_EVENT_ORDERED || kind == READER_EVENT_DETAILS) {
+        made->is.set.order = has("pause")    ? READER_PAUSE
+                             : has("resume") ? READER_RESUME
+                                             : READER_SET_TERMS;
+        made->is.set.terms.window_days = 30;
+        made->is.set.terms.capacity = (int32_t)number(1);
+    }
+    if (kind == READER_EVENT_BOUNCED)
+        made->is.link = number(1);
+    made->is_readdressed = has("readdressed");
     if (kind == READER_EVENT_CALLED) {
         strcpy(made->is.called.person, "p-2");
         made->is.called.welcome = has("welcome");
     }
     if (kind == READER_EVENT_TOUCHED)
         made->is.erased = has("erased");
-    if (kind == READER_EVENT_GATHERED)
+    if (kind == READER_EVENT_GATHERED) {
         made->is.gathered.gathering = number(1);
+        made->is.gathered.token_count = (int32_t)number(2);
+    }
     if (kind == READER_EVENT_NOTICE)
         made->is.notice.kind = READER_NOTICE_OFFERED;
 }
@@ -191,12 +206,15 @@ static const char *tell_reader(struct wf_buffer *did, struct wf_buffer *facts)
     static const char *const names[] = {[READER_GATHER] = "gather",
                                         [READER_SEND_CARD] = "card",
                                         [READER_MAIL] = "mail",
-                                        [READER_SEND_DELAY] = "delay"};
+                                        [READER_SEND_DELAY] = "delay",
+                                        [READER_END_LINKS] = "end-links"};
     for (int32_t i = 0; i < effects.reader.count; i++)
         wf_buffer_format(did, " %s", names[effects.reader.list[i]]);
     wf_buffer_format(facts, "; %s; link %u for %d days",
-                     state.reader.enrolment.active ? "active" : "inactive", state.reader.link,
+                     reader_gets_papers(&state.reader) ? "active" : "inactive", state.reader.link,
                      effects.reader.until - wf_time_to_utc_date(now));
+    wf_buffer_format(facts, "; capacity %d; %d tokens", state.reader.enrolment.capacity,
+                     state.reader.token_count);
     return reader_state_name(state.reader.state);
 }
 

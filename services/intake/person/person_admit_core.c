@@ -160,6 +160,10 @@ enum person_reason_id person_admit(const struct person_state *state,
     bool is_staff = wf_is_staff(actor);
     enum person_reason_id foreign =
         is_staff ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_OTHER_PORTAL;
+    if (event->kind == PERSON_EVENT_INVITED) /* its rule judges the office */
+        return PERSON_REASON_NONE;
+    if (person_only_reads(state) && (is_staff || person_is_portal(actor)))
+        return foreign;
     if (state->state == PERSON_KNOWN && state->erasure_count > 0 && is_erased_for(state, event))
         return PERSON_REASON_ERASED;
     if (wf_is_applicant(actor))

@@ -663,6 +663,22 @@ static void decode_reader(struct wf_payload_reader *reader, const ProtobufCMessa
     paper_name_make(event->meta.entropy, "reader", event->is.reader.name);
 }
 
+static void decode_invited(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct person_event *event)
+{
+    const Endorse__V1__ReaderInvited *from = (const Endorse__V1__ReaderInvited *)payload;
+    event->is.reader.erases = event->meta.message == WF_MESSAGE_READER_ERASED;
+    if (event->is.reader.erases)
+        return;
+    if (!person_from_hex(from->name, &event->is.reader.known_as) ||
+        !person_from_hex(from->email, &event->is.reader.email)) {
+        reader->bad = true;
+        (void)wf_fail(reader->error, WF_INVALID, "an invitation came unsealed");
+    } else if (from->terms) {
+        decode_reader(reader, &from->terms->base, event);
+    }
+}
+
 static void decode_amended(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct person_event *event)
 {
@@ -788,6 +804,9 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_PROFILE_CHANGED] = {decode_profile, PERSON_EVENT_PROFILE,
                                            .seal = person_seal_profile},
     [WF_MESSAGE_EXAM_READER_ENROLLED] = {decode_reader, PERSON_EVENT_READER},
+    [WF_MESSAGE_READER_INVITED] = {decode_invited, PERSON_EVENT_INVITED,
+                                   .seal = person_seal_invited},
+    [WF_MESSAGE_READER_ERASED] = {decode_invited, PERSON_EVENT_INVITED},
     [WF_MESSAGE_READER_AMENDED] = {decode_amended, PERSON_EVENT_READER_AMENDED,
                                    .seal = operator_seal_act},
     [WF_MESSAGE_IMPORT_CLAIMED] = {decode_claimed, PERSON_EVENT_IMPORT_CLAIMED},

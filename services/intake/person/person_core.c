@@ -152,6 +152,8 @@ static void finish(struct person_work *work, const struct person_state *before)
 {
     struct person_state *after = work->after;
     int what = meaning[work->event->kind];
+    if (person_only_reads(after)) /* no association or portal has them, or hears of them */
+        return;
     person_follow_import(work);
     person_follow_address(work, before);
     bool is_same = says_nothing_new(before, after);

@@ -321,7 +321,9 @@ struct person_event {
         struct {
             char name[PERSON_READER_NAME + 1]; /* for a first enrollment */
             uint32_t size;
-            uint8_t data[PERSON_READER]; /* the event as it came, for the reader */
+            uint8_t data[PERSON_READER];          /* the event as it came, for the reader */
+            struct person_sealed known_as, email; /* INVITED; without data, it corrects them */
+            bool erases;
         } reader;
         struct {
             char region[12];
@@ -489,6 +491,8 @@ int32_t person_find_activity(const struct person_state *state, const char *id);
 bool person_edits_hours(const struct person_state *state, const struct person_event *event);
 /* True if an operator imported the person for this association, or for any if it is NULL. */
 bool person_is_imported(const struct person_state *state, const char *association);
+/* True for a record that a chief reader began.  It is on no list, since that would show who reads.  SPEC 12.4. */
+bool person_only_reads(const struct person_state *state);
 /* True if an exam reader's links and sessions end, because one of their addresses has changed. */
 bool person_ends_sign_ins(const struct person_state *before, const struct person_state *after);
 /* Returns what the association entered, or NULL. */

@@ -507,6 +507,8 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
     struct wf_arena arena;
     struct wf_bytes data = {.data = event->is.reader.data, .length = event->is.reader.size};
+    char office[STAFF_PLACE_MAX + 1];
+    message.office = (char *)wf_staff_association(after->enroller, office);
     wf_arena_init(&arena, READER_ARENA);
     message.person_id = (char *)event->meta.self.id;
     message.enrolled = (Endorse__V1__ExamReaderEnrolled *)wf_unpack(
@@ -1019,6 +1021,8 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
     tell_progress(&planning, list);
+    if (person_only_reads(after))
+        return 0;
     person_registry_plan(before, after, told->meta.self.id, plan);
     person_directory_plan(plan, told->meta.self.id, before, after);
     person_details_plan(plan, told, before, after);

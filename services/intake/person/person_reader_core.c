@@ -1,6 +1,7 @@
 /* A person's enrollment as an exam reader, and the address at which they sign in.  SPEC 12.2. */
 #include "person_rules.h"
 #include "person_staff_core.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
@@ -35,12 +36,44 @@ struct wf_verdict person_rule_reader_amended(struct person_work *work)
         return person_refuse(PERSON_REASON_READER_UNKNOWN);
     if (amendment->enroller[0])
         memcpy(after->enroller, amendment->enroller, sizeof after->enroller);
-    if (amendment->confirms_address) {
+    if (amendment->confirms_address)
         memset(&after->sign_in, 0, sizeof after->sign_in);
+    if (amendment->confirms_address || amendment->enroller[0])
         person_push(work, PERSON_TOUCH_READER, 0);
-    }
     if (amendment->sets_active || amendment->sets_capacity)
         person_push(work, PERSON_PUT_READER, 0);
+    return wf_applied();
+}
+
+/* ---- a reader whom a chief reader invited.  SPEC 12.4 ---- */
+
+bool person_only_reads(const struct person_state *state)
+{
+    return wf_is_staff(state->enroller);
+}
+
+struct wf_verdict person_rule_invited(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_event *event = work->event;
+    char place[STAFF_PLACE_MAX + 1], home[STAFF_PLACE_MAX + 1];
+    bool is_first = event->is.reader.size > 0;
+    if (is_first ? after->state != PERSON_NONE
+                 : !wf_office_serves(wf_staff_association(event->meta.actor, place),
+                                     wf_staff_association(after->enroller, home)))
+        return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
+    if (event->is.reader.erases)
+        return person_erase_all(work);
+    if (is_first) {
+        memcpy(after->reader, event->is.reader.name, sizeof after->reader);
+        memcpy(after->enroller, event->meta.actor, sizeof after->enroller);
+    } else if (!person_is_same_text(&after->email, &event->is.reader.email)) {
+        person_push(work, PERSON_TELL_FORMER, 0);
+    }
+    after->state = PERSON_KNOWN;
+    after->name = event->is.reader.known_as;
+    after->email = event->is.reader.email;
+    person_push(work, is_first ? PERSON_PUT_READER : PERSON_TOUCH_READER, 0);
     return wf_applied();
 }
 

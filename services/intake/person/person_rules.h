@@ -62,6 +62,7 @@ person_rule person_rule_bounced;
 /* Keeps a reader's sign-in address unless a portal has changed it. */
 void person_follow_sign_in(struct person_work *work, const struct person_state *before);
 person_rule person_rule_reader;
+person_rule person_rule_invited;
 person_rule person_rule_reader_amended;
 
 /* ---- person_import_core.c ---- */

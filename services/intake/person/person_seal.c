@@ -100,6 +100,28 @@ int person_seal_address(void *service, const struct wf_event_meta *meta, struct 
                        payload, kept, error);
 }
 
+int person_seal_invited(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                        struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_arena arena;
+    struct wf_buffer name = {0}, email = {0};
+    wf_arena_init(&arena, 64 * WF_KIB);
+    Endorse__V1__ReaderInvited *invited =
+        (void *)wf_unpack(&endorse__v1__reader_invited__descriptor, payload, &arena);
+    WF_ASSERT(invited); /* the runtime has validated it */
+    bool failed = seal_text(service, meta, "name", invited->name, &name, error) ||
+                  seal_text(service, meta, "email", invited->email, &email, error);
+    invited->name = (char *)name.data;
+    invited->email = (char *)email.data;
+    if (!failed)
+        wf_pack(&invited->base, kept);
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+    wf_buffer_fini(&name);
+    wf_buffer_fini(&email);
+    return failed ? -1 : 0;
+}
+
 int person_seal_profile(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                         struct wf_buffer *kept, struct wf_error *error)
 {

@@ -12,6 +12,8 @@ int person_seal_name(void *service, const struct wf_event_meta *meta, struct wf_
                      struct wf_buffer *kept, struct wf_error *error);
 int person_seal_address(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                         struct wf_buffer *kept, struct wf_error *error);
+int person_seal_invited(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                        struct wf_buffer *kept, struct wf_error *error);
 
 bool person_from_hex(const char *hex, struct person_sealed *sealed);
 /* wf_handler.seal for messages from a joined record. */

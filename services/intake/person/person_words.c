@@ -145,6 +145,7 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
     case PERSON_EVENT_READER:
         wf_buffer_text(out, TEXT_READER);
         break;
+    case PERSON_EVENT_INVITED:
     case PERSON_EVENT_READER_AMENDED:
         wf_buffer_text(out, TEXT_READER_AMENDED);
         break;

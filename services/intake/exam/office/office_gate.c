@@ -1,5 +1,6 @@
 #include "office.h"
 
+#include "reader_office.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -57,5 +58,5 @@ int office_admit(const struct own *own, const struct wf_staff_request *request,
                        (held && !(held & ~(uint32_t)STAFF_EXAM_OFFICE) && !audits_all);
     if (needs_right && !(roles_used(own, request, held) & allowed))
         return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NOT_THEIR_ROLE);
-    return 0;
+    return reader_admit(own->intake, own->place, request, error);
 }

@@ -1,5 +1,6 @@
 /* Finds who signs in at the desk with an email address.  SPEC 12. */
 #include "reader_codec.h"
+#include "reader_roll.h"
 #include "wf_arena.h"
 #include "wf_people.h"
 
@@ -63,14 +64,16 @@ int reader_find_accounts(void *service, struct wf_worker *worker, const Protobuf
                          struct wf_error *error)
 {
     const char *email = ((const Endorse__V1__AccountsAsked *)payload)->email;
-    g_auto(GStrv) accounts = reader_index(service, READER_INDEX, error);
+    const GPtrArray *roll = reader_roll(service, error);
     (void)worker;
     (void)id;
     (void)state;
-    if (!accounts)
+    if (!roll)
         return -1;
-    for (char **account = accounts; *account; account++) {
-        if (add_if_theirs(service, *account, email, reply, error) < 0)
+    for (guint i = 0; i < roll->len; i++) {
+        struct reader_entry *entry = roll->pdata[i];
+        if ((entry->state.redacts || reader_has_address(entry, email)) &&
+            add_if_theirs(service, entry->id, email, reply, error) < 0)
             return -1;
     }
     return 0;

@@ -32,6 +32,18 @@ static const struct record_member head[] = {
     RECORD(14, BOOL, reader_state, call_waits),
     RECORD(15, BOOL, reader_state, is_unconfirmed),
     RECORD(16, INT, reader_state, confirmations),
+    RECORD(17, TEXT, reader_state, office),
+    RECORD(18, LONG, reader_state, invited_at),
+    RECORD(19, LONG, reader_state, answered_at),
+    RECORD(20, BOOL, reader_state, is_paused),
+    RECORD(21, BOOL, reader_state, has_ended),
+    RECORD(22, BOOL, reader_state, is_double),
+    RECORD(23, BOOL, reader_state, has_bounced),
+    RECORD(24, INT, reader_state, former_link),
+    RECORD(25, INT, reader_state, own_parts),
+    RECORD(26, INT, reader_state, revision),
+    RECORD(27, TEXT, reader_state, knows.people),
+    RECORD(28, TEXT, reader_state, knows.workplaces),
 };
 static const struct record_member qualification[] = {
     RECORD(1, INT, reader_qualification, category),
@@ -55,6 +67,7 @@ static const struct record_collection collections[] = {
     RECORD_COLLECTION("unavailable", reader_state, enrolment.span_count, enrolment.spans,
                       READER_SPANS, span, NULL),
     RECORD_COLLECTION("token", reader_state, token_count, tokens, PAPER_TOKENS, token, NULL),
+    RECORD_COLLECTION("avoids", reader_state, avoid_count, avoids, READER_AVOIDS, token, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 
@@ -82,20 +95,9 @@ int reader_read(const struct wf_fields *fields, void *state, struct wf_error *er
 typedef void decode_f(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                       struct reader_event *event);
 
-static void decode_put(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
-                       struct reader_event *event)
+static void take_terms(struct wf_payload_reader *reader,
+                       const Endorse__V1__ExamReaderEnrolled *enrolled, struct reader_enrolment *to)
 {
-    const Endorse__V1__ReaderPut *from = (const Endorse__V1__ReaderPut *)payload;
-    const Endorse__V1__ExamReaderEnrolled *enrolled = from->enrolled;
-    struct reader_enrolment *to = &event->is.put.enrolment;
-    PAYLOAD_TEXT(reader, event->is.put.person, from, person_id);
-    if (from->change) {
-        event->is.put.is_change = true;
-        event->is.put.sets_active = from->change->sets_active;
-        event->is.put.sets_capacity = from->change->sets_capacity;
-        to->active = from->change->active;
-        to->capacity = (int32_t)from->change->capacity;
-    }
     if (!enrolled)
         return;
     to->capacity = (int32_t)enrolled->capacity;
@@ -119,6 +121,53 @@ static void decode_put(struct wf_payload_reader *reader, const ProtobufCMessage 
     }
 }
 
+static void decode_put(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                       struct reader_event *event)
+{
+    const Endorse__V1__ReaderPut *from = (const Endorse__V1__ReaderPut *)payload;
+    struct reader_enrolment *to = &event->is.put.enrolment;
+    PAYLOAD_TEXT(reader, event->is.put.person, from, person_id);
+    if (from->change) {
+        event->is.put.is_change = true;
+        event->is.put.sets_active = from->change->sets_active;
+        event->is.put.sets_capacity = from->change->sets_capacity;
+        to->active = from->change->active;
+        to->capacity = (int32_t)from->change->capacity;
+    }
+    PAYLOAD_TEXT(reader, event->is.put.office, from, office);
+    take_terms(reader, from->enrolled, to);
+}
+
+static void decode_ordered(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct reader_event *event)
+{
+    const Endorse__V1__ReaderOrdered *from = (const Endorse__V1__ReaderOrdered *)payload;
+    event->is.set.order = (enum reader_order)from->kind;
+    event->is.set.revision = from->revision;
+    take_terms(reader, from->terms, &event->is.set.terms);
+    if (event->is.set.order == READER_SET_TERMS && !from->terms) {
+        reader->bad = true;
+        (void)wf_fail(reader->error, WF_INVALID, "terms are missing");
+    }
+}
+
+static void decode_details(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct reader_event *event)
+{
+    const Endorse__V1__ReaderDetailsSet *from = (const Endorse__V1__ReaderDetailsSet *)payload;
+    event->is.set.revision = from->revision;
+    take_terms(reader, from->terms, &event->is.set.terms);
+    PAYLOAD_TEXT(reader, event->is.set.knows.people, from, people);
+    PAYLOAD_TEXT(reader, event->is.set.knows.workplaces, from, workplaces);
+}
+
+static void decode_bounced(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct reader_event *event)
+{
+    (void)reader;
+    event->is.link = ((const Endorse__V1__MailReported *)payload)->link_generation;
+}
+
 static void decode_touched(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct reader_event *event)
 {
@@ -127,29 +176,40 @@ static void decode_touched(struct wf_payload_reader *reader, const ProtobufCMess
     event->is_readdressed = ((const Endorse__V1__PersonTouched *)payload)->readdressed;
 }
 
+static int32_t take_tokens(struct wf_payload_reader *reader, Endorse__V1__ConflictToken **from,
+                           size_t count, struct paper_token *to, size_t most)
+{
+    size_t i = 0;
+    for (; i < count && i < most; i++) {
+        if (from[i]->token.len != PAPER_TOKEN) {
+            reader->bad = true;
+            (void)wf_fail(reader->error, WF_INVALID, "a token must have 16 bytes");
+            break;
+        }
+        to[i].kind = (int32_t)from[i]->kind;
+        memcpy(to[i].bytes, from[i]->token.data, PAPER_TOKEN);
+    }
+    return (int32_t)i;
+}
+
 static void decode_gathered(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                             struct reader_event *event)
 {
     const Endorse__V1__ReaderGathered *from = (const Endorse__V1__ReaderGathered *)payload;
     event->is.gathered.gathering = from->gathering;
     event->is.gathered.is_unconfirmed = from->is_unconfirmed;
-    for (size_t i = 0; i < from->n_tokens && i < PAPER_TOKENS; i++) {
-        if (from->tokens[i]->token.len != PAPER_TOKEN) {
-            reader->bad = true;
-            (void)wf_fail(reader->error, WF_INVALID, "a token must have 16 bytes");
-            return;
-        }
-        event->is.gathered.tokens[i].kind = (int32_t)from->tokens[i]->kind;
-        memcpy(event->is.gathered.tokens[i].bytes, from->tokens[i]->token.data, PAPER_TOKEN);
-        event->is.gathered.token_count++;
-    }
+    event->is.gathered.is_double = from->is_double;
+    event->is.gathered.token_count =
+        take_tokens(reader, from->tokens, from->n_tokens, event->is.gathered.tokens, PAPER_TOKENS);
+    event->is.gathered.avoid_count =
+        take_tokens(reader, from->avoids, from->n_avoids, event->is.gathered.avoids, READER_AVOIDS);
 }
 
 static void decode_notice(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                           struct reader_event *event)
 {
     const Endorse__V1__ReaderNotice *from = (const Endorse__V1__ReaderNotice *)payload;
-    if ((int)from->kind < READER_NOTICE_OFFERED || (int)from->kind > READER_NOTICE_LAST) {
+    if ((int)from->kind < READER_NOTICE_OFFERED || (int)from->kind >= READER_NOTICE_LINK) {
         reader->bad = true;
         (void)wf_fail(reader->error, WF_INVALID, "kind: no notice of that kind");
         return;
@@ -196,6 +256,9 @@ static const struct {
     [WF_MESSAGE_NOTICE_DELAYED_READER] = {READER_EVENT_DELAYED, decode_delayed},
     [WF_MESSAGE_READER_LINK_WANTED] = {READER_EVENT_LINK_WANTED, decode_nothing},
     [WF_MESSAGE_REDACTOR_CALLED] = {READER_EVENT_CALLED, decode_called},
+    [WF_MESSAGE_READER_ORDERED] = {READER_EVENT_ORDERED, decode_ordered},
+    [WF_MESSAGE_READER_DETAILS_SET] = {READER_EVENT_DETAILS, decode_details},
+    [WF_MESSAGE_MAIL_REPORTED_READER] = {READER_EVENT_BOUNCED, decode_bounced},
 };
 
 int reader_decode(void *service, const ProtobufCMessage *payload, void *event,

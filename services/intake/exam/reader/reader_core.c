@@ -5,7 +5,17 @@
 
 #include <string.h>
 
-const struct wf_reason reader_reasons[1] = {{"none", "Nothing was refused."}};
+const struct wf_reason reader_reasons[READER_REASON_COUNT] = {
+#define READER_REASON(symbol, code, text) {code, text},
+#include "reader_reasons.def"
+#undef READER_REASON
+};
+
+bool reader_gets_papers(const struct reader_state *state)
+{
+    return state->enrolment.active && !state->invited_at && !state->is_paused &&
+           !state->has_ended && !state->is_double;
+}
 
 const char *reader_state_name(enum reader_state_id state)
 {
@@ -42,57 +52,6 @@ static struct wf_verdict rule_nothing(struct work *work)
     return wf_ignored();
 }
 
-static struct reader_enrolment enrolment_after(const struct work *work)
-{
-    const struct reader_enrolment *put = &work->event->is.put.enrolment;
-    struct reader_enrolment enrolment =
-        work->event->is.put.is_change ? work->after->enrolment : *put;
-    if (work->event->is.put.sets_active)
-        enrolment.active = put->active;
-    if (work->event->is.put.sets_capacity)
-        enrolment.capacity = put->capacity;
-    return enrolment;
-}
-
-static struct wf_verdict rule_put(struct work *work)
-{
-    struct reader_state *after = work->after;
-    if (after->state == READER_NONE)
-        after->links_on = WF_NO_DATE;
-    after->state = READER_KNOWN;
-    memcpy(after->person, work->event->is.put.person, sizeof after->person);
-    after->enrolment = enrolment_after(work);
-    gather(work);
-    return wf_applied();
-}
-
-/* An erased reader becomes inactive. */
-static struct wf_verdict rule_touched(struct work *work)
-{
-    struct reader_state *after = work->after;
-    after->erased |= work->event->is.erased;
-    if (after->erased)
-        after->enrolment.active = after->call_waits = false;
-    if (!after->redacts)
-        gather(work);
-    if (work->event->is_readdressed && after->link > 0)
-        push(work, READER_END_LINKS);
-    return wf_applied();
-}
-
-static struct wf_verdict rule_gathered(struct work *work)
-{
-    struct reader_state *after = work->after;
-    if (work->event->is.gathered.gathering != after->gathering)
-        return wf_ignored();
-    after->due = 0;
-    after->is_unconfirmed = work->event->is.gathered.is_unconfirmed;
-    after->token_count = work->event->is.gathered.token_count;
-    memcpy(after->tokens, work->event->is.gathered.tokens, sizeof after->tokens);
-    push(work, READER_SEND_CARD);
-    return wf_applied();
-}
-
 /* Links are numbered upward.  Using one invalidates all older ones. */
 static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, wf_date due,
                               wf_date scores_due)
@@ -111,6 +70,192 @@ static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, w
     work->effects->scores_due = scores_due;
     work->effects->until = today + READER_LINK_DAYS;
     push(work, READER_MAIL);
+    return wf_applied();
+}
+
+static void invite(struct work *work)
+{
+    work->after->invited_at = work->now;
+    work->after->links_today = 0; /* this address has had none */
+    (void)mail(work, READER_NOTICE_INVITED, WF_NO_DATE, WF_NO_DATE);
+}
+
+static void copy_parts(struct reader_enrolment *to, const struct reader_enrolment *from,
+                       uint32_t parts)
+{
+    if (parts & READER_PART_QUALIFICATIONS) {
+        to->qualification_count = from->qualification_count;
+        memcpy(to->qualifications, from->qualifications, sizeof to->qualifications);
+    }
+    if (parts & READER_PART_LANGUAGES) {
+        to->language_count = from->language_count;
+        memcpy(to->languages, from->languages, sizeof to->languages);
+    }
+    if (parts & READER_PART_CAPACITY) {
+        to->capacity = from->capacity;
+        to->window_days = from->window_days;
+    }
+    if (parts & READER_PART_AWAY) {
+        to->span_count = from->span_count;
+        memcpy(to->spans, from->spans, sizeof to->spans);
+    }
+}
+
+/* An enrollment without a window ends the reader of a joined record, and nothing of that stays. */
+static struct reader_enrolment enrolment_after(const struct work *work)
+{
+    const struct reader_enrolment *put = &work->event->is.put.enrolment;
+    struct reader_enrolment enrolment =
+        work->event->is.put.is_change ? work->after->enrolment : *put;
+    if (enrolment.window_days)
+        copy_parts(&enrolment, &work->after->enrolment, work->after->own_parts);
+    if (work->event->is.put.sets_active)
+        enrolment.active = put->active;
+    if (work->event->is.put.sets_capacity)
+        enrolment.capacity = put->capacity;
+    return enrolment;
+}
+
+static struct wf_verdict rule_put(struct work *work)
+{
+    struct reader_state *after = work->after;
+    if (after->state == READER_NONE)
+        after->links_on = WF_NO_DATE;
+    after->state = READER_KNOWN;
+    memcpy(after->person, work->event->is.put.person, sizeof after->person);
+    after->enrolment = enrolment_after(work);
+    if (work->event->is.put.sets_active && after->enrolment.active)
+        after->is_paused = after->has_ended = false;
+    if (!work->event->is.put.is_change)
+        memcpy(after->office, work->event->is.put.office, sizeof after->office);
+    gather(work);
+    if (work->event->is.put.office[0])
+        invite(work);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_unknown(struct work *work)
+{
+    (void)work;
+    return wf_refused(READER_BECAUSE_UNKNOWN);
+}
+
+/* Only a part that differs is taken out of the portal's hands. */
+static struct wf_verdict set_terms(struct work *work, uint32_t first_part)
+{
+    struct reader_state *after = work->after;
+    uint32_t changed = 0;
+    for (uint32_t part = first_part; part <= READER_PART_AWAY; part <<= 1) {
+        struct reader_enrolment before;
+        memcpy(&before, &after->enrolment, sizeof before);
+        copy_parts(&after->enrolment, &work->event->is.set.terms, part);
+        /* Events and states start zeroed, so their padding is equal. */
+        changed |= memcmp(&before, &after->enrolment, sizeof before) ? part : 0; // NOLINT
+    }
+    if (changed && work->event->is.set.revision != after->revision)
+        return wf_refused(READER_BECAUSE_CHANGED);
+    after->own_parts |= changed;
+    after->revision += changed != 0;
+    gather(work);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_details(struct work *work)
+{
+    struct reader_state *after = work->after;
+    if (after->redacts || after->erased || !after->enrolment.window_days)
+        return rule_unknown(work);
+    after->knows = work->event->is.set.knows;
+    after->invited_at = 0;
+    after->answered_at = work->now;
+    after->has_bounced = false;
+    return set_terms(work, READER_PART_LANGUAGES);
+}
+
+/* Half of the day's links stay for offers. */
+static struct wf_verdict ask_for_details(struct work *work)
+{
+    struct reader_state *after = work->after;
+    if (after->links_on == wf_time_to_utc_date(work->now) &&
+        after->links_today >= READER_LINKS_A_DAY / 2)
+        return wf_refused(READER_BECAUSE_MAILED);
+    after->has_bounced = false;
+    return mail(work, after->invited_at ? READER_NOTICE_INVITED : READER_NOTICE_DETAILS, WF_NO_DATE,
+                WF_NO_DATE);
+}
+
+static struct wf_verdict rule_ordered(struct work *work)
+{
+    struct reader_state *after = work->after;
+    enum reader_order order = work->event->is.set.order;
+    if (after->redacts || after->erased)
+        return rule_unknown(work);
+    if (order == READER_SET_TERMS)
+        return set_terms(work, READER_PART_QUALIFICATIONS);
+    if (order == READER_WRITE)
+        return ask_for_details(work);
+    if (order == READER_FOLLOW) {
+        after->own_parts = 0;
+        return wf_applied();
+    }
+    after->is_paused = order == READER_PAUSE;
+    after->has_ended = order == READER_END;
+    after->enrolment.active |= order == READER_RESUME;
+    gather(work);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_bounced(struct work *work)
+{
+    if (work->after->has_bounced || work->event->is.link <= work->after->former_link)
+        return wf_ignored();
+    work->after->has_bounced = true;
+    return wf_applied();
+}
+
+/* A chief reader chose an invited reader's new address, and must not read there whom the reader knows. */
+static void readdress(struct work *work)
+{
+    struct reader_state *after = work->after;
+    after->former_link = after->link;
+    after->has_bounced = false;
+    push(work, READER_END_LINKS);
+    if (after->office[0]) {
+        memset(&after->knows, 0, sizeof after->knows);
+        invite(work);
+    }
+}
+
+/* An erased reader becomes inactive. */
+static struct wf_verdict rule_touched(struct work *work)
+{
+    struct reader_state *after = work->after;
+    after->erased |= work->event->is.erased;
+    if (after->erased)
+        after->enrolment.active = after->call_waits = false;
+    if (!after->redacts)
+        gather(work);
+    if (work->event->is_readdressed && after->link > 0)
+        readdress(work);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_gathered(struct work *work)
+{
+    struct reader_state *after = work->after;
+    if (work->event->is.gathered.gathering != after->gathering)
+        return wf_ignored();
+    after->due = 0;
+    after->is_unconfirmed = work->event->is.gathered.is_unconfirmed;
+    after->is_double = work->event->is.gathered.is_double;
+    /* What a chief reader has only typed must take no paper away, or typing would find its writer. */
+    if (!after->invited_at || after->erased) {
+        after->token_count = work->event->is.gathered.token_count;
+        memcpy(after->tokens, work->event->is.gathered.tokens, sizeof after->tokens);
+        after->avoid_count = work->event->is.gathered.avoid_count;
+        memcpy(after->avoids, work->event->is.gathered.avoids, sizeof after->avoids);
+    }
+    push(work, READER_SEND_CARD);
     return wf_applied();
 }
 
@@ -203,7 +348,7 @@ wf_time reader_next_deadline(const void *policy, const void *state)
 bool reader_holds(const void *state, const char **broken)
 {
     const struct reader_state *r = state;
-    bool bounded = r->token_count <= PAPER_TOKENS &&
+    bool bounded = r->token_count <= PAPER_TOKENS && r->avoid_count <= READER_AVOIDS &&
                    r->enrolment.qualification_count <= READER_QUALIFICATIONS &&
                    r->enrolment.language_count <= READER_LANGUAGES &&
                    r->enrolment.span_count <= READER_SPANS;

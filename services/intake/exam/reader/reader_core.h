@@ -5,11 +5,14 @@
 #define READER_CORE_H
 
 #include "paper_core.h"
+#include "wf_sealed_text.h"
+#include "wf_staff.h"
 
 enum {
     READER_QUALIFICATIONS = 16,
     READER_LANGUAGES = 8,
     READER_SPANS = 16,
+    READER_AVOIDS = 64,
     READER_LINK_DAYS = 7, /* assumed */
     READER_LINKS_A_DAY = 20
 };
@@ -32,9 +35,37 @@ enum reader_notice_id { /* the protocol's ReaderNoticeKind */
                         READER_NOTICE_OFFERED,
                         READER_NOTICE_REMINDER,
                         READER_NOTICE_LAST,
+                        READER_NOTICE_UNLOCKED,
+                        READER_NOTICE_ANSWERED,
+                        READER_NOTICE_CLOSED,
+                        READER_NOTICE_OVERDUE,
                         READER_NOTICE_LINK,    /* requested by the reader */
                         READER_NOTICE_WELCOME, /* this and the next: to a redactor */
-                        READER_NOTICE_CHECK
+                        READER_NOTICE_CHECK,
+                        READER_NOTICE_INVITED, /* this and the next ask for a reader's details */
+                        READER_NOTICE_DETAILS
+};
+enum reader_reason_id {
+#define READER_REASON(symbol, code, text) READER_BECAUSE_##symbol,
+#include "reader_reasons.def"
+#undef READER_REASON
+    READER_REASON_COUNT
+};
+/* The protocol's ReaderOrderKind. */
+enum reader_order {
+    READER_SET_TERMS = 1,
+    READER_PAUSE,
+    READER_END,
+    READER_RESUME,
+    READER_WRITE,
+    READER_FOLLOW
+};
+/* The parts of an enrollment.  Stored: never change a number. */
+enum {
+    READER_PART_QUALIFICATIONS = 1,
+    READER_PART_LANGUAGES = 2,
+    READER_PART_CAPACITY = 4,
+    READER_PART_AWAY = 8
 };
 
 struct reader_qualification {
@@ -57,6 +88,11 @@ struct reader_enrolment {
     struct reader_span spans[READER_SPANS];
 };
 
+/* Sealed lines, which only the reader enters and reads.  SPEC 12.5. */
+struct reader_knows {
+    char people[WF_SEALED_MAX(2000) + 1], workplaces[WF_SEALED_MAX(2000) + 1];
+};
+
 struct reader_state {
     enum reader_state_id state;
     char person[WF_ID_MAX + 1];
@@ -74,6 +110,17 @@ struct reader_state {
     int32_t token_count;
     struct reader_enrolment enrolment;
     struct paper_token tokens[PAPER_TOKENS];
+    char office[STAFF_PLACE_MAX +
+                1];      /* whose chief reader invited them; "": a portal enrolled them */
+    wf_time invited_at;  /* no one has answered from their address since; 0: someone has */
+    wf_time answered_at; /* they last saved their details; 0: never */
+    bool is_paused, has_ended, is_double, has_bounced;
+    uint32_t former_link; /* the last that went to a former address */
+    uint32_t own_parts;   /* set here, so no longer by a portal */
+    uint32_t revision;    /* counts the changes of those */
+    struct reader_knows knows;
+    int32_t avoid_count;
+    struct paper_token avoids[READER_AVOIDS];
 };
 
 struct reader_event {
@@ -85,7 +132,15 @@ struct reader_event {
             char person[WF_ID_MAX + 1];
             struct reader_enrolment enrolment;
             bool is_change, sets_active, sets_capacity; /* a change leaves the rest as it is */
+            char office[STAFF_PLACE_MAX + 1];
         } put;
+        struct { /* ORDERED, DETAILS */
+            enum reader_order order;
+            uint32_t revision;
+            struct reader_enrolment terms;
+            struct reader_knows knows;
+        } set;
+        uint32_t link; /* BOUNCED */
         struct {
             char person[WF_ID_MAX + 1];
             bool welcome;
@@ -97,6 +152,9 @@ struct reader_event {
             bool is_unconfirmed;
             int32_t token_count;
             struct paper_token tokens[PAPER_TOKENS];
+            bool is_double;
+            int32_t avoid_count;
+            struct paper_token avoids[READER_AVOIDS];
         } gathered;
         struct {
             enum reader_notice_id kind;
@@ -122,7 +180,7 @@ enum reader_effect_id {
 };
 struct reader_effects {
     int32_t count;
-    enum reader_effect_id list[2];
+    enum reader_effect_id list[3];
     enum reader_notice_id notice; /* MAIL */
     wf_date due, scores_due;
     wf_date until; /* the link's last day */
@@ -133,6 +191,7 @@ struct wf_verdict reader_step(const void *policy, const void *before, const void
 wf_time reader_next_deadline(const void *policy, const void *state);
 bool reader_holds(const void *state, const char **broken);
 const char *reader_state_name(enum reader_state_id state);
-extern const struct wf_reason reader_reasons[1];
+bool reader_gets_papers(const struct reader_state *state);
+extern const struct wf_reason reader_reasons[READER_REASON_COUNT];
 
 #endif

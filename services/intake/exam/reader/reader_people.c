@@ -7,6 +7,8 @@
 #include "person_core.h"
 #include "read_staff.h"
 #include "reader_codec.h"
+#include "reader_knows.h"
+#include "reader_roll.h"
 #include "reader_staff.h"
 #include "wf_category_names.h"
 #include "wf_json.h"
@@ -111,7 +113,7 @@ static int add_redactors(const struct intake *intake, const char *record, json_t
     return ids ? 0 : -1;
 }
 
-static json_t *terms_json(const struct reader_enrolment *terms)
+json_t *reader_terms_json(const struct reader_enrolment *terms)
 {
     json_t *qualifications = json_array(), *languages = json_array(), *away = json_array();
     for (int32_t i = 0; i < terms->qualification_count; i++) {
@@ -142,14 +144,15 @@ static int add_reader(const struct intake *intake, const struct record *record, 
     if (reader_load(intake, record->state.reader, &reader, error) < 0 ||
         wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error))
         return -1;
-    json_t *row = reader_row(record), *terms = terms_json(&reader.enrolment);
+    json_t *row = reader_row(record), *terms = reader_terms_json(&reader.enrolment);
     const char *portal = strchr(record->state.enroller, '/');
-    wf_put_optional(terms, "enrolledBy", portal ? portal + 1 : "");
+    wf_put_optional(terms, "enrolledBy", portal && !reader.office[0] ? portal + 1 : reader.office);
     wf_put_optional(terms, "signInEmail", card.sign_in);
     wf_put(row, "enrollment", terms);
     (void)json_array_append_new(rows, row);
     explicit_bzero(&card, sizeof card);
-    return 0;
+    wf_put_flag(terms, "isActiveReader", reader_gets_papers(&reader));
+    return reader_knows_open(intake, &reader.knows, terms, error);
 }
 
 static int add_person(const struct intake *intake, const char *person, json_t *rows,
@@ -231,6 +234,9 @@ wf_time reader_people_turn(struct intake *intake, wf_time now)
         return intake->desk_look_at;
     json_auto_t *rows = json_array();
     intake->desk_look_at = now + look_every;
+    if (!wf_worker_is_busy(
+            intake->worker)) /* no page waits for the first reading, and erased names go */
+        (void)reader_roll(intake, &(struct wf_error){0});
     if (!wf_worker_is_busy(intake->worker))
         (void)look(intake, rows, &(struct wf_error){0});
     return intake->desk_look_at;

@@ -5,6 +5,7 @@
 #include "intake_service.h"
 #include "reader_core.h"
 
+struct json_t *reader_terms_json(const struct reader_enrolment *terms);
 /* Whether a reader's links go to another address than the one on record. */
 int reader_is_unconfirmed(const struct intake *intake, const char *person, bool *is_unconfirmed,
                           struct wf_error *error) WF_MUST_CHECK;

@@ -6,6 +6,7 @@
 #include "paper_codec.h"
 #include "reader_codec.h"
 #include "reader_people.h"
+#include "reader_roll.h"
 #include "reader_staff.h"
 #include "wf_log.h"
 #include "wf_messages.h"
@@ -22,6 +23,7 @@
 struct card {
     Endorse__V1__ReaderCard message;
     Endorse__V1__ConflictToken tokens[PAPER_TOKENS], *token_list[PAPER_TOKENS];
+    Endorse__V1__ConflictToken avoids[PAPER_TOKENS], *avoid_list[PAPER_TOKENS];
     Endorse__V1__ReaderQualification qualifications[READER_QUALIFICATIONS],
         *qualification_list[READER_QUALIFICATIONS];
     Endorse__V1__DaySpan spans[READER_SPANS], *span_list[READER_SPANS];
@@ -64,7 +66,6 @@ static void say_enrolment(struct card *card, const struct reader_enrolment *enro
     card->message.languages = card->languages;
     card->message.capacity = (uint32_t)enrolment->capacity;
     card->message.window_days = (uint32_t)enrolment->window_days;
-    card->message.active = enrolment->active;
 }
 
 static void send_card(struct wf_plan *plan, const char *reader, const struct reader_state *after)
@@ -75,7 +76,11 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     say_enrolment(&card, &after->enrolment);
     paper_pack_tokens(after->tokens, after->token_count, card.tokens, card.token_list);
     card.message.reader = (char *)reader;
-    card.message.has_left = after->erased;
+    card.message.has_left = after->erased || after->has_ended;
+    card.message.active = reader_gets_papers(after);
+    paper_pack_tokens(after->avoids, after->avoid_count, card.avoids, card.avoid_list);
+    card.message.n_avoids = (size_t)after->avoid_count;
+    card.message.avoids = card.avoid_list;
     card.message.n_tokens = (size_t)after->token_count;
     card.message.tokens = card.token_list;
     wf_plan_send(plan, WF_MESSAGE_READER_CARD, "readers", &card.message.base);
@@ -102,9 +107,15 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     static const char *const templates[] = {[READER_NOTICE_OFFERED] = "exam-reader-offered",
                                             [READER_NOTICE_REMINDER] = "exam-reader-reminder",
                                             [READER_NOTICE_LAST] = "exam-reader-last",
+                                            [READER_NOTICE_UNLOCKED] = "exam-reader-unlocked",
+                                            [READER_NOTICE_ANSWERED] = "exam-reader-answered",
+                                            [READER_NOTICE_CLOSED] = "exam-reader-closed",
+                                            [READER_NOTICE_OVERDUE] = "exam-reader-overdue",
                                             [READER_NOTICE_LINK] = "exam-reader-link",
                                             [READER_NOTICE_WELCOME] = "exam-redactor-welcome",
-                                            [READER_NOTICE_CHECK] = "exam-redactor-waiting"};
+                                            [READER_NOTICE_CHECK] = "exam-redactor-waiting",
+                                            [READER_NOTICE_INVITED] = "exam-reader-welcome",
+                                            [READER_NOTICE_DETAILS] = "exam-reader-details"};
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
     struct arguments arguments;
     char until[WF_DATE_TEXT], due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT];
@@ -114,7 +125,7 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     wf_date_format(effects->scores_due, scores_due);
     message.arguments = arguments.list;
     add_argument(&message, &arguments, "until_on", until);
-    if (effects->notice < READER_NOTICE_LINK)
+    if (effects->notice <= READER_NOTICE_UNLOCKED || effects->notice == READER_NOTICE_OVERDUE)
         add_argument(&message, &arguments, "due_on", due);
     if (effects->notice == READER_NOTICE_OFFERED || effects->notice == READER_NOTICE_REMINDER)
         add_argument(&message, &arguments, "scores_due_on", scores_due);
@@ -122,7 +133,8 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
         add_argument(&message, &arguments, "task", scores_due[0] ? TEXT_ANSWER : TEXT_SCORE);
     message.template_name = (char *)(uintptr_t)templates[effects->notice];
     message.to_person_id = (char *)after->person;
-    message.association = (char *)intake->exam_office;
+    bool has_association = after->office[0] && strcmp(after->office, STAFF_NETWORK) != 0;
+    message.association = (char *)(has_association ? after->office : intake->exam_office);
     if (after->redacts)
         operator_pass(intake, reader, after->confirmations, effects->until, pass);
     message.link_application = after->redacts ? pass : (char *)reader;
@@ -148,7 +160,7 @@ static void send_delay(struct wf_plan *plan, const struct reader_event *event)
 static void end_links(struct wf_plan *plan, const char *reader, const struct reader_state *after)
 {
     Endorse__V1__ReaderLinksEnded message = ENDORSE__V1__READER_LINKS_ENDED__INIT;
-    message.through = after->link;
+    message.through = after->former_link;
     wf_plan_send(plan, WF_MESSAGE_READER_LINKS_ENDED, reader, &message.base);
 }
 
@@ -172,6 +184,7 @@ static int reader_plan(void *service, const void *before, const void *event,
     (void)error;
     if (verdict.step == WF_APPLIED) {
         list_account(plan, told->meta.self.id);
+        reader_roll_touch(plan, told->meta.self.id);
         reader_people_plan(plan, told->meta.self.id, before, reader);
     }
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++) {
@@ -185,6 +198,9 @@ static int reader_plan(void *service, const void *before, const void *event,
             break;
         case READER_SEND_CARD:
             send_card(plan, told->meta.self.id, reader);
+            job.rechecks = true; /* their double can read now */
+            if (reader->erased)
+                wf_plan_perform(plan, &job, sizeof job);
             break;
         case READER_MAIL:
             send_mail(plan, service, told->meta.self.id, reader, list);
@@ -209,9 +225,9 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
                     const struct reader_job *job)
 {
     Endorse__V1__ReaderGathered message = ENDORSE__V1__READER_GATHERED__INIT;
-    Endorse__V1__ConflictToken tokens[PAPER_TOKENS];
-    Endorse__V1__ConflictToken *list[PAPER_TOKENS];
-    struct conflict_set set = {.key = intake->conflict_key};
+    Endorse__V1__ConflictToken tokens[PAPER_TOKENS], avoids[PAPER_TOKENS];
+    Endorse__V1__ConflictToken *list[PAPER_TOKENS], *avoid_list[PAPER_TOKENS];
+    struct reader_bars bars;
     struct wf_buffer packed = {0};
     struct wf_error error = {0};
     if (job->rechecks) {
@@ -219,15 +235,19 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
         return;
     }
     bool is_unconfirmed = false;
-    if (reader_tokens(intake, job->person, &set, &error) < 0 ||
+    if (reader_find_bars(intake, reader->id, &bars, &error) < 0 ||
         reader_is_unconfirmed(intake, job->person, &is_unconfirmed, &error) < 0) {
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
         return; /* the reader's deadline retries the job */
     }
-    paper_pack_tokens(set.tokens, set.count, tokens, list);
+    paper_pack_tokens(bars.conflicts.tokens, bars.conflicts.count, tokens, list);
+    paper_pack_tokens(bars.avoids.tokens, bars.avoids.count, avoids, avoid_list);
+    message.n_avoids = (size_t)bars.avoids.count;
+    message.avoids = avoid_list;
+    message.is_double = bars.is_double;
     message.gathering = job->gathering;
     message.is_unconfirmed = is_unconfirmed;
-    message.n_tokens = (size_t)set.count;
+    message.n_tokens = (size_t)bars.conflicts.count;
     message.tokens = list;
     wf_pack(&message.base, &packed);
     struct wf_act act = {.message = WF_MESSAGE_READER_GATHERED,
@@ -268,7 +288,7 @@ const struct wf_machine reader_machine = {
     .next_deadline = reader_next_deadline,
     .holds = reader_holds,
     .reasons = reader_reasons,
-    .reason_count = 1,
+    .reason_count = READER_REASON_COUNT,
     .read = reader_read,
     .write = reader_write,
     .plan = reader_plan,

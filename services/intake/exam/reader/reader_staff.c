@@ -1,7 +1,10 @@
 #include "reader_staff.h"
 
 #include "account.h"
+#include "person_directory.h"
 #include "reader_codec.h"
+#include "reader_knows.h"
+#include "reader_roll.h"
 #include "wf_arena.h"
 #include "wf_log.h"
 
@@ -11,13 +14,6 @@
 #include <string.h>
 
 /* ---- who is staff ---- */
-
-static bool is_account_of(const struct account_member *member, const struct wf_person_card *person)
-{
-    return account_tie_of(&member->state, person->id) == ACCOUNT_TIED ||
-           (person->email[0] && g_ascii_strcasecmp(member->card.email, person->email) == 0) ||
-           (person->sign_in[0] && g_ascii_strcasecmp(member->card.email, person->sign_in) == 0);
-}
 
 static void add_place(struct conflict_set *set, const char *place)
 {
@@ -47,28 +43,77 @@ static void add_account(struct conflict_set *set, const struct account_member *m
     }
 }
 
+/* A chief reader sees which papers wait.  Those that passed them by would be by people whom they know. */
+static void add_offices(struct conflict_set *set, const struct account_state *account)
+{
+    for (int32_t i = 0; i < account->grant_count; i++) {
+        if (account->grants[i].role == STAFF_CHIEF_READER)
+            add_place(set, account->grants[i].association);
+    }
+}
+
 /* The accounts come in the order of their IDs, so that the same tokens compare as equal. */
 static int add_tokens(struct intake *intake, GHashTable *team, const char *person,
-                      struct conflict_set *set, struct wf_error *error)
+                      struct reader_bars *bars, struct wf_error *error)
 {
     struct paper_record record;
     if (paper_record_open(intake, person, &record, error) < 0)
         return -1;
     g_autoptr(GList) ids = g_list_sort(g_hash_table_get_keys(team), (GCompareFunc)strcmp);
     for (const GList *id = ids; id; id = id->next) {
-        if (is_account_of(g_hash_table_lookup(team, id->data), &record.card))
-            add_account(set, g_hash_table_lookup(team, id->data));
+        const struct account_member *member = g_hash_table_lookup(team, id->data);
+        if (!reader_is_account_of(member, &record.card))
+            continue;
+        add_account(&bars->conflicts, member);
+        add_offices(&bars->avoids, &member->state);
     }
-    conflict_of_reader(set, &record);
+    conflict_of_reader(&bars->conflicts, &record);
     paper_record_close(&record);
     return 0;
 }
 
-int reader_tokens(struct intake *intake, const char *person, struct conflict_set *set,
-                  struct wf_error *error)
+int reader_tokens_among(struct intake *intake, GHashTable *team, const char *person,
+                        struct conflict_set *set, struct wf_error *error)
+{
+    struct reader_bars bars = {.conflicts = *set, .avoids.key = set->key};
+    int result = add_tokens(intake, team, person, &bars, error);
+    *set = bars.conflicts;
+    return result;
+}
+
+/* An invited reader may be on record already, as an applicant, a rater, or a supervisor. */
+static int add_other_records(struct intake *intake, GHashTable *team, const char *email,
+                             struct reader_bars *bars, struct wf_error *error)
+{
+    if (person_directory_refresh(intake, error))
+        return -1;
+    for (const GSList *at = person_directory_ever_at(intake, email); at; at = at->next) {
+        if (add_tokens(intake, team, ((const struct person_entry *)at->data)->id, bars, error))
+            return -1;
+    }
+    return 0;
+}
+
+static int find_bars(struct intake *intake, GHashTable *team, const struct reader_entry *reader,
+                     struct reader_bars *bars, struct wf_error *error)
+{
+    const struct reader_state *state = &reader->state;
+    *bars = (struct reader_bars){.conflicts.key = intake->conflict_key,
+                                 .avoids.key = intake->conflict_key,
+                                 .is_double = reader_is_double(intake, reader)};
+    if (add_tokens(intake, team, state->person, bars, error) ||
+        (state->office[0] && !state->erased &&
+         add_other_records(intake, team, reader->card.email, bars, error)))
+        return -1;
+    return reader_knows_tokens(intake, &state->knows, &bars->avoids, error);
+}
+
+int reader_find_bars(struct intake *intake, const char *reader, struct reader_bars *bars,
+                     struct wf_error *error)
 {
     GHashTable *team = account_members(intake, error);
-    return team ? add_tokens(intake, team, person, set, error) : -1;
+    const struct reader_entry *entry = team ? reader_roll_find(intake, reader, error) : NULL;
+    return entry ? find_bars(intake, team, entry, bars, error) : -1;
 }
 
 /* ---- when roles change ---- */
@@ -100,38 +145,35 @@ void reader_touch(const struct intake *intake, const char *reader, char *person,
     wf_buffer_fini(&packed);
 }
 
-static int recheck_one(struct intake *intake, GHashTable *team, const char *reader,
+static int recheck_one(struct intake *intake, GHashTable *team, struct reader_entry *reader,
                        struct wf_error *error)
 {
-    struct reader_state state = {0};
-    struct conflict_set set = {.key = intake->conflict_key};
-    if (reader_load(intake, reader, &state, error) < 0)
-        return -1;
-    if (state.state != READER_KNOWN || state.redacts || state.erased)
+    struct reader_state *state = &reader->state;
+    struct reader_bars bars;
+    if (state->state != READER_KNOWN || state->redacts || state->erased || state->invited_at)
         return 0;
-    if (add_tokens(intake, team, state.person, &set, error) < 0)
+    if (find_bars(intake, team, reader, &bars, error) < 0)
         return -1;
     /* A job that is under way may have seen the old roles. */
-    if (state.due != 0 || memcmp(set.tokens, state.tokens, sizeof set.tokens) != 0)
-        reader_touch(intake, reader, state.person, false);
+    if (state->due != 0 || bars.is_double != state->is_double ||
+        memcmp(bars.conflicts.tokens, state->tokens, sizeof state->tokens) != 0 ||
+        memcmp(bars.avoids.tokens, state->avoids, sizeof state->avoids) != 0)
+        reader_touch(intake, reader->id, state->person, false);
     return 0;
 }
 
 /* One that cannot be read does not stop the others. */
-static int recheck_all(struct intake *intake, GHashTable *team, struct wf_error *error)
-{
-    g_auto(GStrv) readers = reader_index(intake, READER_INDEX, error);
-    int result = readers ? 0 : -1;
-    for (size_t i = 0; readers && readers[i]; i++)
-        result |= recheck_one(intake, team, readers[i], error);
-    return result;
-}
-
 void reader_recheck(struct intake *intake, const char *reader)
 {
     struct wf_error error = {0};
     GHashTable *team = account_members(intake, &error);
-    if (!team || (reader ? recheck_one(intake, team, reader, &error)
-                         : recheck_all(intake, team, &error)) < 0)
+    const GPtrArray *roll = team ? reader_roll(intake, &error) : NULL;
+    int result = roll ? 0 : -1;
+    for (guint i = 0; roll && i < roll->len; i++) {
+        struct reader_entry *entry = roll->pdata[i];
+        if (!reader || entry->state.is_double || strcmp(entry->id, reader) == 0)
+            result |= recheck_one(intake, team, entry, &error);
+    }
+    if (result < 0)
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
 }

@@ -4,14 +4,23 @@
 
 #include "conflict_tokens.h"
 
-/* Adds all tokens of the person as a reader: those of their staff roles and of their record. */
-int reader_tokens(struct intake *intake, const char *person, struct conflict_set *set,
-                  struct wf_error *error) WF_MUST_CHECK;
+/* What keeps a reader from papers. */
+struct reader_bars {
+    struct conflict_set conflicts; /* of their staff roles and their record */
+    struct conflict_set avoids;    /* these take no paper away.  SPEC 12.5 */
+    bool is_double;
+};
+int reader_find_bars(struct intake *intake, const char *reader, struct reader_bars *bars,
+                     struct wf_error *error) WF_MUST_CHECK;
+
+/* Adds the conflicts that a person or an account has as a reader.  `team` is from account_members(). */
+int reader_tokens_among(struct intake *intake, GHashTable *team, const char *person,
+                        struct conflict_set *set, struct wf_error *error) WF_MUST_CHECK;
 
 /* Tells an account that its person has changed, or was erased.  Nothing retries this. */
 void reader_touch(const struct intake *intake, const char *reader, char *person, bool erased);
 
-/* A job: has this reader (NULL: every reader) gather again if their tokens are out of date.  Failures are logged. */
+/* A job: has this reader (NULL: every reader) and any doubles gather again if their tokens are out of date.  Failures are logged. */
 void reader_recheck(struct intake *intake, const char *reader);
 
 #endif

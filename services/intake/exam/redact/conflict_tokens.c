@@ -224,6 +224,11 @@ void conflict_of_reader(struct conflict_set *set, const struct paper_record *rea
     add_surroundings(set, reader);
 }
 
+void conflict_of_acquaintance(struct conflict_set *set, const char *name)
+{
+    as_supervisor(set, name);
+}
+
 void conflict_of_staff(struct conflict_set *set, const char *place)
 {
     struct wf_buffer text = {0};

@@ -1,0 +1,81 @@
+/* A reader's own details.  Intake has them, and the desk stores none.  DESK 5.13. */
+#include "desk.h"
+
+#include "wf_reader_form.h"
+
+enum { PEOPLE_MOST = 48, WORKPLACES_MOST = 12, LIST_BYTES = 2000 };
+
+static struct page_call call_about_reader(struct page *page, enum wf_message message, json_t *data)
+{
+    struct page_call call = desk_call_intake(page, message, NULL, NULL);
+    call.to = page_format(page, "intake/reader/%s", page->reader);
+    call.data = data;
+    return call;
+}
+
+/* A line that could never match a name is refused, or the reader would rely on it. */
+static const char *read_lines(struct page *page, const char *field, int most, bool are_names)
+{
+    g_auto(GStrv) lines = g_strsplit_set(page_field(page, field), "\r\n", 0);
+    struct wf_buffer text = {0};
+    int count = 0;
+    for (char **line = lines; *line && count <= most; line++) {
+        if (!g_strstrip(*line)[0])
+            continue;
+        if (are_names && (strpbrk(*line, ",;@(") || !strchr(*line, ' ')))
+            page_problem(page, field, page_say(page, TEXT_DETAILS_NAME, {"line", *line}));
+        wf_buffer_format(&text, "%s%s", count++ ? "\n" : "", *line);
+    }
+    if (count > most || text.length > LIST_BYTES)
+        page_problem(page, field, page_say(page, TEXT_DETAILS_LONG, {"most", wf_number(most)}));
+    return page_own_buffer(page, &text);
+}
+
+static void save(struct page *page)
+{
+    json_t *data = json_pack("{s:I s:o}", "revision", wf_reader_form_revision(page), "terms",
+                             wf_reader_form_read(page));
+    wf_put_optional(data, "people", read_lines(page, "people", PEOPLE_MOST, true));
+    wf_put_optional(data, "workplaces", read_lines(page, "workplaces", WORKPLACES_MOST, false));
+    struct page_call call = call_about_reader(page, WF_MESSAGE_READER_DETAILS_SET, data);
+    call.is_optional = false;
+    if (page_act(page, &call)->is_ok)
+        desk_show_message(page, 200,
+                          (struct desk_message){.heading = TEXT_DETAILS_SAVED_HEADING,
+                                                .first = TEXT_DETAILS_SAVED,
+                                                .second = TEXT_DETAILS_SAVED_MORE});
+}
+
+static void show_details(struct page *page)
+{
+    struct page_call call = call_about_reader(page, WF_MESSAGE_READER_DETAILS_ASKED, json_object());
+    const struct page_answer *answer = page_query(page, &call);
+    if (!answer->is_ok) {
+        if (answer->reply == WF_REPLY_NOT_FOUND)
+            page_done(page, "/", NULL);
+        else if (answer->has_come)
+            desk_show_again(page);
+        return;
+    }
+    if (page->web.is_post)
+        save(page);
+    json_t *model = json_copy(answer->json);
+    wf_reader_form_draw(page, model);
+    wf_put_text(model, "csrf", page->csrf);
+    wf_put_text(model, "typed_people", wf_text_in(model, "knownPeople"));
+    wf_put_text(model, "typed_workplaces", wf_text_in(model, "workplaces"));
+    page->is_details = true;
+    page_show(page, "details.html",
+              page_has_problems(page) ? TEXT_TITLE_PROBLEM : TEXT_TITLE_DETAILS, model);
+}
+
+void serve_details(struct page *page)
+{
+    if (desk_visit(page) == DESK_UNKNOWN)
+        desk_show_again(page);
+    else if (page->visitor == DESK_STRANGER || page->pass[0] ||
+             (page->web.is_post && !desk_form_is_ours(page)))
+        desk_show_denied(page);
+    else
+        show_details(page);
+}

@@ -1,0 +1,19 @@
+/* reader_knows.h - whom a reader knows and where they work: sealed, opened, and as tokens.  SPEC 12.5. */
+#ifndef READER_KNOWS_H
+#define READER_KNOWS_H
+
+#include "conflict_tokens.h"
+#include "reader_core.h"
+
+#include <jansson.h>
+
+/* wf_handler.seal of ReaderDetailsSet. */
+int reader_knows_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                      struct wf_buffer *kept, struct wf_error *error);
+/* Sets "knownPeople" and "workplaces", unless they are empty. */
+int reader_knows_open(const struct intake *intake, const struct reader_knows *knows, json_t *object,
+                      struct wf_error *error) WF_MUST_CHECK;
+int reader_knows_tokens(const struct intake *intake, const struct reader_knows *knows,
+                        struct conflict_set *set, struct wf_error *error) WF_MUST_CHECK;
+
+#endif

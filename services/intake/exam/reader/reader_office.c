@@ -1,0 +1,267 @@
+#include "reader_office.h"
+
+#include "person_belonging_core.h"
+#include "person_check.h"
+#include "reader_knows.h"
+#include "reader_people.h"
+#include "reader_roll.h"
+#include "wf_category_names.h"
+#include "wf_slice.h"
+#include "wf_views.h"
+
+#include "endorse/v1/exam.pb-c.h"
+
+#include "reader_texts.def"
+
+enum { ROWS_MOST = 25 /* of up to 3.5 KB */, ANSWER_DAYS = 7 };
+
+struct viewing {
+    struct intake *intake;
+    const char *place;
+    const GPtrArray *roll;
+};
+
+static int open_viewing(struct viewing *viewing, struct intake *intake, const char *place,
+                        struct wf_error *error)
+{
+    *viewing = (struct viewing){intake, place, reader_roll(intake, error)};
+    return viewing->roll ? person_check_refresh(intake, error) : -1;
+}
+
+/* The reader of a record that was joined into another has no window. */
+static bool is_reader(const struct reader_state *state)
+{
+    return state->enrolment.window_days && !state->erased;
+}
+
+static bool is_theirs(const struct viewing *viewing, const struct reader_entry *entry)
+{
+    struct person_associations serves;
+    if (!is_reader(&entry->state))
+        return false;
+    if (strcmp(viewing->place, STAFF_NETWORK) == 0)
+        return true;
+    person_served_by(viewing->intake, entry->enroller, &serves);
+    return person_associations_have(&serves, viewing->place) &&
+           (serves.count == 1 || person_associations_have(&entry->belongs_to, viewing->place));
+}
+
+/* By their random name, or by their person. */
+static const struct reader_entry *find_theirs(const struct viewing *viewing, const char *id)
+{
+    for (guint i = 0; id && i < viewing->roll->len; i++) {
+        const struct reader_entry *entry = viewing->roll->pdata[i];
+        if (strcmp(entry->id, id) == 0 ||
+            (entry->state.office[0] && strcmp(entry->state.person, id) == 0))
+            return is_theirs(viewing, entry) ? entry : NULL;
+    }
+    return NULL;
+}
+
+/* ---- views ---- */
+
+static const char *status_of(const struct intake *intake, const struct reader_state *state)
+{
+    const struct reader_enrolment *terms = &state->enrolment;
+    wf_time now = wf_worker_now(intake->worker);
+    wf_date today = wf_time_to_utc_date(now);
+    bool is_qualified = false, is_away = false;
+    for (int32_t i = 0; i < terms->qualification_count; i++)
+        is_qualified |= today <= terms->qualifications[i].until;
+    for (int32_t i = 0; i < terms->span_count; i++)
+        is_away |= terms->spans[i].from <= today && today <= terms->spans[i].until;
+    if (state->has_ended || !terms->active)
+        return state->has_ended ? "ended" : "inactive";
+    if (state->is_paused || state->is_double)
+        return state->is_paused ? "paused" : "double";
+    if (state->has_bounced)
+        return "bounced";
+    if (state->invited_at)
+        return now < state->invited_at + ANSWER_DAYS * WF_DAY ? "invited" : "silent";
+    if (!is_qualified)
+        return "unqualified";
+    return is_away ? "away" : "reading";
+}
+
+static json_t *details_json(const struct intake *intake, const struct reader_state *state)
+{
+    json_t *details = reader_terms_json(&state->enrolment);
+    wf_put_text(details, "status", status_of(intake, state));
+    wf_put_number(details, "revision", state->revision);
+    return details;
+}
+
+static json_t *row_json(const struct viewing *viewing, const struct reader_entry *entry)
+{
+    json_t *row = details_json(viewing->intake, &entry->state);
+    wf_put_text(row, "reader", entry->id);
+    wf_put_text(row, "name", entry->card.name);
+    wf_put_text(row, "email", entry->card.sign_in);
+    return row;
+}
+
+static int by_name(const void *left, const void *right)
+{
+    const struct reader_entry *one = *(void *const *)left, *other = *(void *const *)right;
+    int order = g_ascii_strcasecmp(one->sort_key, other->sort_key);
+    return order ? order : strcmp(one->id, other->id);
+}
+
+/* {find, status} -> a slice, with its {total}. */
+static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *find = wf_text_in(asked, "find"), *status = wf_text_in(asked, "status");
+    g_autoptr(GPtrArray) found = g_ptr_array_new();
+    uint32_t mark = 0;
+    (void)error;
+    for (guint i = 0; i < viewing->roll->len; i++) {
+        struct reader_entry *entry = viewing->roll->pdata[i];
+        if (is_theirs(viewing, entry) &&
+            (!status[0] || strcmp(status, status_of(viewing->intake, &entry->state)) == 0) &&
+            (!find[0] || reader_has_address(entry, find) ||
+             g_str_match_string(find, entry->card.name, true))) {
+            g_ptr_array_add(found, entry);
+            mark = wf_slice_mark(mark, entry->id);
+        }
+    }
+    g_ptr_array_sort(found, by_name);
+    struct wf_slice slice = wf_slice_of(asked, found->len, ROWS_MOST, mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append_new(slice.rows, row_json(viewing, found->pdata[i]));
+    wf_put_number(slice.answer, "total", found->len);
+    return slice.answer;
+}
+
+/* How many readers have each status. */
+static json_t *view_counts(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    json_t *counts = json_object();
+    (void)asked, (void)error;
+    for (guint i = 0; i < viewing->roll->len; i++) {
+        const struct reader_entry *entry = viewing->roll->pdata[i];
+        if (is_theirs(viewing, entry))
+            wf_put_more(counts, status_of(viewing->intake, &entry->state), 1);
+    }
+    return counts;
+}
+
+static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct reader_entry *entry = find_theirs(viewing, wf_text_in(asked, "reader"));
+    if (!entry) {
+        (void)wf_fail(error, WF_NOT_FOUND, "%s", TEXT_READER_NOT_THEIRS);
+        return NULL;
+    }
+    const struct reader_state *state = &entry->state;
+    json_t *row = row_json(viewing, entry);
+    wf_put_optional(row, "record", state->office[0] ? state->person : "");
+    wf_put_number(row, "answeredAt", state->answered_at);
+    wf_put_flag(row, "hasOwnParts", state->own_parts && !state->office[0]);
+    return row;
+}
+
+static json_t *view_names(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const json_t *readers = json_object_get(asked, "readers");
+    json_t *names = json_object();
+    (void)error;
+    for (size_t i = 0; i < json_array_size(readers); i++) {
+        const struct reader_entry *entry =
+            find_theirs(viewing, json_string_value(json_array_get(readers, i)));
+        if (entry)
+            wf_put_text(names, entry->id, entry->card.name);
+    }
+    return json_pack("{s:o}", "names", names);
+}
+
+/* Those that have an essay. */
+static json_t *view_categories(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct wf_exam_book *book = viewing->intake->forms;
+    json_t *rows = json_array();
+    unsigned categories = 0;
+    (void)asked, (void)error;
+    for (int32_t i = 0; i < book->count; i++)
+        categories |= book->forms[i].categories;
+    for (int category = 1; categories >> category; category++) {
+        if (categories >> category & 1)
+            (void)json_array_append_new(rows,
+                                        json_pack("{s:s}", "category", wf_category_code(category)));
+    }
+    return json_pack("{s:o}", "rows", rows);
+}
+
+int reader_views_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                        const char *id, const void *state, struct wf_buffer *reply,
+                        struct wf_error *error)
+{
+    static const struct wf_view views[] = {
+        {"list", view_list},   {"counts", view_counts},         {"one", view_one},
+        {"names", view_names}, {"categories", view_categories}, {0}};
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    struct viewing viewing;
+    (void)worker, (void)id, (void)state;
+    if (open_viewing(&viewing, service, question->association, error))
+        return -1;
+    return wf_view_answer(views, &viewing, question, reply, error);
+}
+
+int reader_details_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error)
+{
+    const struct reader_state *reader = state;
+    (void)worker, (void)id, (void)payload;
+    if (!reader || !is_reader(reader))
+        return wf_fail(error, WF_NOT_FOUND, "there is no such reader");
+    json_auto_t *details = details_json(service, reader);
+    wf_put_flag(details, "isInvited", reader->invited_at);
+    wf_put_flag(details, "isStopped", !reader->invited_at && !reader_gets_papers(reader));
+    if (reader_knows_open(service, &reader->knows, details, error))
+        return -1;
+    return wf_view_reply(json_incref(details), reply, error);
+}
+
+/* ---- acts ---- */
+
+/* A new name would take away the papers of whoever has it, and so show which they are. */
+static const char *why_not_invited(const struct viewing *viewing, const struct reader_entry *reader,
+                                   const Endorse__V1__ReaderInvited *invited)
+{
+    if (!reader && !invited->terms)
+        return TEXT_READER_NOT_THEIRS;
+    if (reader && reader->state.answered_at && strcmp(reader->card.name, invited->name) != 0)
+        return TEXT_READER_NAME_FIXED;
+    for (guint i = 0; i < viewing->roll->len; i++) {
+        const struct reader_entry *other = viewing->roll->pdata[i];
+        if (other != reader && reader_has_address(other, invited->email))
+            return is_theirs(viewing, other) ? TEXT_READER_LISTED : TEXT_READER_TAKEN;
+    }
+    return NULL;
+}
+
+int reader_admit(struct intake *intake, const char *place, const struct wf_staff_request *request,
+                 struct wf_error *error)
+{
+    enum wf_message message = request->message;
+    struct viewing viewing;
+    if (message != WF_MESSAGE_READER_INVITED && message != WF_MESSAGE_READER_ERASED &&
+        message != WF_MESSAGE_READER_ORDERED)
+        return 0;
+    if (open_viewing(&viewing, intake, place, error))
+        return -1;
+    const struct reader_entry *reader = find_theirs(&viewing, request->to.id);
+    const char *why = NULL;
+    if (message == WF_MESSAGE_READER_INVITED)
+        why = why_not_invited(&viewing, reader, (const void *)request->payload);
+    else if (!reader)
+        why = TEXT_READER_NOT_THEIRS;
+    else if (message == WF_MESSAGE_READER_ERASED && !reader->state.has_ended)
+        why = TEXT_READER_NOT_ENDED;
+    return why ? wf_fail(error, WF_DENIED, "%s", why) : 0;
+}

@@ -1,0 +1,169 @@
+#include "reader_roll.h"
+
+#include "person_belonging_core.h"
+#include "person_codec.h"
+#include "reader_codec.h"
+#include "wf_mirror.h"
+
+struct reader_roll {
+    struct wf_mirror *mirror;
+    GPtrArray *entries;
+    GHashTable *by_id;
+};
+
+static void free_entry(void *entry)
+{
+    g_free(((struct reader_entry *)entry)->sort_key);
+    explicit_bzero(entry, sizeof(struct reader_entry));
+    g_free(entry);
+}
+
+static struct reader_entry *entry_of(struct reader_roll *roll, const char *id)
+{
+    struct reader_entry *entry = g_hash_table_lookup(roll->by_id, id);
+    if (!entry) {
+        entry = g_new0(struct reader_entry, 1);
+        (void)g_strlcpy(entry->id, id, sizeof entry->id);
+        g_ptr_array_add(roll->entries, entry);
+        (void)g_hash_table_insert(roll->by_id, entry->id, entry);
+    }
+    return entry;
+}
+
+static int read_entry(const struct intake *intake, const struct wf_load *load,
+                      struct reader_entry *entry, struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    struct wf_load record = {.kind = "person", .id = entry->state.person};
+    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    memset(&entry->state, 0, sizeof entry->state);
+    explicit_bzero(&entry->card, sizeof entry->card);
+    if (reader_read(&load->fields, &entry->state, error))
+        return -1;
+    memcpy(entry->card.id, entry->state.person, sizeof entry->card.id);
+    bool failed = wf_people_read(store, intake->person_key, &entry->card, 1, error) ||
+                  wf_store_load(store, &record, 1, error) ||
+                  person_read(&record.fields, person, error);
+    wf_fields_fini(&record.fields);
+    memcpy(entry->enroller, person->enroller[0] ? person->enroller : person->keeper,
+           sizeof entry->enroller);
+    person_associations(person, &entry->belongs_to);
+    g_free(entry->sort_key);
+    entry->sort_key = g_str_to_ascii(entry->card.name, "C");
+    return failed ? -1 : 0;
+}
+
+/* A damaged record must not hide everyone else. */
+static int take(void *context, const struct wf_load *loads, size_t count, struct wf_error *error)
+{
+    const struct intake *intake = context;
+    for (size_t i = 0; i < count; i++) {
+        struct wf_error failure = {0};
+        struct reader_entry *entry = entry_of(intake->readers, loads[i].id);
+        if (read_entry(intake, &loads[i], entry, &failure) == 0)
+            continue;
+        memset(&entry->state, 0, sizeof entry->state);
+        if (failure.code != WF_BROKEN)
+            return wf_fail(error, failure.code, "%s", failure.text);
+        wf_mirror_doubt(intake->readers->mirror, entry->id);
+    }
+    return 0;
+}
+
+static const struct wf_mirror_source source = {
+    .kind = "reader", .index = "desk-roll", .take = take};
+
+void reader_roll_touch(struct wf_plan *plan, const char *id)
+{
+    wf_mirror_touch(plan, &source, id);
+}
+
+/* Earlier releases left no stamps. */
+static int open_roll(struct intake *intake, struct wf_error *error)
+{
+    g_auto(GStrv) accounts = reader_index(intake, READER_INDEX, error);
+    if (!accounts)
+        return -1;
+    intake->readers = g_new(struct reader_roll, 1);
+    *intake->readers = (struct reader_roll){wf_mirror_create(&source, intake),
+                                            g_ptr_array_new_with_free_func(free_entry),
+                                            g_hash_table_new(g_str_hash, g_str_equal)};
+    for (char **account = accounts; *account; account++)
+        wf_mirror_doubt(intake->readers->mirror, *account);
+    return 0;
+}
+
+const GPtrArray *reader_roll(struct intake *intake, struct wf_error *error)
+{
+    if ((!intake->readers && open_roll(intake, error)) ||
+        wf_mirror_refresh(intake->readers->mirror, wf_worker_store(intake->worker), error))
+        return NULL;
+    return intake->readers->entries;
+}
+
+const struct reader_entry *reader_roll_find(struct intake *intake, const char *id,
+                                            struct wf_error *error)
+{
+    if (!reader_roll(intake, error))
+        return NULL;
+    const struct reader_entry *entry = g_hash_table_lookup(intake->readers->by_id, id);
+    if (entry && entry->state.state == READER_KNOWN)
+        return entry;
+    (void)wf_fail(error, WF_NOT_FOUND, "there is no such reader");
+    return NULL;
+}
+
+void reader_roll_close(struct intake *intake)
+{
+    if (!intake->readers)
+        return;
+    wf_mirror_destroy(&intake->readers->mirror);
+    g_hash_table_destroy(intake->readers->by_id);
+    g_ptr_array_unref(intake->readers->entries);
+    g_clear_pointer(&intake->readers, g_free);
+}
+
+/* ---- who is who ---- */
+
+bool reader_has_address(const struct reader_entry *entry, const char *email)
+{
+    return email[0] && (g_ascii_strcasecmp(entry->card.email, email) == 0 ||
+                        g_ascii_strcasecmp(entry->card.sign_in, email) == 0);
+}
+
+/* Whoever could read first goes on, since the pool knows what they have seen.  Two readers of portals are left to
+ * those, which can join them. */
+bool reader_is_double(const struct intake *intake, const struct reader_entry *reader)
+{
+    const GPtrArray *roll = intake->readers->entries;
+    for (guint i = 0; i < roll->len; i++) {
+        const struct reader_entry *other = roll->pdata[i];
+        const struct reader_state *state = &other->state;
+        if (other != reader && (state->office[0] || reader->state.office[0]) &&
+            (state->redacts || (state->token_count > 0 && !state->is_double)) &&
+            reader->card.sign_in[0] &&
+            g_ascii_strcasecmp(other->card.sign_in, reader->card.sign_in) == 0)
+            return true;
+    }
+    return false;
+}
+
+bool reader_is_account_of(const struct account_member *member, const struct wf_person_card *person)
+{
+    return account_tie_of(&member->state, person->id) == ACCOUNT_TIED ||
+           (person->email[0] && g_ascii_strcasecmp(member->card.email, person->email) == 0) ||
+           (person->sign_in[0] && g_ascii_strcasecmp(member->card.email, person->sign_in) == 0);
+}
+
+char **reader_names_of_account(struct intake *intake, const struct account_member *member,
+                               struct wf_error *error)
+{
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+    const GPtrArray *roll = reader_roll(intake, error);
+    for (guint i = 0; roll && i < roll->len; i++) {
+        const struct reader_entry *entry = roll->pdata[i];
+        if (!entry->state.redacts && reader_is_account_of(member, &entry->card))
+            g_strv_builder_add(names, entry->id);
+    }
+    return roll ? g_strv_builder_end(names) : NULL;
+}
