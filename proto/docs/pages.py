@@ -10,8 +10,8 @@ import markdown
 from api import Api, Json, record
 from documents import answers
 
-TABS = {"start": "Start", "guide": "Guide", "requests": "Requests", "events": "Events", "outcomes": "Outcomes",
-        "objects": "Objects", "reasons": "Reasons"}
+TABS = {"start": "Start", "exam": "Exam and renewal", "guide": "Guide", "requests": "Requests", "events": "Events",
+        "outcomes": "Outcomes", "objects": "Objects", "reasons": "Reasons"}
 MARKDOWN = markdown.Markdown(extensions=["fenced_code", "tables"])
 
 
@@ -140,6 +140,7 @@ def pages(api: Api) -> dict[str, str]:
     usual = definitions((f"<code>{status}</code>", inline(text)) for status, text in api.statuses.items())
     bodies = {
         "start": prose(api.tables.text("proto/docs/start.md")),
+        "exam": prose(api.tables.text("proto/docs/exam.md")),
         "guide": prose(api.tables.text("proto/docs/guide.md")),
         "requests": prose(api.openings["requests"]) + usual + reference(api, api.requests, request),
         "events": prose(api.openings["events"]) + "<h2>Every event</h2>" + members(api, record(api.event_envelope)) +

@@ -6,6 +6,7 @@ Requests:
     association-not-allowed: Your portal does not act for this association. Check `GET /v1/associations`.
     bad-gzip: The body is not valid gzip. Compress it, or leave out `Content-Encoding`.
     busy: Send the same request again after the time given.
+    nothing-to-score: Send the essays of one of your own applications, or an appeal, first.
     clock-locked: This sandbox sends real email. Ask an operator to move the clock, or to set `portals_move_clock`.
     clock-moving: The clock is already moving. Wait until `movingTo` is null.
     clock-refused: The clock cannot move that far. Choose an earlier time.
@@ -29,6 +30,8 @@ Requests:
     not-stored: We could not store the file safely, so we did not keep it. Send it again later.
     ops-token: This page is for operators. A portal's token does not open it.
     ratings-not-allowed: Ask an operator to let your portal read ratings.
+    exam-events-only: A [testing vendor](/docs/exam#testing-vendors) sends only the events of a sitting.
+    examinee-unknown: Check the application's ID with the registrar.
     readers-not-allowed: Ask an operator to let your portal enroll exam readers.
     repeated-parameter: Send each parameter once.
     revoked: Your portal was revoked. Ask an operator.

@@ -382,6 +382,17 @@ groups:
         202: Clock The clock is still moving. Read it until `movingTo` is null.
         409: Problem The clock is already moving.
         422: Problem The clock cannot move that far.
+    POST /v1/sandbox/applications/{id}/score:
+      id: scoreEssays
+      title: Score an applicant's essays
+      does: Stands in for the exam readers, who then no longer get the paper. It also answers an appeal. A sandbox that does not let you move its clock answers 403.
+      path: id string The application's ID.
+      body: |
+        passed boolean Give the highest scores, or else the lowest.
+      example: {passed: true}
+      answers:
+        200: Scored The essays are scored. The result follows as an outcome once part one is in and nothing holds it.
+        422: Problem None of your essays or appeals waits under this ID.
 
   Public:
     GET /v1/registry/{association}:
@@ -836,6 +847,8 @@ shapes:
     name         string  The full name.
     abbreviation string  The short name.
     questions    string  The page with the questions that raters get.
+  Scored: |
+    passed boolean The essays passed.
   ExamRules: |
     items          integer    The number of questions in part one.
     itemsToPass    integer    How many must be correct.

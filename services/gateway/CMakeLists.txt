@@ -7,7 +7,7 @@ file(GLOB described CONFIGURE_DEPENDS
   ${root}/proto/docs/*.* ${root}/proto/endorse/v1/* ${root}/common/base/wf_address.h ${root}/common/wire/wf_fields.h
   ${root}/services/intake/*/*.def ${root}/services/intake/*/*/*.def ${root}/services/renewal/*.def gateway_routes.def)
 set(documents openapi.json asyncapi.json)
-foreach(page start guide requests events outcomes objects reasons)
+foreach(page start exam guide requests events outcomes objects reasons)
   list(APPEND documents docs_${page}.html)
 endforeach()
 list(TRANSFORM documents PREPEND ${CMAKE_CURRENT_BINARY_DIR}/)

@@ -18,6 +18,7 @@
 #include "person_codec.h"
 #include "person_plan.h"
 #include "portal_codec.h"
+#include "portal_sandbox.h"
 #include "reader_codec.h"
 #include "reader_knows.h"
 #include "staff_log.h"
@@ -124,6 +125,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->seal = reader_knows_seal;
     if (message == WF_MESSAGE_LISTING_CHOSEN)
         handler->seal = listing_seal;
+    if (message == WF_MESSAGE_SANDBOX_SCORED)
+        handler->seal = portal_seal_scores;
     if (message == WF_MESSAGE_WEBHOOK_ORDERED)
         handler->seal = portal_seal_order;
     if (message == WF_MESSAGE_ACCOUNT_ACT)

@@ -46,14 +46,16 @@ def run(portal, *command, cwd=None, **environment):
 
 
 def check_walk(portal, hook):
-    blocks = re.findall(r'<code class="language-sh">(.*?)</code>', portal.page("/docs"), re.DOTALL)
+    blocks = re.findall(r'<code class="language-sh">(.*?)</code>', portal.page("/docs") + portal.page("/docs/exam"), re.DOTALL)
     script = html.unescape("".join(blocks))
     assert script.startswith(f"URL={portal.url}\n"), script[:100]
     said = run(portal, "bash", "-euc", script, HOOK=hook)
-    results = re.findall(r'"result":"(\w+)"', said)
+    applying, renewing = said.split('"movingTo"')
+    assert set(re.findall(r'"result":"(\w+)"', renewing)) <= {"applied", "pending"}, renewing
+    results = re.findall(r'"result":"(\w+)"', applying)
     assert [result for result in results if result != "applied"] == ["refused"] and "about:blank" not in said, said
     for sign in ('"reason":"incomplete"', '"short": 2970', '"name": "Avery Example', "STANDING_ACTIVE",
-                 "org.endorse.application.endorsed.v1", '"delivered":true'):
+                 "org.endorse.application.endorsed.v1", '"delivered":true', '"passed": false', "exam.appeal.started"):
         assert sign in said, (sign, said)
 
 
@@ -141,6 +143,7 @@ def check_reads(portal):
     for association in portal.call("listAssociations")["associations"]:
         portal.call("getRequirements", association=association["id"])
         assert portal.call("findCategory", association=association["id"], ageLine="IMH", workMonths=24)["categories"]
+    portal.call("scoreEssays", id="early", expect=[422])
     portal.call("listHours", id="P-1")
     portal.call("getRatings", id="A-1", reviewer="reviewer-1")
     entry = portal.call("getRegistry", association="MassAIMH", name="Avery Example P-")["entries"][-1]

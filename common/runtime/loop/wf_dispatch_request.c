@@ -299,9 +299,13 @@ static void pass_on(struct wf_worker *worker, const struct wf_frame *frame,
     struct relay *relay = malloc(sizeof *relay);
     WF_ASSERT(relay);
     *relay = (struct relay){worker, frame->peer, request->request};
+    /* Exam must not learn to which association a paper belongs. */
+    g_autofree char *placeless =
+        g_strconcat(STAFF_ACTOR STAFF_NETWORK "/", wf_staff_account(request->actor), NULL);
+    bool is_for_exam = wf_message_row(message)->to == WF_EXAM;
     wf_worker_ask(worker, &(struct wf_ask){.message = message,
                                            .to = request->to,
-                                           .actor = request->actor,
+                                           .actor = is_for_exam ? placeless : request->actor,
                                            .key = request->key,
                                            .traceparent = request->traceparent,
                                            .happened = request->time_ms,

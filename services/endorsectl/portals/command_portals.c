@@ -34,7 +34,7 @@ static json_t *row_json(const Endorse__V1__PortalRow *row)
     for (size_t i = 0; i < row->n_associations; i++)
         (void)json_array_append_new(associations, json_string(row->associations[i]));
     return json_pack(
-        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b,s:b,s:I,s:s,s:b}", "id",
+        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b,s:b,s:I,s:s,s:b s:b}", "id",
         row->id, "associations", associations, "keys", (int)row->keys, "tokens", (int)row->tokens,
         "webhook", row->webhook_url, "webhook_off", (int)row->webhook_off, "revoked",
         (int)row->revoked, "outcomes", (json_int_t)row->outcomes, "delivered",
@@ -43,7 +43,7 @@ static json_t *row_json(const Endorse__V1__PortalRow *row)
         (int)row->webhook_secret, "former_secret_until_ms", (json_int_t)row->former_secret_until_ms,
         "webhook_secret_chosen", (int)row->webhook_secret_chosen, "webhook_failing",
         (int)row->webhook_failing, "last_heard_ms", (json_int_t)row->last_heard_ms, "id_prefix",
-        row->id_prefix, "enrolls_readers", (int)!row->bars_readers);
+        row->id_prefix, "enrolls_readers", (int)!row->bars_readers, "vendor", (int)row->is_vendor);
 }
 
 static void add_rows(json_t *rows, const void *answer)
@@ -188,6 +188,8 @@ static void print_portal(const json_t *row, const json_t *endpoint)
     (void)printf("  ID prefix     %s\n  exam readers  %s\n",
                  wf_text_in(row, "id_prefix")[0] ? wf_text_in(row, "id_prefix") : "none",
                  wf_flag_in(row, "enrolls_readers") ? "may enroll them" : "may not enroll them");
+    if (wf_flag_in(row, "vendor"))
+        (void)printf("  vendor        %s\n", TEXT_IS_VENDOR);
     (void)printf("  last heard    %s\n", ctl_moment(wf_number_in(row, "last_heard_ms")));
     print_webhook(row, endpoint);
 }
@@ -339,13 +341,17 @@ static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart
         set.bars_readers = strcmp(value, "no") == 0;
         if (!set.bars_readers && strcmp(value, "yes") != 0)
             return wf_fail(error, WF_CONFIG, "Write --readers yes or --readers no.");
+    } else if (part == ENDORSE__V1__PORTAL_PART__PORTAL_VENDOR) {
+        set.is_vendor = strcmp(value, "yes") == 0;
+        if (!set.is_vendor && strcmp(value, "no") != 0)
+            return wf_fail(error, WF_CONFIG, "Write --vendor yes or --vendor no.");
     }
     return act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
 }
 
 struct changes {
-    const char *associations, *types, *webhook, *secret, *ratings, *prefix,
-        *readers; /* NULL: stays */
+    const char *associations, *types, *webhook, *secret, *ratings, *prefix, *readers,
+        *vendor; /* NULL: stays */
 };
 
 /* Those that a new portal can have too. */
@@ -366,6 +372,7 @@ static int make_changes(struct ctl *ctl, const char *portal, const struct change
     } rows[] = {{changes->associations, ENDORSE__V1__PORTAL_PART__PORTAL_ASSOCIATIONS},
                 {changes->prefix, ENDORSE__V1__PORTAL_PART__PORTAL_ID_PREFIX},
                 {changes->readers, ENDORSE__V1__PORTAL_PART__PORTAL_READERS},
+                {changes->vendor, ENDORSE__V1__PORTAL_PART__PORTAL_VENDOR},
                 {changes->types, ENDORSE__V1__PORTAL_PART__PORTAL_ALLOWED_TYPES},
                 {changes->webhook, ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK},
                 {changes->secret, ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_SECRET},
@@ -417,6 +424,8 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
             portal);
         if (changes->prefix && wf_text_in(row, "id_prefix")[0])
             ctl_say(TEXT_PREFIX_SET, {"prefix", wf_text_in(row, "id_prefix")});
+        if (changes->vendor && wf_flag_in(row, "vendor"))
+            (void)puts(TEXT_IS_VENDOR);
         if (changes->readers && !wf_flag_in(row, "enrolls_readers"))
             (void)puts(TEXT_READERS_BARRED);
         if (changes->webhook && strcmp(changes->webhook, "none") != 0)
@@ -434,8 +443,9 @@ static int set(struct ctl *ctl, const char *portal, struct wf_error *error)
     changes.secret = ctl_value(ctl, "--new-webhook-secret");
     changes.ratings = ctl_value(ctl, "--ratings");
     changes.readers = ctl_value(ctl, "--readers");
+    changes.vendor = ctl_value(ctl, "--vendor");
     if (!(changes.associations || changes.types || changes.webhook || changes.secret ||
-          changes.ratings || changes.prefix || changes.readers))
+          changes.ratings || changes.prefix || changes.readers || changes.vendor))
         return ctl_usage(ctl);
     return change(ctl, portal, &changes, error);
 }

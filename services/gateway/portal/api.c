@@ -205,3 +205,11 @@ bool api_admit(struct page *page, unsigned cost, unsigned most, const char *if_t
     page->has_credit = portal_take_batch(page->place, page->gateway->monotonic, cost);
     return page->has_credit || api_busy(page, 429, 0, NULL);
 }
+
+bool api_may_pretend(struct page *page)
+{
+    const struct gateway *gateway = page->gateway;
+    return api_in_sandbox(page) && (gateway->is_open || gateway->sandbox_mail ||
+                                    wf_config_flag(gateway->config, "portals_move_clock") ||
+                                    api_refuse(page, 403, TEXT_CLOCK_LOCKED, NULL, "clock-locked"));
+}

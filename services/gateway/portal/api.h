@@ -41,6 +41,8 @@ struct api_field {
 /* For a request without a query, whose body is a JSON object of these fields; no body is {}. */
 bool api_body_only(struct page *page, const struct api_field *fields);
 bool api_in_sandbox(struct page *page);
+/* Where real people may be reached, a moved clock or an invented score would send them letters. */
+bool api_may_pretend(struct page *page);
 /* A page must pass this before it waits.  It counts `cost` events toward the portal's rate, once, and refuses with
  * `if_too_many` (may be NULL) if the portal has `most` others of these pages under way. */
 bool api_admit(struct page *page, unsigned cost, unsigned most, const char *if_too_many);

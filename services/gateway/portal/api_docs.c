@@ -14,6 +14,7 @@ static const struct document {
     const char *title; /* NULL: a source file, not a page */
 } documents[] = {
     {"start", "docs_start.html", TEXT_START},
+    {"exam", "docs_exam.html", TEXT_EXAM},
     {"guide", "docs_guide.html", TEXT_GUIDE},
     {"requests", "docs_requests.html", TEXT_REQUESTS},
     {"events", "docs_events.html", TEXT_EVENTS},

@@ -145,21 +145,12 @@ static bool is_time(const json_t *value)
     return json_is_string(value) && wf_time_parse(json_string_value(value), &time);
 }
 
-/* Where real people may be reached, a moved clock would send them reminders and lapse letters. */
-static bool may_move(struct page *page)
-{
-    const struct gateway *gateway = page->gateway;
-    return api_in_sandbox(page) && (gateway->is_open || gateway->sandbox_mail ||
-                                    wf_config_flag(gateway->config, "portals_move_clock") ||
-                                    api_refuse(page, 403, TEXT_CLOCK_LOCKED, NULL, "clock-locked"));
-}
-
 static bool begin_move(struct page *page)
 {
     static const struct api_field fields[] = {
         {"by", is_duration, TEXT_CLOCK_BY}, {"to", is_time, TEXT_CLOCK_TO}, {0}};
     struct gateway *gateway = page->gateway;
-    if (!may_move(page) || !api_body_only(page, fields))
+    if (!api_may_pretend(page) || !api_body_only(page, fields))
         return false;
     const char *by = wf_text_in(page->body, "by"), *to = wf_text_in(page->body, "to");
     wf_time target = page->web.now + wf_advance_duration(by);

@@ -89,7 +89,8 @@ struct wf_verdict application_unchanged(struct application_work *work,
     effect->outcome = INTAKE_OUTCOME_EVENT_UNCHANGED;
     effect->reason = reason;
     say_about(effect, work->event->kind, &work->event->is);
-    if (application_by_staff(work)) { /* the answer is theirs, not the owner's */
+    if (application_by_staff(work) || work->event->is_by_vendor) {
+        /* The answer is theirs, not the owner's. */
         memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
         memcpy(effect->portal, work->event->meta.actor, sizeof effect->portal);
     }
@@ -624,7 +625,8 @@ static bool is_of_other_portal(const struct application_work *work)
         return !wf_is_staff_of(actor, registers && !association[0]
                                           ? work->event->is.registration.association
                                           : association);
-    if (!actor[0] || is_operator || !association[0] || wf_is_applicant(actor))
+    if (!actor[0] || is_operator || !association[0] || wf_is_applicant(actor) ||
+        work->event->is_by_vendor)
         return false;
     return work->after->portal[0] ? strcmp(actor, work->after->portal) != 0 : !registers;
 }

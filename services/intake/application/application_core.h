@@ -453,6 +453,7 @@ struct application_event {
     bool names_involved, names_assigned; /* the reviewer is in the file under another ID */
     bool is_second;                      /* it reopens an application beside another that is open */
     bool grant_has_moved, grant_is_superseded; /* SPEC 2.12 */
+    bool is_by_vendor;      /* a testing vendor sent it, and may do so for any portal (SPEC 5.2) */
     bool is_checked;        /* the record was looked up; not so for the acts of earlier releases */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
     char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];

@@ -1,5 +1,6 @@
 #include "application_essay.h"
 
+#include "application_codec.h"
 #include "intake_service.h"
 #include "paper_key.h"
 #include "wf_arena.h"
@@ -92,6 +93,7 @@ int application_decode_essay(void *service, const ProtobufCMessage *payload, voi
     struct application_essay *essay = &decoded->is.essay;
     struct wf_payload_reader reader = {.error = error};
     decoded->kind = APPLICATION_EVENT_EXAM_ESSAY;
+    application_decode_check(payload, decoded);
     if (!from->kept)
         return wf_fail(error, WF_INVALID, "the answers came unsealed");
     PAYLOAD_FIELD(&reader, essay->exam, essay_submitted, from, exam_id);

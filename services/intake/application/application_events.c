@@ -515,6 +515,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_EXAM_HOLD_CHANGED] = {APPLICATION_EVENT_EXAM_HOLD, decode_exam_hold},
     [WF_MESSAGE_RETAKE_REQUESTED] = {APPLICATION_EVENT_EXAM_RETAKE, decode_retake},
     [WF_MESSAGE_APPEAL_REQUESTED] = {APPLICATION_EVENT_EXAM_APPEAL, decode_appeal},
+    [WF_MESSAGE_SANDBOX_SCORED] = {APPLICATION_EVENT_PAPER_RESULT, decode_paper_result},
     [WF_MESSAGE_PAPER_RESULT] = {APPLICATION_EVENT_PAPER_RESULT, decode_paper_result},
     [WF_MESSAGE_APPLICATION_FEE_WITHDRAWN] = {APPLICATION_EVENT_FEE_WITHDRAWN,
                                               decode_fee_withdrawn},
@@ -557,6 +558,7 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     if (!found)
         return;
     event->is_checked = true;
+    event->is_by_vendor = found->is_vendor;
     event->names_different = found->is_different;
     event->names_unrecognized = found->is_unrecognized;
     event->names_erased = found->is_erased;

@@ -509,6 +509,9 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
     if (strcmp(result->handle, exam->paper) != 0 || result->resolution <= exam->resolution ||
         application_exam_is_recorded(exam))
         return wf_ignored();
+    /* Only in a sandbox does a result have an actor: the portal, in place of the readers. */
+    if (work->event->meta.actor[0])
+        application_push(work, APPLICATION_PAPER_END);
     exam->resolution = result->resolution;
     exam->appealed_on = 0;
     exam->resolved_on = application_today(work);

@@ -6,6 +6,7 @@
 #include "intake_service.h"
 #include "person_belonging_core.h"
 #include "person_seal.h"
+#include "portal_admit.h"
 #include "wf_applicant.h"
 #include "wf_arena.h"
 #include "wf_current.h"
@@ -64,7 +65,7 @@ bool person_check_is_report(enum wf_message message)
 bool person_check_wanted(enum wf_message message)
 {
     const struct wf_message_row *row = wf_message_row(message);
-    return naming[message] || person_check_is_report(message) ||
+    return naming[message] || portal_vendor_sends(message) || person_check_is_report(message) ||
            message == WF_MESSAGE_PERSON_JOINING || message == WF_MESSAGE_PERSON_FORWARDED ||
            (strcmp(row->kind, person_machine.kind) == 0 &&
             row->from & (WF_FROM_PORTAL | WF_FROM_STAFF | WF_FROM_ENDORSECTL));
@@ -190,6 +191,11 @@ static int check_application(struct checking *checking, struct wf_error *error)
 {
     const struct wf_event_meta *meta = checking->meta;
     const char *member = naming[meta->message];
+    /* portal_admit has just let the event in by these cards. */
+    const struct portal_card *card = portal_cards_of_actor(&checking->intake->served, meta->actor);
+    checking->found.is_vendor = card && card->vendor_count;
+    if (!member)
+        return 0;
     const char *id = text_of(checking->message, member);
     if (member[0] && !id[0])
         return 0;
@@ -420,13 +426,14 @@ int person_check(struct intake *intake, const struct wf_event_meta *meta, struct
         .found = ENDORSE__V1__SENDER_CHECKED__INIT};
     WF_ASSERT(checking.message); /* the runtime has validated it */
     bool is_report = person_check_is_report((enum wf_message)meta->message);
-    bool is_person = !naming[meta->message] && !is_report;
+    bool is_exam = !naming[meta->message] && portal_vendor_sends((enum wf_message)meta->message);
+    bool is_person = !naming[meta->message] && !is_report && !is_exam;
     int result = is_person   ? check_person(&checking, &arena, error)
                  : is_report ? check_report(&checking, error)
                              : check_application(&checking, error);
     size_t size = protobuf_c_message_get_packed_size(&checking.found.base);
     /* An event is marked even without findings: an unmarked one is of an earlier release. */
-    if (result == 0 && (!is_report || size > 0)) {
+    if (result == 0 && (!(is_report || is_exam) || size > 0)) {
         append_varint(kept, CHECKED_FIELD << 3 | LENGTH_DELIMITED);
         append_varint(kept, size);
         wf_pack(&checking.found.base, kept);

@@ -126,6 +126,34 @@ static int admit_named(const struct act *act, const ProtobufCMessage *payload,
     return 0;
 }
 
+/* ---- a testing vendor ---- */
+
+bool portal_vendor_sends(enum wf_message message)
+{
+    return message == WF_MESSAGE_EXAM_SCHEDULED || message == WF_MESSAGE_EXAM_PART_RESULT ||
+           message == WF_MESSAGE_EXAM_PART_WITHDRAWN || message == WF_MESSAGE_ESSAY_SUBMITTED ||
+           message == WF_MESSAGE_EXAM_MISSED;
+}
+
+/* One answer covers an unknown application and another association's, so that a vendor cannot probe for them. */
+static int admit_vendor(const struct act *act, const struct wf_event_meta *meta,
+                        struct wf_error *error)
+{
+    g_autofree struct application_state *application = g_new0(struct application_state, 1);
+    if (!portal_vendor_sends((enum wf_message)meta->message)) {
+        *act->reason = "exam-events-only";
+        return wf_fail(error, WF_DENIED, "%s", TEXT_EXAM_EVENTS_ONLY);
+    }
+    if (wf_current_read(act->worker, &application_machine, meta->self.id, application, error))
+        return -1;
+    for (int32_t i = 0; i < act->sender->vendor_count; i++) {
+        if (strcmp(act->sender->vendor_for[i].id, application->registration.association) == 0)
+            return 0;
+    }
+    *act->reason = "examinee-unknown";
+    return wf_fail(error, WF_DENIED, "%s", TEXT_EXAMINEE_UNKNOWN);
+}
+
 /* ---- one act ---- */
 
 int portal_admit(void *service, const struct wf_event_meta *meta, const ProtobufCMessage *payload,
@@ -145,6 +173,8 @@ int portal_admit(void *service, const struct wf_event_meta *meta, const Protobuf
     if (!act.cards)
         return -1;
     act.sender = portal_cards_of_actor(act.cards, meta->actor);
+    if (act.sender && act.sender->vendor_count)
+        return admit_vendor(&act, meta, error);
     if (payload->descriptor == &endorse__v1__import_claimed__descriptor)
         act.association = ((const Endorse__V1__ImportClaimed *)payload)->association;
     if (meta->message == WF_MESSAGE_EXAM_READER_ENROLLED && act.sender &&

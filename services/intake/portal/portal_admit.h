@@ -14,5 +14,7 @@ int portal_admit(void *service, const struct wf_event_meta *meta, const Protobuf
                  const char **reason, struct wf_error *error);
 /* The cards of all portals, borrowed; a round trip only if they may have changed.   NULL if the store fails. */
 const struct portal_cards *portal_cards_now(struct intake *intake, struct wf_error *error);
+/* The events of a testing vendor.  SPEC 5.2. */
+bool portal_vendor_sends(enum wf_message message);
 
 #endif

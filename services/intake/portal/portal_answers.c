@@ -70,6 +70,7 @@ static void append_row(const char *id, const struct portal_state *state, void *c
     row.webhook_off = state->webhook_off;
     row.reads_ratings = state->reads_ratings;
     row.id_prefix = (char *)state->id_prefix;
+    row.is_vendor = state->is_vendor;
     row.bars_readers = state->bars_readers;
     row.webhook_answer = (char *)state->webhook_answer;
     row.webhook_secret = state->webhook_secret;

@@ -50,6 +50,8 @@ static void fill_card(struct portal_card *card, const Endorse__V1__PortalCard *f
     card->association_count =
         take_texts(card->associations[0].id, sizeof card->associations[0], PORTAL_ASSOCIATIONS,
                    from->associations, from->n_associations);
+    card->vendor_count = take_texts(card->vendor_for[0].id, sizeof card->vendor_for[0],
+                                    PORTAL_ASSOCIATIONS, from->vendor_for, from->n_vendor_for);
     card->type_count = take_texts(card->types[0].prefix, sizeof card->types[0], PORTAL_TYPES,
                                   from->allowed_types, from->n_allowed_types);
     card->key_count = take_texts(card->keys[0].z85, sizeof card->keys[0], PORTAL_GOOD,

@@ -9,8 +9,8 @@ struct portal_card {
     char id[WF_ID_MAX + 1];
     bool revoked, bars_readers;
     char id_prefix[PORTAL_PREFIX + 1];
-    int32_t association_count, type_count, key_count;
-    struct portal_association associations[PORTAL_ASSOCIATIONS];
+    int32_t association_count, vendor_count, type_count, key_count;
+    struct portal_association associations[PORTAL_ASSOCIATIONS], vendor_for[PORTAL_ASSOCIATIONS];
     struct portal_type types[PORTAL_TYPES];
     struct portal_key keys[PORTAL_GOOD];
     struct portal_restore restored;

@@ -34,6 +34,7 @@ static const struct record_member head[] = {
     RECORD(17, LONG, portal_state, restored.last_kept),
     RECORD(18, TEXT, portal_state, id_prefix),
     RECORD(19, BOOL, portal_state, bars_readers),
+    RECORD(20, BOOL, portal_state, is_vendor),
 };
 static const struct record_member association[] = {RECORD(1, TEXT, portal_association, id)};
 static const struct record_member type[] = {RECORD(1, TEXT, portal_type, prefix)};
@@ -152,6 +153,7 @@ static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage 
     TAKE_PARTS(reader, portal_set, from, event);
     event->is.put.part = (enum portal_part)from->part;
     event->is.put.reads_ratings = from->reads_ratings;
+    event->is.put.is_vendor = from->is_vendor;
     event->is.put.bars_readers = from->bars_readers;
     event->is.put.next = from->webhook_next;
     if (from->restored)

@@ -233,6 +233,10 @@ static struct wf_verdict rule_set(struct work *work)
     case PORTAL_PART_PREFIX:
         set_prefix(work);
         return wf_applied();
+    case PORTAL_PART_VENDOR:
+        work->after->is_vendor = work->event->is.put.is_vendor;
+        push(work, PORTAL_CARD);
+        return wf_applied();
     case PORTAL_PART_READERS:
         work->after->bars_readers = work->event->is.put.bars_readers;
         push(work, PORTAL_CARD);

@@ -65,7 +65,8 @@ enum portal_part {
     PORTAL_PART_NEXT,
     PORTAL_PART_RESTORED,
     PORTAL_PART_PREFIX,
-    PORTAL_PART_READERS
+    PORTAL_PART_READERS,
+    PORTAL_PART_VENDOR
 };
 
 /* What a portal itself asks of its webhook; numbers of the protocol's WebhookOrder. */
@@ -106,6 +107,7 @@ struct portal_state {
     bool signs_ed25519;
     struct portal_restore restored;
     char id_prefix[PORTAL_PREFIX + 1]; /* empty: none.  SPEC 5.1 */
+    bool is_vendor;                    /* it sends only exam events, for anyone's applications */
     bool bars_readers;                 /* it may not enroll exam readers */
 };
 
@@ -115,7 +117,7 @@ struct portal_event {
     union {
         struct { /* PUT; ROTATE: only key and token; SET, ORDER: only what they name */
             enum portal_part part;
-            bool reads_ratings, bars_readers;
+            bool reads_ratings, bars_readers, is_vendor;
             char id_prefix[PORTAL_PREFIX + 1];
             int32_t association_count, type_count;
             struct portal_association associations[PORTAL_ASSOCIATIONS];

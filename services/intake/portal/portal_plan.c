@@ -49,8 +49,9 @@ static void put_card(struct planning *planning)
     for (int32_t i = 0; i < after->token_count; i++)
         tokens[i] =
             (ProtobufCBinaryData){.len = PORTAL_TOKEN, .data = (uint8_t *)after->tokens[i].sha256};
-    card.n_associations = (size_t)after->association_count;
-    card.associations = associations;
+    card.n_associations = after->is_vendor ? 0 : (size_t)after->association_count;
+    card.n_vendor_for = after->is_vendor ? (size_t)after->association_count : 0;
+    card.associations = card.vendor_for = associations;
     card.n_allowed_types = (size_t)after->type_count;
     card.allowed_types = types;
     card.n_curve_public_keys = (size_t)after->key_count;
@@ -273,6 +274,8 @@ static void portal_show(const void *state, struct wf_buffer *json)
     wf_put_flag(object, "readsRatings", portal->reads_ratings);
     if (portal->id_prefix[0])
         wf_put(object, "idPrefix", json_string(portal->id_prefix));
+    if (portal->is_vendor)
+        wf_put_flag(object, "isVendor", true);
     if (portal->bars_readers)
         wf_put_flag(object, "enrollsReaders", false);
     wf_put_number(object, "outcomes", (json_int_t)portal->outcomes);

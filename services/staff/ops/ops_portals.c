@@ -90,7 +90,8 @@ static void describe(struct page *page, const portal_row *portal, json_t *row)
     bool is_behind = portal->webhook_url[0] && portal->delivered < portal->outcomes;
     wf_put_text(row, "id", portal->id);
     wf_put_text(row, "prefix", portal->id_prefix);
-    wf_put_flag(row, "bars_readers", portal->bars_readers);
+    wf_put_flag(row, "bars_readers", portal->bars_readers || portal->is_vendor);
+    wf_put_flag(row, "is_vendor", portal->is_vendor);
     wf_put_text(row, "heard",
                 portal->last_heard_ms ? wf_age_words(page->web.now - portal->last_heard_ms) : "");
     wf_put_text(row, "webhook", webhook_in_words(portal));

@@ -1,0 +1,58 @@
+#include "portal_sandbox.h"
+
+#include "application_core.h"
+#include "intake_machines.h"
+#include "intake_service.h"
+#include "wf_arena.h"
+#include "wf_config.h"
+#include "wf_current.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+
+/* The ends of the scale pass and fail under any rule pack.  A failed appeal keeps the scores that there are. */
+static void pack_scores(const struct application_exam *exam, const struct wf_exam_form *form,
+                        bool passed, struct wf_buffer *kept)
+{
+    Endorse__V1__PaperResult result = ENDORSE__V1__PAPER_RESULT__INIT;
+    Endorse__V1__CriterionResult rows[WF_EXAM_CRITERIA_MAX], *list[WF_EXAM_CRITERIA_MAX];
+    result.handle = (char *)exam->paper;
+    result.resolution = (uint32_t)exam->resolution + 1;
+    result.passed = passed;
+    result.criteria = list;
+    for (int32_t i = 0; i < form->criterion_count; i++) {
+        const struct wf_exam_criterion *criterion = &form->criteria[i];
+        endorse__v1__criterion_result__init(&rows[i]);
+        rows[i].criterion = (char *)criterion->id;
+        rows[i].most = criterion->most;
+        rows[i].hundredths =
+            MAX(100 * (passed ? criterion->most : criterion->least), exam->criteria[i].hundredths);
+        result.score_hundredths += rows[i].hundredths;
+        result.most += criterion->most;
+        list[result.n_criteria++] = &rows[i];
+    }
+    wf_pack(&result.base, kept);
+}
+
+int portal_seal_scores(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                       struct wf_buffer *kept, struct wf_error *error)
+{
+    const struct intake *intake = service;
+    g_autofree struct application_state *file = g_new0(struct application_state, 1);
+    if (wf_current_read(intake->worker, &application_machine, meta->self.id, file, error))
+        return -1;
+    const struct application_exam *exam = &file->exam;
+    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, exam->form);
+    bool waits = file->state == APPLICATION_EXAM_ELIGIBLE && exam->paper[0] &&
+                 (exam->part_two == EXAM_OPEN || exam->appealed_on);
+    if (!wf_config_flag(wf_worker_config(intake->worker), "sandbox") ||
+        strcmp(file->portal, meta->actor) != 0 || !waits || !form)
+        return wf_fail(error, WF_DENIED, "this portal has no essays here that wait for a result");
+    Endorse__V1__PaperResult *wanted =
+        endorse__v1__paper_result__unpack(NULL, payload.length, payload.data);
+    WF_ASSERT(wanted); /* the runtime has validated it */
+    pack_scores(exam, form, wanted->passed, kept);
+    endorse__v1__paper_result__free_unpacked(wanted, NULL);
+    return 0;
+}

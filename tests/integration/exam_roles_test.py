@@ -1,0 +1,74 @@
+#!/usr/bin/python3
+"""Who may work on exams: no account is on both sides of the blind, the office's roles reach nothing else, and a testing
+vendor sends a sitting's events and no more."""
+import datetime
+import uuid
+
+from exam_installation import ASSOCIATION, FORM, PLAIN, PORTAL, ExamInstallation
+from owners import Owners
+from portals import HttpPortal, cloud_event, registration
+from system import wait_until
+from workspace import Workspace
+
+
+def invite(inviter, place, email, role):
+    return inviter.post(f"/staff/{place}/staff/invite", name="Kai Template", email=email, role=role, reason="For the exam")
+
+
+def check_sides(exams):
+    workspace = Workspace(exams)
+    robin, sam = workspace.add("coordinator", ASSOCIATION), workspace.add("operations")
+    registrar, chief = workspace.add("registrar", ASSOCIATION), workspace.add("chief-reader", ASSOCIATION)
+    for inviter, place, member, role in ((robin, ASSOCIATION, registrar, "chief-reader"), (robin, ASSOCIATION, chief, "auditor"),
+                                         (sam, "ops", chief, "registrar"), (sam, "ops", robin, "committee"),
+                                         (chief, ASSOCIATION, registrar, "committee")):
+        assert "must not learn who wrote" in invite(inviter, place, member.email, role).text, role
+    assert invite(chief, ASSOCIATION, "kai@example.org", "registrar").status == 422
+    assert "We are emailing" in invite(chief, ASSOCIATION, "kai@example.org", "committee").text
+    assert "Exams of all associations" in invite(sam, "ops", "lee@example.org", "registrar").text
+    assert "lee@example.org" in robin.get(f"/staff/{ASSOCIATION}/staff").text
+
+    owners, file = Owners(exams), f"intake/application/{exams.cases[0].id}"
+    for member, word in ((registrar, "denied"), (chief, "denied"), (robin, "ok")):
+        member.association, member.role = ASSOCIATION, "coordinator"
+        assert owners.send(member, "FILE_ASKED", file, {}, False).word == word
+    owners.close()
+
+    robin.post(f"/staff/{ASSOCIATION}/staff/{registrar.account}/registrar", role="none", reason="Left")
+    assert "earlier role" in invite(robin, ASSOCIATION, registrar.email, "chief-reader").text
+    assert workspace.add("chief-reader", "network", email=registrar.email).get("/staff/network/today").status == 200
+    assert workspace.add("auditor").get("/staff/network/today").status == 404
+
+
+def check_vendor(exams):
+    case = exams.cases[0]
+    for portal, association in (("vendor", ASSOCIATION), ("elsewhere", "VAIMH")):
+        exams.add_portal(portal, association)
+
+    def send(portal, kind, **data):
+        answer = HttpPortal(exams, portal).post(cloud_event(uuid.uuid4().hex, kind, f"application/{case.id}", **data)).json
+        return answer.get("result") or answer["reason"]
+
+    sitting = {"examId": "V-1", "sittingOn": datetime.date.today().isoformat()}
+    assert send("vendor", "exam.scheduled", **sitting) == "refused"
+    for portal in ("vendor", "elsewhere"):
+        exams.doors.ctl("portals", "set", portal, "--vendor", "yes")
+    assert send("elsewhere", "exam.scheduled", **sitting) == "examinee-unknown"
+    assert [send("vendor", "exam.scheduled", **sitting) for _ in range(2)] == ["applied", "unchanged"]
+    assert send("vendor", "exam.part.resulted", examId="V-1", part=1, correct=55, items=60) == "applied"
+    assert send("vendor", "exam.essay.submitted", examId="V-1", form=FORM, language="en", answers=PLAIN) == "applied"
+    assert send("vendor", "application.withdrawn", reason="mistake") == "exam-events-only"
+    vendor, owner, score = HttpPortal(exams, "vendor"), HttpPortal(exams, PORTAL), f"/v1/sandbox/applications/{case.id}/score"
+    assert vendor.post(registration("new", "A-1")).status == 403
+    for path in (f"/v1/applications/{case.id}", f"/v1/people/{case.person}"):
+        wait_until("the gateway's new card", lambda: (vendor.get(path).status, owner.get(path).status) == (404, 200))
+    assert [portal.send(score, {"passed": True}).status for portal in (vendor, owner, owner)] == [422, 200, 422]
+    wait_until("the result", lambda: exams.told("application.endorsed"))
+    exams.wait_quiet()
+    assert not exams.papers() and not exams.doors.ctl("exam", "redact", "list")
+    assert {row["type"].split(".")[2] for row in exams.outcomes("vendor")} == {"event"}
+
+
+with ExamInstallation(readers=1) as installation:
+    check_sides(installation)
+    check_vendor(installation)
