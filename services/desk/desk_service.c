@@ -89,6 +89,7 @@ const struct wf_handler desk_handlers[] = {
     {WF_MESSAGE_SEAT_EXTENDED, &seat_machine, NULL, seat_decode, NULL},
     {WF_MESSAGE_SEAT_PAUSED, &seat_machine, NULL, seat_decode, NULL},
     {WF_MESSAGE_SEAT_CLOSED, &seat_machine, NULL, seat_decode, NULL},
+    {WF_MESSAGE_SEAT_CORRECTION_ANSWERED, &seat_machine, NULL, seat_decode, NULL},
     {WF_MESSAGE_SEAT_CORRECTION_ALLOWED, &seat_machine, NULL, seat_decode, NULL},
     {WF_MESSAGE_SEAT_ACTED, &seat_machine, seat_seal, seat_decode, NULL},
     {WF_MESSAGE_SEAT_LISTED, &reader_machine, NULL, reader_decode, NULL},

@@ -264,7 +264,9 @@ static void add_locked(json_t *model, const struct seat_state *seat)
     wf_put_flag(model, "ask_known", seat->state == SEAT_LOCKED && !seat->known);
     wf_put_optional(model, "said_known", said[seat->known]);
     wf_put_flag(model, "may_ask", seat->state == SEAT_LOCKED && !seat->correction_asked);
-    wf_put_flag(model, "asked", seat->correction_asked);
+    wf_put_flag(model, "asked", seat->correction_asked && !seat->answer[0]);
+    wf_put(model, "answered",
+           seat->answer[0] ? json_pack("{s:b}", seat->answer, true) : json_false());
 }
 
 /* Shows the problem at its field, or at the top of the page. */

@@ -224,6 +224,13 @@ int seat_decode(void *service, const ProtobufCMessage *payload, void *event, str
     case WF_MESSAGE_SEAT_CLOSED:
         seat->kind = SEAT_EVENT_CLOSED;
         return 0;
+    case WF_MESSAGE_SEAT_CORRECTION_ANSWERED: {
+        struct wf_payload_reader reader = {.error = error};
+        seat->kind = SEAT_EVENT_ANSWERED;
+        PAYLOAD_TEXT(&reader, seat->reason, (const Endorse__V1__SeatCorrectionAnswered *)payload,
+                     answer);
+        return reader.bad ? -1 : 0;
+    }
     default:
         seat->kind = SEAT_EVENT_ALLOWED;
         seat->sheet_version = ((const Endorse__V1__SeatCorrectionAllowed *)payload)->sheet_version;

@@ -139,6 +139,14 @@ static struct wf_verdict rule_allow(struct turn *turn)
     return wf_applied();
 }
 
+/* The reader can ask again, since a request may be declined by mistake. */
+static struct wf_verdict rule_answer(struct turn *turn)
+{
+    memcpy(turn->after->answer, turn->event->reason, sizeof turn->after->answer);
+    turn->after->correction_asked = strcmp(turn->after->answer, "rescored") == 0;
+    return wf_applied();
+}
+
 /* ---- the reader's acts ---- */
 
 static struct wf_verdict go(struct turn *turn, enum seat_state_name state)
@@ -294,6 +302,7 @@ static struct wf_verdict rule_ask(struct turn *turn)
     if (turn->after->correction_asked)
         return wf_refused(SEAT_ASKED_ALREADY);
     turn->after->correction_asked = true;
+    memset(turn->after->answer, 0, sizeof turn->after->answer);
     turn->effects->report = true;
     return wf_applied();
 }

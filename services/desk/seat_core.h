@@ -62,7 +62,8 @@ struct seat_state {
     wf_time offered_at, saved_at, locked_at; /* 0: not yet */
     enum seat_known known;
     bool correction_asked;
-    wf_time wipe_at; /* 0: nothing to wipe */
+    char answer[SEAT_WORD_MAX + 1]; /* why the sheet stays locked all the same */
+    wf_time wipe_at;                /* 0: nothing to wipe */
 };
 
 /* What a reader entered, by the names of the form. */
@@ -92,7 +93,7 @@ struct seat_event {
     struct seat_paper sheet;
     uint8_t sheet_sha256[32];
     struct seat_sheet entered;
-    /* decline, recuse */
+    /* decline, recuse, answered */
     char reason[SEAT_WORD_MAX + 1];
     char prompt[SEAT_WORD_MAX + 1];
     enum seat_known known;

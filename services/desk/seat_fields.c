@@ -42,6 +42,7 @@ static const struct record_member head_rows[] = {
     RECORD(20, BOOL, seat_state, correction_asked),
     RECORD(21, LONG, seat_state, wipe_at),
     RECORD(22, BOOL, seat_state, moved),
+    RECORD(23, TEXT, seat_state, answer),
 };
 
 void seat_write(const void *state, struct wf_fields *fields)

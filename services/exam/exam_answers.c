@@ -1,6 +1,6 @@
-/* Answers to `endorsectl exam`.  They never link a reader to a paper or say how many sheets are in.
- * SPEC 6.7. */
-#include "exam_service.h"
+/* Answers to `endorsectl exam`.  They never link a reader to a paper and only a request for a correction
+ * shows that a sheet is in.  SPEC 6.7. */
+#include "office_board.h"
 
 #include "pool_loads.h"
 #include "wf_config.h"
@@ -37,6 +37,18 @@ static int give(json_t *value, struct wf_buffer *reply, struct wf_error *error)
     return give_page(value, 0, reply, error);
 }
 
+/* What a paper waits for.  Every paper lacks readers for a moment, which is not worth telling. */
+static void add_waits(json_t *row, const struct board_paper *paper)
+{
+    struct wf_buffer words = {0};
+    unsigned waits = paper ? office_waits(paper) : 0;
+    for (int i = 0; waits >> i; i++)
+        if (waits >> i & 1 && (i != PAPER_WAITS_READER || paper->state == PAPER_UNASSIGNABLE))
+            wf_buffer_format(&words, "%s%s", words.length ? ", " : "", office_wait_words[i]);
+    wf_put_optional(row, "waits_for", wf_buffer_string(&words));
+    wf_buffer_fini(&words);
+}
+
 /* ---- list ---- */
 
 static void take_paper(void *context, struct wf_bytes member, struct wf_bytes value)
@@ -65,6 +77,9 @@ static int answer_list(void *service, struct wf_worker *worker, const ProtobufCM
     unsigned first = (unsigned)wf_config_number(config, "instance");
     unsigned from = ((const Endorse__V1__ExamList *)payload)->from;
     unsigned partition = from > 1 ? from - 1 : first;
+    GTree *board = office_board(exam, error);
+    if (!board)
+        return -1;
     json_t *rows = json_array();
     (void)id;
     (void)state;
@@ -74,6 +89,10 @@ static int answer_list(void *service, struct wf_worker *worker, const ProtobufCM
             json_decref(rows);
             return -1;
         }
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        add_waits(row, g_tree_lookup(board, wf_text_in(row, "handle")));
+    }
     return give_page(rows, partition < WF_PARTITIONS ? partition + 1 : 0, reply, error);
 }
 
@@ -90,6 +109,21 @@ static json_t *result_json(const struct paper *paper)
                      paper->result.passed);
 }
 
+static void add_corrections(json_t *answer, const struct board_paper *paper)
+{
+    json_auto_t *asked = json_object();
+    for (guint i = 0; paper && i < paper->seats->len; i++) {
+        const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
+        const char *text = !seat->is_final        ? TEXT_ASKED
+                           : seat->is_calibration ? TEXT_ASKED_IN_VAIN
+                                                  : TEXT_ASKED_LATE;
+        if (seat->is_asking)
+            wf_put_said(asked, seat->code, text, {"code", seat->code});
+    }
+    if (json_object_size(asked))
+        (void)json_object_set(answer, "corrections", asked);
+}
+
 static int answer_show(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                        const char *id, const void *state, struct wf_buffer *reply,
                        struct wf_error *error)
@@ -101,7 +135,8 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
     (void)payload;
     if (!paper || paper->state == PAPER_UNKNOWN)
         return wf_fail(error, WF_NOT_FOUND, "there is no paper with this handle");
-    if (exam_list_reasons(service, id, reasons, error))
+    GTree *board = office_board(service, error);
+    if (!board || exam_list_reasons(service, id, reasons, error))
         return -1;
     wf_date_format(wf_time_to_utc_date(paper->since), since);
     json_t *answer = json_pack(
@@ -111,6 +146,8 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
         paper->pack.name, "rule_pack_version", paper->pack.version, "suspended", paper->suspended,
         "text_questioned", paper->paused, "text_version", (int)paper->text_version, "appeals",
         (int)(paper->resolution > 0 ? paper->resolution - 1 : 0));
+    add_waits(answer, g_tree_lookup(board, id));
+    add_corrections(answer, g_tree_lookup(board, id));
     if (json_array_size(reasons))
         (void)json_object_set(answer, "reasons", reasons);
     if (paper->state == PAPER_UNASSIGNABLE)
@@ -207,6 +244,7 @@ const struct wf_question exam_questions[] = {
     {WF_MESSAGE_EXAM_STATS, NULL, NULL, answer_stats},
     {WF_MESSAGE_EXAM_LIST, NULL, NULL, answer_list},
     {WF_MESSAGE_READER_LOADS_READ, &pool_machine, NULL, pool_answer_loads},
+    {WF_MESSAGE_PAPERS_READ, NULL, NULL, office_answer},
     {WF_MESSAGE_EXAM_SHOW, &paper_machine, NULL, answer_show},
     {WF_MESSAGE_EXAM_POOL, &pool_machine, NULL, answer_pool},
 };

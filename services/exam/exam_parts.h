@@ -79,6 +79,9 @@ struct exam_delay {
     int32_t days; /* that the reader lost, once it has ended */
 };
 
+/* Bits of the wire's OperatorRole. */
+enum { EXAM_COORDINATOR = 1 << 1, EXAM_CHIEF_READER = 1 << 5, EXAM_COMMITTEE = 1 << 6 };
+
 /* Who signed an act, as verified by the shell.  SPEC 6.6. */
 struct exam_operator {
     char id[WF_ID_MAX + 1];

@@ -2,18 +2,20 @@
  * journal, so they go when that text does.  SPEC 5.4. */
 #include "exam_service.h"
 
+#include "wf_member.h"
 #include "wf_seal.h"
 #include "wf_sealed_text.h"
 
 #include "endorse/v1/journal.pb-c.h"
 
+#include <glib.h>
 #include <string.h>
 
 struct reasons {
     const char *handle;
     bool has_key;
     uint8_t key[32];
-    json_t *list;
+    json_t *list, *ticketed; /* the second may be NULL */
 };
 
 static void take_key(void *context, struct wf_bytes member, struct wf_bytes value)
@@ -24,6 +26,10 @@ static void take_key(void *context, struct wf_bytes member, struct wf_bytes valu
         return;
     wf_sha256(value, reasons->key);
     reasons->has_key = true;
+    if (reasons->ticketed) {
+        g_autofree char *ticket = g_base64_encode(value.data, value.length);
+        wf_put_text(reasons->ticketed, "ticket", ticket);
+    }
 }
 
 static int find_key(const struct exam_service *service, struct reasons *reasons,
@@ -51,6 +57,8 @@ int exam_seal_reason(void *service, const struct wf_event_meta *meta,
 static void add_reason(struct reasons *reasons, const char *stored)
 {
     struct wf_buffer text = {0};
+    if (!stored[0])
+        return;
     if (!wf_sealed_head(stored))
         wf_buffer_text(&text, stored);
     else if (!wf_unseal_text(reasons->key, reasons->handle, stored, &text))
@@ -70,13 +78,16 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     enum wf_message type = line && line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED
                                ? wf_message_find(line->type)
                                : WF_MESSAGE_TICK;
-    void *act = type == WF_MESSAGE_SPLIT_DECIDED || type == WF_MESSAGE_NON_CONFLICT_PINNED
+    void *act = type == WF_MESSAGE_SPLIT_DECIDED || type == WF_MESSAGE_NON_CONFLICT_PINNED ||
+                        type == WF_MESSAGE_COMMITTEE_VOTED
                     ? protobuf_c_message_unpack(wf_message_row(type)->descriptor, NULL,
                                                 line->payload.len, line->payload.data)
                     : NULL;
     if (act && strcmp(strchr(line->aggregate, '/') + 1, reasons->handle) == 0)
         add_reason(reasons, type == WF_MESSAGE_SPLIT_DECIDED
                                 ? ((Endorse__V1__SplitDecided *)act)->reason
+                            : type == WF_MESSAGE_COMMITTEE_VOTED
+                                ? ((Endorse__V1__CommitteeVoted *)act)->reason
                                 : ((Endorse__V1__NonConflictPinned *)act)->reason);
     protobuf_c_message_free_unpacked(act, NULL);
     endorse__v1__journal_line__free_unpacked(line, NULL);
@@ -91,6 +102,18 @@ int exam_list_reasons(const struct exam_service *service, const char *handle, js
     if (!result && reasons.has_key)
         result =
             wf_store_journal(service->store, wf_partition(handle), 0, take_line, &reasons, error);
+    explicit_bzero(reasons.key, sizeof reasons.key);
+    return result;
+}
+
+int exam_open_to_committee(const struct exam_service *service, const char *handle,
+                           const struct paper *paper, json_t *answer, struct wf_error *error)
+{
+    json_auto_t *list = json_array();
+    struct reasons reasons = {.handle = handle, .list = list, .ticketed = answer};
+    int result = find_key(service, &reasons, error);
+    add_reason(&reasons, paper->proposal.reason);
+    wf_put_text(answer, "reason", json_string_value(json_array_get(list, 0)));
     explicit_bzero(reasons.key, sizeof reasons.key);
     return result;
 }

@@ -109,6 +109,9 @@ static const struct record_member seat_rows[] = {
     RECORD(20, INT, seat, notice.due),
     RECORD(21, LONG, seat, notice.due_until),
     RECORD(22, BOOL, seat, notice.waiting),
+    RECORD(23, LONG, seat, reminded_at),
+    RECORD(24, LONG, seat, asked_at),
+    RECORD(25, BOOL, seat, released),
 };
 static const struct record_member seat_sheet_rows[] = {SHEET(seat)};
 
@@ -187,24 +190,43 @@ static const struct record_member paper_rows[] = {
     RECORD(29, INT, paper, split[5]),
     RECORD(30, LONG, paper, released_at),
     RECORD(31, BOOL, paper, forgotten),
+    RECORD(32, BOOL, paper, recounted),
+    RECORD(33, INT, paper, missed),
     RESULT(40, paper, result),
     RESULT(60, paper, earlier),
+    RECORD(80, INT, paper, proposal.number),
+    RECORD(81, BOOL, paper, proposal.stands),
+    RECORD(82, TEXT, paper, proposal.reason),
+    RECORD(83, INT, paper, proposal.points[0]),
+    RECORD(84, INT, paper, proposal.points[1]),
+    RECORD(85, INT, paper, proposal.points[2]),
+    RECORD(86, INT, paper, proposal.points[3]),
+    RECORD(87, INT, paper, proposal.points[4]),
+    RECORD(88, INT, paper, proposal.points[5]),
+    RECORD(90, LONG, paper, waits_since[PAPER_WAITS_READER]),
+    RECORD(91, LONG, paper, waits_since[PAPER_WAITS_ANSWER]),
+    RECORD(92, LONG, paper, waits_since[PAPER_WAITS_COMMITTEE]),
+    RECORD(93, LONG, paper, waits_since[PAPER_WAITS_GATE]),
+    RECORD(94, LONG, paper, waits_since[PAPER_WAITS_CORRECTION]),
+    RECORD(95, LONG, paper, waits_since[PAPER_WAITS_REDACTOR]),
+    RECORD(96, LONG, paper, waits_since[PAPER_WAITS_HOLD]),
 };
 static const struct record_member token_rows[] = {
     RECORD(1, INT, exam_token, kind),
     RECORD(2, BYTES, exam_token, bytes),
 };
 static const struct record_member paper_seat_rows[] = {
-    RECORD(1, TEXT, paper_seat, code), RECORD(2, TEXT, paper_seat, reader),
-    RECORD(3, INT, paper_seat, place), RECORD(4, INT, paper_seat, round),
-    RECORD(5, INT, paper_seat, state), RECORD(6, BOOL, paper_seat, counted),
-    RECORD(7, INT, paper_seat, known), SHEET(paper_seat),
+    RECORD(1, TEXT, paper_seat, code),      RECORD(2, TEXT, paper_seat, reader),
+    RECORD(3, INT, paper_seat, place),      RECORD(4, INT, paper_seat, round),
+    RECORD(5, INT, paper_seat, state),      RECORD(6, BOOL, paper_seat, counted),
+    RECORD(7, INT, paper_seat, known),      RECORD(8, BOOL, paper_seat, asking),
+    RECORD(9, BOOL, paper_seat, told_late), SHEET(paper_seat),
 };
 static const struct record_member lent_rows[] = {
     RECORD(1, TEXT, paper_lent, code),
     RECORD(2, TEXT, paper_lent, reader),
 };
-static const struct record_member excluded_rows[] = {RECORD(1, TEXT, paper_operator, id)};
+static const struct record_member operator_id_rows[] = {RECORD(1, TEXT, paper_operator, id)};
 static const struct record_member pin_rows[] = {
     RECORD(1, TEXT, paper_pin, reader),
     RECORD(2, TEXT, paper_pin, by),
@@ -213,11 +235,12 @@ static const struct record_member pin_rows[] = {
 };
 static const struct record_collection paper_collections[] = {
     RECORD_COLLECTION("excluded", paper, excluded_count, excluded, PAPER_EXCLUDED_MAX,
-                      excluded_rows, NULL),
+                      operator_id_rows, NULL),
     RECORD_COLLECTION("lent", paper, lent_count, lent, EXAM_LENT_MAX, lent_rows, NULL),
     RECORD_COLLECTION("pin", paper, pin_count, pins, PAPER_PINS_MAX, pin_rows, NULL),
     RECORD_COLLECTION("seat", paper, seat_count, seats, PAPER_SEATS_MAX, paper_seat_rows, NULL),
     RECORD_COLLECTION("token", paper, token_count, tokens, EXAM_TOKENS_MAX, token_rows, NULL),
+    RECORD_COLLECTION("vote", paper, vote_count, votes, PAPER_MEMBERS_MAX, operator_id_rows, NULL),
 };
 enum { PAPER_COLLECTIONS = sizeof paper_collections / sizeof paper_collections[0] };
 

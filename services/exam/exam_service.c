@@ -1,6 +1,7 @@
 /* What the shell holds, and the tables of its machines. */
 #include "exam_service.h"
 
+#include "office_board.h"
 #include "rules_file.h"
 #include "wf_conf_folder.h"
 
@@ -48,6 +49,7 @@ int exam_service_init(struct exam_service *service, const char *rules_folder,
 
 void exam_service_fini(struct exam_service *service)
 {
+    office_board_close(service);
     wf_arena_fini(&service->arena);
     memset(service, 0, sizeof *service);
 }
@@ -153,6 +155,8 @@ const struct wf_handler exam_handlers[] = {
     ROW(PAPER_GATED, paper_machine, paper_decode),
     ROW(NOTICE_DELAYED_PAPER, paper_machine, paper_decode),
     ACT(SPLIT_DECIDED, paper_machine, paper_decode),
+    ACT(COMMITTEE_CALLED, paper_machine, paper_decode),
+    ACT(COMMITTEE_VOTED, paper_machine, paper_decode),
     ACT(NON_CONFLICT_PINNED, paper_machine, paper_decode),
     ROW(SEAT_WANTED, seat_machine, seat_decode),
     ROW(SEAT_ORDERED, seat_machine, seat_decode),
@@ -165,6 +169,7 @@ const struct wf_handler exam_handlers[] = {
     ROW(SEAT_QUESTIONED, seat_machine, seat_decode),
     ROW(SEAT_WRITER_KNOWN, seat_machine, seat_decode),
     ROW(SEAT_CORRECTION_REQUESTED, seat_machine, seat_decode),
+    ACT(SEAT_DIRECTED, seat_machine, seat_decode),
     ACT(CORRECTION_APPROVED, seat_machine, seat_decode),
     ROW(READER_CARD, pool_machine, pool_decode),
     ROW(PAPER_NEEDS, pool_machine, pool_decode),

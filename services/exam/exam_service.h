@@ -24,7 +24,8 @@ struct exam_service {
     struct exam_policy policy;
     struct adjudicate_pack packs[EXAM_PACKS_MAX];
     size_t pack_count;
-    struct wf_arena arena; /* for what is unpacked here */
+    struct wf_arena arena;      /* for what is unpacked here */
+    struct office_board *board; /* owned; made when first needed */
     /* The second implementation (SPEC 7.5); NULL: there is none, and nothing is released. */
     char *(*recheck)(const char *json);
 };
@@ -147,6 +148,10 @@ int exam_seal_reason(void *service, const struct wf_event_meta *meta,
 /* Appends the reasons of the pins and of the committee's decision, oldest first; none once the text is gone. */
 int exam_list_reasons(const struct exam_service *service, const char *handle, json_t *list,
                       struct wf_error *error) WF_MUST_CHECK;
+/* Adds what only a paper's committee gets: the "ticket", for which intake opens the text, and the proposal's "reason". */
+int exam_open_to_committee(const struct exam_service *service, const char *handle,
+                           const struct paper *paper, json_t *answer,
+                           struct wf_error *error) WF_MUST_CHECK;
 #define EXAM_POOL "readers" /* id of the one pool */
 
 #endif

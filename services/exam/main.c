@@ -27,6 +27,10 @@ static const struct wf_setting settings[] = {
 
 static const struct wf_watched watched[] = {
     {.condition = WF_CONDITION_PAPER_UNASSIGNABLE, .is_number_secret = true},
+    {.condition = WF_CONDITION_PAPER_UNANSWERED, .is_number_secret = true},
+    {.condition = WF_CONDITION_PAPER_COMMITTEE, .is_number_secret = true},
+    {.condition = WF_CONDITION_PAPER_CORRECTION, .is_number_secret = true},
+    {.condition = WF_CONDITION_PAPER_GATE, .is_number_secret = true},
 };
 
 static int open_exam(struct wf_worker *worker, void **service, struct wf_error *error)

@@ -11,6 +11,7 @@
 #include "erasure.h"
 #include "intake_machines.h"
 #include "intake_watch.h"
+#include "office.h"
 #include "operator_codec.h"
 #include "own_case.h"
 #include "paper_gather.h"
@@ -354,6 +355,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_REDACTION_LIST, NULL, NULL, paper_list_redactions},
     {WF_MESSAGE_CHECK_LIST, NULL, NULL, paper_list_checks},
     {WF_MESSAGE_CHECK_VIEW, &paper_machine, NULL, paper_view_check},
+    {WF_MESSAGE_PAPER_TEXT_READ, NULL, NULL, office_text_answer},
     {WF_MESSAGE_ACCOUNTS_ASKED, NULL, NULL, reader_find_accounts},
     {WF_MESSAGE_REDACTION_VIEW, &paper_machine, NULL, paper_view_redaction},
     {WF_MESSAGE_UNBLIND_VIEW, &paper_machine, NULL, paper_view_unblinded},

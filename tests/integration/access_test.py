@@ -214,6 +214,7 @@ class House:
             "mail": (self.browser("gateway"), "/sandbox/mail", r'href="/sandbox/mail/(.*?)"'),
             "line": (self.staff["coordinator"], f"/staff/{HOME}/today", r"/today/(\w+)/(?:aside|back)"),
             "paper": (self.readers.get("redactor"), "/", r"/check/(\w+)"),
+            "handle": (self.staff["chief-reader"], f"/staff/{HOME}/papers", r"/papers/(\w+)"),
             "seat": (self.readers.get("reader"), "/", r"/seat/(\w+)"),
             "other-seat": (self.readers.get("other-reader"), "/", r"/seat/(\w+)")}[name]
         return wait_until(f"${name}", lambda: re.search(pattern, visitor.get(path).html), PATIENCE)[1]

@@ -28,7 +28,7 @@ OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", 
 # Names that the pages of people read of a search, of a joined record's pointer, of import_ask_alike, and of their own list of acts.
 NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "joinedTo", "data", "message", "alike", "answer"}
 # Messages that only the endorsectl of an earlier release sends.
-OF_OLDER_ENDORSECTL = {"DEAD_RETRY", "DEAD_DISCARD", "PERSON_NAMED", "PERSON_ADDRESSED", "IMPORT_ORDERED", "IMPORT_RELEASE_ORDERED",
+OF_OLDER_ENDORSECTL = {"CORRECTION_APPROVED", "DEAD_RETRY", "DEAD_DISCARD", "PERSON_NAMED", "PERSON_ADDRESSED", "IMPORT_ORDERED", "IMPORT_RELEASE_ORDERED",
                        "IMPORT_WITHDRAWAL_ORDERED"}
 # The name in a call that reads a member.
 READING = r'\b(?:wf_\w+_in|json_object_get|files_is|files_find|people_int)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'

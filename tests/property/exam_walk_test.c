@@ -52,7 +52,8 @@ static void read_seat(struct exam_world *world)
     static const enum seat_event_kind kinds[] = {
         SEAT_EVENT_ACCEPTED,  SEAT_EVENT_OPENED,     SEAT_EVENT_SUBMITTED, SEAT_EVENT_SUBMITTED,
         SEAT_EVENT_SUBMITTED, SEAT_EVENT_KNOWN,      SEAT_EVENT_KNOWN,     SEAT_EVENT_DECLINED,
-        SEAT_EVENT_RECUSED,   SEAT_EVENT_QUESTIONED, SEAT_EVENT_ASKED,     SEAT_EVENT_APPROVED};
+        SEAT_EVENT_RECUSED,   SEAT_EVENT_QUESTIONED, SEAT_EVENT_ASKED,     SEAT_EVENT_APPROVED,
+        SEAT_EVENT_KEEP,      SEAT_EVENT_SUBMITTED};
     if (world->seat_count == 0)
         return;
     int at = (int)exam_world_roll(world, (unsigned)world->seat_count);
@@ -63,6 +64,8 @@ static void read_seat(struct exam_world *world)
     if (event->kind >= SEAT_EVENT_DECLINED && event->kind == SEAT_EVENT_QUESTIONED &&
         exam_world_roll(world, 4))
         event->kind = SEAT_EVENT_SUBMITTED;
+    if (event->kind == SEAT_EVENT_ASKED && exam_world_roll(world, 4)) /* each holds its paper */
+        event->kind = SEAT_EVENT_KEEP;
     event->known = exam_world_roll(world, 30) ? 1 : 3;
     bool errs = world->calm && world->seats[at].calibration;
     event->by.roles = 2;

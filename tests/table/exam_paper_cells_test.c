@@ -77,17 +77,25 @@ static void take_seats(struct paper *paper, bool locked_first)
     paper->third_lost = paper->state == PAPER_COMMITTEE;
 }
 
+static bool is_of_locked(enum paper_event_kind kind)
+{
+    return kind == PAPER_EVENT_KNOWN || kind == PAPER_EVENT_CORRECTION ||
+           (kind >= PAPER_EVENT_ASKED && kind <= PAPER_EVENT_RESCORE);
+}
+
 static void paper_in(enum paper_state_id state, enum paper_event_kind event, struct paper *paper)
 {
     *paper = (struct paper){.state = state, .told = state};
     if (state == PAPER_UNKNOWN)
         return;
-    bool of_locked = event == PAPER_EVENT_KNOWN || event == PAPER_EVENT_CORRECTION;
+    bool of_locked = is_of_locked(event);
     paper->round = paper->text_version = 1;
     paper->pack = small_pack();
     paper->sealed_at = paper->since = BEGUN_DAY * WF_DAY;
     paper->certified = state == PAPER_UNASSIGNABLE;
     take_seats(paper, of_locked && state <= PAPER_UNASSIGNABLE);
+    paper->seats[state == PAPER_IN_REVIEW].asking = event == PAPER_EVENT_KEPT;
+    paper->seats[0].told_late = event == PAPER_EVENT_RESCORE;
     for (int32_t i = 0; state == PAPER_VOID && i < paper->seat_count; i++)
         paper->seats[i].state = PAPER_SEAT_GONE;
     if (state < PAPER_RESOLVED || state == PAPER_VOID)
@@ -106,7 +114,7 @@ static void paper_in(enum paper_state_id state, enum paper_event_kind event, str
 /* Who says it: the seat that can say it in that state, if there is one. */
 static const char *seat_that_says(enum paper_state_id state, enum paper_event_kind kind)
 {
-    bool of_locked = kind == PAPER_EVENT_KNOWN || kind == PAPER_EVENT_CORRECTION;
+    bool of_locked = is_of_locked(kind);
     if (state == PAPER_IN_REVIEW && of_locked)
         return "S2";
     return state == PAPER_IN_THIRD && !of_locked ? "S3" : "S1";
@@ -131,7 +139,9 @@ static void fill(struct paper_event *event, enum paper_state_id state, enum pape
     (void)strcpy(event->scores.criterion[0], "trait1");
     event->scores.points[0] = 4;
     (void)strcpy(event->by.id, "ann");
-    event->by.roles = COORDINATOR_BIT;
+    event->by.roles = kind >= PAPER_EVENT_CALLED ? EXAM_CHIEF_READER : COORDINATOR_BIT;
+    event->quorum = 2;
+    (void)strcpy(event->marks, "R R11");
     event->by.members_known = true;
     event->member_count = 3;
     for (int i = 0; i < event->member_count; i++)
@@ -202,12 +212,31 @@ START_TEST(void_closes_the_seats_of_every_round)
 }
 END_TEST
 
+/* A conflict, a reader, a reader who was set aside, an unblinded operator, and someone of whom intake said nothing. */
+static const char *const barred[] = {"x ab000000000000000000000000000000", "R1 x", "x R3 y", "ben",
+                                     ""};
+START_TEST(a_member_with_a_mark_of_the_paper_has_no_vote)
+{
+    static struct paper paper;
+    static struct paper_event event;
+    paper_in(PAPER_COMMITTEE, PAPER_EVENT_VOTED, &paper);
+    fill(&event, PAPER_COMMITTEE, PAPER_EVENT_VOTED);
+    paper.tokens[paper.token_count++].bytes[0] = 0xab;
+    (void)strcpy(paper.excluded[paper.excluded_count++].id, "ben");
+    ck_assert(!paper_bars(&paper, event.marks));
+    (void)strcpy(event.marks, barred[_i]);
+    ck_assert_int_eq(paper_vote(&paper, &event).reason, PAPER_BECAUSE_BARRED);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("papers");
     TCase *tests = tcase_create("cells");
     tcase_add_test(tests, every_cell);
     tcase_add_test(tests, void_closes_the_seats_of_every_round);
+    tcase_add_loop_test(tests, a_member_with_a_mark_of_the_paper_has_no_vote, 0,
+                        sizeof barred / sizeof barred[0]);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

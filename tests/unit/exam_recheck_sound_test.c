@@ -58,6 +58,28 @@ START_TEST(SPEC_7_4_a_sound_input_gives_its_result)
 }
 END_TEST
 
+#define VOTE(member) ",{'type':'voted','quorum':2,'member':'" member "'}"
+#define PROPOSAL(member)                                                                           \
+    ",{'type':'voted','quorum':2,'member':'" member "','scores':{'one':5,'two':5}}"
+static const struct {
+    const char *votes, *path;
+} ballots[] = {{PROPOSAL("a"), "incomplete"},
+               {PROPOSAL("a") VOTE("a"), "incomplete"},
+               {PROPOSAL("a") PROPOSAL("b"), "incomplete"},
+               {PROPOSAL("a") VOTE("b"), "committee"}};
+
+START_TEST(SPEC_7_1_a_proposal_counts_with_a_quorum_of_different_members)
+{
+    char events[400];
+    (void)snprintf(events, sizeof events, "'sealed'},{'type':'appealed','kind':'rescore'}%s",
+                   ballots[_i].votes);
+    json_t *said = said_of("'sealed'}", events);
+    ck_assert(json_is_true(json_object_get(said, "sound")));
+    ck_assert_str_eq(json_string_value(json_object_get(said, "path")), ballots[_i].path);
+    json_decref(said);
+}
+END_TEST
+
 static const struct {
     const char *clause, *old, *new, *why;
 } unsound[] = {
@@ -165,6 +187,8 @@ int main(void)
     Suite *suite = suite_create("recheck, soundness");
     TCase *tests = tcase_create("SPEC 7");
     tcase_add_test(tests, SPEC_7_4_a_sound_input_gives_its_result);
+    tcase_add_loop_test(tests, SPEC_7_1_a_proposal_counts_with_a_quorum_of_different_members, 0,
+                        sizeof ballots / sizeof ballots[0]);
     tcase_add_loop_test(tests, SPEC_7_2_is_refused_as_unsound, 0,
                         (int)(sizeof unsound / sizeof *unsound));
     tcase_add_loop_test(tests, SPEC_7_2_a_seat_that_is_out_does_not_count, 0,

@@ -102,18 +102,25 @@ int ctl_exam_split(struct ctl *ctl)
 
 int ctl_exam_correct(struct ctl *ctl)
 {
-    Endorse__V1__CorrectionApproved act = ENDORSE__V1__CORRECTION_APPROVED__INIT;
+    Endorse__V1__SeatDirected act = ENDORSE__V1__SEAT_DIRECTED__INIT;
+    bool declines = ctl_flag(ctl, "--decline"), rescores = ctl_flag(ctl, "--rescore");
     struct ctl_operator who;
     struct wf_error error = {0};
     if (ctl_operator_option(ctl, &who, &error) < 0)
         return ctl_complain(&error);
-    if (!wf_id_is_valid(ctl->words[0]))
+    if (!wf_id_is_valid(ctl->words[0]) || (declines && rescores))
         return ctl_usage(ctl);
     const char *to = ctl_address(WF_EXAM, "seat", ctl->words[0]);
-    return done(ctl,
-                ctl_operator_act(ctl, &who, WF_MESSAGE_CORRECTION_APPROVED, to, &act.base, &error),
-                "The reader may now correct their scores, unless these have already been compared.",
-                &error);
+    act.direction = declines   ? ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_DECLINE
+                    : rescores ? ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_RESCORE
+                               : ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_ALLOW;
+    return done(
+        ctl, ctl_operator_act(ctl, &who, WF_MESSAGE_SEAT_DIRECTED, to, &act.base, &error),
+        declines ? "The scores stay as they are. We will tell the reader."
+        : rescores
+            ? "New readers will score the paper. We will tell the reader."
+            : "The reader may now correct their scores, unless the result is already released.",
+        &error);
 }
 
 /* ---- hold and resume: services/intake/exam/paper/SPEC.md 11.2 ---- */

@@ -111,9 +111,9 @@ static int table(struct ctl *ctl, json_t *rows, const char *empty, const char *c
 
 int ctl_exam_list(struct ctl *ctl)
 {
-    static const char *const columns[] = {"handle", "paper", "state",    "status",
-                                          "since",  "since", "category", "category",
-                                          "form",   "form",  NULL};
+    static const char *const columns[] = {"handle",    "paper",     "state",    "status", "since",
+                                          "since",     "category",  "category", "form",   "form",
+                                          "waits_for", "waits for", NULL};
     struct wf_error error = {0};
     return table(ctl, ask_papers(ctl, &error), "There are no exam papers yet.", columns, &error);
 }

@@ -51,20 +51,11 @@ static int know_members(const struct exam_service *service, const ProtobufCMessa
     return 0;
 }
 
-/* Finds the seal and `checked` in each of the three signed acts. */
-static Endorse__V1__OperatorSeal **seal_of(ProtobufCMessage *act,
-                                           Endorse__V1__OperatorChecked ***checked)
+/* Every signed act has the members "seal" and "checked". */
+static void *member_of(ProtobufCMessage *act, const char *name)
 {
-    if (act->descriptor == &endorse__v1__split_decided__descriptor) {
-        *checked = &((Endorse__V1__SplitDecided *)act)->checked;
-        return &((Endorse__V1__SplitDecided *)act)->seal;
-    }
-    if (act->descriptor == &endorse__v1__non_conflict_pinned__descriptor) {
-        *checked = &((Endorse__V1__NonConflictPinned *)act)->checked;
-        return &((Endorse__V1__NonConflictPinned *)act)->seal;
-    }
-    *checked = &((Endorse__V1__CorrectionApproved *)act)->checked;
-    return &((Endorse__V1__CorrectionApproved *)act)->seal;
+    return (char *)act +
+           protobuf_c_message_descriptor_get_field_by_name(act->descriptor, name)->offset;
 }
 
 static bool is_signed(const struct exam_service *service, const struct operator_card *card,
@@ -99,7 +90,8 @@ int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_byt
                                       payload, &exam->arena);
     if (!act)
         return wf_fail(error, WF_INVALID, "payload");
-    const Endorse__V1__OperatorSeal *seal = *seal_of(act, &checked);
+    const Endorse__V1__OperatorSeal *seal = *(Endorse__V1__OperatorSeal **)member_of(act, "seal");
+    checked = member_of(act, "checked");
     if (!seal)
         (void)wf_fail(error, WF_INVALID, "seal");
     else if (find_card(exam, seal->operator_, &card, error) == 0 &&
@@ -113,6 +105,8 @@ int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_byt
                 roles[found.n_roles++] = (Endorse__V1__OperatorRole)role;
         found.roles = roles;
         found.members_known = known;
+        if (meta->message == WF_MESSAGE_COMMITTEE_VOTED)
+            found.quorum = (uint32_t)exam->policy.committee_members;
         *checked = &found;
         wf_pack(act, kept);
     }

@@ -73,6 +73,11 @@ static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__Sea
         [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_KNOWN] = PAPER_EVENT_KNOWN,
         [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_QUESTIONED] = PAPER_EVENT_QUESTIONED,
         [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_CORRECTION] = PAPER_EVENT_CORRECTION,
+        [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_ASKED] = PAPER_EVENT_ASKED,
+        [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_ALLOWED] = PAPER_EVENT_ALLOWED,
+        [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_KEPT] = PAPER_EVENT_KEPT,
+        [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_RESCORE] = PAPER_EVENT_RESCORE,
+        [ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_UNSEEN] = PAPER_EVENT_UNSEEN,
     };
     if ((size_t)from->kind >= sizeof kinds / sizeof kinds[0] ||
         kinds[from->kind] == PAPER_EVENT_COUNT) {
@@ -103,6 +108,25 @@ static void decode_split(struct wf_payload_reader *reader, const Endorse__V1__Sp
                      i);
     exam_take_by(reader, from->seal, from->checked, &event->by);
     exam_take_scores(reader, from->scores, from->n_scores, &event->scores);
+}
+
+static void decode_voted(struct wf_payload_reader *reader, const Endorse__V1__CommitteeVoted *from,
+                         struct paper_event *event)
+{
+    event->kind = PAPER_EVENT_VOTED;
+    event->proposal = from->proposal;
+    event->quorum = from->checked ? from->checked->quorum : 0;
+    PAYLOAD_TEXT(reader, event->reason, from, reason);
+    PAYLOAD_FIELD(reader, event->marks, committee_voted, from, marks);
+    exam_take_by(reader, from->seal, from->checked, &event->by);
+    exam_take_scores(reader, from->scores, from->n_scores, &event->scores);
+}
+
+static void decode_called(struct wf_payload_reader *reader,
+                          const Endorse__V1__CommitteeCalled *from, struct paper_event *event)
+{
+    event->kind = PAPER_EVENT_CALLED;
+    exam_take_by(reader, from->seal, from->checked, &event->by);
 }
 
 static void decode_pinned(struct wf_payload_reader *reader,
@@ -191,6 +215,12 @@ int paper_decode(void *service, const ProtobufCMessage *payload, void *event,
         break;
     case WF_MESSAGE_SPLIT_DECIDED:
         decode_split(&reader, (const void *)payload, paper);
+        break;
+    case WF_MESSAGE_COMMITTEE_VOTED:
+        decode_voted(&reader, (const void *)payload, paper);
+        break;
+    case WF_MESSAGE_COMMITTEE_CALLED:
+        decode_called(&reader, (const void *)payload, paper);
         break;
     case WF_MESSAGE_NON_CONFLICT_PINNED:
         decode_pinned(&reader, (const void *)payload, paper);

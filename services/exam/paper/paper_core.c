@@ -3,7 +3,7 @@
 
 #include "wf_grid.h"
 
-enum { KNOWN_YES = 3, COORDINATOR = 1 };
+enum { KNOWN_YES = 3 };
 
 struct paper_turn {
     const struct exam_policy *policy;
@@ -77,7 +77,7 @@ static wf_time end_of_keeping(const struct exam_policy *policy, const struct pap
 wf_time paper_next_deadline(const void *policy, const void *state)
 {
     const struct paper *paper = state;
-    if (paper->suspended)
+    if (paper->suspended || paper_is_asked(paper))
         return WF_NEVER;
     if (paper->state == PAPER_HELD)
         return paper->gate_at + WF_DAY;
@@ -116,6 +116,11 @@ bool paper_lacks(const struct paper *paper)
 {
     bool pair = paper_seat_at(paper, 1) < 0 || paper_seat_at(paper, 2) < 0;
     return pair || (paper->third && !paper->third_lost && paper_seat_at(paper, 3) < 0);
+}
+
+bool paper_is_reading(const struct paper *paper)
+{
+    return paper->state >= PAPER_ASSIGNING && paper->state <= PAPER_IN_THIRD;
 }
 
 static void paper_order(const struct paper_turn *turn, const char *code, enum paper_order_kind kind,
@@ -195,7 +200,7 @@ static void advance(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
     struct adjudicate_result result = {0};
-    bool compared = pair_is_locked(paper);
+    bool compared = pair_is_locked(paper) && !paper_is_asked(paper);
     if (compared)
         paper_compare(paper, &result);
     if (compared && result.decided) {
@@ -407,6 +412,23 @@ static struct wf_verdict rule_lose(const struct paper_turn *turn)
     return wf_applied();
 }
 
+/* The paper forgets a seat whose reader never saw the text, so it bars no one and uses up no row. */
+static struct wf_verdict rule_unseat(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat || (seat->state != PAPER_SEAT_OFFERED && seat->state != PAPER_SEAT_GONE))
+        return wf_ignored();
+    paper->missed += seat->state == PAPER_SEAT_OFFERED;
+    for (paper->seat_count--; seat < paper->seats + paper->seat_count; seat++)
+        seat[0] = seat[1];
+    memset(seat, 0, sizeof *seat);
+    turn->effects->needs = true;
+    if (paper_is_reading(paper))
+        enter_reading(paper);
+    return wf_applied();
+}
+
 /* Too late to change the result, but the answer counts in the blindness index. */
 static struct wf_verdict rule_note(const struct paper_turn *turn)
 {
@@ -450,6 +472,9 @@ static struct wf_verdict rule_pause(const struct paper_turn *turn)
     return wf_applied();
 }
 
+/* ---- corrections.  SPEC 6.11 ---- */
+
+/* Only the journals of earlier releases have this event. */
 static struct wf_verdict rule_unlock(const struct paper_turn *turn)
 {
     struct paper_seat *seat = sender_of(turn);
@@ -457,6 +482,67 @@ static struct wf_verdict rule_unlock(const struct paper_turn *turn)
         return wf_ignored();
     seat->state = PAPER_SEAT_OPENED;
     paper_order(turn, seat->code, PAPER_ORDER_CORRECT, "");
+    return wf_applied();
+}
+
+/* True if the seat's result has left, which the seat is then told. */
+static bool order_if_late(const struct paper_turn *turn, const struct paper_seat *seat)
+{
+    const struct paper *paper = turn->after;
+    if (seat->round != paper->round)
+        paper_order(turn, seat->code, PAPER_ORDER_RESCORED, "");
+    else if (paper->state == PAPER_RELEASED || paper->recounted)
+        paper_order(turn, seat->code, PAPER_ORDER_LATE, "");
+    return turn->effects->order_count > 0;
+}
+
+static struct wf_verdict rule_ask(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat || seat->state != PAPER_SEAT_LOCKED || seat->asking || seat->told_late)
+        return wf_ignored();
+    seat->told_late = order_if_late(turn, seat);
+    seat->asking = !seat->told_late;
+    return wf_applied();
+}
+
+/* No reader has seen another's sheet, so whatever came of comparing them can be dropped. */
+static struct wf_verdict rule_reopen(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat || seat->state != PAPER_SEAT_LOCKED || seat->told_late)
+        return wf_ignored();
+    seat->told_late = order_if_late(turn, seat);
+    if (seat->told_late)
+        return wf_applied();
+    seat->asking = false;
+    (void)rule_unlock(turn);
+    if (paper->paused)
+        paper_order(turn, seat->code, PAPER_ORDER_PAUSE, "");
+    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+        int32_t at = paper_seat_at(paper, place);
+        if (at >= 0)
+            paper->seats[at].counted = false;
+        if (at >= 0 && paper->seats[at].known == KNOWN_YES) /* said while a committee had it */
+            set_aside(turn, &paper->seats[at], "knows-the-writer");
+    }
+    paper->result = (struct paper_result){0};
+    paper->has_split = false;
+    paper->third = paper->third_lost || paper_seat_at(paper, 3) >= 0;
+    turn->effects->needs = true;
+    enter_reading(paper);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_keep(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat || !seat->asking)
+        return wf_ignored();
+    seat->asking = false;
+    if (paper_is_reading(turn->after))
+        advance(turn);
     return wf_applied();
 }
 
@@ -482,17 +568,21 @@ static bool is_committee(const struct paper_turn *turn)
     return true;
 }
 
+static struct wf_verdict accept_split(const struct paper_turn *turn)
+{
+    turn->after->has_split = true;
+    paper_split(turn->after);
+    paper_resolve(turn);
+    return wf_applied();
+}
+
 static struct wf_verdict rule_split(const struct paper_turn *turn)
 {
-    static const uint16_t reasons[] = {[EXAM_SCORES_OK] = PAPER_BECAUSE_NONE,
-                                       [EXAM_SCORES_UNKNOWN] = PAPER_BECAUSE_CRITERION,
-                                       [EXAM_SCORES_MISSING] = PAPER_BECAUSE_MISSING,
-                                       [EXAM_SCORES_RANGE] = PAPER_BECAUSE_RANGE};
     const struct paper_event *event = turn->event;
     struct paper *paper = turn->after;
     if (!event->by.roles)
         return wf_refused(PAPER_BECAUSE_NOT_AN_OPERATOR);
-    if (!(event->by.roles & 1u << COORDINATOR))
+    if (!(event->by.roles & EXAM_COORDINATOR))
         return wf_refused(PAPER_BECAUSE_WRONG_ROLE);
     bool excluded = is_excluded(paper, event->by.id);
     for (int32_t i = 0; i < event->member_count; i++)
@@ -501,12 +591,40 @@ static struct wf_verdict rule_split(const struct paper_turn *turn)
         return wf_refused(PAPER_BECAUSE_OPERATOR_EXCLUDED);
     if (!is_committee(turn))
         return wf_refused(PAPER_BECAUSE_MEMBERS);
-    uint16_t reason = reasons[exam_scores_take(&paper->pack, &event->scores, paper->split)];
-    if (reason != PAPER_BECAUSE_NONE)
-        return wf_refused(reason);
-    paper->has_split = true;
-    paper_split(paper);
-    paper_resolve(turn);
+    enum paper_reason reason = paper_take_points(paper, &event->scores, paper->split);
+    return reason ? wf_refused((uint16_t)reason) : accept_split(turn);
+}
+
+static struct wf_verdict rule_vote(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    struct wf_verdict verdict = paper_vote(paper, turn->event);
+    if (verdict.step != WF_APPLIED || (uint32_t)paper->vote_count < turn->event->quorum)
+        return verdict;
+    memcpy(paper->split, paper->proposal.points, sizeof paper->split);
+    return accept_split(turn);
+}
+
+bool paper_may_call(const struct paper *paper)
+{
+    bool is_spent = paper->seat_count == PAPER_SEATS_MAX;
+    for (int32_t i = 0; i < paper->seat_count; i++)
+        is_spent &= paper->seats[i].state >= PAPER_SEAT_LOCKED;
+    return paper->state == PAPER_UNASSIGNABLE && !paper_is_asked(paper) &&
+           (pair_is_locked(paper) || is_spent);
+}
+
+static struct wf_verdict rule_call(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (!(turn->event->by.roles & EXAM_CHIEF_READER))
+        return wf_refused(PAPER_BECAUSE_BARRED);
+    if (!paper_may_call(paper))
+        return wf_refused(PAPER_BECAUSE_NO_CALL);
+    paper->third_lost = true;
+    paper->certified = false;
+    paper->state = PAPER_COMMITTEE;
+    turn->effects->needs = true;
     return wf_applied();
 }
 
@@ -547,6 +665,7 @@ static struct wf_verdict rule_exclude(const struct paper_turn *turn)
         return wf_ignored();
     memcpy(paper->excluded[paper->excluded_count++].id, turn->event->operator_id,
            sizeof turn->event->operator_id);
+    paper->vote_count = 0; /* one of them may be barred now */
     return wf_applied();
 }
 
@@ -568,7 +687,7 @@ static struct wf_verdict rule_pass_gate(const struct paper_turn *turn)
     struct paper *paper = turn->after;
     const struct paper_event *event = turn->event;
     bool asked = paper->gate_at && event->resolution == paper->resolution + 1;
-    if (!asked || paper->suspended)
+    if (!asked || paper->suspended || paper_is_asked(paper))
         return wf_ignored();
     memcpy(paper->gate_why, event->gate_why, sizeof paper->gate_why);
     if (!event->agrees) {
@@ -641,6 +760,7 @@ static struct wf_verdict rule_replace_text(const struct paper_turn *turn)
 static struct wf_verdict rule_keep_tokens(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
+    paper->vote_count = 0; /* one of them may be barred now */
     paper->token_count = turn->event->token_count;
     memcpy(paper->tokens, turn->event->tokens, sizeof paper->tokens);
     turn->effects->needs = true;
@@ -678,15 +798,16 @@ static struct wf_verdict rule_void(const struct paper_turn *turn)
 }
 
 /* A clerical appeal recomputes from the same sheets; a rescore starts a new round. */
-static struct wf_verdict rule_appeal(const struct paper_turn *turn)
+static struct wf_verdict appeal(const struct paper_turn *turn, bool rescore)
 {
     struct paper *paper = turn->after;
-    if (turn->event->rescore && paper->forgotten)
+    if (rescore && paper->forgotten)
         return wf_refused(PAPER_BECAUSE_FORGOTTEN);
     paper->earlier = paper->result;
+    paper->recounted = !rescore;
     turn->effects->needs = true; /* a result in doubt cannot calibrate */
     paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "appealed");
-    if (turn->event->rescore) {
+    if (rescore) {
         paper->round++;
         paper->result = (struct paper_result){0};
         paper->third = paper->third_lost = paper->certified = paper->has_split = false;
@@ -700,6 +821,19 @@ static struct wf_verdict rule_appeal(const struct paper_turn *turn)
         paper_compare(paper, &result);
     paper_resolve(turn);
     return wf_applied();
+}
+
+static struct wf_verdict rule_appeal(const struct paper_turn *turn)
+{
+    return appeal(turn, turn->event->rescore);
+}
+
+/* A slip in a released result is put right as an appeal would do it. */
+static struct wf_verdict rule_rescore(const struct paper_turn *turn)
+{
+    const struct paper_seat *seat = sender_of(turn);
+    return seat && seat->told_late && seat->round == turn->after->round ? appeal(turn, true)
+                                                                        : wf_ignored();
 }
 
 /* A reader has at most one seat of a paper (E2).  SPEC 6.10. */
@@ -751,6 +885,12 @@ static struct wf_verdict rule_refuse_split(const struct paper_turn *turn)
     return wf_refused(PAPER_BECAUSE_NO_SPLIT);
 }
 
+static struct wf_verdict rule_refuse_call(const struct paper_turn *turn)
+{
+    (void)turn;
+    return wf_refused(PAPER_BECAUSE_NO_CALL);
+}
+
 static struct wf_verdict rule_refuse_ended(const struct paper_turn *turn)
 {
     (void)turn;
@@ -774,6 +914,13 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
     if (verdict.step != WF_APPLIED)
         return verdict;
+    if (next.state != PAPER_COMMITTEE) {
+        next.proposal = (struct paper_proposal){.number = next.proposal.number};
+        next.vote_count = 0;
+    }
+    memset(next.votes + next.vote_count, 0,
+           (size_t)(PAPER_MEMBERS_MAX - next.vote_count) * sizeof next.votes[0]);
+    paper_note_waits(before, &next, now);
     if (strcmp(paper_word(&next), word_of(next.told)) != 0) {
         next.told = told_state(&next);
         next.since = now;

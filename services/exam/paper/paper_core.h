@@ -10,6 +10,8 @@ enum {
     PAPER_EXCLUDED_MAX = 16,
     PAPER_PINS_MAX = 8,
     PAPER_MEMBERS_MAX = 8,
+    PAPER_MARKS_MAX = 4000,
+    PAPER_REASON_MAX = 600, /* sealed */
     PAPER_ORDERS_MAX = PAPER_SEATS_MAX + EXAM_LENT_MAX
 };
 
@@ -50,8 +52,10 @@ struct paper_seat {
     int32_t place;
     uint32_t round;
     enum paper_seat_state state;
-    bool counted;  /* it takes part in the result of its round */
-    int32_t known; /* proto enum WriterKnown; 0: not said yet */
+    bool counted;   /* it takes part in the result of its round */
+    bool asking;    /* for a correction */
+    bool told_late; /* it asked after its result had left */
+    int32_t known;  /* proto enum WriterKnown; 0: not said yet */
     struct exam_sheet sheet;
 };
 
@@ -80,6 +84,21 @@ struct paper_pin {
     bool settled;
 };
 
+/* What a paper can wait for that no deadline ends.  SPEC 6.14. */
+enum paper_wait {
+#define PAPER_WAIT(symbol, ...) PAPER_WAITS_##symbol,
+#include "paper_waits.def"
+#undef PAPER_WAIT
+    PAPER_WAIT_COUNT
+};
+
+struct paper_proposal {
+    uint32_t number; /* of the last one, even if it has lapsed */
+    bool stands;
+    int32_t points[ADJUDICATE_CRITERIA_MAX];
+    char reason[PAPER_REASON_MAX + 1];
+};
+
 struct paper {
     enum paper_state_id state;
     int32_t category, age_line;
@@ -102,6 +121,12 @@ struct paper {
     bool forgotten;               /* the text was deleted */
     wf_time resolved_at, gate_at; /* gate_at: when the gate was last asked, 0: not yet */
     char gate_why[EXAM_CERTIFICATE_MAX + 1];
+    bool recounted; /* this round's result was out before a clerical appeal */
+    int32_t missed; /* offers that came back unopened since all places were last opened */
+    wf_time waits_since[PAPER_WAIT_COUNT]; /* 0: it does not, or an earlier release stored it */
+    struct paper_proposal proposal;
+    int32_t vote_count; /* for the proposal */
+    struct paper_operator votes[PAPER_MEMBERS_MAX];
     bool has_split;
     int32_t split[ADJUDICATE_CRITERIA_MAX];
     struct paper_result result, earlier; /* of this round; released before it */
@@ -155,6 +180,9 @@ struct paper_event {
     struct paper_operator members[PAPER_MEMBERS_MAX];
     char reader[EXAM_ID_MAX + 1];    /* pinned, lent */
     char operator_id[WF_ID_MAX + 1]; /* excluded */
+    /* voted */
+    uint32_t proposal, quorum;
+    char reason[PAPER_REASON_MAX + 1], marks[PAPER_MARKS_MAX + 1];
     /* gated */
     uint32_t resolution;
     bool agrees;
@@ -171,7 +199,9 @@ enum paper_order_kind {
     PAPER_ORDER_PAUSE,
     PAPER_ORDER_RESUME,
     PAPER_ORDER_CORRECT,
-    PAPER_ORDER_WITHDRAW
+    PAPER_ORDER_WITHDRAW,
+    PAPER_ORDER_LATE,
+    PAPER_ORDER_RESCORED
 };
 struct paper_order {
     char code[EXAM_CODE + 1];
@@ -210,6 +240,28 @@ int64_t paper_key(const struct paper *paper);
 int32_t paper_most(const struct adjudicate_pack *pack);
 /* Whether any place needs a reader. */
 bool paper_lacks(const struct paper *paper);
+
+/* Whether its round has neither a result nor a committee. */
+bool paper_is_reading(const struct paper *paper);
+/* Whether a committee may decide in place of a reader who cannot be found.  SPEC 6.12. */
+bool paper_may_call(const struct paper *paper);
+
+/* ---- paper_waits_core.c ---- */
+/* Whether a request for a correction holds it.  SPEC 6.11. */
+bool paper_is_asked(const struct paper *paper);
+/* A bit for each enum paper_wait. */
+unsigned paper_waits(const struct paper *paper);
+void paper_note_waits(const struct paper *before, struct paper *after, wf_time now);
+
+/* ---- paper_committee_core.c.  Marks are words with spaces between them.  SPEC 6.12 ---- */
+bool paper_token_is_marked(const struct exam_token *token, const char *marks);
+/* Whether someone with these marks may neither see nor decide it. */
+bool paper_bars(const struct paper *paper, const char *marks);
+bool paper_has_vote(const struct paper *paper, const char *member);
+/* Takes a proposal or a confirmation. */
+struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *event);
+enum paper_reason paper_take_points(const struct paper *paper, const struct exam_scores *scores,
+                                    int32_t points[static ADJUDICATE_CRITERIA_MAX]);
 
 /* ---- paper_result_core.c ---- */
 /* Adjudicates this round's locked sheets and marks the seats that count.  SPEC 1, 6.1. */

@@ -96,6 +96,8 @@ static json_t *ordered_json(const Endorse__V1__SeatOrdered *from)
     case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_CORRECT:
         return plain("correct");
     case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_WITHDRAW: /* only calibrations get it */
+    case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_LATE:
+    case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_RESCORED:
     case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_UNSPECIFIED:
     case _ENDORSE__V1__SEAT_ORDER_KIND_IS_INT_SIZE:
         break;
@@ -126,6 +128,18 @@ static json_t *split_json(const Endorse__V1__SplitDecided *from)
                      scores_json(from->scores, from->n_scores), "members", members);
 }
 
+static json_t *voted_json(const Endorse__V1__CommitteeVoted *from)
+{
+    return json_pack("{s:s s:o* s:s s:i}", "type", "voted", "scores",
+                     from->n_scores ? scores_json(from->scores, from->n_scores) : NULL, "member",
+                     from->seal->operator_, "quorum", (int)from->checked->quorum);
+}
+
+static json_t *appealed_json(bool rescore)
+{
+    return json_pack("{s:s s:s}", "type", "appealed", "kind", rescore ? "rescore" : "clerical");
+}
+
 /* NULL: nothing that the result depends on. */
 static json_t *event_json(enum wf_message message, const ProtobufCMessage *payload)
 {
@@ -136,9 +150,15 @@ static json_t *event_json(enum wf_message message, const ProtobufCMessage *paylo
         return plain("voided");
     case WF_MESSAGE_PAPER_APPEALED: {
         const Endorse__V1__PaperAppealed *from = (const void *)payload;
-        bool rescore = from->kind == ENDORSE__V1__APPEAL_KIND__APPEAL_RESCORE;
-        return json_pack("{s:s s:s}", "type", "appealed", "kind", rescore ? "rescore" : "clerical");
+        return appealed_json(from->kind == ENDORSE__V1__APPEAL_KIND__APPEAL_RESCORE);
     }
+    case WF_MESSAGE_SEAT_TOLD: {
+        const Endorse__V1__SeatTold *from = (const void *)payload;
+        return from->kind == ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_RESCORE ? appealed_json(true)
+                                                                            : NULL;
+    }
+    case WF_MESSAGE_COMMITTEE_VOTED:
+        return voted_json((const void *)payload);
     case WF_MESSAGE_SPLIT_DECIDED:
         return split_json((const void *)payload);
     case WF_MESSAGE_SEAT_WANTED:

@@ -1,5 +1,5 @@
 /* Decisions of a paper -> messages to the pool, its seats and intake; the sealed text. */
-#include "exam_service.h"
+#include "office_board.h"
 
 #include "wf_seal.h"
 
@@ -158,13 +158,6 @@ static void order_seats(const struct outgoing *out)
 
 /* ---- the pool ---- */
 
-static bool is_reading(const struct paper *paper)
-{
-    return paper->state == PAPER_ASSIGNING || paper->state == PAPER_UNASSIGNABLE ||
-           paper->state == PAPER_IN_REVIEW || paper->state == PAPER_NEEDS_THIRD ||
-           paper->state == PAPER_IN_THIRD;
-}
-
 /* Lists every place that has a reader or needs one. */
 static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slots,
                          Endorse__V1__PaperSlot **rows)
@@ -172,7 +165,8 @@ static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slot
     size_t count = 0;
     for (int32_t place = 1; place <= EXAM_PLACES; place++) {
         int32_t seat = paper_seat_at(paper, place);
-        bool wanted = is_reading(paper) && !paper->paused && paper->seat_count < PAPER_SEATS_MAX &&
+        bool wanted = paper_is_reading(paper) && !paper->paused &&
+                      paper->seat_count < PAPER_SEATS_MAX &&
                       (place < 3 || (paper->third && !paper->third_lost));
         if (seat < 0 && !wanted)
             continue;
@@ -339,18 +333,6 @@ static void list(const struct outgoing *out)
     wf_plan_index(out->plan, &index);
 }
 
-/* It is noted anew at each step, which also finds the papers that an earlier release left waiting. */
-static void watch(const struct outgoing *out, const struct paper *before)
-{
-    static const wf_time patience = 3 * WF_DAY;
-    if (out->after->state == PAPER_UNASSIGNABLE)
-        wf_plan_watch(out->plan, WF_CONDITION_PAPER_UNASSIGNABLE, WF_NEVER,
-                      out->after->since + patience);
-    else if (before->state == PAPER_UNASSIGNABLE)
-        wf_plan_watch(out->plan, WF_CONDITION_PAPER_UNASSIGNABLE, before->since + patience,
-                      WF_NEVER);
-}
-
 int paper_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
 {
@@ -372,7 +354,7 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
     tell_intake(&out);
     if (out.effects->waiting || out.after->state == PAPER_VOID)
         list(&out);
-    watch(&out, before);
+    office_plan_paper(plan, out.handle, before, after);
     if (out.effects->gate) {
         struct exam_job job = {.kind = EXAM_JOB_GATE};
         wf_plan_perform(plan, &job, sizeof job);

@@ -53,6 +53,28 @@ static bool take_appeal(const json_t *event, struct recheck_exam *exam)
     return true;
 }
 
+static bool take_vote(const json_t *event, struct recheck_exam *exam)
+{
+    struct recheck_round *round = &exam->rounds[exam->round_count - 1];
+    const json_t *scores = json_object_get(event, "scores");
+    const char *member = json_string_value(json_object_get(event, "member"));
+    json_int_t quorum = json_integer_value(json_object_get(event, "quorum"));
+    if (!member || quorum < 1 || (!scores && round->voter_count == 0))
+        return recheck_unsound(exam, "a vote lacks its member, its quorum, or a proposal");
+    if (scores && !recheck_read_points(scores, exam, &round->proposed))
+        return false;
+    if (scores)
+        round->voter_count = 0;
+    size_t at = 0;
+    while (at < round->voter_count && strcmp(round->voters[at], member) != 0)
+        at++;
+    if (at == round->voter_count && at < RECHECK_VOTERS)
+        round->voters[round->voter_count++] = member;
+    round->has_split = round->voter_count >= (size_t)quorum;
+    round->split = round->proposed;
+    return true;
+}
+
 static bool take_paper_event(const json_t *event, bool is_first, struct recheck_exam *exam)
 {
     const char *type = type_of(event);
@@ -65,6 +87,8 @@ static bool take_paper_event(const json_t *event, bool is_first, struct recheck_
     }
     if (strcmp(type, "appealed") == 0)
         return take_appeal(event, exam);
+    if (strcmp(type, "voted") == 0)
+        return take_vote(event, exam);
     if (strcmp(type, "voided") == 0)
         return recheck_unsound(exam, "the paper is voided");
     if (strcmp(type, "split") != 0)

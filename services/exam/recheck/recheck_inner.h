@@ -12,6 +12,7 @@ enum {
     RECHECK_PLACES = 3,
     RECHECK_ROUNDS = 16,
     RECHECK_SEATS = 256, /* far more than rounds times places: takeovers, declines */
+    RECHECK_VOTERS = 16,
     RECHECK_NAME = 80,
     RECHECK_POINTS = 1000000 /* largest absolute value in a pack or sheet */
 };
@@ -44,7 +45,9 @@ struct recheck_seat {
 
 struct recheck_round {
     bool has_split;
-    struct recheck_points split;
+    struct recheck_points split, proposed;
+    const char *voters[RECHECK_VOTERS]; /* for what is proposed; borrowed from the input */
+    size_t voter_count;
     const struct recheck_seat *in[RECHECK_PLACES]; /* NULL: no sheet counts there */
 };
 

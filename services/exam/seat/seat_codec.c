@@ -33,6 +33,8 @@ static void decode_ordered(struct wf_payload_reader *reader, const Endorse__V1__
         [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_RESUME] = SEAT_EVENT_RESUME,
         [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_CORRECT] = SEAT_EVENT_CORRECT,
         [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_WITHDRAW] = SEAT_EVENT_WITHDRAW,
+        [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_LATE] = SEAT_EVENT_LATE,
+        [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_RESCORED] = SEAT_EVENT_RESCORED,
     };
     const Endorse__V1__SeatTextReplaced *text = from->text;
     if ((size_t)from->kind >= sizeof kinds / sizeof kinds[0] ||
@@ -86,7 +88,28 @@ static void decode_of_desk(struct wf_payload_reader *reader, const ProtobufCMess
         return;
     default:
         event->kind = SEAT_EVENT_ASKED; /* WF_MESSAGE_SEAT_CORRECTION_REQUESTED */
+        event->awaits_answer =
+            ((const Endorse__V1__SeatCorrectionRequested *)payload)->awaits_answer;
     }
+}
+
+static void decode_directed(struct wf_payload_reader *reader, const Endorse__V1__SeatDirected *from,
+                            struct seat_event *event)
+{
+    static const enum seat_event_kind kinds[] = {
+        [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_REMIND] = SEAT_EVENT_REMIND,
+        [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_TAKE_BACK] = SEAT_EVENT_TAKE_BACK,
+        [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_ALLOW] = SEAT_EVENT_ALLOW,
+        [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_DECLINE] = SEAT_EVENT_KEEP,
+        [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_RESCORE] = SEAT_EVENT_RESCORE,
+    };
+    if (!from->direction || (size_t)from->direction >= sizeof kinds / sizeof kinds[0]) {
+        exam_complain(reader, "direction is missing or unknown");
+        return;
+    }
+    event->kind = kinds[from->direction];
+    PAYLOAD_FIELD(reader, event->handle, seat_directed, from, handle);
+    exam_take_by(reader, from->seal, from->checked, &event->by);
 }
 
 int seat_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error)
@@ -104,6 +127,9 @@ int seat_decode(void *service, const ProtobufCMessage *payload, void *event, str
         break;
     case WF_MESSAGE_SEAT_ORDERED:
         decode_ordered(&reader, (const void *)payload, seat);
+        break;
+    case WF_MESSAGE_SEAT_DIRECTED:
+        decode_directed(&reader, (const void *)payload, seat);
         break;
     case WF_MESSAGE_CORRECTION_APPROVED: {
         const Endorse__V1__CorrectionApproved *from = (const void *)payload;

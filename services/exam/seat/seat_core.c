@@ -3,7 +3,17 @@
 
 #include "wf_grid.h"
 
-enum { KNOWN_YES = 3, COORDINATOR = 1, NOTICE_OFFERED = 1, NOTICE_REMINDER = 2, NOTICE_LAST = 3 };
+enum { KNOWN_YES = 3 };
+/* The wire's ReaderNoticeKind. */
+enum {
+    NOTICE_OFFERED = 1,
+    NOTICE_REMINDER,
+    NOTICE_LAST,
+    NOTICE_UNLOCKED,
+    NOTICE_ANSWERED,
+    NOTICE_CLOSED,
+    NOTICE_OVERDUE
+};
 
 const char *seat_state_name(enum seat_state_id state)
 {
@@ -30,7 +40,28 @@ bool seat_is_live(const struct seat *seat)
            seat->state == SEAT_OPENED;
 }
 
+bool seat_is_asking(const struct seat *seat)
+{
+    return seat->correction_wanted && !seat->forgotten &&
+           (seat->state == SEAT_SUBMITTED || seat->state == SEAT_COUNTED);
+}
+
+bool seat_is_final(const struct seat *seat)
+{
+    return seat->released || (seat->calibration && seat->state == SEAT_COUNTED);
+}
+
+static bool is_unseen(const struct seat *seat)
+{
+    return seat->state == SEAT_OFFERED || seat->state == SEAT_ACCEPTED;
+}
+
 /* ---- time (SPEC 6.2) ---- */
+
+wf_time seat_until(const struct seat *seat)
+{
+    return seat->state == SEAT_OFFERED ? seat->respond_until : seat->due_until;
+}
 
 enum { POINTS = 4 };
 
@@ -72,7 +103,7 @@ wf_time seat_next_deadline(const void *policy, const void *state)
 {
     const struct seat *seat = state;
     if (seat->state == SEAT_SUBMITTED && seat->calibration)
-        return seat->judge_at;
+        return seat->asked_at ? WF_NEVER : seat->judge_at;
     if (seat->state == SEAT_COUNTED)
         return end_of_keeping(policy, seat);
     if (!seat_is_live(seat) || seat->paused_at || seat->notice.waiting)
@@ -101,17 +132,20 @@ static void tell_pool(const struct turn *turn, enum seat_calibration what)
 static void notify(const struct turn *turn, int32_t notice)
 {
     struct seat *seat = turn->after;
-    wf_time until = seat->state == SEAT_OFFERED ? seat->respond_until : seat->due_until;
+    wf_time until = seat_until(seat);
     seat->notice =
         (struct seat_notice){.due = (wf_date)((until - 1) / WF_DAY), .due_until = seat->due_until};
     turn->effects->notice = notice;
 }
 
+/* A reader who never saw the text can be asked again, unless they refused it for more than lack of time. */
 static struct wf_verdict leave(const struct turn *turn, enum seat_state_id state, const char *why)
 {
+    bool refuses =
+        state == SEAT_RECUSED || (state == SEAT_DECLINED && strcmp(turn->event->why, "time") != 0);
+    tell(turn, is_unseen(turn->after) && !refuses ? SEAT_TOLD_IT_UNSEEN : SEAT_TOLD_IT_GONE, why);
     turn->after->state = state;
     turn->effects->desk = SEAT_DESK_CLOSED;
-    tell(turn, SEAT_TOLD_IT_GONE, why);
     tell_pool(turn, SEAT_CALIBRATION_GONE);
     return wf_applied();
 }
@@ -174,9 +208,15 @@ static struct wf_verdict rule_open(const struct turn *turn)
     return enter(turn, SEAT_OPENED);
 }
 
-/* Closes the seat at the desk without reporting to the paper. */
+/* Closes the seat at the desk.  The paper's order may have crossed an opening, so only the seat knows whether the text
+ * was seen. */
 static struct wf_verdict end(const struct turn *turn, enum seat_state_id state)
 {
+    if (is_unseen(turn->after))
+        tell(turn, SEAT_TOLD_IT_UNSEEN, "closed");
+    if (turn->after->asked_at)
+        turn->effects->notice = NOTICE_CLOSED;
+    turn->after->asked_at = 0;
     turn->effects->desk = SEAT_DESK_CLOSED;
     return enter(turn, state);
 }
@@ -197,7 +237,7 @@ static struct wf_verdict judge(const struct turn *turn)
 /* A calibration waits as long as a real result would for the reader to say if they know the writer. */
 static struct wf_verdict rule_judge(const struct turn *turn)
 {
-    if (!turn->after->calibration || turn->now < turn->after->judge_at)
+    if (!turn->after->calibration || turn->now < seat_next_deadline(turn->policy, turn->after))
         return wf_ignored();
     return judge(turn);
 }
@@ -252,41 +292,9 @@ static struct wf_verdict rule_know(const struct turn *turn)
     if (!seat->calibration || seat->state != SEAT_SUBMITTED)
         return wf_applied();
     if (seat->known != KNOWN_YES)
-        return judge(turn);
+        return seat->asked_at ? wf_applied() : judge(turn);
     tell_pool(turn, SEAT_CALIBRATION_GONE);
     return end(turn, SEAT_SET_ASIDE);
-}
-
-static struct wf_verdict rule_ask(const struct turn *turn)
-{
-    if (turn->after->correction_wanted)
-        return wf_ignored();
-    turn->after->correction_wanted = true;
-    return wf_applied();
-}
-
-static struct wf_verdict rule_correct(const struct turn *turn)
-{
-    turn->after->correction_wanted = false;
-    turn->after->due_until = exam_end_of_day(turn->now, turn->policy->respond_days);
-    turn->after->points_passed = 0;
-    turn->after->notice = (struct seat_notice){0};
-    turn->effects->desk = SEAT_DESK_CORRECTION;
-    return enter(turn, SEAT_OPENED);
-}
-
-static struct wf_verdict rule_approve(const struct turn *turn)
-{
-    if (!turn->event->by.roles)
-        return wf_refused(SEAT_BECAUSE_NOT_AN_OPERATOR);
-    if (!(turn->event->by.roles & 1u << COORDINATOR))
-        return wf_refused(SEAT_BECAUSE_WRONG_ROLE);
-    if (!turn->after->correction_wanted)
-        return wf_refused(SEAT_BECAUSE_NO_CORRECTION);
-    if (turn->after->calibration)
-        return rule_correct(turn);
-    tell(turn, SEAT_TOLD_IT_CORRECTION, "");
-    return enter(turn, SEAT_CORRECTING);
 }
 
 static struct wf_verdict rule_pause(const struct turn *turn)
@@ -363,6 +371,136 @@ static struct wf_verdict rule_set_aside(const struct turn *turn)
 static struct wf_verdict rule_count(const struct turn *turn)
 {
     return enter(turn, SEAT_COUNTED);
+}
+
+/* ---- corrections.  SPEC 6.11 ---- */
+
+static struct wf_verdict rule_ask(const struct turn *turn)
+{
+    struct seat *seat = turn->after;
+    bool awaits = turn->event->awaits_answer;
+    if (seat->correction_wanted || seat->forgotten || (seat->state == SEAT_COUNTED && !awaits))
+        return wf_ignored();
+    seat->correction_wanted = true;
+    seat->asked_at = awaits ? turn->now : 0;
+    tell(turn, SEAT_TOLD_IT_ASKED, "");
+    return wf_applied();
+}
+
+static struct wf_verdict rule_correct(const struct turn *turn)
+{
+    struct seat *seat = turn->after;
+    seat->state = SEAT_OPENED;
+    seat->due_until = exam_end_of_day(turn->now, turn->policy->respond_days);
+    seat->points_passed = 0;
+    seat->notice = (struct seat_notice){0};
+    if (seat->asked_at) {
+        seat->points_passed = 1u << 1; /* this email stands for the first reminder */
+        notify(turn, NOTICE_UNLOCKED);
+    }
+    seat->correction_wanted = false;
+    seat->asked_at = 0;
+    turn->effects->desk = SEAT_DESK_CORRECTION;
+    return wf_applied();
+}
+
+/* Intake checks that a paper is the chief reader's, so the seat checks that it is of that paper. */
+static uint16_t why_not_theirs(const struct turn *turn)
+{
+    const struct seat_event *event = turn->event;
+    if (!event->by.roles)
+        return SEAT_BECAUSE_NOT_AN_OPERATOR;
+    bool is_chief =
+        event->by.roles & EXAM_CHIEF_READER && strcmp(event->handle, turn->after->handle) == 0;
+    return is_chief || event->by.roles & EXAM_COORDINATOR ? SEAT_BECAUSE_NONE
+                                                          : SEAT_BECAUSE_WRONG_ROLE;
+}
+
+static uint16_t why_no_answer(const struct turn *turn)
+{
+    uint16_t reason = why_not_theirs(turn);
+    return reason || seat_is_asking(turn->after) ? reason : SEAT_BECAUSE_NO_CORRECTION;
+}
+
+static struct wf_verdict rule_allow(const struct turn *turn)
+{
+    uint16_t reason = why_no_answer(turn);
+    if (reason == SEAT_BECAUSE_NO_CORRECTION && turn->after->state == SEAT_COUNTED)
+        reason = SEAT_BECAUSE_TOO_LATE;
+    if (reason || seat_is_final(turn->after))
+        return wf_refused(reason ? reason : SEAT_BECAUSE_TOO_LATE);
+    if (turn->after->calibration)
+        return rule_correct(turn);
+    tell(turn, SEAT_TOLD_IT_ALLOWED, "");
+    return enter(turn, SEAT_CORRECTING);
+}
+
+/* The sheet stays locked. */
+static struct wf_verdict answer(const struct turn *turn, enum seat_told told, const char *word)
+{
+    tell(turn, told, word);
+    memcpy(turn->effects->why, word, strlen(word) + 1);
+    turn->after->correction_wanted = false;
+    turn->after->asked_at = 0;
+    turn->effects->desk = SEAT_DESK_ANSWER;
+    turn->effects->notice = NOTICE_ANSWERED;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_keep(const struct turn *turn)
+{
+    uint16_t reason = why_no_answer(turn);
+    return reason
+               ? wf_refused(reason)
+               : answer(turn, SEAT_TOLD_IT_KEPT, seat_is_final(turn->after) ? "late" : "declined");
+}
+
+static struct wf_verdict rule_rescore(const struct turn *turn)
+{
+    uint16_t reason = why_no_answer(turn);
+    if (reason || !turn->after->released)
+        return wf_refused(reason ? reason : SEAT_BECAUSE_NO_RESULT);
+    return answer(turn, SEAT_TOLD_IT_RESCORE, "rescored");
+}
+
+static struct wf_verdict rule_late(const struct turn *turn)
+{
+    turn->after->released = true;
+    return enter(turn, SEAT_COUNTED);
+}
+
+static struct wf_verdict rule_rescored(const struct turn *turn)
+{
+    if (!turn->after->correction_wanted)
+        return wf_ignored();
+    (void)rule_late(turn);
+    return answer(turn, SEAT_TOLD_NOTHING, "rescored");
+}
+
+/* ---- a late reader.  SPEC 6.13 ---- */
+
+static struct wf_verdict rule_remind(const struct turn *turn)
+{
+    struct seat *seat = turn->after;
+    uint16_t reason = why_not_theirs(turn);
+    if (reason)
+        return wf_refused(reason);
+    if (seat->paused_at || seat->notice.waiting)
+        return wf_refused(SEAT_BECAUSE_RESTING);
+    if (seat->reminded_at / WF_DAY == turn->now / WF_DAY)
+        return wf_refused(SEAT_BECAUSE_REMINDED);
+    seat->reminded_at = turn->now;
+    notify(turn, turn->now >= seat->due_until ? NOTICE_OVERDUE : NOTICE_REMINDER);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_take_back(const struct turn *turn)
+{
+    uint16_t reason = why_not_theirs(turn);
+    if (reason)
+        return wf_refused(reason);
+    turn->effects->notice = NOTICE_CLOSED;
+    return leave(turn, SEAT_TAKEN_OVER, "taken-back");
 }
 
 /* ---- the grid ---- */

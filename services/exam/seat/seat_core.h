@@ -50,8 +50,11 @@ struct seat {
         wf_time due_until; /* the seat's, at that time */
         bool waiting;      /* its email is late, so no deadline fires */
     } notice;              /* the latest */
+    wf_time reminded_at;   /* by the chief reader */
     bool correction_wanted;
-    int32_t known; /* proto enum WriterKnown */
+    wf_time asked_at; /* for that correction; 0 if an earlier release took the request */
+    bool released;    /* the paper has said that its result is out */
+    int32_t known;    /* proto enum WriterKnown */
     struct exam_sheet sheet;
 };
 
@@ -75,7 +78,8 @@ struct seat_event {
     char why[EXAM_WHY_MAX + 1];
     char prompt[EXAM_NAME_MAX + 1]; /* questioned */
     int32_t known;
-    struct exam_operator by; /* approved */
+    bool awaits_answer;      /* asked */
+    struct exam_operator by; /* approved, and a direction */
     struct exam_text text;   /* wanted, resume */
 };
 
@@ -87,7 +91,12 @@ enum seat_told {
     SEAT_TOLD_IT_GONE,
     SEAT_TOLD_IT_KNOWN,
     SEAT_TOLD_IT_QUESTIONED,
-    SEAT_TOLD_IT_CORRECTION
+    SEAT_TOLD_IT_CORRECTION,
+    SEAT_TOLD_IT_ASKED,
+    SEAT_TOLD_IT_ALLOWED,
+    SEAT_TOLD_IT_KEPT,
+    SEAT_TOLD_IT_RESCORE,
+    SEAT_TOLD_IT_UNSEEN
 };
 enum seat_desk {
     SEAT_DESK_NOTHING = 0,
@@ -95,7 +104,8 @@ enum seat_desk {
     SEAT_DESK_TEXT,
     SEAT_DESK_PAUSED,
     SEAT_DESK_CLOSED,
-    SEAT_DESK_CORRECTION
+    SEAT_DESK_CORRECTION,
+    SEAT_DESK_ANSWER /* it is in `why` */
 };
 /* What the pool hears of a calibration. */
 enum seat_calibration {
@@ -119,5 +129,11 @@ wf_time seat_next_deadline(const void *policy, const void *state);
 bool seat_holds(const void *state, const char **broken);
 /* Offered, accepted, or opened. */
 bool seat_is_live(const struct seat *seat);
+/* Its reader has asked for a correction, and has no answer.  SPEC 6.11. */
+bool seat_is_asking(const struct seat *seat);
+/* Its sheet can no longer be unlocked. */
+bool seat_is_final(const struct seat *seat);
+/* The first instant that is too late to answer the offer, or else to lock the sheet. */
+wf_time seat_until(const struct seat *seat);
 
 #endif

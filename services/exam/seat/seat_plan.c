@@ -1,6 +1,6 @@
 /* Decisions of a seat -> messages.  Only seats write to the desk, so no address that it sees names a
  * paper. */
-#include "exam_service.h"
+#include "office_board.h"
 
 #include <string.h>
 
@@ -63,6 +63,7 @@ static void tell_desk(const struct outgoing *out)
     Endorse__V1__SeatPaused paused = ENDORSE__V1__SEAT_PAUSED__INIT;
     Endorse__V1__SeatClosed closed = ENDORSE__V1__SEAT_CLOSED__INIT;
     Endorse__V1__SeatCorrectionAllowed allowed = ENDORSE__V1__SEAT_CORRECTION_ALLOWED__INIT;
+    Endorse__V1__SeatCorrectionAnswered answered = ENDORSE__V1__SEAT_CORRECTION_ANSWERED__INIT;
     switch (out->effects->desk) {
     case SEAT_DESK_NOTHING:
         return;
@@ -77,6 +78,10 @@ static void tell_desk(const struct outgoing *out)
         return;
     case SEAT_DESK_CLOSED:
         wf_plan_send(out->plan, WF_MESSAGE_SEAT_CLOSED, out->code, &closed.base);
+        return;
+    case SEAT_DESK_ANSWER:
+        answered.answer = (char *)out->effects->why;
+        wf_plan_send(out->plan, WF_MESSAGE_SEAT_CORRECTION_ANSWERED, out->code, &answered.base);
         return;
     case SEAT_DESK_CORRECTION:
         allowed.sheet_version = out->after->sheet.version + 1;
@@ -144,7 +149,7 @@ static void tell_pool(const struct outgoing *out)
     message.reader = (char *)out->after->reader;
     if (out->effects->notice) {
         bool offered = out->after->state == SEAT_OFFERED;
-        wf_date_format(out->after->notice.due, due);
+        last_day(seat_until(out->after), due);
         if (offered)
             last_day(out->after->due_until, scores_due);
         notice.kind = (Endorse__V1__ReaderNoticeKind)out->effects->notice;
@@ -178,5 +183,6 @@ int seat_plan(void *service, const void *before, const void *event, struct wf_ve
         extend(&out);
     tell_paper(&out);
     tell_pool(&out);
+    office_plan_seat(plan, out.code, was, out.after);
     return 0;
 }

@@ -111,10 +111,11 @@ static void want_lent(struct exam_world *world, int at)
 static void order(struct exam_world *world, int at, const struct paper_order *given)
 {
     static const enum seat_event_kind kinds[] = {
-        [PAPER_ORDER_CLOSE] = SEAT_EVENT_CLOSE,      [PAPER_ORDER_SET_ASIDE] = SEAT_EVENT_ASIDE,
-        [PAPER_ORDER_COUNT] = SEAT_EVENT_COUNTED,    [PAPER_ORDER_PAUSE] = SEAT_EVENT_PAUSE,
-        [PAPER_ORDER_RESUME] = SEAT_EVENT_RESUME,    [PAPER_ORDER_CORRECT] = SEAT_EVENT_CORRECT,
-        [PAPER_ORDER_WITHDRAW] = SEAT_EVENT_WITHDRAW};
+        [PAPER_ORDER_CLOSE] = SEAT_EVENT_CLOSE,       [PAPER_ORDER_SET_ASIDE] = SEAT_EVENT_ASIDE,
+        [PAPER_ORDER_COUNT] = SEAT_EVENT_COUNTED,     [PAPER_ORDER_PAUSE] = SEAT_EVENT_PAUSE,
+        [PAPER_ORDER_RESUME] = SEAT_EVENT_RESUME,     [PAPER_ORDER_CORRECT] = SEAT_EVENT_CORRECT,
+        [PAPER_ORDER_WITHDRAW] = SEAT_EVENT_WITHDRAW, [PAPER_ORDER_LATE] = SEAT_EVENT_LATE,
+        [PAPER_ORDER_RESCORED] = SEAT_EVENT_RESCORED};
     struct seat_event *event = exam_world_event(WORLD_SEAT);
     event->kind = kinds[given->kind];
     event->text.version = world->papers[at].text_version;
@@ -234,7 +235,12 @@ static void after_seat(struct exam_world *world, int at, const struct seat_event
         [SEAT_TOLD_IT_GONE] = PAPER_EVENT_GONE,
         [SEAT_TOLD_IT_KNOWN] = PAPER_EVENT_KNOWN,
         [SEAT_TOLD_IT_QUESTIONED] = PAPER_EVENT_QUESTIONED,
-        [SEAT_TOLD_IT_CORRECTION] = PAPER_EVENT_CORRECTION};
+        [SEAT_TOLD_IT_CORRECTION] = PAPER_EVENT_CORRECTION,
+        [SEAT_TOLD_IT_ASKED] = PAPER_EVENT_ASKED,
+        [SEAT_TOLD_IT_ALLOWED] = PAPER_EVENT_ALLOWED,
+        [SEAT_TOLD_IT_KEPT] = PAPER_EVENT_KEPT,
+        [SEAT_TOLD_IT_RESCORE] = PAPER_EVENT_RESCORE,
+        [SEAT_TOLD_IT_UNSEEN] = PAPER_EVENT_UNSEEN};
     const struct seat *seat = &world->seats[at];
     tell_pool(world, at, done);
     if (done->told == SEAT_TOLD_NOTHING)

@@ -11,6 +11,13 @@ int office_admit(const struct own *own, const struct wf_staff_request *request,
 int office_pass_on(const struct own *own, struct wf_staff_request *request,
                    struct wf_error *error) WF_MUST_CHECK;
 
+/* office_marks.c.  Marks are the keyed tokens and random names by which exam can tell that a paper is an office's, a
+ * member's own, or closed to them.  Exam SPEC 6.12.  This sets "office", "own", and "members". */
+int office_mark_question(const struct own *own, json_t *asked,
+                         struct wf_error *error) WF_MUST_CHECK;
+/* office_text.c: answers PAPER_TEXT_READ. */
+account_answer_f office_text_answer;
+
 /* office_seal.c.  Appends the packed act, with the seal of the actor's account in its member "seal". */
 void office_sign(const struct intake *intake, const struct wf_staff_request *request,
                  struct wf_buffer *packed);

@@ -1,9 +1,72 @@
+/* Exam knows no association and no person, so intake narrows each question and vouches for each act. */
 #include "office.h"
+
+#include "paper_gather.h"
+#include "wf_arena.h"
+#include "wf_member.h"
+
+#include "endorse/v1/exam.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
+
+#include "office_texts.def"
+
+/* One's own paper is refused like an unknown one, since another answer would say who wrote it. */
+static int check_paper(const struct own *own, const char *handle, struct wf_error *error)
+{
+    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    if (wf_id_is_valid(handle) && paper_load(own->intake, handle, paper, error))
+        return -1;
+    if (!wf_office_serves(own->place, paper->association) ||
+        own_relation(own, paper->person) != OWN_OTHER)
+        return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
+    return 0;
+}
+
+static int pass_question(const struct own *own, struct wf_staff_request *request,
+                         struct wf_error *error)
+{
+    Endorse__V1__StaffQuestion question = *(const Endorse__V1__StaffQuestion *)request->payload;
+    json_auto_t *given = json_loads(question.json, 0, NULL), *asked = json_object();
+    const char *handle = wf_text_in(given, "handle");
+    (void)json_object_update(asked, given);
+    if ((handle[0] && check_paper(own, handle, error)) || office_mark_question(own, asked, error))
+        return -1;
+    question.association = (char *)"";
+    question.person = (char *)"";
+    question.json = json_dumps(asked, JSON_COMPACT);
+    wf_pack(&question.base, request->passed);
+    free(question.json);
+    return 0;
+}
+
+static int pass_vote(const struct own *own, const struct wf_staff_request *request,
+                     struct wf_error *error)
+{
+    Endorse__V1__CommitteeVoted vote = *(const Endorse__V1__CommitteeVoted *)request->payload;
+    struct wf_staff_request marked = *request;
+    json_auto_t *marks = json_object();
+    if (office_mark_question(own, marks, error))
+        return -1;
+    vote.marks =
+        (char *)wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));
+    marked.payload = &vote.base;
+    office_sign(own->intake, &marked, request->passed);
+    return 0;
+}
 
 int office_pass_on(const struct own *own, struct wf_staff_request *request, struct wf_error *error)
 {
-    (void)error;
-    if (protobuf_c_message_descriptor_get_field_by_name(request->payload->descriptor, "seal"))
-        office_sign(own->intake, request, request->passed);
+    if (request->message == WF_MESSAGE_PAPERS_READ)
+        return pass_question(own, request, error);
+    if (!protobuf_c_message_descriptor_get_field_by_name(request->payload->descriptor, "seal"))
+        return 0;
+    const Endorse__V1__SeatDirected *directed = (const void *)request->payload;
+    if (check_paper(
+            own, request->message == WF_MESSAGE_SEAT_DIRECTED ? directed->handle : request->to.id,
+            error))
+        return -1;
+    if (request->message == WF_MESSAGE_COMMITTEE_VOTED)
+        return pass_vote(own, request, error);
+    office_sign(own->intake, request, request->passed);
     return 0;
 }

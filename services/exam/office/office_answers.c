@@ -1,0 +1,256 @@
+/* What the chief reader and the committee see.  Intake has added to each question: "office" (absent for the network),
+ * "own", and the marks of all "members".  SPEC 6.13. */
+#include "office_board.h"
+
+#include "wf_slice.h"
+#include "wf_staff.h"
+#include "wf_views.h"
+
+enum { ROWS_MOST = 50, OFFER_LATE_DAYS = 2 };
+/* What else a list can be narrowed to, after the waits. */
+enum { KIND_LATE = PAPER_WAIT_COUNT, KIND_SHORT, KIND_MINE, KIND_VOTE, KIND_OPEN, KIND_COUNT };
+
+struct viewing {
+    const struct exam_service *service;
+    GTree *papers;
+    const char *account;
+    bool is_chief;
+    wf_time now;
+};
+
+static const char *kind_word(int kind)
+{
+    static const char *const words[] = {"late", "short", "mine", "vote", "open"};
+    return kind < KIND_LATE ? office_wait_words[kind] : words[kind - KIND_LATE];
+}
+
+static bool is_theirs(const struct board_paper *paper, const json_t *asked)
+{
+    const char *office = wf_text_in(asked, "office");
+    return paper && paper->state != PAPER_UNKNOWN && paper->state != PAPER_VOID &&
+           (!office[0] || paper_token_is_marked(&paper->office, office)) &&
+           !paper_token_is_marked(&paper->author, wf_text_in(asked, "own"));
+}
+
+/* An offer expires on its day, so it counts as late shortly before. */
+static bool is_late(const struct viewing *viewing, const struct board_seat *seat)
+{
+    wf_time early = seat->state == SEAT_OFFERED ? OFFER_LATE_DAYS * WF_DAY : 0;
+    return seat->is_live && !seat->is_resting && viewing->now >= seat->until - early;
+}
+
+static unsigned committee_kinds(const struct viewing *viewing, const struct paper *paper,
+                                const json_t *asked)
+{
+    json_t *members = json_object_get(asked, "members"), *marks;
+    const char *account;
+    int32_t able = paper->vote_count, quorum = viewing->service->policy.committee_members;
+    json_object_foreach(members, account, marks)
+    {
+        able += able < quorum && !paper_has_vote(paper, account) &&
+                !paper_bars(paper, json_string_value(marks));
+    }
+    unsigned kinds = able < quorum ? 1u << KIND_SHORT : 0;
+    if (paper_bars(paper, wf_text_in(members, viewing->account)))
+        return kinds;
+    bool is_done = paper_has_vote(paper, viewing->account) && paper->vote_count < quorum;
+    return kinds | 1u << KIND_MINE | (is_done ? 0 : 1u << KIND_VOTE);
+}
+
+static unsigned kinds_of(const struct viewing *viewing, const struct board_paper *paper,
+                         const json_t *asked)
+{
+    unsigned kinds = office_waits(paper);
+    if (kinds || paper->state != PAPER_RELEASED)
+        kinds |= 1u << KIND_OPEN;
+    for (guint i = 0; i < paper->seats->len; i++) {
+        const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
+        kinds |= (unsigned)is_late(viewing, seat) << KIND_LATE | (unsigned)seat->is_live
+                                                                     << KIND_OPEN;
+    }
+    if (!kinds || !is_theirs(paper, asked))
+        return 0;
+    if (kinds >> PAPER_WAITS_COMMITTEE & 1)
+        kinds |= committee_kinds(viewing, paper->whole, asked);
+    if (viewing->is_chief)
+        return kinds;
+    return kinds >> KIND_MINE & 1 ? kinds & (1u << KIND_MINE | 1u << KIND_VOTE | 1u << KIND_SHORT)
+                                  : 0;
+}
+
+static bool is_shown(const struct board_paper *paper, const struct board_seat *seat)
+{
+    return seat->is_live || seat->is_asking ||
+           (paper->state != PAPER_RELEASED && seat->round == paper->round);
+}
+
+static json_t *seat_json(const struct viewing *viewing, const struct board_seat *seat)
+{
+    return json_pack("{s:s s:s s:s s:i s:b s:b s:b s:b s:b s:b s:b}", "code", seat->code, "reader",
+                     seat->reader, "state", seat->is_live ? seat_state_name(seat->state) : "locked",
+                     "due", (int)wf_time_to_utc_date(seat->until - 1), "isLive", seat->is_live,
+                     "isLate", is_late(viewing, seat), "isAsking", seat->is_asking, "isFinal",
+                     seat->is_final, "isResting", seat->is_resting, "isCalibration",
+                     seat->is_calibration, "isReminded",
+                     seat->reminded_at / WF_DAY == viewing->now / WF_DAY);
+}
+
+static json_t *paper_json(const struct viewing *viewing, const struct board_paper *paper,
+                          const json_t *asked)
+{
+    unsigned kinds = kinds_of(viewing, paper, asked);
+    const ProtobufCEnumValue *category =
+        protobuf_c_enum_descriptor_get_value(&endorse__v1__category__descriptor, paper->category);
+    json_t *is = json_object(), *seats = json_array();
+    for (int kind = 0; kind < KIND_COUNT; kind++)
+        if (kinds >> kind & 1)
+            wf_put_flag(is, kind_word(kind), true);
+    for (guint i = 0; viewing->is_chief && i < paper->seats->len; i++) {
+        const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
+        if (is_shown(paper, seat))
+            (void)json_array_append_new(seats, seat_json(viewing, seat));
+    }
+    return json_pack("{s:s s:s s:s s:s s:o s:o s:b s:b s:b s:b s:b s:i s:i}", "handle",
+                     paper->handle, "examForm", paper->form, "language", paper->language,
+                     "category", category ? category->name : "", "is", is, "seats", seats,
+                     "isScored", paper->state == PAPER_RESOLVED, "isReleased",
+                     paper->state == PAPER_RELEASED, "mayCall", paper->may_call, "isSpent",
+                     paper->is_spent, "hasHalfPin", paper->has_half_pin, "votes",
+                     paper->whole ? paper->whole->vote_count : 0, "quorum",
+                     viewing->service->policy.committee_members);
+}
+
+static bool is_read_by(const struct board_paper *paper, const char *reader)
+{
+    bool is = !reader[0];
+    for (guint i = 0; !is && i < paper->seats->len; i++) {
+        const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
+        is = is_shown(paper, seat) && strcmp(seat->reader, reader) == 0;
+    }
+    return is;
+}
+
+/* It changes whenever there is something new of this kind to tell about the paper. */
+static uint32_t news_of(const struct viewing *viewing, const struct board_paper *paper, int kind)
+{
+    uint32_t news = g_str_hash(paper->handle) + paper->round;
+    if (kind == KIND_VOTE)
+        news += paper->whole->proposal.number;
+    for (guint i = 0; i < paper->seats->len; i++) {
+        const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
+        if (kind == KIND_LATE ? is_late(viewing, seat)
+                              : kind == PAPER_WAITS_CORRECTION && seat->is_asking)
+            news += g_str_hash(seat->code) + (uint32_t)(seat->until / WF_DAY);
+    }
+    return news;
+}
+
+/* {kind, reader}: a slice in the order of the handles, which says nothing of arrival, and {count, news} of all kinds. */
+static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *wanted = wf_text_in(asked, "kind"),
+               *reader = viewing->is_chief ? wf_text_in(asked, "reader") : "";
+    g_autoptr(GPtrArray) found = g_ptr_array_new();
+    uint32_t counts[KIND_COUNT] = {0}, news[KIND_COUNT] = {0}, mark = 0;
+    (void)error;
+    for (GTreeNode *at = g_tree_node_first(viewing->papers); at; at = g_tree_node_next(at)) {
+        struct board_paper *paper = g_tree_node_value(at);
+        unsigned kinds = is_read_by(paper, reader) ? kinds_of(viewing, paper, asked) : 0;
+        for (int kind = 0; kinds >> kind; kind++) {
+            if (!(kinds >> kind & 1))
+                continue;
+            counts[kind]++;
+            news[kind] += news_of(viewing, paper, kind);
+            if (strcmp(kind_word(kind), wanted) == 0) {
+                g_ptr_array_add(found, paper);
+                mark = wf_slice_mark(mark, paper->handle);
+            }
+        }
+    }
+    struct wf_slice slice = wf_slice_of(asked, found->len, ROWS_MOST, mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append_new(slice.rows, paper_json(viewing, found->pdata[i], asked));
+    for (int kind = 0; kind < KIND_COUNT; kind++)
+        wf_put(slice.answer, kind_word(kind),
+               json_pack("{s:I s:I}", "count", (json_int_t)counts[kind], "news",
+                         (json_int_t)news[kind]));
+    wf_put_number(slice.answer, "total", found->len);
+    wf_put_number(slice.answer, "quorum", viewing->service->policy.committee_members);
+    wf_put_number(slice.answer, "members",
+                  (int64_t)json_object_size(json_object_get(asked, "members")));
+    return slice.answer;
+}
+
+/* {handle} */
+static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct board_paper *paper = g_tree_lookup(viewing->papers, wf_text_in(asked, "handle"));
+    if (is_theirs(paper, asked))
+        return paper_json(viewing, paper, asked);
+    (void)wf_fail(error, WF_NOT_FOUND, "there is no paper with this handle");
+    return NULL;
+}
+
+/* With the result that these points would give if the committee took them. */
+static json_t *sheet_json(const struct paper *paper, const int32_t *points)
+{
+    g_autofree struct paper *tried = g_memdup2(paper, sizeof *paper);
+    json_t *scores = json_object();
+    memcpy(tried->split, points, sizeof tried->split);
+    paper_split(tried);
+    for (int32_t i = 0; i < paper->pack.criteria_count; i++)
+        wf_put_number(scores, paper->pack.criteria[i].name, points[i]);
+    return json_pack("{s:o s:i s:i s:b}", "scores", scores, "total",
+                     adjudicate_total(&paper->pack, points), "most", paper->pack.total_most,
+                     "passes", tried->result.passed);
+}
+
+static void add_sheets(json_t *answer, const struct paper *paper)
+{
+    json_t *sheets = json_array(), *voters = json_array();
+    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+        int32_t seat = paper_seat_at(paper, place);
+        if (seat >= 0 && paper->seats[seat].known != ENDORSE__V1__WRITER_KNOWN__WRITER_KNOWN_YES)
+            (void)json_array_append_new(sheets, sheet_json(paper, paper->seats[seat].sheet.points));
+    }
+    for (int32_t i = 0; i < paper->vote_count; i++)
+        (void)json_array_append_new(voters, json_string(paper->votes[i].id));
+    wf_put(answer, "sheets", sheets);
+    wf_put(answer, "voters", voters);
+    wf_put_number(answer, "proposal", paper->proposal.number);
+    if (paper->proposal.stands)
+        wf_put(answer, "proposed", sheet_json(paper, paper->proposal.points));
+}
+
+/* {handle}: the same, with the sheets if the asker may decide the paper now. */
+static json_t *view_sheets(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct board_paper *paper = g_tree_lookup(viewing->papers, wf_text_in(asked, "handle"));
+    json_auto_t *answer = view_one(context, asked, error);
+    if (wf_flag_in(json_object_get(answer, "is"), kind_word(KIND_MINE))) {
+        add_sheets(answer, paper->whole);
+        if (exam_open_to_committee(viewing->service, paper->handle, paper->whole, answer, error))
+            return NULL;
+    }
+    return json_incref(answer);
+}
+
+int office_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                  const char *id, const void *state, struct wf_buffer *reply,
+                  struct wf_error *error)
+{
+    static const struct wf_view views[] = {
+        {"list", view_list}, {"one", view_one}, {"sheets", view_sheets}, {0}};
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    struct viewing viewing = {.service = service,
+                              .papers = office_board(service, error),
+                              .account = question->account,
+                              .is_chief = question->role & STAFF_CHIEF_READER,
+                              .now = wf_worker_now(worker)};
+    (void)id;
+    (void)state;
+    return viewing.papers ? wf_view_answer(views, &viewing, question, reply, error) : -1;
+}

@@ -1,0 +1,50 @@
+/* What a paper waits for.  Today, `exam list`, and the conditions all go by this.  SPEC 6.14. */
+#include "paper_core.h"
+
+enum { MISSED_TOLD = 2 };
+
+bool paper_is_asked(const struct paper *paper)
+{
+    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+        int32_t seat = paper_seat_at(paper, place);
+        if (seat >= 0 && paper->seats[seat].asking)
+            return true;
+    }
+    return false;
+}
+
+unsigned paper_waits(const struct paper *paper)
+{
+    if (paper->state == PAPER_UNKNOWN || paper->state == PAPER_RELEASED ||
+        paper->state == PAPER_VOID)
+        return 0;
+    bool is_offered = paper_is_reading(paper) && !paper->paused, is_asked = paper_is_asked(paper);
+    const bool waits[PAPER_WAIT_COUNT] = {
+        [PAPER_WAITS_READER] = is_offered && paper_lacks(paper),
+        [PAPER_WAITS_ANSWER] = is_offered && paper->missed >= MISSED_TOLD,
+        [PAPER_WAITS_COMMITTEE] = paper->state == PAPER_COMMITTEE && !paper->paused && !is_asked,
+        [PAPER_WAITS_GATE] = paper->state == PAPER_HELD,
+        [PAPER_WAITS_CORRECTION] = is_asked,
+        [PAPER_WAITS_REDACTOR] = paper->paused,
+        [PAPER_WAITS_HOLD] = paper->suspended};
+    unsigned bits = 0;
+    for (int i = 0; i < PAPER_WAIT_COUNT; i++)
+        bits |= (unsigned)waits[i] << i;
+    return bits;
+}
+
+void paper_note_waits(const struct paper *before, struct paper *after, wf_time now)
+{
+    bool is_unopened = paper_lacks(after);
+    for (int32_t i = 0; i < after->seat_count; i++)
+        is_unopened |= after->seats[i].state == PAPER_SEAT_OFFERED;
+    if (!is_unopened)
+        after->missed = 0;
+    unsigned waited = paper_waits(before), waits = paper_waits(after);
+    for (int i = 0; i < PAPER_WAIT_COUNT; i++) {
+        if (!(waits >> i & 1))
+            after->waits_since[i] = 0;
+        else if (!after->waits_since[i])
+            after->waits_since[i] = waited >> i & 1 ? before->since : now;
+    }
+}

@@ -1,0 +1,128 @@
+/* What exam is told of an office and of its committee's members.  Exam SPEC 6.12. */
+#include "office.h"
+
+#include "operator_seal.h"
+#include "person_core.h"
+#include "reader_knows.h"
+#include "reader_roll.h"
+#include "reader_staff.h"
+#include "wf_member.h"
+
+#include <sodium.h>
+
+static void mark(GString *marks, const char *word)
+{
+    if (word[0])
+        g_string_append_printf(marks, "%s%s", marks->len ? " " : "", word);
+}
+
+static void mark_tokens(GString *marks, const struct conflict_set *set)
+{
+    char hex[2 * PAPER_TOKEN + 1];
+    for (int32_t i = 0; i < set->count; i++)
+        mark(marks, sodium_bin2hex(hex, sizeof hex, set->tokens[i].bytes, PAPER_TOKEN));
+}
+
+static void put_tokens(json_t *asked, const char *name, const struct conflict_set *set)
+{
+    g_autoptr(GString) marks = g_string_new("");
+    mark_tokens(marks, set);
+    wf_put_text(asked, name, marks->str);
+}
+
+static void add_as_writer(struct conflict_set *set, const GPtrArray *ids)
+{
+    static const Endorse__V1__PersonProfileChanged none = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
+    for (guint i = 0; i < ids->len; i++) {
+        struct paper_record record = {.profile = &none};
+        (void)g_strlcpy(record.card.id, ids->pdata[i], sizeof record.card.id);
+        conflict_of_writer(set, &record);
+    }
+}
+
+/* The persons of the operators who have one, by the operators' IDs. */
+static int list_operators(const struct intake *intake, json_t *persons, struct wf_error *error)
+{
+    g_auto(GStrv) ids = operator_ids(intake, error);
+    for (size_t i = 0; ids && ids[i]; i++) {
+        struct operator_state state = {0};
+        struct paper_signer signer = {0};
+        if (operator_load(intake, ids[i], &state, &signer, error))
+            return -1;
+        wf_put_optional(persons, ids[i], state.person);
+    }
+    return ids ? 0 : -1;
+}
+
+/* Their names at the desk, and the people whom they have said there that they know. */
+static int mark_as_reader(const struct own *member, GString *marks, struct conflict_set *conflicts,
+                          struct wf_error *error)
+{
+    g_auto(GStrv) names = reader_names_of_account(member->intake, member->member, error);
+    for (size_t i = 0; names && names[i]; i++) {
+        const struct reader_entry *reader = reader_roll_find(member->intake, names[i], error);
+        if (!reader || reader_knows_tokens(member->intake, &reader->state.knows, conflicts, error))
+            return -1;
+        mark(marks, names[i]);
+    }
+    return names ? 0 : -1;
+}
+
+/* A member has the conflicts that they would have as a reader.  A record with their name counts as theirs. */
+static int mark_member(struct own *member, json_t *operators, json_t *asked, bool is_asker,
+                       struct wf_error *error)
+{
+    struct intake *intake = member->intake;
+    struct conflict_set conflicts = {.key = intake->conflict_key}, written = conflicts;
+    g_autoptr(GPtrArray) records = own_closed_records(member),
+                         ties = own_ties(intake, member->member);
+    g_autoptr(GString) marks = g_string_new("");
+    const char *account = member->member->card.id, *id;
+    const json_t *person_id;
+    if (reader_tokens_among(intake, member->members, account, &conflicts, error))
+        return -1;
+    for (guint i = 0; i < records->len; i++) {
+        g_autofree struct person_state *person = g_new0(struct person_state, 1);
+        if (own_load_person(member, records->pdata[i], person, error) ||
+            reader_tokens_among(intake, member->members, records->pdata[i], &conflicts, error))
+            return -1;
+        mark(marks, person->reader);
+    }
+    json_object_foreach(operators, id, person_id)
+    {
+        if (own_relation(member, json_string_value(person_id)) != OWN_OTHER)
+            mark(marks, id);
+    }
+    if (mark_as_reader(member, marks, &conflicts, error))
+        return -1;
+    mark_tokens(marks, &conflicts);
+    wf_put_text(json_object_get(asked, "members"), account, marks->str);
+    if (is_asker) {
+        add_as_writer(&written, records);
+        add_as_writer(&written, ties);
+        put_tokens(asked, "own", &written);
+    }
+    return 0;
+}
+
+int office_mark_question(const struct own *own, json_t *asked, struct wf_error *error)
+{
+    struct conflict_set office = {.key = own->intake->conflict_key};
+    json_auto_t *operators = json_object();
+    if (strcmp(own->place, STAFF_NETWORK) != 0)
+        conflict_of_staff(&office, own->place);
+    put_tokens(asked, "office", &office);
+    wf_put(asked, "members", json_object());
+    int result = list_operators(own->intake, operators, error);
+    g_autoptr(GList) all = g_hash_table_get_values(own->members);
+    for (const GList *at = all; at && result == 0; at = at->next) {
+        const struct account_member *account = at->data;
+        struct own member;
+        if (!(account_roles_at(&account->state, own->place) & STAFF_BLIND))
+            continue;
+        own_open_beside(&member, own, account, own->place);
+        result = mark_member(&member, operators, asked, account == own->member, error);
+        own_close(&member);
+    }
+    return result;
+}

@@ -1,0 +1,107 @@
+/* The redacted text and the rubric, for the committee.  Exam decides who may read a paper, and gives them the text's
+ * wrapped key as a ticket.  Exam SPEC 6.12. */
+#include "office.h"
+
+#include "paper_gather.h"
+#include "paper_key.h"
+#include "wf_seal.h"
+#include "wf_views.h"
+
+#include "endorse/v1/exam.pb-c.h"
+
+#include "office_texts.def"
+
+struct viewing {
+    const struct intake *intake;
+    const char *place;
+};
+
+static json_t *criterion_json(const struct wf_exam_criterion *criterion)
+{
+    json_t *levels = json_array();
+    for (int32_t points = criterion->least; points <= criterion->most; points++)
+        (void)json_array_append_new(levels,
+                                    json_pack("{s:i s:s}", "points", points, "text",
+                                              criterion->levels[points - criterion->least]));
+    return json_pack("{s:s s:s s:s s:o}", "id", criterion->id, "title", criterion->title,
+                     "guidance", criterion->guidance, "levels", levels);
+}
+
+/* {form} */
+static json_t *view_form(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct wf_exam_form *form =
+        wf_exam_form_named(viewing->intake->forms, wf_text_in(asked, "form"));
+    if (!form) {
+        (void)wf_fail(error, WF_NOT_FOUND, "there is no such form");
+        return NULL;
+    }
+    json_t *prompts = json_array(), *criteria = json_array();
+    for (int32_t i = 0; i < form->prompt_count; i++) {
+        const struct wf_exam_prompt *prompt = &form->prompts[i];
+        (void)json_array_append_new(
+            prompts, json_pack("{s:s s:s s:s s:s}", "id", prompt->id, "title", prompt->title,
+                               "vignette", prompt->vignette, "question", prompt->question));
+    }
+    for (int32_t i = 0; i < form->criterion_count; i++)
+        (void)json_array_append_new(criteria, criterion_json(&form->criteria[i]));
+    return json_pack("{s:o s:o}", "prompts", prompts, "criteria", criteria);
+}
+
+/* NULL unless the ticket is of this text. */
+static Endorse__V1__PaperText *open_text(const struct intake *intake, const struct paper_text *text,
+                                         const char *ticket)
+{
+    struct wf_buffer key = {0}, plain = {0};
+    Endorse__V1__PaperText *opened = NULL;
+    size_t length = 0;
+    g_autofree uint8_t *wrapped = g_base64_decode(ticket, &length);
+    g_autofree char *label = g_strdup_printf("text/%u", text->version);
+    if (wf_unseal(intake->desk_key, "key", (struct wf_bytes){wrapped, length}, &key) &&
+        key.length == PAPER_KEY &&
+        wf_unseal(key.data, label, (struct wf_bytes){text->sealed.bytes, text->sealed.length},
+                  &plain))
+        opened = endorse__v1__paper_text__unpack(NULL, plain.length, plain.data);
+    if (key.data)
+        explicit_bzero(key.data, key.length);
+    wf_buffer_fini(&key);
+    wf_buffer_fini(&plain);
+    return opened;
+}
+
+/* {handle, ticket}: the answers by their prompts. */
+static json_t *view_text(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *handle = wf_text_in(asked, "handle");
+    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    if (wf_id_is_valid(handle) && paper_load(viewing->intake, handle, paper, error))
+        return NULL;
+    Endorse__V1__PaperText *text =
+        wf_office_serves(viewing->place, paper->association)
+            ? open_text(viewing->intake, &paper->text, wf_text_in(asked, "ticket"))
+            : NULL;
+    if (!text) {
+        (void)wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
+        return NULL;
+    }
+    json_t *answers = json_object();
+    for (size_t i = 0; i < text->n_answers; i++)
+        wf_put_text(answers, text->answers[i]->prompt, text->answers[i]->text);
+    endorse__v1__paper_text__free_unpacked(text, NULL);
+    return answers;
+}
+
+int office_text_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                       const char *id, const void *state, struct wf_buffer *reply,
+                       struct wf_error *error)
+{
+    static const struct wf_view views[] = {{"form", view_form}, {"text", view_text}, {0}};
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    (void)worker;
+    (void)id;
+    (void)state;
+    return wf_view_answer(views, &(struct viewing){service, question->association}, question, reply,
+                          error);
+}

@@ -1,0 +1,116 @@
+/* The committee's list, and the page on which a member reads a paper and decides it. */
+#include "papers.h"
+
+enum {
+    CRITERIA_MOST = 8,
+    POINTS_MOST = 1000,
+    PROPOSALS_MOST = 1000000,
+    REASON_MOST = 200
+}; /* as in fields.def */
+
+void committee_list(struct page *page)
+{
+    bool is_chief = page->role == STAFF_CHIEF_READER;
+    json_t *list = papers_ask_list(page, is_chief ? "committee" : "mine");
+    if (!list)
+        return;
+    wf_put_flag(list, "is_chief", is_chief);
+    wf_put_flag(list, "is_small", wf_number_in(list, "members") < wf_number_in(list, "quorum"));
+    page_show(page, "committee_list.html", TEXT_COMMITTEE, list);
+}
+
+static guint64 number_field(struct page *page, const char *name, guint64 most, const char *if_none)
+{
+    guint64 number = 0;
+    if (!g_ascii_string_to_unsigned(page_field(page, name), 10, 0, most, &number, NULL))
+        page_problem(page, name, if_none);
+    return number;
+}
+
+static bool vote(struct page *page, const json_t *criteria)
+{
+    Endorse__V1__CommitteeVoted voted = ENDORSE__V1__COMMITTEE_VOTED__INIT;
+    Endorse__V1__SeatScore scores[CRITERIA_MOST], *rows[CRITERIA_MOST];
+    bool proposes = strcmp(page_field(page, "do"), "confirm") != 0;
+    voted.proposal = (uint32_t)number_field(page, "proposal", PROPOSALS_MOST, TEXT_USE_BUTTONS);
+    voted.scores = rows;
+    voted.n_scores = proposes ? MIN(json_array_size(criteria), CRITERIA_MOST) : 0;
+    for (size_t i = 0; i < voted.n_scores; i++) {
+        const json_t *criterion = json_array_get(criteria, i);
+        rows[i] = &scores[i];
+        endorse__v1__seat_score__init(rows[i]);
+        scores[i].criterion = (char *)wf_text_in(criterion, "id");
+        scores[i].points = (int32_t)number_field(
+            page, scores[i].criterion, POINTS_MOST,
+            page_say(page, TEXT_NO_POINTS, {"criterion", wf_text_in(criterion, "title")}));
+    }
+    if (proposes)
+        voted.reason = (char *)page_required(page, "reason", REASON_MOST, TEXT_NO_GROUNDS);
+    bool is_ok =
+        page_act(page, &(struct page_call){.message = WF_MESSAGE_COMMITTEE_VOTED,
+                                           .to = page_format(page, "exam/paper/%s", page->id),
+                                           .payload = &voted.base})
+            ->is_ok;
+    if (is_ok)
+        page_done(page, page->web.path, proposes ? TEXT_PROPOSED : TEXT_CONFIRMED);
+    return is_ok;
+}
+
+/* The sheets go by their totals, so that their order names no reader. */
+static void add_scores(struct page *page, json_t *paper)
+{
+    json_t *sheets = staff_sorted(page, json_object_get(paper, "sheets"), "total"), *sheet,
+           *criterion, *voter;
+    const json_t *proposed = json_object_get(json_object_get(paper, "proposed"), "scores");
+    size_t i, n;
+    (void)json_object_set(paper, "sheets", sheets);
+    json_array_foreach(json_object_get(paper, "criteria"), i, criterion)
+    {
+        const char *id = wf_text_in(criterion, "id");
+        json_t *given = json_array();
+        json_array_foreach(sheets, n, sheet)
+        {
+            wf_put_number(sheet, "number", (int64_t)n + 1);
+            (void)json_array_append_new(
+                given, json_pack("{s:i s:O?}", "number", (int)n + 1, "points",
+                                 json_object_get(json_object_get(sheet, "scores"), id)));
+        }
+        wf_put(criterion, "given", given);
+        wf_put_number(criterion, "proposed_points", wf_number_in(proposed, id));
+        wf_put_text(criterion, "mistake", page_error_of(page, id));
+    }
+    json_array_foreach(json_object_get(paper, "voters"), i, voter)
+    {
+        (void)json_string_set(voter, staff_name(page, json_string_value(voter)));
+    }
+}
+
+static void add_text(struct page *page, json_t *paper)
+{
+    const json_t *text = page_ask(page, WF_MESSAGE_PAPER_TEXT_READ, "intake",
+                                  json_pack("{s:s s:s s:s}", "view", "text", "handle", page->id,
+                                            "ticket", wf_text_in(paper, "ticket")));
+    json_t *prompt;
+    size_t i;
+    json_array_foreach(json_object_get(paper, "prompts"), i, prompt)
+    {
+        wf_put_text(prompt, "written", wf_text_in(text, wf_text_in(prompt, "id")));
+    }
+}
+
+void committee_show(struct page *page)
+{
+    json_auto_t *paper = papers_ask_one(page, "sheets");
+    const json_t *form = paper ? page_ask(page, WF_MESSAGE_PAPER_TEXT_READ, "intake",
+                                          json_pack("{s:s s:s}", "view", "form", "form",
+                                                    wf_text_in(paper, "examForm")))
+                               : NULL;
+    if (!form || (page->web.is_post && vote(page, json_object_get(form, "criteria"))))
+        return;
+    if (wf_flag_in(paper, "is_mine")) {
+        (void)json_object_update_new(paper, json_deep_copy(form));
+        add_text(page, paper);
+        add_scores(page, paper);
+    }
+    page_show(page, "committee_paper.html", wf_text_in(paper, "paper"), json_incref(paper));
+}

@@ -1,0 +1,78 @@
+/* Exam's papers, with the names of their readers and with words for their codes. */
+#include "papers.h"
+
+#include "wf_labels.h"
+
+enum { NAME_LETTERS = 6, NAMES_MOST = 200 };
+
+static const json_t *ask_names(struct page *page, const json_t *papers)
+{
+    json_t *readers = page_keep(page, json_array()), *names = page_keep(page, json_object());
+    for (size_t i = 0; i < json_array_size(papers); i++)
+        (void)json_array_extend(readers, json_object_get(json_array_get(papers, i), "seats"));
+    for (size_t at = 0; at < json_array_size(readers);) {
+        json_t *some = json_array();
+        for (; at < json_array_size(readers) && json_array_size(some) < NAMES_MOST; at++)
+            (void)json_array_append(some, json_object_get(json_array_get(readers, at), "reader"));
+        (void)json_object_update(
+            names,
+            json_object_get(page_ask(page, WF_MESSAGE_READERS_READ, "intake",
+                                     json_pack("{s:s s:o}", "view", "names", "readers", some)),
+                            "names"));
+    }
+    return names;
+}
+
+static void describe(struct page *page, json_t *paper, const json_t *names)
+{
+    json_t *seats = json_object_get(paper, "seats"), *value;
+    const char *kind;
+    for (size_t i = 0; i < json_array_size(seats); i++) {
+        json_t *seat = json_array_get(seats, i);
+        const char *name = wf_text_in(names, wf_text_in(seat, "reader"));
+        wf_put_flag(seat, "is_ours", name[0]);
+        wf_put_text(seat, "name", name[0] ? name : TEXT_OTHER_READER);
+        wf_put_text(seat, "due", staff_day(page, (wf_date)wf_number_in(seat, "due")));
+        wf_put_flag(seat, wf_text_in(seat, "state"), true);
+    }
+    json_object_foreach(json_object_get(paper, "is"), kind, value)
+    {
+        wf_put_flag(paper, page_format(page, "is_%s", kind), true);
+    }
+    wf_put_flag(paper, "has_seats", json_array_size(seats) > 0);
+    (void)json_object_set(paper, "seats", staff_sorted(page, seats, "name"));
+    wf_put_said(paper, "paper", TEXT_PAPER_NAME,
+                {"name", page_format(page, "%.*s", NAME_LETTERS, wf_text_in(paper, "handle"))});
+    wf_put_text(paper, "category", wf_label("category", wf_text_in(paper, "category"), ""));
+}
+
+json_t *papers_ask_list(struct page *page, const char *kind)
+{
+    json_t *asked = staff_this_page(page);
+    wf_put_text(asked, "view", "list");
+    wf_put_text(asked, "kind", kind);
+    if (wf_id_is_valid(page_field(page, "reader")))
+        wf_put_text(asked, "reader", page_field(page, "reader"));
+    json_t *list =
+        json_deep_copy(staff_ask_list(page, WF_MESSAGE_PAPERS_READ, PAPERS_OWNER, asked));
+    if (!list)
+        return NULL;
+    const json_t *rows = json_object_get(list, "rows"), *names = ask_names(page, rows);
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        describe(page, json_array_get(rows, i), names);
+    wf_put_flag(list, "has_rows", json_array_size(rows) > 0);
+    wf_put_text(list, "pages", staff_pages(page, (size_t)wf_number_in(list, "total")));
+    return list;
+}
+
+json_t *papers_ask_one(struct page *page, const char *view)
+{
+    json_t *paper =
+        json_deep_copy(page_ask(page, WF_MESSAGE_PAPERS_READ, PAPERS_OWNER,
+                                json_pack("{s:s s:s}", "view", view, "handle", page->id)));
+    if (!paper)
+        return NULL;
+    describe(page, paper, ask_names(page, page_keep(page, json_pack("[O]", paper))));
+    wf_put_flag(paper, "narrow", true);
+    return paper;
+}

@@ -1,0 +1,207 @@
+/* links: exam_kit */
+/* No paper waits unseen (exam SPEC 6.14).  After a random history everyone falls silent, and each paper must then have
+ * ended, or name what it waits for.  Then people do only what those waits ask of them, and every paper must end. */
+#include "exam_world.h"
+
+#include "rules_file.h"
+
+#include <check.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum { HISTORIES = 24, PAPERS = 5, STEPS = 700, SILENT_DAYS = 40, BUSY_DAYS = 30, QUORUM = 3 };
+
+static unsigned waits_met;
+
+static void enroll(struct exam_world *world)
+{
+    struct pool_event *event = exam_world_event(WORLD_POOL);
+    event->kind = POOL_EVENT_CARD;
+    (void)snprintf(event->reader, sizeof event->reader, "R%02u", world->readers++);
+    event->card = (struct pool_card){.active = true,
+                                     .capacity = 6,
+                                     .window_days = 30,
+                                     .qualification_count = 1,
+                                     .qualifications = {{.category = 7, .until = WF_NO_DATE}}};
+    (void)exam_world_give(world, WORLD_POOL, 0, event);
+}
+
+static void score(const struct exam_world *world, struct exam_scores *scores, int32_t points)
+{
+    scores->count = world->pack.criteria_count;
+    for (int32_t i = 0; i < scores->count; i++) {
+        (void)strcpy(scores->criterion[i], world->pack.criteria[i].name);
+        scores->points[i] = points;
+    }
+}
+
+static void on_seat(struct exam_world *world, int at, enum seat_event_kind kind)
+{
+    const struct seat *seat = &world->seats[at];
+    struct seat_event *event = exam_world_event(WORLD_SEAT);
+    event->kind = kind;
+    event->awaits_answer = true;
+    event->known = exam_world_roll(world, 12) ? 1 : 3;
+    event->by.roles = EXAM_CHIEF_READER;
+    memcpy(event->handle, seat->handle, sizeof event->handle);
+    event->sheet =
+        (struct exam_sheet){.version = seat->sheet.version + 1, .text_version = seat->text_version};
+    score(world, &event->scores, exam_world_roll(world, 4) ? 4 : 1);
+    (void)exam_world_give(world, WORLD_SEAT, at, event);
+}
+
+static void on_paper(struct exam_world *world, int at, enum paper_event_kind kind)
+{
+    const struct paper *paper = &world->papers[at];
+    struct paper_event *event = exam_world_event(WORLD_PAPER);
+    event->kind = kind;
+    event->held = !paper->suspended;
+    event->rescore = exam_world_roll(world, 2);
+    event->text.version = paper->text_version + paper->paused;
+    event->by.roles = EXAM_CHIEF_READER;
+    (void)snprintf(event->by.id, sizeof event->by.id, "member-%d", paper->vote_count);
+    (void)strcpy(event->marks, "none");
+    event->quorum = QUORUM;
+    event->proposal = paper->proposal.number;
+    if (!paper->proposal.stands)
+        score(world, &event->scores, 4);
+    (void)exam_world_give(world, WORLD_PAPER, at, event);
+}
+
+#define ANY(kinds) kinds[exam_world_roll(world, sizeof kinds / sizeof kinds[0])]
+
+static void step(struct exam_world *world)
+{
+    static const enum seat_event_kind often[] = {SEAT_EVENT_OPENED, SEAT_EVENT_SUBMITTED,
+                                                 SEAT_EVENT_SUBMITTED, SEAT_EVENT_KNOWN,
+                                                 SEAT_EVENT_KEEP};
+    static const enum seat_event_kind seldom[] = {
+        SEAT_EVENT_ACCEPTED, SEAT_EVENT_DECLINED, SEAT_EVENT_QUESTIONED, SEAT_EVENT_ASKED,
+        SEAT_EVENT_ASKED,    SEAT_EVENT_ALLOW,    SEAT_EVENT_ALLOW,      SEAT_EVENT_RESCORE,
+        SEAT_EVENT_REMIND,   SEAT_EVENT_TAKE_BACK};
+    static const enum paper_event_kind acts[] = {PAPER_EVENT_TEXT, PAPER_EVENT_TEXT,
+                                                 PAPER_EVENT_APPEALED, PAPER_EVENT_CALLED,
+                                                 PAPER_EVENT_VOTED};
+    unsigned dice = exam_world_roll(world, 200);
+    int paper = (int)exam_world_roll(world, PAPERS),
+        seat = (int)exam_world_roll(world, (unsigned)world->seat_count + !world->seat_count);
+    if (dice < 70 && world->seat_count)
+        on_seat(world, seat, dice < 45 ? ANY(often) : ANY(seldom));
+    else if (dice < 90)
+        on_paper(world, paper, dice == 89 ? PAPER_EVENT_HELD : ANY(acts));
+    else if (dice < 96)
+        world->now += WF_DAY;
+    else if (dice < 110)
+        exam_world_tick(world);
+    else if (dice < 125)
+        exam_world_plan(world);
+    else
+        (void)exam_world_deliver(world);
+    waits_met |= paper_waits(&world->papers[paper]);
+}
+
+/* A paper is held by exactly the requests that the chief reader sees and can still allow. */
+static void check_requests(const struct exam_world *world, int at)
+{
+    const struct paper *paper = &world->papers[at];
+    bool is_asked = false;
+    for (const struct seat *seat = world->seats; seat < world->seats + world->seat_count; seat++) {
+        ck_assert(seat->state != SEAT_CORRECTING && seat_is_asking(seat) == (seat->asked_at != 0));
+        is_asked |= strcmp(seat->handle, world->handles[at]) == 0 && seat_is_asking(seat) &&
+                    !seat_is_final(seat) && !seat->calibration;
+    }
+    ck_assert_int_eq(is_asked, paper_waits(paper) >> PAPER_WAITS_CORRECTION & 1);
+}
+
+static void pass_day(struct exam_world *world)
+{
+    world->now += WF_DAY;
+    exam_world_tick(world);
+    ck_assert_msg(exam_world_settle(world), "%s", world->broken ? world->broken : "no rest");
+}
+
+static void do_as_told(struct exam_world *world)
+{
+    static const enum seat_event_kind answers[] = {SEAT_EVENT_ALLOW, SEAT_EVENT_KEEP,
+                                                   SEAT_EVENT_RESCORE};
+    for (int at = 0; at < PAPERS; at++) {
+        unsigned waits = paper_waits(&world->papers[at]);
+        if (waits >> PAPER_WAITS_READER & 1)
+            enroll(world);
+        if (waits >> PAPER_WAITS_COMMITTEE & 1)
+            on_paper(world, at, PAPER_EVENT_VOTED);
+        if (waits >> PAPER_WAITS_REDACTOR & 1)
+            on_paper(world, at, PAPER_EVENT_TEXT);
+        if (waits >> PAPER_WAITS_HOLD & 1)
+            on_paper(world, at, PAPER_EVENT_HELD);
+    }
+    for (int at = 0; at < world->seat_count; at++) {
+        if (seat_is_asking(&world->seats[at]))
+            on_seat(world, at, ANY(answers));
+        else if (seat_is_live(&world->seats[at]) && !world->seats[at].paused_at)
+            on_seat(world, at, SEAT_EVENT_SUBMITTED);
+    }
+}
+
+static void check_told(const struct exam_world *world, unsigned seed)
+{
+    for (int at = 0; at < PAPERS; at++) {
+        const struct paper *paper = &world->papers[at];
+        unsigned waits = paper_waits(paper);
+        ck_assert_msg(waits || paper->state == PAPER_RELEASED,
+                      "seed %u: paper %d is %s, and no one is told", seed, at,
+                      paper_state_name(paper->state));
+        for (int i = 0; i < PAPER_WAIT_COUNT; i++)
+            ck_assert_int_eq(waits >> i & 1, paper->waits_since[i] != 0);
+        check_requests(world, at);
+    }
+}
+
+static void live(unsigned seed)
+{
+    struct wf_error error = {0};
+    struct exam_world *world = exam_world_open(seed);
+    ck_assert_int_eq(
+        rules_file_read(WF_SOURCE_DIR "/deploy/exam/rules/endorsement.conf", &world->pack, &error),
+        0);
+    while (world->readers < seed % 8)
+        enroll(world);
+    while (world->paper_count < PAPERS)
+        (void)exam_world_seal(world, 1);
+    for (int i = 0; i < STEPS && !world->broken; i++)
+        step(world);
+    for (int day = 0; day < SILENT_DAYS; day++)
+        pass_day(world);
+    check_told(world, seed);
+    for (int day = 0; day < BUSY_DAYS; day++) {
+        do_as_told(world);
+        pass_day(world);
+    }
+    for (int at = 0; at < PAPERS; at++)
+        ck_assert_msg(world->papers[at].state == PAPER_RELEASED, "seed %u: paper %d stays %s", seed,
+                      at, paper_state_name(world->papers[at].state));
+    ck_assert(exam_world_replays(world));
+    exam_world_close(world);
+}
+
+START_TEST(every_paper_ends_or_waits_for_someone_who_is_told)
+{
+    for (unsigned seed = 1; seed <= HISTORIES; seed++)
+        live(seed);
+    ck_assert_uint_eq(waits_met, (1u << PAPER_WAIT_COUNT) - 1);
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("no paper waits unseen");
+    TCase *tests = tcase_create("histories");
+    tcase_set_timeout(tests, 100);
+    tcase_add_test(tests, every_paper_ends_or_waits_for_someone_who_is_told);
+    suite_add_tcase(suite, tests);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
