@@ -30,6 +30,8 @@ enum wf_audience {
     TO_RENEWING = 1 << 10, /* a person's renewal page */
     TO_ADVISOR = 1 << 12,  /* also in their list */
     TO_SELF = 1 << 13,     /* an applicant's own pages */
+    TO_REGISTRAR = 1 << 14,
+    TO_EXAM_REPORT = 1 << 15, /* it names no one */
     TO_PORTALS = TO_PORTAL | TO_PORTAL_LIST,
     TO_COORDINATORS = TO_COORDINATOR | TO_COORDINATOR_LIST | TO_OWN_LIST,
     TO_REVIEWERS = TO_REVIEWER | TO_REVIEWER_LIST,

@@ -36,7 +36,13 @@ static const struct {
     {"register MHM_P; ready; submit; assign; enrolled", "decide v1 approve"},
     {"scoring", "result ex1 fail"},
     {"failed two; appeal", "result ex1 fail 2"},
-    {"in exam-eligible; sit; part ex1 40; @2026-05-01", "tick"},
+    {"in exam-eligible; old sit; old part ex1 40; @2026-05-01", "old tick"},
+    {"in exam-eligible; sit; part", "miss"},
+    {"in exam-eligible", "sit ex1 2026-04-01"},
+    {"in exam-eligible; sit", "sit ex1 2026-04-01"},
+    {"in exam-eligible; sit", "miss"},
+    {"failed two", "retake 2 2026-03-02 2027-03-02"},
+    {"failed two", "appeal"},
     {"register; member; ethics; fee; training t1 2450; @2026-05-02", "tick"},
     {"register; @2026-07-01", "tick"},
     {"register", "extend 2026-09-30"},
@@ -149,7 +155,7 @@ static void write_letter(const struct application_effect *effect, struct wf_buff
 START_TEST(letters_say_what_people_need)
 {
     struct wf_buffer out = {0};
-    uint32_t seen = 0;
+    uint64_t seen = 0;
     char *golden = NULL;
     for (size_t i = 0; i < G_N_ELEMENTS(scenes); i++) {
         struct application_event event;
@@ -165,13 +171,13 @@ START_TEST(letters_say_what_people_need)
         for (int32_t e = 0; e < script.effects.count; e++) {
             if (script.effects.list[e].kind != APPLICATION_MAIL)
                 continue;
-            seen |= 1u << script.effects.list[e].mail;
+            seen |= UINT64_C(1) << script.effects.list[e].mail;
             write_letter(&script.effects.list[e], &out);
         }
     }
     if (getenv("TOLD_WRITE"))
         ck_assert(g_file_set_contents(GOLDEN, wf_buffer_string(&out), -1, NULL));
-    ck_assert_msg(seen == (1u << APPLICATION_MAIL_COUNT) - 1, "a letter has no scene");
+    ck_assert_msg(seen == (UINT64_C(1) << APPLICATION_MAIL_COUNT) - 1, "a letter has no scene");
     ck_assert(g_file_get_contents(GOLDEN, &golden, NULL, NULL));
     ck_assert_msg(strcmp(golden, wf_buffer_string(&out)) == 0,
                   "the letters differ: run with TOLD_WRITE=1, then git diff");

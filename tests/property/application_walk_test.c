@@ -2,6 +2,7 @@
 /* Random lives of applications: whatever comes in whatever order, the state holds, what is stored is the
  * state, numbers only grow, and nobody gets mail without a cause.  intake SPEC 2. */
 #include "application_codec.h"
+#include "application_exam.h"
 #include "application_script.h"
 #include "requirements_core.h"
 
@@ -24,12 +25,13 @@ static const char *const words[] = {
     "replace r1 r2", "replace r2 r4", "vet r2", "waive r1", "waive r2 no", "submit", "submit",
     "amend", "amend", "withdraw", "assign v1", "assign v2", "assign r1", "unassign v1",
     "decide v1 approve", "decide v2 approve", "decide v1 more", "decide v2 defer", "sit", "part",
-    "part ex1 40", "essay", "result", "result ex1 fail", "retake", "appeal", "known r1", "known r2",
-    "known r1", "report 1", "report 2", "report 1 bounced", "report 2 declined", "report 1 expired",
-    "member", "member none", "enrolled v1", "enrolled v2", "enrolled v1 no", "mail bounced",
-    "mail sent", "tick", "tick", "B: ethics", "return FA", "import FA", "received r5 teacher",
-    "unpay", "refund", "undecide", "undecide v2", "reopen", "unpart", "extend", "extend 2028-06-30",
-    "except", "except x2 - t1", "unexcept", "S: register", "S: rule approve", "S: rule more",
+    "miss", "withhold", "withhold no", "unpart ex1 2", "S: record", "S: unrecord", "part ex1 40",
+    "essay", "result", "result ex1 fail", "retake", "appeal", "known r1", "known r2", "known r1",
+    "report 1", "report 2", "report 1 bounced", "report 2 declined", "report 1 expired", "member",
+    "member none", "enrolled v1", "enrolled v2", "enrolled v1 no", "mail bounced", "mail sent",
+    "tick", "tick", "B: ethics", "return FA", "import FA", "received r5 teacher", "unpay", "refund",
+    "undecide", "undecide v2", "reopen", "unpart", "extend", "extend 2028-06-30", "except",
+    "except x2 - t1", "unexcept", "S: register", "S: rule approve", "S: rule more",
     "S: review approve", "S: review defer v2", "S: undo", "S: undo none v1", "S: recall", "dismiss",
     "dismiss a1", "S: record", "S: record 2", "S: unrecord", "S: nudge", "S: advise",
     "S: advise a1 3 two", "S: advise a1 0 -", "S: resend", "S: discount", "S: restore",
@@ -53,6 +55,7 @@ static const char *const scenes[] = {
     "split",
     "scoring",
     "failed two",
+    "in exam-eligible; sit; withhold",
     "waiting",
     "contested",
     "slowly; in endorsed",
@@ -151,6 +154,25 @@ static void assert_grants(const struct application_script *script,
                   "an endorsement that the standing has not confirmed\n%s", trace);
 }
 
+/* Each of these waits is on the registrar's Today, at once or after a time. */
+static bool is_watched(const struct application_exam *exam)
+{
+    return exam->owed_on || (exam->ready_on && exam->hold) ||
+           (exam->paper[0] && exam->part_two == EXAM_OPEN) || exam_is_appealed(exam) ||
+           exam->retake_parts;
+}
+
+static void assert_exam(const struct application_script *script, const char *trace)
+{
+    const struct application_state *after = &script->state;
+    ck_assert_msg(after->state != APPLICATION_EXAM_ELIGIBLE || !exam_is_under_way(&after->exam) ||
+                      after->due == 0,
+                  "a deadline runs while the wait is ours\n%s", trace);
+    ck_assert_msg(!after->exam.hold || !(exam_is_finished(&after->exam) ||
+                                         has_outcome(&script->effects, INTAKE_OUTCOME_EXAM_PART)),
+                  "a held result got out\n%s", trace);
+}
+
 static void assert_step(const struct application_script *script,
                         const struct application_state *before, const char *trace)
 {
@@ -191,7 +213,8 @@ static void assert_step(const struct application_script *script,
                          unreached(after) ||
             (told && (before->state != after->state || before->emerging != after->emerging ||
                       before->round != after->round || before->state == APPLICATION_SUBMITTED ||
-                      before->exam.step >= EXAM_SCHEDULED)),
+                      before->exam.step >= EXAM_SCHEDULED ||
+                      has_outcome(&script->effects, INTAKE_OUTCOME_EXAM_RESULT))),
         "mail without a cause\n%s", trace);
     ck_assert_msg(due == WF_NEVER || after->form.tell_by != 0 || after->early_count > 0 ||
                       unreached(after) > 0 || after->state == APPLICATION_HELD ||
@@ -203,7 +226,7 @@ static void assert_step(const struct application_script *script,
                       (after->state != APPLICATION_HELD && after->state != APPLICATION_REGISTERED &&
                        after->state != APPLICATION_EMERGING &&
                        after->state != APPLICATION_EXAM_ELIGIBLE) ||
-                      (after->exam.step == EXAM_SCORING && after->exam.paper[0]) ||
+                      is_watched(&after->exam) ||
                       (after->exam.step == EXAM_OVER &&
                        (requirements_bar(after) != SANCTION_NONE || after->pending.kind)),
                   "no deadline where one is promised\n%s", trace);
@@ -235,6 +258,7 @@ START_TEST(a_random_life_holds)
         ck_assert(application_script_event(&script, word, &event));
         application_script_step(&script, &event);
         assert_step(&script, before, trace);
+        assert_exam(&script, trace);
         assert_stored(&script.state, trace);
     }
     application_script_close(&script);

@@ -104,6 +104,20 @@ START_TEST(a_reviewer_who_left_hides_no_successor)
 }
 END_TEST
 
+START_TEST(an_exam_says_what_it_waits_for)
+{
+    static const char *const cases[][2] = {
+        {"in exam-eligible; sit; part; @2026-04-15", "exam-results"},
+        {"failed by delay", "exam-lapsed"},
+        {"withheld", "scoring"},
+        {"withheld; @2026-03-16", "exam-held"},
+        {"failed two; appeal", "appeal"},
+        {"failed two; retake 2 2026-03-02 2027-03-02; @2027-03-16", "exam-office"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+        expect(cases[i][0], "", cases[i][1], NULL);
+}
+END_TEST
+
 START_TEST(a_needed_rater_hides_no_one)
 {
     expect(needed[_i].events, SPARE, needed[_i].wait, needed[_i].reminded);
@@ -117,6 +131,7 @@ int main(void)
     tcase_add_loop_test(tests, a_spare_rater_changes_nothing, 0, G_N_ELEMENTS(spares));
     tcase_add_loop_test(tests, a_reviewer_who_left_hides_no_successor, 0, 2);
     tcase_add_loop_test(tests, a_needed_rater_hides_no_one, 0, G_N_ELEMENTS(needed));
+    tcase_add_test(tests, an_exam_says_what_it_waits_for);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -54,6 +54,13 @@ static inline bool exam_has_lapsed(const struct application_exam *exam,
            (state == APPLICATION_EXPIRED && exam->step == EXAM_SCHEDULED);
 }
 
+/* A part that arrives shows that it was taken.  After a retake of an earlier release, only a person can tell whether it
+ * belonged to the attempt. */
+static inline int32_t exam_parts_taken_late(const struct application_exam *exam)
+{
+    return exam->missed | (exam->attempt == 1 ? exam_parts_lapsed(exam) : 0);
+}
+
 /* Earlier releases did not keep the day of an appeal. */
 static inline bool exam_is_appealed(const struct application_exam *exam)
 {

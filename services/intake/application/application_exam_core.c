@@ -373,13 +373,9 @@ static void reopen_parts(struct application_work *work, int32_t parts)
         application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, application_today(work));
 }
 
-/* A part that arrives shows that it was taken.  After a retake of an earlier release, only a person can tell whether it
- * belonged to the attempt. */
 static void take_late(struct application_work *work, int32_t part)
 {
-    const struct application_exam *exam = &work->after->exam;
-    if (!is_of_old(work) &&
-        (exam->missed | (exam->attempt == 1 ? exam_parts_lapsed(exam) : 0)) & part)
+    if (!is_of_old(work) && exam_parts_taken_late(&work->after->exam) & part)
         reopen_parts(work, part);
 }
 
@@ -597,6 +593,8 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     while (attempts->count && attempts->list[attempts->count - 1].number >= after->exam.attempt)
         memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
     leave_time(work, 0);
+    if (after->portal[0])
+        application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
     application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, today);
     return wf_applied();
 }

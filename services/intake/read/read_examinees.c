@@ -5,7 +5,7 @@
 #include "own_case.h"
 #include "person_cards.h"
 #include "person_directory.h"
-#include "wf_category_names.h"
+#include "wf_show.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
 
@@ -156,109 +156,34 @@ static void take_file(void *context, const char *id, const struct read_brief *br
     }
 }
 
-/* ---- the answer: days only, since a time of day could be matched with a reader's work ---- */
+/* ---- the answer ---- */
 
-static void put_day(json_t *object, const char *name, wf_date day)
+#define SHOWING const struct examinee_showing
+struct examinee_showing {
+    enum wf_audience audience;
+    struct intake *intake;
+    const struct row *row;
+};
+
+static json_t *known_day(wf_date day)
 {
-    wf_put(object, name, day > 0 ? json_date(day) : NULL);
+    return day > 0 ? json_date(day) : NULL;
 }
 
-static void put_mark(json_t *object, const char *name, bool is)
-{
-    wf_put(object, name, is ? json_true() : NULL);
-}
-
-static json_t *attempt_json(const struct row *row)
-{
-    const struct application_attempt *attempt = &row->attempt;
-    json_t *shown = json_object();
-    wf_put_text(shown, "association", row->brief->association);
-    wf_put(shown, "category", json_category(row->brief->category));
-    wf_put_number(shown, "categoryNumber", row->brief->category);
-    wf_put(shown, "ageLine", json_age_line(row->brief->age_line));
-    wf_put_text(shown, "stage", row->stage);
-    wf_put_number(shown, "attempt", attempt->number);
-    put_day(shown, "on", attempt->sitting_on);
-    put_day(shown, "essaysOn", attempt->essays_on);
-    put_day(shown, "resultOn", attempt->result_on);
-    put_mark(shown, "satOne", attempt->parts & EXAM_ONE);
-    put_mark(shown, "satTwo", attempt->parts & EXAM_TWO);
-    wf_put_text(shown, "partOne", application_part_words[attempt->part_one]);
-    wf_put_text(shown, "partTwo", application_part_words[attempt->part_two]);
-    put_mark(shown, "passed", attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED);
-    wf_put_number(shown, "correct", attempt->correct);
-    wf_put_number(shown, "items", attempt->items);
-    wf_put_optional(shown, "form", attempt->form);
-    wf_put_number(shown, "scoreHundredths", attempt->score_hundredths);
-    wf_put_number(shown, "most", attempt->most);
-    wf_put_number(shown, "appeals",
-                  attempt->parts & EXAM_TWO ? __builtin_popcount((unsigned)attempt->appeals) : 0);
-    put_mark(shown, "isElsewhere", attempt->is_elsewhere);
-    put_mark(shown, "isLapsed", attempt->is_lapsed);
-    put_mark(shown, "isEarlier", row->is_earlier);
-    return shown;
-}
-
-/* What the current attempt has, and what can be done with it. */
-static void put_current(json_t *shown, const struct row *row)
-{
-    const struct application_exam *exam = &row->kept->exam;
-    const struct wf_edition *edition =
-        exam->id[0] ? wf_policy_edition(row->association, exam->sitting_on) : NULL;
-    int32_t wanted =
-        exam_parts_owed(exam) | exam->missed | (exam->attempt == 1 ? exam_parts_lapsed(exam) : 0);
-    wf_put_optional(shown, "examId", exam->id);
-    wf_put_number(shown, "questions", edition ? edition->exam_part1_items : 0);
-    put_mark(shown, "hasOne", exam_parts_in(exam) & EXAM_ONE);
-    put_mark(shown, "hasEssays", exam_parts_in(exam) & EXAM_TWO);
-    put_mark(shown, "canCorrect",
-             is_open(row) || (row->brief->state == APPLICATION_ENDORSED && row->kept->can_reopen));
-    if (exam->missed || strcmp(row->stage, "lapsed") == 0)
-        wf_put_number(shown, "unsatPart",
-                      (exam->missed | exam_parts_lapsed(exam)) & EXAM_ONE ? EXAM_PART_ONE
-                                                                          : EXAM_PART_TWO);
-    if (!is_open(row))
-        return;
-    put_mark(shown, "isOpen", true);
-    put_mark(shown, "wantsOne", exam->id[0] && wanted & EXAM_ONE);
-    put_mark(shown, "wantsEssays", exam->id[0] && wanted & EXAM_TWO);
-    put_mark(shown, "isHeld", exam->hold && exam_is_under_way(exam));
-    put_mark(shown, "canHold", !exam->hold && exam_is_under_way(exam));
-    put_mark(shown, "canSchedule", picks_waiting(NULL, row));
-    put_mark(shown, "canMove", exam->step == EXAM_SCHEDULED);
-    put_mark(shown, "canMiss", exam_is_under_way(exam) && exam_parts_owed(exam));
-    put_mark(shown, "canRecord", exam->step == EXAM_ELIGIBLE || exam->step == EXAM_FAILED);
-    put_day(shown, "eligibleUntil", exam->step == EXAM_SCORING ? 0 : row->kept->eligible_until);
-    if (exam->step != EXAM_FAILED)
-        return;
-    put_mark(shown, "canRetake", true);
-    put_mark(shown, "canAppeal",
-             exam->part_two == EXAM_NOT_PASSED && exam->resolution && !exam->appealed_on &&
-                 !exam->is_paper_gone);
-    put_mark(shown, "askedClerical", exam->appeals >> APPEAL_CLERICAL & 1);
-    put_mark(shown, "askedRescore", exam->appeals >> APPEAL_RESCORE & 1);
-    put_day(shown, "appealedOn", exam->appealed_on);
-    put_day(shown, "retakeFrom", exam->retake_from);
-    put_day(shown, "retakeOn", exam->retake_on);
-}
+#include "examinee_members.def"
 
 static json_t *row_json(const struct listing *listing, const struct row *row)
 {
-    struct intake *intake = listing->asked.intake;
-    json_t *shown = attempt_json(row);
-    if (listing->view->picks == picks_finished)
-        return shown;
-    const char *here = row->brief->association,
-               *person = own_continued(intake, row->brief->applicant);
-    const char *name = person_cards_name(intake, person, here);
-    const struct person_entry *entry = person_directory_get(intake, person);
-    wf_put_text(shown, "id", row->id);
-    wf_put_text(shown, "person", row->brief->applicant);
-    wf_put_text(shown, "name", name[0] ? name : row->id);
-    wf_put_text(shown, "email",
-                name[0] && person_entry_is_open_to(entry, here) ? entry->email : "");
-    if (!row->is_earlier)
-        put_current(shown, row);
+    struct examinee_showing at = {listing->view->picks == picks_finished ? TO_EXAM_REPORT
+                                                                         : TO_REGISTRAR,
+                                  listing->asked.intake, row};
+    json_t *shown = attempt_view(&at, 0);
+    wf_show_f *const more[] = {examinee_view, current_view, open_view, failed_view};
+    for (size_t i = 0; i < G_N_ELEMENTS(more); i++) {
+        json_auto_t *members = more[i](&at, 0);
+        if (members)
+            (void)json_object_update(shown, members);
+    }
     return shown;
 }
 

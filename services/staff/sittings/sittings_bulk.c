@@ -56,9 +56,12 @@ static bool act(struct staff_bulk *bulk)
 {
     struct staff_form *form = &bulk->form;
     struct page *page = form->page;
-    size_t count = json_array_size(staff_bulk_send(bulk, false));
+    const json_t *rows = staff_bulk_send(bulk, false);
+    size_t count = json_array_size(rows);
     if (page_has_problems(page) || page_is_waiting(page))
         return false;
+    for (size_t i = 0; !page->policy && i < count; i++)
+        staff_record_also(page, wf_text_in(json_array_get(rows, i), "association"));
     const char *url = staff_url(page, "/sittings/%s", wf_text_in(form->data, "sittingOn"));
     const char *done =
         page_say(page, form->done,

@@ -58,6 +58,7 @@ static void dress(struct page *page, json_t *row)
         add_stages(row);
         return;
     }
+    (void)json_object_del(row, "form"); /* the name of the essays' form would hide {{&form}} */
     wf_put_text(row, "stage_name", wf_label("examinee", wf_text_in(row, "stage"), ""));
     wf_put_text(row, "endorsement", wf_label("category", wf_text_in(row, "category"), ""));
     wf_put_text(row, "belongs_to", page->policy ? "" : wf_text_in(row, "association"));

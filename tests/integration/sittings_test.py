@@ -1,0 +1,130 @@
+#!/usr/bin/python3
+"""A registrar runs a sitting whose essays come late, by plain HTTP on all programs."""
+import datetime
+import json
+
+from exam_installation import ASSOCIATION, FORM, PLAIN, ExamInstallation
+from system import wait_until
+from workspace import Workspace
+
+import mailbox_reader
+import reader
+
+BASE = f"/staff/{ASSOCIATION}"
+
+
+def day(ahead):
+    return (datetime.date.today() + datetime.timedelta(ahead)).isoformat()
+
+
+def says(page, *words):
+    assert all(word in page.text for word in words), (words, page)
+    return page
+
+
+class Office:
+    def __init__(self, exams):
+        self.exams, self.workspace = exams, Workspace(exams)
+        self.registrar = self.workspace.add("registrar", ASSOCIATION, name="Regina Example")
+        self.coordinator = self.workspace.add("coordinator", ASSOCIATION)
+        self.sitter, self.absent = exams.cases
+        self.exam, self.sitting = f"sitting-{day(2)}", f"{BASE}/sittings/{day(3)}"
+
+    def page_of(self, case):
+        return self.registrar.get(f"{BASE}/examinees/{case.id}")
+
+    def letters(self, words):
+        return [letter for letter in mailbox_reader.letters(self.exams.state) if words in letter.subject]
+
+    def mailed(self, words, count=1):
+        wait_until(f"{count} letters: {words}", lambda: len(self.letters(words)) == count)
+
+    def advance(self, span):
+        self.exams.advance(span)
+        self.registrar.sign_in()
+        self.coordinator.sign_in()
+
+    def hand_in(self):
+        self.exams.publish(self.sitter.event(
+            "exam.essay.submitted", {"examId": self.exam, "form": FORM, "language": "en", "answers": list(PLAIN)}))
+
+
+def schedules_and_moves(office):
+    form = says(office.registrar.get(f"{BASE}/today"), "2 examinees wait for a day").follow("Schedule your first sitting")
+    says(form.submit("Schedule them", sittingOn=day(2)), "Please check at least one examinee.")
+    says(form.follow("Check all").submit("Schedule them", sittingOn="2020-01-01"), "Left out", "before the application was approved")
+    page = says(form.follow("Check all").submit("Schedule them", sittingOn=day(2)), "Scheduled: 2 examinees.")
+    page = page.follow("Move examinees").follow("Check all").submit("Move them", sittingOn=day(3))
+    says(page.follow("Hold the results").submit("Hold the results"), "Results on hold: 2.")
+    office.mailed("Your exam is on", 2)
+    office.mailed("Your exam has moved", 2)
+
+
+def a_delay_warns_and_fails_no_one(office):
+    office.advance("40d")
+    says(office.registrar.get(f"{BASE}/today"), "Essays or part one are missing for 2 examinees")
+    says(office.coordinator.get(f"{BASE}/today"), f"Exam results of {office.sitter.name} are missing")
+    says(office.page_of(office.absent).follow("Record an absence").submit("Record the absence", reason="Ill"), "Absent.")
+    office.mailed("Please choose a new day")
+    wait_until("the condition", lambda: "exam-results-missing" in office.exams.conditions())
+    form = office.page_of(office.sitter).follow("Enter part one")
+    says(form.submit("Save the score", correct="61"), "from 0 to 60")
+    page = says(form.submit("Save the score", correct="35"), "Not passed, 35 of 60")
+    says(page.follow("Correct part one").submit("Correct the score", correct="53", reason="Swapped digits"), "Passed, 53 of 60")
+
+
+def nothing_held_gets_out(office):
+    exams = office.exams
+    office.hand_in()
+    for examiner in exams.asked(2):
+        desk = reader.sign_in(exams.fresh_link(examiner))
+        desk.score(wait_until("a seat", desk.codes)[0], {f"trait{number}": 1 for number in range(1, 5)})
+    wait_until("the held result", lambda: "Ready to release" in office.page_of(office.sitter).text)
+    office.advance("16d")
+    says(office.coordinator.get(f"{BASE}/today"), "is still held")
+    assert not exams.told("exam.part.recorded") + exams.told("exam.result.released") + office.letters("Your exam results")
+    seen = json.dumps([exams.told("application.corrected"), exams.doors.ctl("show", office.sitter.id)])
+    seen += exams.said("people", "export", office.sitter.person, "--association", ASSOCIATION, "--json")
+    assert "sittingOn" in seen and not any(word in seen for word in ('passed"', '"correct"', "Swapped")), seen
+    page = office.registrar.get(f"{BASE}/today").follow("Look them over")
+    says(says(page, "Passed, 53 of 60", "Not passed").submit("Release the results"), "The hold has ended for 1 examinee.")
+    office.mailed("Your exam results")
+
+
+def retakes_appeals_and_wrong_essays(office):
+    page = office.page_of(office.sitter).follow("Enter a request for a retake").submit("Save the request", sittingOn=day(400))
+    page = says(page.follow("Enter an appeal").submit("Save the appeal", kind="APPEAL_RESCORE"), "has no result yet")
+    office.mailed("We have your request for a retake")
+    office.mailed("We have your appeal")
+    says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "appealed, and waits", "asked for a retake on")
+    says(page.follow("replace the essays").submit("Take back the essays", reason="Another's"), "A part is missing.")
+    office.mailed("Please disregard")
+    office.hand_in()
+    says(office.page_of(office.sitter), "Being scored.")
+
+
+def the_network_sees_all_but_its_own(office):
+    member = office.workspace.add("registrar", "network", name=office.sitter.name)
+    page = says(member.get(f"/staff/network/sittings/{day(3)}"), "is left out")
+    assert office.sitter.id not in page.html
+    assert member.get(f"/staff/network/examinees/{office.sitter.id}").status == 403
+    page = member.get("/staff/network/examinees").submit("Find", name=office.absent.name).follow(office.absent.name)
+    for ahead, passed in ((10, "part-one"), (20, "part-two")):
+        page = page.follow("from elsewhere").submit("Save the result", untilOn=day(ahead), requirement=passed, reason="A letter")
+    assert says(page, "Passed.").text.count(", elsewhere") == 2, page
+    says(page.follow("Take back the results").submit("Take them back", reason="A namesake's"), "Absent.")
+    assert office.registrar.get(f"{BASE}/applications/{office.absent.id}").status == 404
+
+
+def main():
+    with ExamInstallation(mentors=2, readers=2) as exams:
+        office = Office(exams)
+        schedules_and_moves(office)
+        a_delay_warns_and_fails_no_one(office)
+        nothing_held_gets_out(office)
+        retakes_appeals_and_wrong_essays(office)
+        the_network_sees_all_but_its_own(office)
+
+
+if __name__ == "__main__":
+    main()
