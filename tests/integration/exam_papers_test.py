@@ -154,7 +154,8 @@ def main():
         a_correction_holds_the_result(office, second)
         a_committee_decides(office, late.reader)
         a_late_slip_is_put_right(office, second)
-        assert not [name for name in exams.conditions() if name.startswith("paper-")]
+        exams.advance("8d")
+        wait_until("no condition", lambda: not [name for name in exams.conditions() if name.startswith("paper-")])
     print("exam_papers_test: ok")
 
 

@@ -157,7 +157,7 @@ struct wf_worker {
         char detail[160];
     } conditions[WF_CONDITION_COUNT];
     wf_time crowded_at; /* when an act last filled the queue to the busy mark; 0: never */
-    wf_time stuck_since, refusing_since, refused_at, next_watch;
+    wf_time stuck_since, refusing_since, refused_at, next_watch, watched_hour;
     unsigned watched; /* the next of the domain's watched conditions */
     uint64_t recount; /* bit per condition whose count a commit has changed */
     wf_time next_recount;

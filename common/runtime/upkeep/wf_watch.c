@@ -104,13 +104,26 @@ static int recount(struct wf_worker *worker, struct wf_error *error)
     return 0;
 }
 
+/* All are counted in each new hour of business time, so the status follows a sandbox's clock at once. */
+static int count_hourly(struct wf_worker *worker, struct wf_error *error)
+{
+    wf_time before = worker->watched_hour;
+    worker->watched_hour = worker->business / WF_HOUR;
+    if (!before || before == worker->watched_hour)
+        return 0;
+    for (size_t i = 0; i < worker->domain->watched_count; i++)
+        if (count_waiting(worker, &worker->domain->watched[i], error))
+            return -1;
+    return 0;
+}
+
 int wf_watch_turn(struct wf_worker *worker, struct wf_error *error)
 {
     const struct wf_domain *domain = worker->domain;
     watch_doors(worker);
     if (domain->service != WF_AUDIT)
         watch_store(worker);
-    if (recount(worker, error))
+    if (recount(worker, error) || count_hourly(worker, error))
         return -1;
     if (!domain->watched_count || worker->monotonic < worker->next_watch)
         return 0;
