@@ -213,6 +213,7 @@ class House:
             "key": (self.browser("gateway"), "/.well-known/jwks.json", r"keys/([\w-]+)"),
             "mail": (self.browser("gateway"), "/sandbox/mail", r'href="/sandbox/mail/(.*?)"'),
             "line": (self.staff["coordinator"], f"/staff/{HOME}/today", r"/today/(\w+)/(?:aside|back)"),
+            "invitee": (self.staff["chief-reader"], f"/staff/{HOME}/readers?find=Invitee", r"/readers/(\w{26})"),
             "paper": (self.readers.get("redactor"), "/", r"/check/(\w+)"),
             "handle": (self.staff["chief-reader"], f"/staff/{HOME}/papers", r"/papers/(\w+)"),
             "seat": (self.readers.get("reader"), "/", r"/seat/(\w+)"),
@@ -356,6 +357,7 @@ class Trial:
         to = f"{message.receiver}/{message.kind}/{to}" if message.kind else to
         can_move = HOME in f"{to} {data}" and "own" not in self.flags
         senders = ["coordinator", "concerned", "operations", "other-coordinator"]
+        senders += ["chief-reader", "other-chief-reader", "registrar"] if "chief-reader" in self.row.who else []
         senders += list(house.portals) if "portal" in message.senders else []
         for who, is_away in itertools.product(senders, (False, True)):
             if is_away and not (can_move and who.startswith("other-")):

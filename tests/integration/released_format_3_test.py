@@ -130,6 +130,7 @@ def check_exam(system):
     desk.score(link["seat"].rpartition("/")[2], {"trait1": 5, "trait2": 4, "trait3": 4, "trait4": 4})
     portal = HttpPortal(system, "demo-massaimh")
     wait_until("the result", lambda: "result" in portal.get("/v1/applications/" + link["application"]).json["exam"])
+    assert system.doors.run("exam", "replay") == 0
 
 
 def everything_about(system, robin, portal, association, application):

@@ -25,9 +25,9 @@ int pool_answer_loads(void *service, struct wf_worker *worker, const ProtobufCMe
     json_auto_t *loads = json_object();
     const json_t *readers = json_object_get(asked, "readers");
     (void)service, (void)id, (void)error;
-    for (size_t i = 0; i < json_array_size(readers); i++)
-        (void)json_object_set_new(loads, json_string_value(json_array_get(readers, i)),
-                                  json_pack("{s:i s:i}", "given", 0, "holds", 0));
+    for (size_t i = 0; json_is_string(json_array_get(readers, i)); i++)
+        wf_put(loads, json_string_value(json_array_get(readers, i)),
+               json_pack("{s:i s:i}", "given", 0, "holds", 0));
     for (int32_t i = 0; pool && i < pool->reader_count; i++)
         if (json_object_get(loads, pool->readers[i].id))
             wf_put(loads, pool->readers[i].id,

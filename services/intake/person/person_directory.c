@@ -6,6 +6,7 @@
 #include "person_check.h"
 #include "person_codec.h"
 #include "person_doubts.h"
+#include "reader_roll.h"
 #include "wf_arena.h"
 #include "wf_log.h"
 #include "wf_mirror.h"
@@ -557,6 +558,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
         if (strcmp(person_directory_get(intake, load->id)->name, card->name) == 0)
             return 0;
     } else {
+        reader_roll_meet(intake, state->reader);
         person_doubts_note(intake, load->id, state);
     }
     g_autoptr(GPtrArray) addresses = g_ptr_array_new_with_free_func(free_address);

@@ -9,6 +9,7 @@ struct reader_roll {
     struct wf_mirror *mirror;
     GPtrArray *entries;
     GHashTable *by_id;
+    bool is_seeded;
 };
 
 static void free_entry(void *entry)
@@ -40,6 +41,8 @@ static int read_entry(const struct intake *intake, const struct wf_load *load,
     explicit_bzero(&entry->card, sizeof entry->card);
     if (reader_read(&load->fields, &entry->state, error))
         return -1;
+    if (entry->state.state != READER_KNOWN) /* their record was faster */
+        return 0;
     memcpy(entry->card.id, entry->state.person, sizeof entry->card.id);
     bool failed = wf_people_read(store, intake->person_key, &entry->card, 1, error) ||
                   wf_store_load(store, &record, 1, error) ||
@@ -78,24 +81,35 @@ void reader_roll_touch(struct wf_plan *plan, const char *id)
     wf_mirror_touch(plan, &source, id);
 }
 
-/* Earlier releases left no stamps. */
-static int open_roll(struct intake *intake, struct wf_error *error)
+static struct reader_roll *roll_of(struct intake *intake)
+{
+    if (!intake->readers) {
+        intake->readers = g_new0(struct reader_roll, 1);
+        intake->readers->mirror = wf_mirror_create(&source, intake);
+        intake->readers->entries = g_ptr_array_new_with_free_func(free_entry);
+        intake->readers->by_id = g_hash_table_new(g_str_hash, g_str_equal);
+    }
+    return intake->readers;
+}
+
+void reader_roll_meet(struct intake *intake, const char *id)
+{
+    if (id[0] && !g_hash_table_contains(roll_of(intake)->by_id, id))
+        wf_mirror_doubt(intake->readers->mirror, id);
+}
+
+static int seed(struct intake *intake, struct wf_error *error)
 {
     g_auto(GStrv) accounts = reader_index(intake, READER_INDEX, error);
-    if (!accounts)
-        return -1;
-    intake->readers = g_new(struct reader_roll, 1);
-    *intake->readers = (struct reader_roll){wf_mirror_create(&source, intake),
-                                            g_ptr_array_new_with_free_func(free_entry),
-                                            g_hash_table_new(g_str_hash, g_str_equal)};
-    for (char **account = accounts; *account; account++)
-        wf_mirror_doubt(intake->readers->mirror, *account);
-    return 0;
+    for (size_t i = 0; accounts && accounts[i]; i++)
+        reader_roll_meet(intake, accounts[i]);
+    intake->readers->is_seeded = accounts != NULL;
+    return accounts ? 0 : -1;
 }
 
 const GPtrArray *reader_roll(struct intake *intake, struct wf_error *error)
 {
-    if ((!intake->readers && open_roll(intake, error)) ||
+    if ((!roll_of(intake)->is_seeded && seed(intake, error)) ||
         wf_mirror_refresh(intake->readers->mirror, wf_worker_store(intake->worker), error))
         return NULL;
     return intake->readers->entries;

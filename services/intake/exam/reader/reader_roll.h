@@ -22,6 +22,8 @@ const GPtrArray *reader_roll(struct intake *intake, struct wf_error *error);
 const struct reader_entry *reader_roll_find(struct intake *intake, const char *id,
                                             struct wf_error *error);
 void reader_roll_touch(struct wf_plan *plan, const char *id);
+/* Earlier releases left no stamps, and the first no index either, so others say which readers exist. */
+void reader_roll_meet(struct intake *intake, const char *id);
 void reader_roll_close(struct intake *intake);
 
 bool reader_has_address(const struct reader_entry *entry, const char *email);
