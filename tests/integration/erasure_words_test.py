@@ -435,6 +435,18 @@ def erased_ratings_are_repaired(system, case):
     assert system.redis("HGET", record, "head", raw=True) == head
 
 
+def invite_a_reader(system):
+    """Returns the chief reader's page of them, and their own details."""
+    chief = Workspace(system).add("chief-reader", ASSOCIATION, name="Cleo Chief")
+    name = word("reader_invited.name")
+    reader = types.SimpleNamespace(key=name, address=word("reader_invited.email") + "@home.example", used=set())
+    good(chief.get(BASE + "/readers/invite").submit("Send", name=name, email=reader.address, qualified="MHS"))
+    desk = Member(types.SimpleNamespace(port=system.port + 1))
+    good(desk.sign_in(system.fresh_link(reader)).follow("My details").submit(
+        "Save", people="Ann " + word("reader_details_set.people"), workplaces=word("reader_details_set.workplaces")))
+    return chief.get(BASE + "/readers").follow(name), desk.get("/details")
+
+
 def check_all(system, hook, bodies):
     examinee, file = system.cases[0], application(7500, PORTAL, association=OTHER, region="US-VA")
     file.person = examinee.person
@@ -453,12 +465,13 @@ def check_all(system, hook, bodies):
     imported, watcher, member = import_someone(system), watch(system, entry), employ(system, robin)
     untied = tie_and_untie(system, robin, Workspace(system).add("auditor", ASSOCIATION, name="Sten Stays"), examinee.person)
     assert untied in str(system.doors.ctl("people", "export", examinee.person, "--association", ASSOCIATION)), "her copy lacks it"
+    invited = invite_a_reader(system)
     with noting(asked):
         only_ask(system, robin, ops, entry)
     system.wait_quiet()
 
     def look():
-        return list(shown(system, robin, ops, (examinee, file), entry, exam))
+        return [*shown(system, robin, ops, (examinee, file), entry, exam), *(page.member.get(page.path).html for page in invited)]
 
     def tour():
         return [page.html for page in robin.tour(BASE)]
@@ -493,6 +506,7 @@ def check_all(system, hook, bodies):
     lost = found_in(seen) - others - assert_gone(others - shared)
     assert not lost, f"{ASSOCIATION} lost {fields_of(lost)}"
 
+    good(invited[0].follow("End their").submit("End").follow("Erase").submit("Erase"))
     bounce(system, examinee, robin)
     good(visitor(system).send(watcher, {"do": "stop_all"}))
     system.doors.ctl("staff", "erase", member.email, "--reason", word("deed.reason"))

@@ -113,12 +113,28 @@ def check_others(workspace, chief, ann):
 def check_double_and_erasure(exams, chief, ann, anns):
     page, twin = page_of(chief, ann), Examiner(14)
     twin.address = ann.address
+    canary = Examiner(15)
+    canary.key = "canary-15"
+    exams.enrol(canary, active=False)
     exams.enrol(twin)
+    assert canary.name not in chief.get(BASE + "/readers").text
     shows(chief, page_of(chief, twin).path, "Entered twice.")
     page.follow("End their reading").submit("End").follow("Erase").submit("Erase for good")
     shows(chief, page_of(chief, twin).path, "Reading.")
     exams.wait_quiet()
     assert chief.get(page.path).status == 404 and anns.get("/details").status == 403
+
+
+def check_asked_again(exams, chief):
+    """Both readers let their offers expire, and there is no one else."""
+    wait_until("two offers", lambda: chief.get(BASE + "/readers").text.count("without a result: 1") == 2)
+
+    def offers():
+        return sum(row["seats"] for row in exams.doors.ctl("exam", "workload"))
+
+    before = offers()
+    exams.advance("7d")
+    wait_until("two new offers", lambda: offers() == before + 2)
 
 
 def check_limit(exams):
@@ -138,6 +154,7 @@ def main():
         check_others(workspace, chief, ann)
         check_double_and_erasure(exams, chief, ann, anns)
         check_limit(exams)
+        check_asked_again(exams, chief)
     print("readers_by_name_test: ok")
 
 

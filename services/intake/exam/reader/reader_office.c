@@ -37,7 +37,9 @@ static bool is_reader(const struct reader_state *state)
 static bool is_theirs(const struct viewing *viewing, const struct reader_entry *entry)
 {
     struct person_associations serves;
-    if (!is_reader(&entry->state))
+    bool is_spent_canary =
+        !entry->state.enrolment.active && g_str_has_prefix(entry->state.person, "canary-");
+    if (!is_reader(&entry->state) || is_spent_canary)
         return false;
     if (strcmp(viewing->place, STAFF_NETWORK) == 0)
         return true;
