@@ -52,7 +52,7 @@ class Office:
 def schedules_and_moves(office):
     form = says(office.registrar.get(f"{BASE}/today"), "2 examinees wait for a day").follow("Schedule your first sitting")
     says(form.submit("Schedule them", sittingOn=day(2)), "Please check at least one examinee.")
-    says(form.follow("Check all").submit("Schedule them", sittingOn="2020-01-01"), "Left out", "before the application was approved")
+    says(form.follow("Check all").submit("Schedule them", sittingOn="2020-01-01"), "Left out", "earliest date for the sitting")
     page = says(form.follow("Check all").submit("Schedule them", sittingOn=day(2)), "Scheduled: 2 examinees.")
     page = page.follow("Move examinees").follow("Check all").submit("Move them", sittingOn=day(3))
     says(page.follow("Hold the results").submit("Hold the results"), "Results on hold: 2.")

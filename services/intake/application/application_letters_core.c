@@ -26,6 +26,9 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
         return; /* an advisor must not read that the applicant withdrew, or came back */
     if (is_spared(after, mail))
         return;
+    if (mail == APPLICATION_MAIL_EXPIRING &&
+        (exam_is_appealed(&after->exam) || after->exam.retake_parts))
+        return; /* it does not expire while the wait is ours */
     if (mail == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
         requirements_bar(after) == BAR_NOT_NEEDED)
         return; /* it would promise a decision that will not come */

@@ -145,6 +145,9 @@ static void take_file(void *context, const char *id, const struct read_brief *br
     struct row row = {.id = id, .brief = brief, .kept = read_exam_of(brief)};
     if (!row.kept || !(row.association = wf_policy_association(book, brief->association)))
         return;
+    /* The canary's invented examinees would fill the lists and spoil the report. */
+    if (brief->state == APPLICATION_WITHDRAWN && g_str_has_prefix(id, "canary-"))
+        return;
     application_sum_up_attempt(&row.kept->exam, &row.attempt);
     row.stage = stage_of(&row, wf_policy_local_date(book, row.association, listing->asked.now));
     offer(listing, &row);

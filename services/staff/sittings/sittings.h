@@ -15,6 +15,8 @@ json_t *sittings_open_examinee(struct page *page);
 /* 0 unless the text is a date in its one spelling, "2027-03-02". */
 wf_date sittings_date(const char *text);
 const struct page_answer *sittings_send(struct staff_form *form, struct page_call call);
+/* Intake names the fields of a refusal as portals know them. */
+const char *sittings_refusal(struct page *page, const char *text);
 /* Reads the day of a sitting into an ExamScheduled. */
 extern const struct staff_field sitting_field;
 

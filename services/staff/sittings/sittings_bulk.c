@@ -71,6 +71,11 @@ static bool act(struct staff_bulk *bulk)
         return true;
     }
     (void)staff_bulk_count(bulk);
+    const json_t *out = json_object_get(form->facts, "out");
+    for (size_t i = 0; i < json_array_size(out); i++) {
+        json_t *row = json_array_get(out, i);
+        wf_put_text(row, "refusal", sittings_refusal(page, wf_text_in(row, "refusal")));
+    }
     wf_put_text(form->facts, "lead", done);
     wf_put_text(form->facts, "url", url);
     staff_form_show(form, "sittings_left_out.html");

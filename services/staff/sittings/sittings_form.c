@@ -7,10 +7,24 @@
 
 enum { WORD_MOST = 64 };
 
+const char *sittings_refusal(struct page *page, const char *text)
+{
+    GString *said = g_string_new(text);
+    (void)g_string_replace(said, "`sittingOn`", TEXT_THE_SITTING, 0);
+    (void)g_string_replace(said, "`requestedOn`", TEXT_THE_REQUEST, 0);
+    return page_own(page, g_string_free(said, false));
+}
+
 const struct page_answer *sittings_send(struct staff_form *form, struct page_call call)
 {
     call.to = page_format(form->page, "intake/application/%s", form->id);
-    return page_act(form->page, &call);
+    call.is_optional = true;
+    const struct page_answer *answer = page_act(form->page, &call);
+    if (answer->has_come && !answer->is_ok)
+        page_problem(form->page, NULL,
+                     answer->text[0] ? sittings_refusal(form->page, answer->text)
+                                     : TEXT_UNANSWERED);
+    return answer;
 }
 
 /* ---- fields ---- */
