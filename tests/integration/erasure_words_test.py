@@ -230,6 +230,8 @@ def sit_the_exam(system, case):
                            ("unblind_requested", ("unblind", "request", handle)),
                            ("paper_hold_ordered", ("resume", handle))):
         system.doors.run("exam", *command, "--reason", word(field + ".reason"), "--as", "ann")
+    Workspace(system).add("committee", ASSOCIATION, name="Cam Member").post(
+        f"{BASE}/committee/{handle}", proposal="0", reason=word("committee_voted.reason"), **{f"trait{n}": "3" for n in range(1, 5)})
     return handle, browser, f"/seat/{code}"
 
 

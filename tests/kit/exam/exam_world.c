@@ -376,9 +376,14 @@ struct wf_verdict exam_world_give(struct exam_world *world, enum world_kind to, 
         second = exam_world_event(to);
         memcpy(second, event, machines[to]->event_size);
     }
+    uint64_t random = world->random;
     struct wf_verdict verdict = give_once(world, to, at, event);
-    if (second)
+    if (second) {
+        /* With other entropy, a paper that lost the draw for the shelf could win it the second time. */
+        if (to == WORLD_POOL)
+            world->random = random;
         give_again(world, to, at, second);
+    }
     return verdict;
 }
 
