@@ -36,6 +36,10 @@ enum {
     STAFF_WITH_TODAY = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_EXAM_OFFICE
 };
 
+/* With a sitting's day, the kind of the bulk act that imports its scores and essays. */
+#define STAFF_EXAM_IMPORT "exam-"
+enum { STAFF_REPORT_GROUP = 10 }; /* papers whose readers' agreement is only told together */
+
 /* Whether the exam office at `place` handles this association's exams. */
 static inline bool wf_office_serves(const char *place, const char *association)
 {

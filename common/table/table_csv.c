@@ -81,7 +81,7 @@ static int read_quoted(struct csv *csv, struct wf_error *error)
                 return 0;
         }
         wf_buffer_append(&csv->cell, csv->at, 1);
-        if (csv->cell.length > WF_TABLE_CELL_MAX)
+        if (csv->cell.length > table_cell_max(csv->table))
             break;
     }
     return wf_fail(error, WF_INVALID,

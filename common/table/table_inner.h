@@ -8,6 +8,7 @@
 
 /* Counts bytes that are unpacked or kept.  Fails once they are out of proportion to the file. */
 int table_spend(struct wf_table *table, size_t bytes, struct wf_error *error) WF_MUST_CHECK;
+size_t table_cell_max(const struct wf_table *table);
 /* Adds a sheet without rows, and returns it for its flags.  It moves when the next is added. */
 struct wf_table_sheet *table_add_sheet(struct wf_table *table, const char *name);
 /* The rows that follow are this sheet's. */
@@ -28,6 +29,10 @@ int table_merge(struct wf_table *table, size_t column, size_t first, size_t last
                 struct wf_error *error) WF_MUST_CHECK;
 /* After the sheet's last cell.  A sheet with a fault keeps no rows. */
 struct wf_table_sheet *table_end(struct wf_table *table, const char *fault);
+
+/* Reads a table whose cells may hold whole essays, and takes what it unpacks off `work_left`. */
+int table_read_prose(struct wf_bytes file, unsigned rows_max, size_t *work_left,
+                     struct wf_table **table, struct wf_error *error) WF_MUST_CHECK;
 
 /* Fails, and says how to save a file of the format `name` ("a PDF") so that it can be read. */
 int table_other_format(const char *name, struct wf_error *error) WF_MUST_CHECK;

@@ -1,13 +1,13 @@
 /* Reads a spreadsheet: a zip archive (libzip) of XML (expat).  The file is untrusted, so what it unpacks to and
  * its element depth are limited, and a document type is refused. */
 #include "table_inner.h"
+#include "table_zip.h"
 
 #include <expat.h>
 #include <glib.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <zip.h>
 
 enum { DEPTH_MAX = 32, PIECE = 64 * 1024, SHEETS_MAX = 200 };
 
@@ -59,21 +59,6 @@ static void spoil(struct book *book, const char *why)
 }
 
 /* ---- parts ---- */
-
-/* Names may carry a prefix: "x:row". */
-static bool is(const char *name, const char *wanted)
-{
-    const char *colon = strrchr(name, ':');
-    return strcmp(colon ? colon + 1 : name, wanted) == 0;
-}
-
-static const char *attribute(const char **attributes, const char *name)
-{
-    for (size_t i = 0; attributes[i]; i += 2)
-        if (is(attributes[i], name))
-            return attributes[i + 1];
-    return "";
-}
 
 static bool is_set(const char **attributes, const char *name)
 {
@@ -278,7 +263,7 @@ static void take_text(void *context, const char *text, int length)
     struct book *book = context;
     if (!book->takes_text || book->is_phonetic)
         return;
-    if (book->text->len + (size_t)length > WF_TABLE_CELL_MAX + PIECE)
+    if (book->text->len + (size_t)length > table_cell_max(book->table) + PIECE)
         spoil(book, "has a text without end");
     else
         (void)g_string_append_len(book->text, text, length);
@@ -510,18 +495,6 @@ static int read_book(struct book *book)
     read_sheets(book, false);
     read_sheets(book, true);
     return 0;
-}
-
-static zip_t *open_archive(struct wf_bytes file)
-{
-    zip_error_t reason;
-    zip_error_init(&reason);
-    zip_source_t *source = zip_source_buffer_create(file.data, file.length, 0, &reason);
-    zip_t *archive = source ? zip_open_from_source(source, ZIP_RDONLY, &reason) : NULL;
-    if (source && !archive)
-        zip_source_free(source);
-    zip_error_fini(&reason);
-    return archive;
 }
 
 int table_xlsx(struct wf_bytes file, struct wf_table *table, struct wf_error *error)

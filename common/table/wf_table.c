@@ -11,6 +11,7 @@ enum {
     WORK_FREE = 2 << 20,
     WORK_PER_BYTE = 60,
     UPLOAD_WORK_MAX = 64 << 20,
+    PROSE_CELL_MAX = 256 << 10,
     MARKS_MAX = 64 /* separate accents in a cell */
 };
 
@@ -29,7 +30,7 @@ struct wf_table {
     GStringChunk *texts;
     GPtrArray *cells;
     GArray *rows, *sheets;
-    size_t chosen, work_left;
+    size_t chosen, work_left, cell_max;
     unsigned rows_max;
     bool is_csv;
 };
@@ -68,6 +69,11 @@ int table_spend(struct wf_table *table, size_t bytes, struct wf_error *error)
     return fits ? 0
                 : wf_fail(error, WF_INVALID,
                           "the file holds too much: copy only the list to a new file");
+}
+
+size_t table_cell_max(const struct wf_table *table)
+{
+    return table->cell_max;
 }
 
 struct wf_table_sheet *table_add_sheet(struct wf_table *table, const char *name)
@@ -174,9 +180,9 @@ int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, stru
     if (column >= WF_TABLE_COLUMNS_MAX)
         return wf_fail(error, WF_INVALID, "row %u has more than %d columns", row->number,
                        WF_TABLE_COLUMNS_MAX);
-    if (text.length > WF_TABLE_CELL_MAX)
-        return wf_fail(error, WF_INVALID, "row %u has a text of more than %d characters",
-                       row->number, WF_TABLE_CELL_MAX);
+    if (text.length > table->cell_max)
+        return wf_fail(error, WF_INVALID, "row %u has a text of more than %zu characters",
+                       row->number, table->cell_max);
     if (column < row->count)
         return wf_fail(error, WF_INVALID, "row %u of the file names a column twice", row->number);
     if (table_spend(table, sizeof(char *) * (column - row->count), error))
@@ -329,7 +335,7 @@ static int choose_first(struct wf_table *table, struct wf_error *error)
                : 0;
 }
 
-static int read_table(struct wf_bytes file, unsigned rows_max, size_t work_max,
+static int read_table(struct wf_bytes file, unsigned rows_max, size_t work_max, size_t cell_max,
                       struct wf_table **result, struct wf_error *error)
 {
     struct wf_table *table = calloc(1, sizeof *table);
@@ -339,6 +345,7 @@ static int read_table(struct wf_bytes file, unsigned rows_max, size_t work_max,
     table->rows = g_array_new(FALSE, FALSE, sizeof(struct row));
     table->sheets = g_array_new(FALSE, FALSE, sizeof(struct sheet));
     table->rows_max = rows_max;
+    table->cell_max = cell_max;
     table->work_left = MIN(work_max, WORK_FREE + WORK_PER_BYTE * file.length);
     *result = table;
     if (read_any(file, table, error) == 0 && choose_first(table, error) == 0)
@@ -359,13 +366,24 @@ int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error
     *table = NULL;
     return check_size(file.length, WF_TABLE_FILE_MAX, error)
                ? -1
-               : read_table(file, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX, table, error);
+               : read_table(file, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX, WF_TABLE_CELL_MAX,
+                            table, error);
 }
 
 int wf_table_read_upload(struct wf_bytes file, unsigned rows_max, struct wf_table **table,
                          struct wf_error *error)
 {
-    return read_table(file, rows_max, UPLOAD_WORK_MAX, table, error);
+    return read_table(file, rows_max, UPLOAD_WORK_MAX, WF_TABLE_CELL_MAX, table, error);
+}
+
+int table_read_prose(struct wf_bytes file, unsigned rows_max, size_t *work_left,
+                     struct wf_table **table, struct wf_error *error)
+{
+    size_t allowed =
+        MIN(MIN(*work_left, (size_t)UPLOAD_WORK_MAX), WORK_FREE + WORK_PER_BYTE * file.length);
+    int result = read_table(file, rows_max, allowed, PROSE_CELL_MAX, table, error);
+    *work_left -= allowed - (*table ? (*table)->work_left : 0);
+    return result;
 }
 
 static int load(const char *path, size_t most, struct wf_buffer *bytes, struct wf_error *error)
@@ -393,7 +411,7 @@ static int read_path(const char *path, bool is_large, struct wf_table **table,
     int result = load(path, is_large ? WF_TABLE_LARGE_FILE_MAX : WF_TABLE_FILE_MAX, &bytes, error);
     if (!result && is_large)
         result = read_table(wf_buffer_bytes(&bytes), WF_TABLE_LARGE_ROWS_MAX,
-                            (size_t)16 * WF_TABLE_LARGE_FILE_MAX, table, error);
+                            (size_t)16 * WF_TABLE_LARGE_FILE_MAX, WF_TABLE_CELL_MAX, table, error);
     else if (!result)
         result = wf_table_read(wf_buffer_bytes(&bytes), table, error);
     wf_buffer_fini(&bytes);

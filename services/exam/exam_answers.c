@@ -241,6 +241,7 @@ static int answer_stats(void *service, struct wf_worker *worker, const ProtobufC
 }
 
 const struct wf_question exam_questions[] = {
+    {WF_MESSAGE_EXAM_AGREEMENT_ASKED, NULL, NULL, exam_answer_agreement},
     {WF_MESSAGE_EXAM_STATS, NULL, NULL, answer_stats},
     {WF_MESSAGE_EXAM_LIST, NULL, NULL, answer_list},
     {WF_MESSAGE_READER_LOADS_READ, &pool_machine, NULL, pool_answer_loads},

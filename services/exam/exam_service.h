@@ -134,6 +134,10 @@ bool exam_gate_agrees(struct exam_service *service, const char *handle, const st
 
 /* Statistics of released papers, one row per form; NULL if the store did not answer.  SPEC 6.7. */
 json_t *exam_stats(struct exam_service *service, struct wf_worker *worker, struct wf_error *error);
+/* exam_agreement.c */
+int exam_answer_agreement(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error);
 
 /* Name of the index that holds the sealed text of a paper and its wrapped key: members "text" and "key". */
 enum { EXAM_INDEX_MAX = WF_ID_MAX + 8 };

@@ -28,6 +28,7 @@
 #include "reader_office.h"
 #include "reader_people.h"
 #include "reader_roll.h"
+#include "report.h"
 #include "staff_log.h"
 #include "watcher_codec.h"
 #include "wf_arena.h"
@@ -321,6 +322,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_RESULT_ASKED, NULL, NULL, account_result_answer},
     {WF_MESSAGE_DEEDS_ASKED, &staff_log_machine, NULL, staff_log_answer},
     {WF_MESSAGE_BULKS_READ, NULL, NULL, bulk_views_answer},
+    {WF_MESSAGE_ESSAYS_ASKED, NULL, NULL, report_essays_answer},
     {WF_MESSAGE_TEXTS_ASKED, NULL, NULL, erasure_texts_answer},
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},

@@ -45,6 +45,7 @@ enum staff_method {
     STAFF_POST,   /* up to 512 KiB */
     STAFF_UPLOAD, /* a POST of up to 8 MiB */
     STAFF_DOCUMENT, /* the same, but it may take minutes.  One that is too large leads to a GET with STAFF_TOO_LARGE */
+    STAFF_FILES,    /* like STAFF_DOCUMENT, but up to 32 MiB */
     STAFF_PERSONAL, /* a POST about one's own account, which auditors may send too */
     STAFF_SEARCH /* a POST that changes nothing and needs no token: it keeps names out of addresses */
 };

@@ -16,7 +16,8 @@ enum {
     DOCUMENT_PLACES = 16,
     VISITS_MOST = 256,
     FORM_MOST = 512 * 1024,
-    UPLOAD_MOST = 8 * 1024 * 1024
+    UPLOAD_MOST = 8 * 1024 * 1024,
+    FILES_MOST = 32 * 1024 * 1024
 };
 
 int staff_open(struct wf_worker *worker, void **service, struct wf_error *error)
@@ -119,21 +120,28 @@ static enum staff_method method_of(const struct wf_http_request *request)
     return route ? route->method : STAFF_GET;
 }
 
+static bool may_take_long(enum staff_method method)
+{
+    return method == STAFF_DOCUMENT || method == STAFF_FILES;
+}
+
 static void admit(void *context, const struct wf_http_request *request, struct wf_http_place *place)
 {
     enum staff_method method = method_of(request);
-    place->is_slow = method == STAFF_DOCUMENT && staff_was_signed_in(context, request);
-    if (method == STAFF_UPLOAD || method == STAFF_DOCUMENT)
-        place->share = place->is_slow ? SHARE_DOCUMENTS : SHARE_UPLOADS;
-    if (method != STAFF_DOCUMENT)
+    place->is_slow = may_take_long(method) && staff_was_signed_in(context, request);
+    if (method == STAFF_UPLOAD || may_take_long(method))
+        place->share = place->is_slow && method == STAFF_DOCUMENT ? SHARE_DOCUMENTS : SHARE_UPLOADS;
+    if (!may_take_long(method))
         place->longest_body = method == STAFF_UPLOAD ? UPLOAD_MOST : FORM_MOST;
+    else if (method == STAFF_DOCUMENT || !place->is_slow)
+        place->longest_body = MIN(place->longest_body, HTTP_UPLOAD_MAX);
 }
 
 /* A route has matched the path, so it is one of our own. */
 static void refuse(void *context, const struct wf_http_request *request,
                    struct wf_http_response *response, struct wf_buffer *body)
 {
-    if (response->status != 413 || method_of(request) != STAFF_DOCUMENT) {
+    if (response->status != 413 || !may_take_long(method_of(request))) {
         page_site_refuse(context, request, response, body);
         return;
     }
@@ -151,7 +159,7 @@ int staff_listen(struct staff_server *server, struct wf_error *error)
                                         .refuse = refuse,
                                         .context = server,
                                         .longest_body = UPLOAD_MOST,
-                                        .longest_upload = HTTP_UPLOAD_MAX,
+                                        .longest_upload = FILES_MOST,
                                         .places = {[SHARE_PAGES] = PLACES,
                                                    [SHARE_UPLOADS] = UPLOAD_PLACES,
                                                    [SHARE_DOCUMENTS] = DOCUMENT_PLACES}};

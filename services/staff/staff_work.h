@@ -39,5 +39,7 @@ const char *staff_progress_url(struct page *page, const char *bulk);
 const char *staff_how_far(struct page *page, const json_t *bulk); /* "40 of 600 done" */
 /* The association's bulk acts, oldest first.  NULL: not yet. */
 const json_t *staff_bulks(struct page *page);
+/* progress/progress.c: their lines on Today. */
+page_f progress_today;
 
 #endif

@@ -247,6 +247,11 @@ class House:
         path.write_text(f"ID,Name,Member through\n{person},{person} {NAME},{YEAR + 9}-12-31\n")
         self.last_import = self.ctl("import", "memberships", str(path), "--association", HOME)["import"]
 
+    def step_scores(self, day, application):
+        page = self.staff["registrar"].get(f"/staff/{HOME}/sittings/{dated(day)}/import")
+        page = page.submit("Start the trial run", **{"files[]": ("scores.csv", f"ID,Correct\n{application},52".encode())})
+        self.last_import = page.submit("Import what is ready").path.split("/")[-1]
+
     def step_namesake(self, person):
         self.tell("person.name.changed", f"person/{person}", displayName=self.staff["auditor"].name)
         self.tell("membership.verified", f"person/{person}", association=HOME, untilOn=f"{YEAR + 1}-12-31")

@@ -6,7 +6,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum { PART_ITEMS = 50, PART_BYTES = 40 * 1024 }; /* with the largest item, within messages.def */
+enum { PART_ITEMS = 50, PART_BYTES = 40 * 1024 }; /* a larger item gets a part of its own */
 enum { PART_SHARED = 200 };
 enum { PAUSE_LEAST_MS = 4, PAUSE_MOST_MS = 100 };
 
@@ -153,8 +153,12 @@ static const json_t *ask_progress(const struct wf_bulk_port *port, const char *i
 static size_t fill(const GPtrArray *messages, size_t from, size_t most, size_t *bytes)
 {
     size_t count = 0;
-    while (*bytes < PART_BYTES && count < MIN(most, messages->len - from))
-        *bytes += protobuf_c_message_get_packed_size(messages->pdata[from + count++]);
+    for (; count < MIN(most, messages->len - from); count++) {
+        size_t size = protobuf_c_message_get_packed_size(messages->pdata[from + count]);
+        if (*bytes && *bytes + size > PART_BYTES)
+            break;
+        *bytes += size;
+    }
     return count;
 }
 

@@ -7,6 +7,7 @@
 #include "wf_error.h"
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 enum {
@@ -80,5 +81,10 @@ const struct wf_exam_form *wf_exam_form_named(const struct wf_exam_book *book, c
 int32_t wf_exam_prompt_find(const struct wf_exam_form *form, const char *id);
 int32_t wf_exam_criterion_find(const struct wf_exam_form *form, const char *id);
 int32_t wf_exam_comment_find(const struct wf_exam_form *form, const char *id);
+
+/* A hash by which an import knows essays again without reading those on record. */
+enum { WF_EXAM_MARK = 24 };
+void wf_exam_essays_mark(const char *form, const char *language, const char *const *answers,
+                         size_t count, char mark[static WF_EXAM_MARK + 1]);
 
 #endif

@@ -170,9 +170,13 @@ struct page_file {
     struct wf_bytes bytes; /* empty: none was chosen */
 };
 struct page_file page_upload(struct page *page, const char *field);
+/* A field whose name ends in "[]" takes several files, even empty ones.  A new array of struct page_file. */
+GArray *page_uploads(struct page *page, const char *field);
 const char *page_hidden(struct page *page, const char *name, const char *value); /* HTML */
 /* Hidden inputs that bring the same file along with the next form, which is multipart too. */
 const char *page_carry_upload(struct page *page, const char *field);
+/* The same for a file that the page has made. */
+const char *page_carry_file(struct page *page, const char *field, struct page_file file);
 /* Hidden inputs with everything that was sent. */
 const char *page_carry_form(struct page *page);
 

@@ -91,12 +91,20 @@ size_t page_fields_read(json_t *fields, struct wf_bytes text, bool trims)
     return count;
 }
 
+static bool takes_several(const char *field)
+{
+    return g_str_has_suffix(field, "[]");
+}
+
 static void add_upload(struct page_base *web, const char *field, struct wf_bytes name,
                        GBytes *bytes)
 {
     struct upload *upload = g_new(struct upload, 1);
+    if (!takes_several(field) || !g_hash_table_contains(web->uploads, field))
+        g_hash_table_insert(web->uploads, g_strdup(field),
+                            g_ptr_array_new_with_free_func(free_upload));
     *upload = (struct upload){.name = tidy(name, true), .bytes = bytes};
-    g_hash_table_insert(web->uploads, g_strdup(field), upload);
+    g_ptr_array_add(g_hash_table_lookup(web->uploads, field), upload);
 }
 
 /* "<base64> <file name>".  A newly chosen file wins. */
@@ -105,7 +113,7 @@ static void add_carried(struct page_base *web, const char *field, struct wf_byte
     g_autofree char *text = g_strndup((const char *)value.data, value.length);
     char *space = text ? strchr(text, ' ') : NULL;
     gsize length = 0;
-    if (!space || g_hash_table_contains(web->uploads, field))
+    if (!space || (!takes_several(field) && g_hash_table_contains(web->uploads, field)))
         return;
     *space = '\0';
     guchar *bytes = g_base64_decode(text, &length);
@@ -115,7 +123,8 @@ static void add_carried(struct page_base *web, const char *field, struct wf_byte
 static void add_part(struct page_base *web, const struct http_part *part, bool trims)
 {
     g_autofree char *name = tidy(part->name, true);
-    if (part->file_name.data && part->content.length)
+    if (part->file_name.data &&
+        (part->content.length || (takes_several(name) && part->file_name.length)))
         add_upload(web, name, part->file_name,
                    g_bytes_new(part->content.data, part->content.length));
     else if (!part->file_name.data && g_str_has_prefix(name, CARRIED))
@@ -138,11 +147,14 @@ static bool add_body(struct page_base *web, const struct wf_http_request *reques
     return parts.is_whole;
 }
 
-static void add_digest(gpointer field, gpointer upload, gpointer text)
+static void add_digest(gpointer field, gpointer files, gpointer text)
 {
-    g_autofree char *digest =
-        g_compute_checksum_for_bytes(G_CHECKSUM_SHA256, ((struct upload *)upload)->bytes);
-    wf_buffer_format(text, " %s %s", (const char *)field, digest);
+    const GPtrArray *uploads = files;
+    for (guint i = 0; i < uploads->len; i++) {
+        const struct upload *upload = uploads->pdata[i];
+        g_autofree char *digest = g_compute_checksum_for_bytes(G_CHECKSUM_SHA256, upload->bytes);
+        wf_buffer_format(text, " %s %s", (const char *)field, digest);
+    }
 }
 
 /* The same form with the same content has the same id, however it was encoded. */
@@ -170,7 +182,8 @@ bool page_read(struct page *page, const struct wf_http_request *request, bool tr
     for (size_t i = 0; i < G_N_ELEMENTS(kept_headers); i++)
         wf_put(web->headers, kept_headers[i],
                json_string_nocheck(wf_http_header(request, kept_headers[i])));
-    web->uploads = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_upload);
+    web->uploads =
+        g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
     bool is_read = add_body(web, request, trims);
     (void)page_fields_read(web->fields, wf_bytes_of(request->query), trims);
     if (web->is_post && web->owner && json_object_get(web->fields, PAGE_TOKEN_FIELD))
@@ -196,13 +209,23 @@ const char *page_field(struct page *page, const char *name)
     return value ? value : "";
 }
 
+GArray *page_uploads(struct page *page, const char *field)
+{
+    const GPtrArray *uploads = g_hash_table_lookup(page_base(page)->uploads, field);
+    GArray *files = g_array_new(false, false, sizeof(struct page_file));
+    for (guint i = 0; uploads && i < uploads->len; i++) {
+        const struct upload *upload = uploads->pdata[i];
+        struct page_file file = {
+            upload->name, {g_bytes_get_data(upload->bytes, NULL), g_bytes_get_size(upload->bytes)}};
+        g_array_append_val(files, file);
+    }
+    return files;
+}
+
 struct page_file page_upload(struct page *page, const char *field)
 {
-    const struct upload *upload = g_hash_table_lookup(page_base(page)->uploads, field);
-    if (!upload)
-        return (struct page_file){.name = ""};
-    return (struct page_file){
-        upload->name, {g_bytes_get_data(upload->bytes, NULL), g_bytes_get_size(upload->bytes)}};
+    g_autoptr(GArray) files = page_uploads(page, field);
+    return files->len ? g_array_index(files, struct page_file, 0) : (struct page_file){.name = ""};
 }
 
 const char *page_hidden(struct page *page, const char *name, const char *value)
@@ -211,14 +234,23 @@ const char *page_hidden(struct page *page, const char *name, const char *value)
                        page_escape(page, name), page_escape(page, value));
 }
 
-const char *page_carry_upload(struct page *page, const char *field)
+const char *page_carry_file(struct page *page, const char *field, struct page_file file)
 {
-    struct page_file file = page_upload(page, field);
-    if (!file.bytes.length || page_is_waiting(page))
+    if (page_is_waiting(page))
         return "";
     g_autofree char *encoded = g_base64_encode(file.bytes.data, file.bytes.length);
     g_autofree char *value = g_strconcat(encoded, " ", file.name, NULL);
     return page_hidden(page, page_format(page, CARRIED "%s", field), value);
+}
+
+const char *page_carry_upload(struct page *page, const char *field)
+{
+    g_autoptr(GArray) files = page_uploads(page, field);
+    struct wf_buffer html = {0};
+    for (guint i = 0; i < files->len; i++)
+        wf_buffer_text(&html,
+                       page_carry_file(page, field, g_array_index(files, struct page_file, i)));
+    return page_own_buffer(page, &html);
 }
 
 const char *page_carry_form(struct page *page)

@@ -20,6 +20,7 @@
 #include "own_case.h"
 #include "person_core.h"
 #include "read_staff.h"
+#include "report.h"
 #include "requirements_core.h"
 #include "wf_arena.h"
 #include "wf_current.h"
@@ -491,6 +492,7 @@ static int application_plan(void *service, const void *before, const void *event
         application_log_fold(plan, wf_worker_store(planning.intake->worker), planning.id);
     application_log_plan(&news, told);
     application_details_plan(service, plan, told, before, planning.after);
+    report_note_result(planning.intake, plan, before, planning.after);
     read_files_plan(plan, news.policy, planning.id, before, planning.after, wf_plan_now(plan));
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);

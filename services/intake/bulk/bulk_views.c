@@ -43,14 +43,17 @@ static int take_bulks(void *context, const struct wf_load *loads, size_t count,
 const struct wf_mirror_source bulk_list_source = {
     .kind = "bulk", .index = "bulks", .take = take_bulks};
 
-/* NULL unless it is the asker's to see.  A stand-in gets here only with "isOwn". */
+/* NULL unless it is the asker's to see.  A stand-in gets here only with "isOwn".  A registrar sees their own, and
+ * the imports of sittings. */
 static const struct bulk *find(const struct viewing *viewing, const json_t *asked, const char *id)
 {
     const struct bulk *bulk = g_hash_table_lookup(viewing->intake->bulks->bulks, id);
     if (!bulk || strcmp(bulk->head.association, viewing->question->association) != 0)
         return NULL;
-    return wf_flag_in(asked, "isOwn") &&
-                   strcmp(wf_staff_account(bulk->actor), viewing->question->account) != 0
+    bool must_be_own =
+        wf_flag_in(asked, "isOwn") || (viewing->question->role == STAFF_REGISTRAR &&
+                                       !g_str_has_prefix(bulk->head.kind, STAFF_EXAM_IMPORT));
+    return must_be_own && strcmp(wf_staff_account(bulk->actor), viewing->question->account) != 0
                ? NULL
                : bulk;
 }

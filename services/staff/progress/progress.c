@@ -28,12 +28,14 @@ static json_t *noted_row(struct page *page, const json_t *item)
     if (is_application)
         name = page_say(page, name[0] ? TEXT_NOTED_APPLICANT : TEXT_NOTED_APPLICATION, {"id", id},
                         {"name", name});
-    return json_pack("{s:s s:s* s:s s:s}", "row",
-                     wf_number_in(item, "row") ? wf_number(wf_number_in(item, "row")) : "", "url",
-                     is_application ? staff_url(page, "/applications/%s", id)
-                     : name[0]      ? staff_url(page, "/people/%s", id)
-                                    : NULL,
-                     "name", name[0] ? name : id, "text", wf_text_in(item, "text"));
+    return json_pack(
+        "{s:s s:s* s:s s:s}", "row",
+        wf_number_in(item, "row") ? wf_number(wf_number_in(item, "row")) : "", "url",
+        is_application ? staff_url(page, "/%s/%s",
+                                   page->role == STAFF_REGISTRAR ? "examinees" : "applications", id)
+        : name[0]      ? staff_url(page, "/people/%s", id)
+                       : NULL,
+        "name", name[0] ? name : id, "text", wf_text_in(item, "text"));
 }
 
 /* What an Undo has left to a later import, or with a record that was joined since. */
@@ -89,6 +91,15 @@ static void show_progress(struct page *page)
         return;
     }
     bool is_done = wf_flag_in(bulk, "isDone");
+    const char *kind = wf_text_in(bulk, "kind");
+    bool is_of_sitting = g_str_has_prefix(kind, STAFF_EXAM_IMPORT);
+    if (is_done && is_of_sitting && staff_roles_here(page) & STAFF_REGISTRAR) {
+        page_done(
+            page,
+            staff_url(page, "/sittings/%s/import/%s", kind + strlen(STAFF_EXAM_IMPORT), page->id),
+            NULL);
+        return;
+    }
     /* Each look of an auditor is an entry in the Record. */
     bool refreshes = !is_done && !page_field(page, "still")[0] && page->role != STAFF_AUDITOR;
     int64_t refused = wf_number_in(bulk, "refused"), unanswered = wf_number_in(bulk, "unanswered");
@@ -109,7 +120,8 @@ static void show_progress(struct page *page)
                 wf_number_in(bulk, "items") > 0 && !wf_flag_in(model, "is_undo"));
     wf_put_text(model, "refused", refused ? wf_number(refused) : "");
     wf_put_text(model, "unanswered",
-                unanswered ? wf_counted(unanswered, TEXT_ROW_HAS, TEXT_ROWS_HAVE) : "");
+                unanswered && !is_of_sitting ? wf_counted(unanswered, TEXT_ROW_HAS, TEXT_ROWS_HAVE)
+                                             : "");
     wf_put_flag(model, "is_slow", !is_done && page->web.now - begun > stalls_after);
     wf_put_flag(model, "is_of_import", wf_text_in(bulk, "import")[0]);
     wf_put_flag(model, "is_reminding", strcmp(wf_text_in(bulk, "title"), TEXT_RECORD_REMIND) == 0);
@@ -129,7 +141,7 @@ static bool may_be_unseen(const json_t *bulk)
            wf_number_in(bulk, "touchedAt") - wf_number_in(bulk, "begunAt") > watched_for;
 }
 
-static void progress_today(struct page *page)
+void progress_today(struct page *page)
 {
     const json_t *bulks = staff_bulks(page);
     for (size_t i = 0; i < json_array_size(bulks); i++) {
@@ -154,8 +166,10 @@ static void progress_today(struct page *page)
     }
 }
 
-static const struct staff_route routes[] = {
-    {STAFF_GET, "/A/progress/{}", STAFF_COORDINATOR | STAFF_AUDITOR, show_progress}, {0}};
+static const struct staff_route routes[] = {{STAFF_GET, "/A/progress/{}",
+                                             STAFF_COORDINATOR | STAFF_AUDITOR | STAFF_REGISTRAR,
+                                             show_progress},
+                                            {0}};
 
 const struct staff_area progress_area = {
     .routes = routes, .today = progress_today, .is_for_stand_ins = true};

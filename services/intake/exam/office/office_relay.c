@@ -2,6 +2,7 @@
 #include "office.h"
 
 #include "paper_gather.h"
+#include "report.h"
 #include "wf_arena.h"
 #include "wf_member.h"
 
@@ -56,6 +57,8 @@ static int pass_vote(const struct own *own, const struct wf_staff_request *reque
 
 int office_pass_on(const struct own *own, struct wf_staff_request *request, struct wf_error *error)
 {
+    if (request->message == WF_MESSAGE_EXAM_AGREEMENT_ASKED)
+        return report_pass_on(own->intake, request, error);
     if (request->message == WF_MESSAGE_PAPERS_READ)
         return pass_question(own, request, error);
     if (!protobuf_c_message_descriptor_get_field_by_name(request->payload->descriptor, "seal"))

@@ -1,0 +1,132 @@
+/* Keeps the text of the uploads, and nothing else of them. */
+#include "exam_reading.h"
+
+#include <zlib.h>
+
+enum { KEPT_MAX = 16 << 20, CELL_COST = 32, UNPACKED_MAX = 3 * KEPT_MAX };
+
+/* Each cell and each line takes work, however short it is. */
+static json_t *tidy_json(const char *text, size_t *size)
+{
+    g_autofree char *tidy = exam_tidy(text);
+    *size += strlen(tidy) + CELL_COST;
+    for (const char *at = tidy; (at = strchr(at, '\n')); at += strspn(at, "\n"))
+        *size += CELL_COST;
+    return json_string(tidy);
+}
+
+/* Answers go by `where`, so two files of one name must differ in it. */
+static json_t *add_file(struct exam_files *files, const char *name, const char *sheet)
+{
+    json_t *file = json_pack("{s:s s:s s:s}", "name", name, "where", name, "sheet", sheet);
+    if (sheet[0])
+        wf_put_said(file, "where", TEXT_EXAM_IN_SHEET, {"file", name}, {"sheet", sheet});
+    for (size_t i = 0; i < json_array_size(files->list); i++) {
+        if (strcmp(wf_text_in(json_array_get(files->list, i), "where"),
+                   wf_text_in(file, "where")) == 0)
+            wf_put_said(file, "where", TEXT_EXAM_FILE_NUMBER, {"file", wf_text_in(file, "where")},
+                        {"number", wf_number(json_array_size(files->list) + 1)});
+    }
+    (void)json_array_append_new(files->list, file);
+    return file;
+}
+
+static void keep(struct exam_files *files, json_t *file, const char *member, json_t *content,
+                 size_t size)
+{
+    if (files->size + size <= KEPT_MAX) {
+        files->size += size;
+        wf_put(file, member, content);
+    } else {
+        json_decref(content);
+        wf_put_text(file, "fault", TEXT_EXAM_TOO_MUCH_TEXT);
+    }
+}
+
+static void keep_rows(struct exam_files *files, json_t *file, const struct wf_table *table)
+{
+    json_t *rows = json_array();
+    size_t size = 0;
+    for (size_t i = 0; i < wf_table_rows(table) && files->size + size <= KEPT_MAX; i++) {
+        json_t *cells = json_array();
+        bool is_marked = wf_table_has_mark(table, i, WF_TABLE_HIDDEN) ||
+                         wf_table_has_mark(table, i, WF_TABLE_STRUCK);
+        for (size_t k = 0; k < wf_table_cells(table, i); k++)
+            (void)json_array_append_new(cells, tidy_json(wf_table_cell(table, i, k), &size));
+        (void)json_array_append_new(
+            rows, json_pack("{s:i s:o s:o}", "number", (int)wf_table_row_number(table, i), "cells",
+                            cells, "note",
+                            tidy_json(is_marked ? TEXT_EXAM_ROW_HIDDEN : wf_table_comment(table, i),
+                                      &size)));
+    }
+    keep(files, file, "rows", rows, size);
+}
+
+static void take_sheets(struct exam_files *files, const char *name, struct wf_table *table)
+{
+    files->unpacking.files += wf_table_sheets(table) - 1;
+    if (files->unpacking.files > (size_t)2 * WF_UNPACK_FILES_MAX) {
+        wf_put_text(add_file(files, name, ""), "fault", TEXT_EXAM_TOO_MUCH_TEXT);
+        return;
+    }
+    for (size_t i = 0; i < wf_table_sheets(table); i++) {
+        const struct wf_table_sheet *sheet = wf_table_sheet(table, i);
+        if (!sheet->rows && !sheet->fault)
+            continue;
+        json_t *file = add_file(files, name, wf_table_sheets(table) > 1 ? sheet->name : "");
+        wf_put_flag(file, "isHidden", sheet->is_hidden);
+        wf_put_flag(file, "hasComments", sheet->has_stray_comments);
+        wf_table_choose(table, i);
+        if (sheet->fault)
+            wf_put_said(file, "fault", TEXT_EXAM_SHEET_FAULT, {"why", sheet->fault});
+        else
+            keep_rows(files, file, table);
+    }
+}
+
+static void take(void *files, const struct wf_unpacked *found)
+{
+    if (found->table) {
+        take_sheets(files, found->name, found->table);
+    } else if (found->fault) {
+        wf_put_text(add_file(files, found->name, ""), "fault", found->fault);
+    } else {
+        size_t size = 0;
+        json_t *file = add_file(files, found->name, ""), *text = tidy_json(found->text, &size);
+        wf_put_number(file, "leftOut", found->left_out);
+        keep(files, file, "text", text, size);
+    }
+}
+
+void exam_files_add(struct exam_files *files, const char *name, struct wf_bytes file)
+{
+    files->unpacking.take = take;
+    files->unpacking.context = files;
+    wf_unpack_file(&files->unpacking, name, file);
+}
+
+void exam_files_pack(const json_t *list, struct wf_buffer *packed)
+{
+    char *text = json_dumps(list, JSON_COMPACT);
+    WF_ASSERT(text);
+    uLongf length = compressBound(strlen(text));
+    wf_buffer_reserve(packed, length);
+    if (compress2(packed->data, &length, (const Bytef *)text, strlen(text), 4) == Z_OK)
+        packed->length = length;
+    free(text);
+}
+
+json_t *exam_files_unpack(struct wf_bytes packed)
+{
+    uLongf length = UNPACKED_MAX;
+    g_autofree char *text = g_malloc(length);
+    size_t values = 0;
+    if (!packed.length || uncompress((Bytef *)text, &length, packed.data, packed.length) != Z_OK)
+        return json_array();
+    /* It comes back from a browser, and a value takes far more memory than text. */
+    for (size_t i = 0; i < length; i++)
+        values += text[i] == ',' || text[i] == '[' || text[i] == '{' || text[i] == '\\';
+    json_auto_t *list =
+        values <= 4 * KEPT_MAX / CELL_COST ? json_loadb(text, length, 0, NULL) : NULL;
+    return json_is_array(list) ? json_incref(list) : json_array();
+}

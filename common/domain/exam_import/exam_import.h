@@ -1,0 +1,38 @@
+/* exam_import.h - turns a testing vendor's files into the scores and essays of a sitting.  No I/O.  SPEC.md. */
+#ifndef EXAM_IMPORT_H
+#define EXAM_IMPORT_H
+
+#include "wf_member.h"
+#include "wf_unpack_file.h"
+
+/* ---- exam_files.c: what is kept of the uploads, which is far smaller than they are ---- */
+
+struct exam_files {
+    /* {name, where}, and a `fault`, a `text` with `leftOut`, or one sheet's `rows` of {number, cells, note}. */
+    json_t *list;
+    struct wf_unpacking unpacking;
+    size_t size;
+};
+void exam_files_add(struct exam_files *files, const char *name, struct wf_bytes file);
+/* For the next form to bring along.  What does not unpack gives an empty list. */
+void exam_files_pack(const json_t *list, struct wf_buffer *packed);
+json_t *exam_files_unpack(struct wf_bytes packed);
+
+/* ---- exam_trial.c ---- */
+
+struct exam_terms {
+    wf_date on;
+    const json_t *examinees; /* intake's rows, with `categoryName`, `passMark`, and `essaysMark` */
+    const json_t *forms;     /* {name, title, categories, prompts}; the prompts are titles */
+    const json_t *answers;   /* by a question's `field`: a list with the `value` of an option */
+};
+/* A new object of lists:
+ *   refused, left_out, remarks   {where, text}, and the `id` of an examinee whose page has the remedy
+ *   questions                    {field, where, text, options, is_open, is_assumed, takes_anyone}
+ *   scores, essays               what is ready: {id, examId, name, replaces}, and {where, correct, items, before} or
+ *                                {form, language, answers: [{prompt, where, text, dropped}]}
+ *   known, missing               {where: a name, text: the parts} that are on record already, or awaited afterward
+ *   everyone                     {where: an application, text}: the further options of a question that `takes_anyone` */
+json_t *exam_trial(const json_t *files, const struct exam_terms *terms);
+
+#endif

@@ -1,0 +1,119 @@
+/* How a trial run asks and tells. */
+#include "exam_reading.h"
+
+#include "wf_names.h"
+
+enum { EXCERPT_BYTES = 90, WORDS_BYTES = 400 };
+
+const char *exam_keep(struct exam_reading *reading, char *text)
+{
+    g_ptr_array_add(reading->kept, text);
+    return text;
+}
+
+const char *exam_say_values(struct exam_reading *reading, const char *text,
+                            const struct wf_value *values, size_t count)
+{
+    struct wf_buffer said = {0};
+    wf_say_values(&said, text, values, count);
+    const char *kept = exam_keep(reading, g_strdup(wf_buffer_string(&said)));
+    wf_buffer_fini(&said);
+    return kept;
+}
+
+static char *beginning(const char *text, size_t most)
+{
+    bool is_cut = strnlen(text, most + 1) > most;
+    return is_cut ? g_strdup_printf("%.*s…", (int)(g_utf8_prev_char(text + most) - text), text)
+                  : g_strdup(text);
+}
+
+const char *exam_excerpt(struct exam_reading *reading, const char *text)
+{
+    return exam_keep(reading, g_strdelimit(beginning(text, EXCERPT_BYTES), "\n", ' '));
+}
+
+const char *exam_words(struct exam_reading *reading, const char *text)
+{
+    if (!text[0])
+        return " ";
+    g_autofree char *start = beginning(text, WORDS_BYTES);
+    char *folded = g_str_is_ascii(start) ? NULL : wf_name_folded(start);
+    const char *words = exam_keep(reading, import_words(folded ? folded : start));
+    free(folded);
+    return words;
+}
+
+const char *exam_text_at(const json_t *list, size_t index)
+{
+    const char *text = json_string_value(json_array_get(list, index));
+    return text ? text : "";
+}
+
+json_t *exam_note(struct exam_reading *reading, const char *list, const char *where,
+                  const char *text)
+{
+    json_t *row = json_pack("{s:s s:s}", "where", where, "text", text);
+    (void)json_array_append_new(json_object_get(reading->trial, list), row);
+    return row;
+}
+
+static json_t *add_question(struct exam_reading *reading, const struct exam_question *question,
+                            const char *field)
+{
+    json_t *row = exam_note(reading, "questions", question->where, question->text),
+           *options = json_array(), *label = NULL;
+    const char *answer = exam_text_at(json_object_get(reading->terms->answers, field), 0),
+               *value = NULL;
+    const struct examinee *chosen = question->takes_anyone ? exam_examinee(reading, answer) : NULL;
+    if (chosen)
+        wf_put_text(question->options, answer, chosen->label);
+    wf_put_text(question->options, EXAM_OUT, TEXT_EXAM_LEAVE_OUT);
+    if (!json_object_get(question->options, answer))
+        answer = question->assumed;
+    json_object_foreach(question->options, value, label)
+    {
+        (void)json_array_append_new(options,
+                                    json_pack("{s:s s:O s:b}", "value", value, "label", label,
+                                              "is_chosen", g_strcmp0(value, answer) == 0));
+    }
+    (void)json_object_update_new(row, json_pack("{s:s s:o s:s* s:b s:b s:b}", "field", field,
+                                                "options", options, "answer", answer, "is_open",
+                                                !answer, "is_assumed", question->assumed != NULL,
+                                                "takes_anyone", question->takes_anyone));
+    return row;
+}
+
+const char *exam_answer(struct exam_reading *reading, const struct exam_question *question)
+{
+    g_autofree char *both = g_strconcat(question->where, "\n", question->text, NULL);
+    g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, both, -1);
+    g_autofree char *field = g_strdup_printf("answer-%.16s", hash);
+    if (!json_object_get(reading->asked, field))
+        (void)json_object_set(reading->asked, field, add_question(reading, question, field));
+    json_decref(question->options);
+    const char *answer = wf_text_in(json_object_get(reading->asked, field), "answer");
+    if (!answer[0] && question->about)
+        question->about->is_asked_about = true;
+    return answer[0] ? answer : NULL;
+}
+
+const char *exam_ask(struct exam_reading *reading, const struct exam_question *question)
+{
+    size_t asked = json_object_size(reading->asked);
+    const char *answer = exam_answer(reading, question);
+    if (g_strcmp0(answer, EXAM_OUT) != 0)
+        return answer;
+    if (json_object_size(reading->asked) > asked)
+        (void)exam_note(reading, "left_out", question->where,
+                        exam_say(reading, TEXT_EXAM_YOU_LEFT_OUT, {"question", question->text}));
+    return NULL;
+}
+
+bool exam_confirm(struct exam_reading *reading, struct examinee *about, const char *where,
+                  const char *text)
+{
+    return exam_ask(reading, &(struct exam_question){where, text,
+                                                     json_pack("{s:s}", "import", TEXT_EXAM_TAKE),
+                                                     .about = about}) != NULL;
+}

@@ -1,0 +1,119 @@
+/* exam_reading.h - what the parts of a trial run share.  Every text lives as long as the reading. */
+#ifndef EXAM_READING_H
+#define EXAM_READING_H
+
+#include "exam_import.h"
+#include "import_reading.h"
+
+#include "exam_import_texts.def"
+
+#define EXAM_OUT "out" /* the answer that leaves something out */
+
+struct examinee {
+    const json_t *row, *form;
+    const char *name, *label;
+    const char *name_words, *initials, *id_words[3];
+    const char *language; /* as a file gives it, or NULL */
+    json_t *scores;       /* found so far: {where, correct} */
+    json_t *texts;        /* {where, number, text, dropped} */
+    bool is_asked_about;  /* an open question may change what is theirs */
+};
+struct exam_reading {
+    const struct exam_terms *terms;
+    json_t *trial, *asked;
+    struct examinee *examinees;
+    size_t count;
+    json_t *index;   /* the places of examinees, by their IDs, addresses, and names */
+    json_t *writers; /* by text: for which examinees and prompts it is given */
+    json_t *titles;  /* by form: the words of its prompts' titles */
+    GPtrArray *kept;
+};
+
+/* ---- exam_questions.c ---- */
+const char *exam_keep(struct exam_reading *reading, char *text); /* takes one from g_malloc */
+const char *exam_say_values(struct exam_reading *reading, const char *text,
+                            const struct wf_value *values, size_t count);
+#define exam_say(reading, text, ...)                                                               \
+    exam_say_values(reading, text, (const struct wf_value[]){__VA_ARGS__},                         \
+                    sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+/* The beginning of a text, on one line. */
+const char *exam_excerpt(struct exam_reading *reading, const char *text);
+/* import_words() of its beginning, without accents. */
+const char *exam_words(struct exam_reading *reading, const char *text);
+const char *exam_text_at(const json_t *list, size_t index); /* "" if there is none */
+/* Adds to one of the trial's lists, and lends the row. */
+json_t *exam_note(struct exam_reading *reading, const char *list, const char *where,
+                  const char *text);
+
+/* An answer reaches only a question with the same `where` and `text`, which is asked once. */
+struct exam_question {
+    const char *where, *text;
+    json_t *options;        /* taken: labels by value.  EXAM_OUT is added. */
+    const char *assumed;    /* the answer until someone gives another, or NULL */
+    struct examinee *about; /* may be NULL */
+    bool takes_anyone;      /* any examinee's application is an answer too */
+};
+/* The answer, which may be EXAM_OUT, or NULL. */
+const char *exam_answer(struct exam_reading *reading, const struct exam_question *question);
+/* The same, but EXAM_OUT is noted and gives NULL. */
+const char *exam_ask(struct exam_reading *reading, const struct exam_question *question);
+bool exam_confirm(struct exam_reading *reading, struct examinee *about, const char *where,
+                  const char *text);
+
+/* ---- exam_whose.c ---- */
+enum { EXAM_CLUES = 12 };
+struct exam_clues {
+    const json_t
+        *hits[EXAM_CLUES]; /* for each clue that fits anyone: their places, by application */
+    size_t count;
+    const char *said;     /* all of them, for a question */
+    const char *stranger; /* a name that is no examinee's */
+    const char *path;     /* the words of a file's name, without IDs */
+};
+void exam_index(struct exam_reading *reading);
+/* Whom the whole text names by an ID, an address, or a name; or NULL. */
+const json_t *exam_named(struct exam_reading *reading, const char *text);
+void exam_clue(struct exam_reading *reading, struct exam_clues *clues, const char *text,
+               bool is_name);
+void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, const char *path);
+/* NULL: it is a question, or left out. */
+struct examinee *exam_whose(struct exam_reading *reading, const struct exam_clues *clues,
+                            const char *where);
+struct examinee *exam_examinee(const struct exam_reading *reading, const char *application);
+
+/* ---- exam_sheet.c, exam_score.c ---- */
+void exam_read_sheet(struct exam_reading *reading, const json_t *sheet);
+struct exam_score_cells {
+    const char *correct, *percent, *items, *status;
+};
+#define EXAM_PASS_WORDS "pass|passed|p|aprobado|aprobada"
+#define EXAM_FAIL_WORDS "fail|failed|f|notpassed|didnotpass|nopass|reprobado|reprobada|noaprobado"
+bool exam_says_absent(const char *words);
+/* Reads "52" or "86,7" and the spaces after it, and moves on.  Below zero: there is no number. */
+double exam_take_number(const char **at, int *decimals);
+void exam_read_score(struct exam_reading *reading, struct examinee *examinee, const char *where,
+                     const struct exam_score_cells *cells);
+
+/* ---- exam_essay.c ---- */
+void exam_read_document(struct exam_reading *reading, const json_t *file);
+/* The prompt that a heading names, from 1; or 0. */
+int exam_prompt_of(struct exam_reading *reading, const char *heading);
+struct exam_essay {
+    const char *where, *text;
+    int number;       /* of its prompt, if that is known from outside the text; or 0 */
+    const char *form; /* as a file gives it, or "" */
+    bool has_cover;   /* it is a whole file, so short lines on top are no part of the answer */
+};
+void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
+                     const struct exam_essay *essay);
+
+/* ---- exam_prose.c ---- */
+/* A new text that an owner takes: every kind of break is a line feed, and what no one sees is gone. */
+char *exam_tidy(const char *text);
+size_t exam_word_count(const char *text);
+/* "en", "es", or NULL if the words do not tell. */
+const char *exam_language_of(const char *text);
+/* Whether it looks as if it was saved in one encoding and read in another. */
+bool exam_is_garbled(const char *text);
+
+#endif

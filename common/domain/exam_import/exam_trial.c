@@ -1,0 +1,306 @@
+/* Reads all files, and then compares what each examinee got with what is on record. */
+#include "exam_reading.h"
+
+#include "wf_exam_form.h"
+
+enum { ANSWER_MAX = 30000 /* as in fields.def */, ESSAY_WORDS_LEAST = 5, QUESTIONS_MAX = 5000 };
+
+/* `from` is the first row or text that brought the part. */
+static bool is_wanted(struct exam_reading *reading, const struct examinee *examinee,
+                      const json_t *from, bool is_score)
+{
+    const json_t *row = examinee->row;
+    if (!wf_flag_in(row, "isEarlier") && (wf_flag_in(row, is_score ? "wantsOne" : "wantsEssays") ||
+                                          wf_flag_in(row, is_score ? "hasOne" : "hasEssays")))
+        return true;
+    const char *why =
+        exam_say(reading, is_score ? TEXT_EXAM_SCORE_UNWANTED : TEXT_EXAM_ESSAYS_UNWANTED,
+                 {"name", examinee->name});
+    wf_put_text(exam_note(reading, "left_out", wf_text_in(from, "where"), why), "id",
+                wf_text_in(row, "id"));
+    return false;
+}
+
+/* Lends the new row.  `replacing` is the question if something else is on record.  NULL: it is not ready. */
+static json_t *add_ready(struct exam_reading *reading, const struct examinee *examinee,
+                         const char *list, const char *replacing)
+{
+    if (replacing &&
+        !exam_ask(reading, &(struct exam_question){
+                               examinee->label, replacing,
+                               .options = json_pack("{s:s}", "replace", TEXT_EXAM_REPLACE)}))
+        return NULL;
+    json_t *ready =
+        json_pack("{s:s s:s s:s s:s s:b}", "id", wf_text_in(examinee->row, "id"), "examId",
+                  wf_text_in(examinee->row, "examId"), "name", examinee->name, "email",
+                  wf_text_in(examinee->row, "email"), "replaces", replacing != NULL);
+    (void)json_array_append_new(json_object_get(reading->trial, list), ready);
+    return ready;
+}
+
+/* Enters a score or a text under its key, unless the same is there. */
+static bool is_new(struct exam_reading *reading, json_t *distinct, const char *key, json_t *found)
+{
+    const json_t *first = json_object_get(distinct, key);
+    if (first)
+        (void)exam_note(
+            reading, "remarks", wf_text_in(found, "where"),
+            exam_say(reading, TEXT_EXAM_REPEATED, {"where", wf_text_in(first, "where")}));
+    else
+        (void)json_object_set(distinct, key, found);
+    return !first;
+}
+
+/* NULL: it is a question, or left out. */
+static json_t *choose(struct exam_reading *reading, const struct examinee *examinee,
+                      json_t *distinct, json_t *options, const char *question)
+{
+    if (json_object_size(distinct) == 1)
+        return json_object_iter_value(json_object_iter(distinct));
+    return json_object_get(
+        distinct, exam_ask(reading, &(struct exam_question){examinee->label, question,
+                                                            .options = json_incref(options)}));
+}
+
+static bool settle_score(struct exam_reading *reading, const struct examinee *examinee)
+{
+    json_auto_t *distinct = json_object(), *options = json_object();
+    for (size_t i = 0; i < json_array_size(examinee->scores); i++) {
+        json_t *each = json_array_get(examinee->scores, i);
+        const char *key = wf_number(wf_number_in(each, "correct"));
+        if (is_new(reading, distinct, key, each))
+            wf_put_said(options, key, TEXT_EXAM_FROM, {"what", key},
+                        {"where", wf_text_in(each, "where")});
+    }
+    json_t *score = choose(reading, examinee, distinct, options, TEXT_EXAM_SCORES_DIFFER);
+    int64_t correct = wf_number_in(score, "correct"),
+            before = wf_number_in(examinee->row, "correct");
+    bool is_there = wf_flag_in(examinee->row, "hasOne");
+    if (!score)
+        return false;
+    if (is_there && correct == before) {
+        (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_PART_ONE);
+        return true;
+    }
+    json_t *ready = add_ready(reading, examinee, "scores",
+                              is_there ? exam_say(reading, TEXT_EXAM_SCORE_REPLACE,
+                                                  {"before", wf_number(before)},
+                                                  {"correct", wf_number(correct)})
+                                       : NULL);
+    if (!ready)
+        return false;
+    (void)json_object_update(ready, score);
+    wf_put_number(ready, "before", before);
+    wf_put_number(ready, "items", wf_number_in(examinee->row, "questions"));
+    wf_put_flag(ready, "passes", correct >= wf_number_in(examinee->row, "passMark"));
+    return true;
+}
+
+/* ---- essays ---- */
+
+static bool is_plausible(struct exam_reading *reading, const json_t *answer)
+{
+    const char *text = wf_text_in(answer, "text"), *doubt = NULL;
+    if (exam_word_count(text) < ESSAY_WORDS_LEAST)
+        doubt = TEXT_EXAM_TEXT_SHORT;
+    else if (json_object_size(json_object_get(reading->writers, text)) > 1)
+        doubt = TEXT_EXAM_TEXT_SHARED;
+    else if (exam_is_garbled(text))
+        doubt = TEXT_EXAM_TEXT_GARBLED;
+    return !doubt || exam_confirm(reading, NULL, wf_text_in(answer, "where"),
+                                  exam_say(reading, doubt, {"text", exam_excerpt(reading, text)}));
+}
+
+/* A new object, or NULL. */
+static json_t *answer_to(struct exam_reading *reading, const struct examinee *examinee,
+                         size_t number, const char *title)
+{
+    json_auto_t *distinct = json_object(), *options = json_object();
+    g_autoptr(GString) all = g_string_new(NULL), places = g_string_new(NULL);
+    for (size_t i = 0; i < json_array_size(examinee->texts); i++) {
+        json_t *each = json_array_get(examinee->texts, i);
+        const char *text = wf_text_in(each, "text"), *where = wf_text_in(each, "where");
+        if ((size_t)wf_number_in(each, "number") != number)
+            continue;
+        g_autofree char *key = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
+        if (!is_new(reading, distinct, key, each))
+            continue;
+        wf_put_said(options, key, TEXT_EXAM_FROM, {"what", where},
+                    {"where", exam_excerpt(reading, text)});
+        g_string_append_printf(all, "%s%s", all->len ? "\n\n" : "", text);
+        g_string_append_printf(places, "%s%s", places->len ? "; " : "", where);
+    }
+    if (!json_object_size(distinct))
+        return exam_ask(reading,
+                        &(struct exam_question){
+                            examinee->label,
+                            exam_say(reading, TEXT_EXAM_TEXT_LACKING, {"title", title}),
+                            .options = json_pack("{s:s}", "blank", TEXT_EXAM_LEFT_BLANK)})
+                   ? json_pack("{s:s s:s}", "where", TEXT_EXAM_LEFT_BLANK, "text", TEXT_EXAM_BLANK)
+                   : NULL;
+    if (json_object_size(distinct) > 1) {
+        wf_put(distinct, "all", json_pack("{s:s s:s}", "where", places->str, "text", all->str));
+        wf_put_text(options, "all", TEXT_EXAM_JOIN);
+    }
+    json_t *chosen = choose(reading, examinee, distinct, options,
+                            exam_say(reading, TEXT_EXAM_TEXTS_DIFFER, {"title", title}));
+    return chosen && is_plausible(reading, chosen) ? json_copy(chosen) : NULL;
+}
+
+static const char *language_of(struct exam_reading *reading, const struct examinee *examinee,
+                               const char *text)
+{
+    const char *said = examinee->language ? exam_excerpt(reading, examinee->language) : "",
+               *words = exam_words(reading, said);
+    const char *found = exam_language_of(text);
+    const char *given = import_has_any(words, "es|spa|spanish|espanol")      ? "es"
+                        : import_has_any(words, "en|eng|enu|english|ingles") ? "en"
+                                                                             : NULL;
+    if (found && (!said[0] || g_strcmp0(found, given) == 0))
+        return found;
+    if (given && !found)
+        return given;
+    json_t *options = json_pack("{s:s s:s}", "en", TEXT_EXAM_ENGLISH, "es", TEXT_EXAM_SPANISH);
+    if (!given && g_regex_match_simple("^[a-z]{2,3}(-[A-Za-z0-9]{2,8})?$", said, 0, 0))
+        wf_put_text(options, said, said);
+    return exam_ask(reading, &(struct exam_question){examinee->label,
+                                                     exam_say(reading, TEXT_EXAM_WHICH_LANGUAGE,
+                                                              {"text", exam_excerpt(reading, text)},
+                                                              {"said", said}),
+                                                     .options = options});
+}
+
+static bool add_essays(struct exam_reading *reading, const struct examinee *examinee,
+                       json_t *answers, const char *const *texts, const char *language)
+{
+    char mark[WF_EXAM_MARK + 1];
+    const char *form = wf_text_in(examinee->form, "name");
+    bool is_there = wf_flag_in(examinee->row, "hasEssays");
+    wf_exam_essays_mark(form, language, texts, json_array_size(answers), mark);
+    if (is_there && strcmp(mark, wf_text_in(examinee->row, "essaysMark")) == 0) {
+        (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_ESSAYS);
+        return true;
+    }
+    json_t *ready =
+        add_ready(reading, examinee, "essays", is_there ? TEXT_EXAM_ESSAYS_REPLACE : NULL);
+    const char *named = strcmp(language, "es") == 0   ? TEXT_EXAM_SPANISH
+                        : strcmp(language, "en") == 0 ? TEXT_EXAM_ENGLISH
+                                                      : language;
+    if (ready)
+        (void)json_object_update_new(
+            ready, json_pack("{s:s s:s s:s s:s s:s s:O}", "form", form, "form_title",
+                             wf_text_in(examinee->form, "title"), "language", language,
+                             "language_name", named, "mark", mark, "answers", answers));
+    return ready != NULL;
+}
+
+static bool settle_essays(struct exam_reading *reading, const struct examinee *examinee)
+{
+    const json_t *prompts = json_object_get(examinee->form, "prompts");
+    const char *texts[WF_EXAM_PROMPTS_MAX + 1] = {0};
+    json_auto_t *answers = json_array();
+    size_t longest = 0;
+    for (size_t i = 0; i < MIN(json_array_size(prompts), WF_EXAM_PROMPTS_MAX); i++) {
+        json_t *answer = answer_to(reading, examinee, i + 1, exam_text_at(prompts, i));
+        if (!answer)
+            continue;
+        texts[i] = wf_text_in(answer, "text");
+        longest = MAX(longest, strlen(texts[i]));
+        wf_put_said(answer, "prompt", TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
+                    {"title", exam_text_at(prompts, i)});
+        wf_put_number(answer, "words", (int64_t)exam_word_count(texts[i]));
+        wf_put_text(answer, "start", exam_excerpt(reading, texts[i]));
+        (void)json_array_append_new(answers, answer);
+    }
+    if (json_array_size(answers) < json_array_size(prompts))
+        return false;
+    g_autofree char *all = g_strjoinv(" ", (char **)texts);
+    if (longest > ANSWER_MAX || strlen(all) >= WF_EXAM_ANSWER_MAX + json_array_size(answers)) {
+        (void)exam_note(reading, "refused",
+                        exam_say(reading, TEXT_EXAM_FROM,
+                                 {"what", wf_text_in(json_array_get(answers, 0), "where")},
+                                 {"where", examinee->name}),
+                        TEXT_EXAM_TEXT_LONG);
+        return false;
+    }
+    const char *language = language_of(reading, examinee, all);
+    return language && add_essays(reading, examinee, answers, texts, language);
+}
+
+/* ---- the whole ---- */
+
+static void settle(struct exam_reading *reading, const struct examinee *examinee)
+{
+    const json_t *score = json_array_get(examinee->scores, 0),
+                 *text = json_array_get(examinee->texts, 0);
+    bool gets_score = score && !examinee->is_asked_about &&
+                      is_wanted(reading, examinee, score, true) && settle_score(reading, examinee);
+    bool gets_essays = text && !examinee->is_asked_about &&
+                       is_wanted(reading, examinee, text, false) &&
+                       settle_essays(reading, examinee);
+    const char *const parts[] = {
+        wf_flag_in(examinee->row, "wantsOne") && !gets_score ? TEXT_EXAM_PART_ONE : "",
+        wf_flag_in(examinee->row, "wantsEssays") && !gets_essays ? TEXT_EXAM_ESSAYS : ""};
+    struct wf_buffer list = {0};
+    wf_say_list(&list, parts, G_N_ELEMENTS(parts));
+    if (list.length)
+        (void)exam_note(reading, "missing", examinee->name, wf_buffer_string(&list));
+    wf_buffer_fini(&list);
+}
+
+static void open_reading(struct exam_reading *reading)
+{
+    for (size_t i = 0; i < reading->count; i++) {
+        const json_t *row = json_array_get(reading->terms->examinees, i);
+        const char *id = wf_text_in(row, "id"), *name = wf_text_in(row, "name"),
+                   *email = wf_text_in(row, "email");
+        reading->examinees[i] = (struct examinee){
+            row, .name = name[0] ? name : id, .scores = json_array(), .texts = json_array(),
+            .label = exam_keep(
+                reading, g_strdup_printf("%s (%s%s%s)", name, email, email[0] ? ", " : "", id))};
+        (void)exam_note(reading, "everyone", id, reading->examinees[i].label);
+    }
+    exam_index(reading);
+    for (size_t i = 0; i < json_array_size(reading->terms->forms); i++) {
+        const json_t *form = json_array_get(reading->terms->forms, i),
+                     *prompts = json_object_get(form, "prompts");
+        json_t *titles = json_array();
+        for (size_t k = 0; k < json_array_size(prompts); k++)
+            (void)json_array_append_new(titles,
+                                        json_string(exam_words(reading, exam_text_at(prompts, k))));
+        wf_put(reading->titles, wf_text_in(form, "name"), titles);
+    }
+}
+
+json_t *exam_trial(const json_t *files, const struct exam_terms *terms)
+{
+    json_auto_t *asked = json_object(), *index = json_object(), *writers = json_object(),
+                *titles = json_object();
+    g_autoptr(GPtrArray) kept = g_ptr_array_new_with_free_func(g_free);
+    size_t count = json_array_size(terms->examinees);
+    g_autofree struct examinee *examinees = g_new0(struct examinee, count);
+    json_t *trial =
+        json_pack("{s[] s[] s[] s[] s[] s[] s[] s[] s[]}", "refused", "left_out", "remarks",
+                  "questions", "scores", "essays", "known", "missing", "everyone");
+    struct exam_reading reading = {terms, trial,   asked,  examinees, count,
+                                   index, writers, titles, kept};
+    open_reading(&reading);
+    for (size_t i = 0; i < json_array_size(files); i++) {
+        const json_t *file = json_array_get(files, i);
+        if (wf_text_in(file, "fault")[0])
+            (void)exam_note(&reading, "refused", wf_text_in(file, "where"),
+                            wf_text_in(file, "fault"));
+        else if (json_object_size(asked) > QUESTIONS_MAX)
+            (void)exam_note(&reading, "refused", wf_text_in(file, "where"), TEXT_EXAM_TOO_MANY);
+        else if (json_object_get(file, "rows"))
+            exam_read_sheet(&reading, file);
+        else
+            exam_read_document(&reading, file);
+    }
+    for (size_t i = 0; i < count; i++) {
+        settle(&reading, &examinees[i]);
+        json_decref(examinees[i].scores);
+        json_decref(examinees[i].texts);
+    }
+    return trial;
+}

@@ -1,0 +1,233 @@
+/* Finds the examinee of a row or a file.  It is sure only if all that names anyone names the same one. */
+#include "exam_reading.h"
+
+#include "wf_names.h"
+
+enum {
+    NAME_BYTES = 200,
+    ID_IN_PATH_LEAST = 6 /* with its two spaces */,
+    LIKELY_MAX = 8,
+    SEARCHES_MAX = 1500
+};
+
+static const char titles[] =
+    "dr|dra|mr|mrs|ms|mx|phd|psyd|edd|msw|lcsw|lmsw|licsw|lmft|lpc|lmhc|rn|mph|imh|ecmh";
+static const char file_words[] =
+    "essay|essays|exam|part|one|two|ii|answer|answers|response|responses|vignette|question|prompt|"
+    "final|copy|"
+    "ensayo|ensayos|examen|parte|respuesta|respuestas|vineta|pregunta|docx|txt|text|md|zip";
+
+struct name {
+    const char *sorted;          /* its words, without titles and initials */
+    const char *joined, *turned; /* "adasample", "sampleada" */
+    const char *initials;
+};
+
+static int by_text(const void *one, const void *other)
+{
+    return strcmp(*(char *const *)one, *(char *const *)other);
+}
+
+static struct name name_of(struct exam_reading *reading, const char *text)
+{
+    g_autoptr(GString) plain = g_string_new(text);
+    (void)g_string_replace(plain, "'", "", 0);
+    (void)g_string_replace(plain, "’", "", 0);
+    (void)g_string_replace(plain, "MH-E", "MH", 0);
+    g_auto(GStrv) words = g_strsplit(exam_words(reading, plain->str), " ", 0);
+    g_autoptr(GPtrArray) kept = g_ptr_array_new();
+    GString *initials = g_string_new(NULL);
+    for (char **word = words; *word; word++) {
+        if (strlen(*word) == 1 && g_ascii_isalpha(**word))
+            g_string_append(initials, *word);
+        else if (**word && !import_rank(*word, titles))
+            g_ptr_array_add(kept, *word);
+    }
+    guint count = kept->len;
+    g_ptr_array_add(kept, NULL);
+    char **list = (char **)kept->pdata;
+    g_autofree char *last = g_strjoinv("", list + (count > 0));
+    struct name name = {.joined = exam_keep(reading, g_strjoinv("", list)),
+                        .turned = exam_keep(reading, g_strconcat(last, list[0], NULL)),
+                        .initials = exam_keep(reading, g_string_free(initials, FALSE))};
+    qsort(list, count, sizeof *list, by_text);
+    name.sorted = exam_keep(reading, g_strjoinv(" ", list));
+    return name;
+}
+
+/* ---- the index.  The words of an ID have spaces around them, and those of a name do not. ---- */
+
+static void enter(struct exam_reading *reading, const char *key, const struct examinee *examinee)
+{
+    if (strlen(key) < 2)
+        return;
+    if (!json_object_get(reading->index, key))
+        wf_put(reading->index, key, json_object());
+    wf_put_number(json_object_get(reading->index, key), wf_text_in(examinee->row, "id"),
+                  examinee - reading->examinees);
+}
+
+void exam_index(struct exam_reading *reading)
+{
+    static const char *const ids[] = {"id", "person", "email"};
+    for (size_t i = 0; i < reading->count; i++) {
+        struct examinee *examinee = &reading->examinees[i];
+        struct name name = name_of(reading, examinee->name);
+        examinee->name_words = name.sorted;
+        examinee->initials = name.initials;
+        enter(reading, name.sorted, examinee);
+        enter(reading, name.joined, examinee);
+        enter(reading, name.turned, examinee);
+        for (size_t k = 0; k < G_N_ELEMENTS(ids); k++) {
+            examinee->id_words[k] = exam_words(reading, wf_text_in(examinee->row, ids[k]));
+            enter(reading, examinee->id_words[k], examinee);
+        }
+    }
+}
+
+struct examinee *exam_examinee(const struct exam_reading *reading, const char *application)
+{
+    for (size_t i = 0; application && application[0] && i < reading->count; i++) {
+        if (strcmp(wf_text_in(reading->examinees[i].row, "id"), application) == 0)
+            return &reading->examinees[i];
+    }
+    return NULL;
+}
+
+const json_t *exam_named(struct exam_reading *reading, const char *text)
+{
+    if (!text[0] || strnlen(text, NAME_BYTES) == NAME_BYTES)
+        return NULL;
+    json_t *hits = json_object_get(reading->index, exam_words(reading, text));
+    if (hits)
+        return hits;
+    struct name name = name_of(reading, text);
+    hits = json_object_get(reading->index, name.sorted);
+    hits = hits ? hits : json_object_get(reading->index, name.joined);
+    if (json_object_size(hits) != 1)
+        return hits;
+    const char *initials =
+        reading->examinees[json_integer_value(json_object_iter_value(json_object_iter(hits)))]
+            .initials;
+    return initials[0] && name.initials[0] && initials[0] != name.initials[0] ? NULL : hits;
+}
+
+/* ---- clues ---- */
+
+static void add_hits(struct exam_clues *clues, const json_t *hits)
+{
+    if (hits && clues->count < EXAM_CLUES)
+        clues->hits[clues->count++] = hits;
+}
+
+void exam_clue(struct exam_reading *reading, struct exam_clues *clues, const char *text,
+               bool is_name)
+{
+    const json_t *hits = exam_named(reading, text);
+    const char *shown = exam_excerpt(reading, text);
+    if (!text[0])
+        return;
+    add_hits(clues, hits);
+    if (!hits && is_name)
+        clues->stranger = shown;
+    clues->said =
+        clues->said ? exam_keep(reading, g_strjoin("; ", clues->said, shown, NULL)) : shown;
+}
+
+void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, const char *path)
+{
+    g_auto(GStrv) folders = g_strsplit(path, "/", EXAM_CLUES);
+    GString *all = g_string_new(" ");
+    for (char **folder = folders; *folder; folder++) {
+        const char *whole = exam_words(reading, *folder);
+        g_autoptr(GString) rest = g_string_new(whole), name = g_string_new(NULL);
+        for (size_t i = 0; i < 3 * reading->count; i++) {
+            const char *id = reading->examinees[i / 3].id_words[i % 3];
+            if (strlen(id) >= ID_IN_PATH_LEAST && strstr(whole, id)) {
+                add_hits(clues, json_object_get(reading->index, id));
+                (void)g_string_replace(rest, id, " ", 0);
+            }
+        }
+        g_auto(GStrv) words = g_strsplit(rest->str, " ", 0);
+        for (char **word = words; *word; word++) {
+            if (**word && !strpbrk(*word, "0123456789") && !import_rank(*word, file_words))
+                g_string_append_printf(name, "%s%s", *word,
+                                       strcmp(*word, "o") == 0 ? "" : " "); /* O'Hara */
+        }
+        add_hits(clues, exam_named(reading, name->str));
+        g_string_append(all, rest->str + 1);
+    }
+    clues->path = exam_keep(reading, g_string_free(all, FALSE));
+    clues->said = path;
+}
+
+/* ---- the judgement ---- */
+
+static size_t clues_for(const struct exam_clues *clues, const struct examinee *examinee)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < clues->count; i++)
+        count += json_object_get(clues->hits[i], wf_text_in(examinee->row, "id")) != NULL;
+    return count;
+}
+
+static size_t names_among(const char *words, const struct examinee *examinee)
+{
+    size_t count = 0;
+    for (const char *at = examinee->name_words; words && *at; at += *at == ' ') {
+        size_t length = strcspn(at, " ");
+        const char *found = memmem(words, strlen(words), at, length);
+        count += found && found[-1] == ' ' && found[length] == ' ';
+        at += length;
+    }
+    return count;
+}
+
+static struct examinee *sure_one(struct exam_reading *reading, const struct exam_clues *clues)
+{
+    struct examinee *found = NULL;
+    size_t count = 0, most_in_path = 0;
+    for (size_t i = 0; clues->count && i < reading->count; i++) {
+        size_t in_path = names_among(clues->path, &reading->examinees[i]);
+        most_in_path = MAX(most_in_path, in_path);
+        if (clues_for(clues, &reading->examinees[i]) == clues->count) {
+            found = &reading->examinees[i];
+            count++;
+        }
+    }
+    if (count != 1 || names_among(clues->path, found) < most_in_path)
+        return NULL;
+    return !clues->stranger || wf_names_are_alike(clues->stranger, found->name) ? found : NULL;
+}
+
+/* Those whom a clue names come first, and those who only share a word of their name last. */
+static json_t *likely_ones(struct exam_reading *reading, const struct exam_clues *clues)
+{
+    json_t *options = json_object();
+    const char *words = exam_words(reading, clues->said ? clues->said : "");
+    for (int round = 0; round < 3 && json_object_size(reading->asked) < SEARCHES_MAX; round++) {
+        for (size_t i = 0; i < reading->count && json_object_size(options) < LIKELY_MAX; i++) {
+            const struct examinee *examinee = &reading->examinees[i];
+            size_t shared = round ? names_among(words, examinee) : clues_for(clues, examinee);
+            if (shared &&
+                (round != 1 || shared > 1 ||
+                 (clues->stranger && wf_names_are_alike(clues->stranger, examinee->name))))
+                wf_put_text(options, wf_text_in(examinee->row, "id"), examinee->label);
+        }
+    }
+    return options;
+}
+
+struct examinee *exam_whose(struct exam_reading *reading, const struct exam_clues *clues,
+                            const char *where)
+{
+    struct examinee *sure = sure_one(reading, clues);
+    if (sure)
+        return sure;
+    json_t *options = likely_ones(reading, clues);
+    const char *text =
+        exam_say(reading, json_object_size(options) ? TEXT_EXAM_WHO_UNSURE : TEXT_EXAM_WHO_UNKNOWN,
+                 {"said", clues->said});
+    return exam_examinee(reading, exam_ask(reading, &(struct exam_question){where, text, options,
+                                                                            .takes_anyone = true}));
+}

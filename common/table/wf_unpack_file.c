@@ -1,0 +1,243 @@
+#include "wf_unpack_file.h"
+
+#include "table_inner.h"
+#include "table_zip.h"
+#include "wf_say.h"
+
+#include "unpack_texts.def"
+
+enum { PART_MAX = 4 << 20, ARCHIVES_DEEP = 2, NAME_MAX_BYTES = 300 };
+
+/* The functions that return a text return why the file cannot be read, or NULL once it is taken. */
+static void unpack(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file,
+                   unsigned depth);
+
+static bool has_ending(const char *name, const char *ending)
+{
+    return strlen(name) >= strlen(ending) &&
+           g_ascii_strcasecmp(name + strlen(name) - strlen(ending), ending) == 0;
+}
+
+static bool begins_with(struct wf_bytes file, const char *start)
+{
+    return file.length >= strlen(start) &&
+           g_ascii_strncasecmp((const char *)file.data, start, strlen(start)) == 0;
+}
+
+static void refuse(struct wf_unpacking *unpacking, const char *name, const char *fault)
+{
+    unpacking->take(unpacking->context, &(struct wf_unpacked){name, .fault = fault});
+}
+
+static const char *take_table(struct wf_unpacking *unpacking, const char *name,
+                              struct wf_bytes file)
+{
+    struct wf_unpacked found = {.name = name};
+    struct wf_error error = {0};
+    struct wf_buffer fault = {0};
+    size_t left = WF_UNPACK_BYTES_MAX - unpacking->bytes;
+    if (table_read_prose(file, WF_UNPACK_ROWS_MAX, &left, &found.table, &error)) {
+        wf_say(&fault, TEXT_UNPACK_TABLE, {"why", error.text});
+        found.fault = wf_buffer_string(&fault);
+    }
+    unpacking->bytes = WF_UNPACK_BYTES_MAX - left;
+    unpacking->take(unpacking->context, &found);
+    wf_table_free(&found.table);
+    wf_buffer_fini(&fault);
+    return NULL;
+}
+
+/* ---- archives ---- */
+
+/* No more is unpacked than the archive declares, so a size that is untrue costs nothing. */
+static const char *read_entry(struct wf_unpacking *unpacking, zip_t *archive, zip_int64_t index,
+                              size_t most, struct wf_buffer *bytes)
+{
+    zip_stat_t declared;
+    if (zip_stat_index(archive, (zip_uint64_t)index, 0, &declared))
+        return TEXT_UNPACK_DAMAGED;
+    if (declared.size > most)
+        return TEXT_UNPACK_LARGE;
+    if (declared.size > WF_UNPACK_BYTES_MAX - unpacking->bytes)
+        return TEXT_UNPACK_TOO_MUCH;
+    zip_file_t *entry = zip_fopen_index(archive, (zip_uint64_t)index, 0);
+    if (!entry)
+        return TEXT_UNPACK_LOCKED;
+    unpacking->bytes += declared.size;
+    wf_buffer_reserve(bytes, declared.size + 1);
+    /* Reading past the end is what verifies the checksum. */
+    bool is_whole = zip_fread(entry, bytes->data, declared.size) == (zip_int64_t)declared.size &&
+                    zip_fread(entry, &(char){0}, 1) == 0;
+    bytes->length = is_whole ? declared.size : 0;
+    (void)zip_fclose(entry);
+    return is_whole ? NULL : TEXT_UNPACK_DAMAGED;
+}
+
+static zip_int64_t find(zip_t *archive, const char *name)
+{
+    return zip_name_locate(archive, name, ZIP_FL_NOCASE);
+}
+
+static const char *take_document(struct wf_unpacking *unpacking, const char *name, zip_t *archive,
+                                 zip_int64_t main_part)
+{
+    struct wf_buffer body = {0}, styles = {0};
+    struct wf_unpacked found = {.name = name};
+    g_autoptr(GString) text = g_string_new(NULL);
+    zip_int64_t styles_part = find(archive, "word/styles.xml");
+    const char *fault = read_entry(unpacking, archive, main_part, PART_MAX, &body);
+    if (!fault && styles_part >= 0)
+        fault = read_entry(unpacking, archive, styles_part, PART_MAX, &styles);
+    if (!fault)
+        fault = table_docx(wf_buffer_bytes(&body), wf_buffer_bytes(&styles), text, &found.left_out);
+    found.text = text->str;
+    if (!fault)
+        unpacking->take(unpacking->context, &found);
+    wf_buffer_fini(&body);
+    wf_buffer_fini(&styles);
+    return fault;
+}
+
+/* Folders, and what an operating system or Word puts into one unasked. */
+static bool is_clutter(const char *path)
+{
+    const char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
+    return !name[0] || g_str_has_prefix(name, "._") || g_str_has_prefix(name, "~$") ||
+           g_strv_contains((const char *const[]){".DS_Store", "Thumbs.db", "desktop.ini", NULL},
+                           name);
+}
+
+static const char *take_entries(struct wf_unpacking *unpacking, const char *name, zip_t *archive,
+                                unsigned depth)
+{
+    zip_int64_t count = zip_get_num_entries(archive, 0);
+    bool has_any = false;
+    if (depth == ARCHIVES_DEEP)
+        return TEXT_UNPACK_NESTED;
+    if ((size_t)count + unpacking->files > WF_UNPACK_FILES_MAX)
+        return TEXT_UNPACK_TOO_MUCH;
+    unpacking->files += (size_t)count;
+    for (zip_int64_t i = 0; i < count; i++) {
+        const char *inner = zip_get_name(archive, (zip_uint64_t)i, 0);
+        g_autofree char *joined =
+            g_strdup_printf("%s/%.*s", name, NAME_MAX_BYTES, inner ? inner : "?");
+        g_autofree char *path = g_strdelimit(g_utf8_make_valid(joined, -1), "\\", '/');
+        struct wf_buffer bytes = {0};
+        if (is_clutter(path))
+            continue;
+        has_any = true;
+        const char *fault = read_entry(unpacking, archive, i, WF_TABLE_FILE_MAX, &bytes);
+        if (fault)
+            refuse(unpacking, path, fault);
+        else
+            unpack(unpacking, path, wf_buffer_bytes(&bytes), depth + 1);
+        wf_buffer_fini(&bytes);
+    }
+    return has_any ? NULL : TEXT_UNPACK_EMPTY;
+}
+
+static const char *take_zip(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file,
+                            unsigned depth)
+{
+    zip_t *archive = open_archive(file);
+    const char *fault = TEXT_UNPACK_DAMAGED;
+    if (!archive)
+        return fault;
+    /* Word in a browser uses the second name. */
+    zip_int64_t body = MAX(find(archive, "word/document.xml"), find(archive, "word/document2.xml"));
+    if (body >= 0)
+        fault = take_document(unpacking, name, archive, body);
+    else if (find(archive, "content.xml") >= 0 || has_ending(name, ".odt"))
+        fault = TEXT_UNPACK_OPEN_DOCUMENT;
+    else if (find(archive, "Index/Document.iwa") >= 0 || has_ending(name, ".pages"))
+        fault = TEXT_UNPACK_APPLE;
+    else if (find(archive, "xl/workbook.xml") >= 0 || has_ending(name, ".xlsx"))
+        fault = take_table(unpacking, name, file);
+    else if (!has_ending(name, ".docx"))
+        fault = find(archive, "[Content_Types].xml") >= 0
+                    ? TEXT_UNPACK_UNKNOWN
+                    : take_entries(unpacking, name, archive, depth);
+    zip_discard(archive);
+    return fault;
+}
+
+/* ---- other files ---- */
+
+static const char *other_format(struct wf_bytes file)
+{
+    static const struct {
+        const char *start, *fault;
+    } formats[] = {{"%PDF", TEXT_UNPACK_PDF},         {"\xd0\xcf\x11\xe0", TEXT_UNPACK_OLD},
+                   {"{\\rtf", TEXT_UNPACK_MARKUP},    {"<?xml", TEXT_UNPACK_MARKUP},
+                   {"<!doctype", TEXT_UNPACK_MARKUP}, {"<html", TEXT_UNPACK_MARKUP},
+                   {"\x89PNG", TEXT_UNPACK_PICTURE},  {"\xff\xd8\xff", TEXT_UNPACK_PICTURE}};
+    for (size_t i = 0; i < G_N_ELEMENTS(formats); i++) {
+        if (begins_with(file, formats[i].start))
+            return formats[i].fault;
+    }
+    return NULL;
+}
+
+/* Excel saves "Unicode Text" as .txt.  In prose, a tab indents a line or follows a label. */
+static bool has_columns(const char *text)
+{
+    const char *end = text + strcspn(text, "\r\n"), *next = end + strspn(end, "\r\n");
+    size_t first = strcspn(text, "\t:.\r\n");
+    return first && text[first] == '\t' && next[strcspn(next, "\t\r\n")] == '\t';
+}
+
+static const char *take_text(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file)
+{
+    struct wf_buffer text = {0};
+    const char *fault =
+        table_text(file, &text, NULL) ? TEXT_UNPACK_DAMAGED : other_format(wf_buffer_bytes(&text));
+    if (!fault && has_columns(wf_buffer_string(&text)))
+        fault = take_table(unpacking, name, file);
+    else if (!fault && text.length > WF_UNPACK_TEXT_MAX)
+        fault = TEXT_UNPACK_LONG;
+    else if (!fault)
+        unpacking->take(unpacking->context,
+                        &(struct wf_unpacked){name, .text = wf_buffer_string(&text)});
+    wf_buffer_fini(&text);
+    return fault;
+}
+
+/* Anything can be read as Windows-1252, so only its name makes a file a text. */
+static const char *take_any(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file,
+                            unsigned depth)
+{
+    const char *dot = strrchr(name, '.');
+    if (!file.length)
+        return TEXT_UNPACK_EMPTY;
+    if (begins_with(file, "PK\x03\x04") || begins_with(file, "PK\x05\x06"))
+        return take_zip(unpacking, name, file, depth);
+    if (other_format(file))
+        return other_format(file);
+    if (file.length > WF_TABLE_FILE_MAX)
+        return TEXT_UNPACK_LARGE;
+    if (has_ending(name, ".csv") || has_ending(name, ".tsv") || has_ending(name, ".xls"))
+        return take_table(unpacking, name, file);
+    if (has_ending(name, ".txt") || has_ending(name, ".text") || has_ending(name, ".md") || !dot ||
+        strchr(dot, '/'))
+        return take_text(unpacking, name, file);
+    return has_ending(name, ".docx") || has_ending(name, ".xlsx") || has_ending(name, ".zip")
+               ? TEXT_UNPACK_DAMAGED
+               : TEXT_UNPACK_UNKNOWN;
+}
+
+static void unpack(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file,
+                   unsigned depth)
+{
+    const char *fault = take_any(unpacking, name, file, depth);
+    if (fault)
+        refuse(unpacking, name, fault);
+}
+
+void wf_unpack_file(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file)
+{
+    g_autofree char *shown = g_utf8_make_valid(name, (gssize)strnlen(name, NAME_MAX_BYTES));
+    if (unpacking->files++ < WF_UNPACK_FILES_MAX)
+        unpack(unpacking, shown, file, 0);
+    else
+        refuse(unpacking, shown, TEXT_UNPACK_TOO_MUCH);
+}

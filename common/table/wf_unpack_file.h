@@ -1,0 +1,46 @@
+/* wf_unpack_file.h - finds the tables and the texts in an uploaded file: a spreadsheet, a Word document (docx), a text
+ * file, or a zip archive of those.
+ *
+ * Of a Word document, only the visible text of its body is read.  The parts with its properties, headers, footers,
+ * comments, and notes are never unpacked. */
+#ifndef WF_UNPACK_FILE_H
+#define WF_UNPACK_FILE_H
+
+#include "wf_table.h"
+
+enum {
+    WF_UNPACK_FILES_MAX = 3000,
+    WF_UNPACK_BYTES_MAX = 256 << 20,
+    WF_UNPACK_ROWS_MAX = 5000,
+    WF_UNPACK_TEXT_MAX = 256 << 10
+};
+
+/* What a Word document has beside its text. */
+enum wf_left_out {
+    WF_LEFT_MARGINS = 1, /* headers and footers */
+    WF_LEFT_COMMENTS = 2,
+    WF_LEFT_DELETED = 4,
+    WF_LEFT_HIDDEN = 8,
+    WF_LEFT_NOTES = 16,
+    WF_LEFT_OBJECTS = 32, /* pictures, text boxes, and embedded files */
+    WF_LEFT_STRUCK = 64
+};
+
+/* It has a fault, a text, or a table, and lives for one call. */
+struct wf_unpacked {
+    const char *name;  /* within an archive, with its folders */
+    const char *fault; /* whole sentences that say what to do */
+    const char *text;  /* UTF-8 */
+    unsigned left_out;
+    struct wf_table *table;
+};
+
+/* The files of one upload share its limits. */
+struct wf_unpacking {
+    void (*take)(void *context, const struct wf_unpacked *file);
+    void *context;
+    size_t files, bytes; /* so far */
+};
+void wf_unpack_file(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file);
+
+#endif

@@ -1,0 +1,108 @@
+/* Agreement for the registrar's report, from whole groups of papers.  services/staff/exam_report/SPEC.md. */
+#include "exam_service.h"
+
+#include "exam_records.h"
+#include "wf_staff.h"
+#include "wf_views.h"
+
+#include <stdlib.h>
+
+/* An appeal or a withdrawal leaves the sheets of the first round as they are. */
+static const struct exam_sheet *first_sheet(const struct paper *paper, int32_t place)
+{
+    for (int32_t i = 0; i < paper->seat_count; i++) {
+        const struct paper_seat *seat = &paper->seats[i];
+        if (seat->round == 1 && seat->place == place && seat->counted)
+            return &seat->sheet;
+    }
+    return NULL;
+}
+
+static json_t *member(json_t *object, const char *name)
+{
+    if (!json_object_get(object, name))
+        wf_put(object, name, json_object());
+    return json_object_get(object, name);
+}
+
+static void count_paper(json_t *criteria, const struct paper *paper)
+{
+    const struct exam_sheet *one = first_sheet(paper, 1), *other = first_sheet(paper, 2);
+    for (int32_t i = 0; one && other && i < paper->pack.criteria_count; i++) {
+        json_t *counts = member(criteria, paper->pack.criteria[i].name);
+        wf_put_more(counts, "papers", 1);
+        wf_put_more(counts, "same", one->points[i] == other->points[i]);
+        wf_put_more(counts, "near", abs(one->points[i] - other->points[i]) <= 1);
+    }
+}
+
+/* "All" or "none" would be true of each paper, so they look the same as "all but one" and "one". */
+static void add_range(json_t *range, int64_t count)
+{
+    enum { ALL = STAFF_REPORT_GROUP };
+    wf_put_more(range, "least", count <= 1 ? 0 : count == ALL ? ALL - 1 : count);
+    wf_put_more(range, "most", count >= ALL - 1 ? ALL : count == 0 ? 1 : count);
+}
+
+static void add_counts(json_t *rubric, json_t *criteria)
+{
+    const char *name = NULL;
+    const json_t *counts = NULL;
+    json_object_foreach(criteria, name, counts)
+    {
+        if (wf_number_in(counts, "papers") != STAFF_REPORT_GROUP)
+            continue;
+        json_t *sum = member(member(rubric, "criteria"), name);
+        wf_put_more(sum, "papers", STAFF_REPORT_GROUP);
+        add_range(member(sum, "same"), wf_number_in(counts, "same"));
+        add_range(member(sum, "near"), wf_number_in(counts, "near"));
+    }
+}
+
+static int add_group(const struct exam_service *service, const json_t *handles, struct paper *paper,
+                     json_t *rubrics, struct wf_error *error)
+{
+    struct wf_load loads[STAFF_REPORT_GROUP] = {0};
+    json_auto_t *criteria = json_object();
+    for (size_t i = 0; i < STAFF_REPORT_GROUP; i++) {
+        loads[i] =
+            (struct wf_load){.kind = "paper", .id = json_string_value(json_array_get(handles, i))};
+        if (!loads[i].id)
+            return wf_fail(error, WF_INVALID, "a group of papers is not full");
+    }
+    bool fails = wf_store_load(service->store, loads, STAFF_REPORT_GROUP, error);
+    for (size_t i = 0; i < STAFF_REPORT_GROUP; i++) {
+        memset(paper, 0, sizeof *paper);
+        fails = fails || paper_read(&loads[i].fields, paper, error);
+        wf_fields_fini(&loads[i].fields);
+        if (fails)
+            continue;
+        count_paper(criteria, paper);
+        wf_put_flag(member(member(rubrics, paper->pack.name), "forms"), paper->form, true);
+    }
+    add_counts(member(rubrics, paper->pack.name), criteria);
+    return fails ? -1 : 0;
+}
+
+/* Intake's numbers go back with {papers, rubrics: {pack: {forms, criteria: {id: {papers, same, near}}}}}. */
+int exam_answer_agreement(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    json_auto_t *asked = json_loads(question->json, 0, NULL), *answer = json_object();
+    const json_t *groups = json_object_get(asked, "groups");
+    struct paper *paper = malloc(sizeof *paper);
+    int result = 0;
+    (void)worker, (void)id, (void)state;
+    WF_ASSERT(paper);
+    for (size_t i = 0; !result && i < json_array_size(groups); i++)
+        result =
+            add_group(service, json_array_get(groups, i), paper, member(answer, "rubrics"), error);
+    free(paper);
+    wf_put_number(answer, "papers", STAFF_REPORT_GROUP * (int64_t)json_array_size(groups));
+    wf_put_number(answer, "counted", wf_number_in(asked, "counted"));
+    wf_put_number(answer, "waiting", wf_number_in(asked, "waiting"));
+    wf_put_number(answer, "beyond", wf_number_in(asked, "beyond"));
+    return result ? -1 : wf_view_reply(json_incref(answer), reply, error);
+}

@@ -1,0 +1,125 @@
+/* The exam's forms, and a way to tell whether a file has the very essays that are on record. */
+#include "report.h"
+
+#include "paper_gather.h"
+#include "paper_key.h"
+#include "wf_arena.h"
+#include "wf_exam_form.h"
+#include "wf_seal.h"
+#include "wf_staff.h"
+#include "wf_views.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <glib.h>
+
+enum { MARKS_AT_ONCE = 50, ESSAY_ARENA = 256 * 1024 };
+
+struct viewing {
+    struct intake *intake;
+    const Endorse__V1__StaffQuestion *question;
+};
+
+/* "forms": rows of {name, title, categories, prompts: [title], criteria: {id: title}} */
+static json_t *view_forms(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct wf_exam_book *book = ((const struct viewing *)context)->intake->forms;
+    json_t *rows = json_array();
+    (void)asked, (void)error;
+    for (int32_t i = 0; book && i < book->count; i++) {
+        const struct wf_exam_form *form = &book->forms[i];
+        if (strcmp(form->name, REPORT_CANARY_FORM) == 0)
+            continue;
+        json_t *prompts = json_array(), *criteria = json_object();
+        for (int32_t k = 0; k < form->prompt_count; k++)
+            (void)json_array_append_new(prompts, json_string(form->prompts[k].title));
+        for (int32_t k = 0; k < form->criterion_count; k++)
+            wf_put_text(criteria, form->criteria[k].id, form->criteria[k].title);
+        (void)json_array_append_new(rows,
+                                    json_pack("{s:s s:s s:i s:o s:o}", "name", form->name, "title",
+                                              form->title, "categories", form->categories,
+                                              "prompts", prompts, "criteria", criteria));
+    }
+    return json_pack("{s:o}", "rows", rows);
+}
+
+static void mark_answers(const uint8_t key[static PAPER_KEY], const char *handle,
+                         struct wf_bytes sealed, char mark[static WF_EXAM_MARK + 1])
+{
+    char place[PAPER_PLACE];
+    struct wf_buffer open = {0};
+    struct wf_arena arena;
+    paper_place(place, handle, "answers");
+    wf_arena_init(&arena, ESSAY_ARENA);
+    const Endorse__V1__EssaySubmitted *essay =
+        wf_unseal(key, place, sealed, &open)
+            ? (const void *)wf_unpack(&endorse__v1__essay_submitted__descriptor,
+                                      wf_buffer_bytes(&open), &arena)
+            : NULL;
+    if (essay)
+        wf_exam_essays_mark(essay->form, essay->language, (const char *const *)essay->answers,
+                            essay->n_answers, mark);
+    if (open.data)
+        explicit_bzero(open.data, open.length);
+    wf_buffer_fini(&open);
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+}
+
+/* The mark stays empty if the essays are destroyed, or are still on their way to the paper. */
+static int mark_of(const struct intake *intake, const char *handle,
+                   char mark[static WF_EXAM_MARK + 1], struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    uint8_t key[PAPER_KEY];
+    bool fails = paper_load(intake, handle, paper, error) ||
+                 paper_key(store, intake->essay_key, handle, NULL, key, error) < 0;
+    if (!fails)
+        mark_answers(key, handle, (struct wf_bytes){paper->answers.bytes, paper->answers.length},
+                     mark);
+    explicit_bzero(key, sizeof key);
+    return fails && error->code != WF_NOT_FOUND && error->code != WF_BROKEN ? -1 : 0;
+}
+
+static void note_handle(void *handles, const char *id, const struct read_brief *brief)
+{
+    if (read_exam_of(brief) && json_object_get(handles, id))
+        wf_put_text(handles, id, read_exam_of(brief)->exam.paper);
+}
+
+/* "marks" {applications}: {application: wf_exam_essays_mark()} for the first 50 */
+static json_t *view_marks(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    json_auto_t *handles = json_object(), *marks = json_object();
+    const char *id = NULL;
+    const json_t *handle = NULL;
+    for (size_t i = 0;
+         i < MARKS_AT_ONCE &&
+         (id = json_string_value(json_array_get(json_object_get(asked, "applications"), i)));
+         i++)
+        wf_put_text(handles, id, "");
+    if (read_files_each(viewing->intake, viewing->question->association, note_handle, handles,
+                        error))
+        return NULL;
+    json_object_foreach(handles, id, handle)
+    {
+        char mark[WF_EXAM_MARK + 1] = "";
+        if (json_string_length(handle) &&
+            mark_of(viewing->intake, json_string_value(handle), mark, error))
+            return NULL;
+        wf_put_optional(marks, id, mark);
+    }
+    return json_incref(marks);
+}
+
+int report_essays_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error)
+{
+    static const struct wf_view views[] = {{"forms", view_forms}, {"marks", view_marks}, {0}};
+    struct viewing viewing = {service, (const void *)payload};
+    (void)worker, (void)id, (void)state;
+    return wf_view_answer(views, &viewing, viewing.question, reply, error);
+}

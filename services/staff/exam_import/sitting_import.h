@@ -1,0 +1,38 @@
+/* sitting_import.h - the pages that import a sitting's scores and essays.  common/domain/exam_import/SPEC.md. */
+#ifndef SITTING_IMPORT_H
+#define SITTING_IMPORT_H
+
+#include "exam_import.h"
+#include "staff_work.h"
+
+#include "sitting_import_texts.def"
+
+/* ---- sitting_roster.c ---- */
+struct sitting_roster {
+    wf_date on;
+    json_t *examinees; /* as exam_terms has them; the page's */
+    bool hides_own, is_held;
+};
+/* Of the route's sitting.  False: not yet, or there is none. */
+bool sitting_roster_read(struct page *page, bool with_marks, struct sitting_roster *roster);
+/* What all of these pages show of it. */
+json_t *sitting_roster_model(struct page *page, const struct sitting_roster *roster);
+
+/* ---- sitting_steps.c: an item of a bulk act is one part of one examinee ---- */
+enum sitting_part { SITTING_SCORE = 1, SITTING_ESSAYS };
+/* What is ready in a trial run.  Each item has a BulkShared with the same row, and these words. */
+enum {
+    BROUGHT_PART,
+    BROUGHT_VALUE /* the score, or the essays' mark */,
+    BROUGHT_BEFORE /* the score that it replaced, if any */
+};
+struct wf_bulk *sitting_bulk_of(const json_t *trial);
+/* `examinee` has the `examId`. */
+void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum sitting_part part,
+                            const char *reason);
+void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct);
+
+/* ---- sitting_result.c ---- */
+page_f sitting_import_result;
+
+#endif

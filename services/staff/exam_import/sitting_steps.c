@@ -1,0 +1,79 @@
+/* The acts that bring in a score or essays, and take them back.  A step that is refused ends its item. */
+#include "sitting_import.h"
+
+#include "wf_exam_form.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+static void add_step(struct wf_bulk *bulk, enum wf_message message, const ProtobufCMessage *payload)
+{
+    wf_bulk_add_step(bulk,
+                     &(struct wf_bulk_step){message, payload, .when = WF_BULK_WHEN(AFTER_SUCCESS)});
+}
+
+void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum sitting_part part,
+                            const char *reason)
+{
+    Endorse__V1__ExamPartWithdrawn withdrawn = ENDORSE__V1__EXAM_PART_WITHDRAWN__INIT;
+    withdrawn.exam_id = (char *)wf_text_in(examinee, "examId");
+    withdrawn.part = (int32_t)part;
+    withdrawn.reason = (char *)reason;
+    add_step(bulk, WF_MESSAGE_EXAM_PART_WITHDRAWN, &withdrawn.base);
+}
+
+void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct)
+{
+    Endorse__V1__ExamPartResult result = ENDORSE__V1__EXAM_PART_RESULT__INIT;
+    result.exam_id = (char *)wf_text_in(examinee, "examId");
+    result.part = SITTING_SCORE;
+    result.correct = (int32_t)correct;
+    result.items = (int32_t)wf_number_in(examinee, "items");
+    add_step(bulk, WF_MESSAGE_EXAM_PART_RESULT, &result.base);
+}
+
+static void add_essays(struct wf_bulk *bulk, const json_t *ready)
+{
+    Endorse__V1__EssaySubmitted essay = ENDORSE__V1__ESSAY_SUBMITTED__INIT;
+    const json_t *answers = json_object_get(ready, "answers");
+    char *texts[WF_EXAM_PROMPTS_MAX];
+    essay.exam_id = (char *)wf_text_in(ready, "examId");
+    essay.form = (char *)wf_text_in(ready, "form");
+    essay.language = (char *)wf_text_in(ready, "language");
+    essay.answers = texts;
+    essay.n_answers = MIN(json_array_size(answers), WF_EXAM_PROMPTS_MAX);
+    for (size_t i = 0; i < essay.n_answers; i++)
+        texts[i] = (char *)wf_text_in(json_array_get(answers, i), "text");
+    add_step(bulk, WF_MESSAGE_ESSAY_SUBMITTED, &essay.base);
+}
+
+static void add_item(struct wf_bulk *bulk, const json_t *ready, enum sitting_part part)
+{
+    unsigned row = (unsigned)wf_bulk_items(bulk) + 1;
+    g_autoptr(GString) brought = g_string_new(NULL);
+    wf_bulk_add_item(bulk, wf_text_in(ready, "id"), row);
+    if (wf_flag_in(ready, "replaces"))
+        sitting_add_withdrawal(bulk, ready, part, TEXT_SITTING_REPLACED);
+    if (part == SITTING_ESSAYS) {
+        add_essays(bulk, ready);
+        g_string_printf(brought, "%d %s", part, wf_text_in(ready, "mark"));
+    } else {
+        sitting_add_score(bulk, ready, wf_number_in(ready, "correct"));
+        g_string_printf(brought, "%d %d", part, (int)wf_number_in(ready, "correct"));
+        if (wf_flag_in(ready, "replaces"))
+            g_string_append_printf(brought, " %d", (int)wf_number_in(ready, "before"));
+    }
+    wf_bulk_add_shared(bulk, wf_text_in(ready, "id"), row, brought->str, 0);
+}
+
+/* Essays go first, so that a new score does not complete an exam whose essays are about to be replaced. */
+struct wf_bulk *sitting_bulk_of(const json_t *trial)
+{
+    struct wf_bulk *bulk = wf_bulk_create();
+    const json_t *essays = json_object_get(trial, "essays"),
+                 *scores = json_object_get(trial, "scores");
+    for (size_t i = 0; i < json_array_size(essays); i++)
+        add_item(bulk, json_array_get(essays, i), SITTING_ESSAYS);
+    for (size_t i = 0; i < json_array_size(scores); i++)
+        add_item(bulk, json_array_get(scores, i), SITTING_SCORE);
+    return bulk;
+}

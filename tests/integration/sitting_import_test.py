@@ -1,0 +1,129 @@
+#!/usr/bin/python3
+"""A registrar imports a sitting of twelve, corrects it, takes an import back, and reads the board's report."""
+import datetime
+import io
+import re
+import types
+import zipfile
+
+from exam_installation import ASSOCIATION, ExamInstallation
+from system import wait_until
+from workspace import Member, Workspace
+
+DAY = datetime.date.today().isoformat()
+IMPORT = "Import what is ready"
+
+
+def zipped(files):
+    archive = io.BytesIO()
+    with zipfile.ZipFile(archive, "w", zipfile.ZIP_DEFLATED) as writer:
+        for name, content in files.items():
+            writer.writestr(name, content)
+    return archive.getvalue()
+
+
+def document(number, more=""):
+    lines = ["Seat marzipan", "Vignette 1", f"I would listen to the {number} families first.{more}",
+             "Vignette 2", f"I would bring the {number} agencies to the table.{more}"]
+    body = "".join(f"<w:p><w:r><w:t>{line}</w:t></w:r></w:p>" for line in lines)
+    return zipped({"word/document.xml": f"<w:body>{body}</w:body>", "docProps/core.xml": "<creator>marzipan</creator>",
+                   "word/header1.xml": "<w:p><w:r><w:t>marzipan</w:t></w:r></w:p>"})
+
+
+def scores(cases, *counts):
+    return "scores.csv", ("Candidate ID,Score\n" + "".join(f"{case.id},{count}/60\n" for case, count in zip(cases, counts))).encode()
+
+
+def trial(registrar, *files, place=ASSOCIATION):
+    return registrar.get(f"/staff/{place}/sittings/{DAY}/import").submit("Start the trial run", **{"files[]": list(files)})
+
+
+def says(page, *texts):
+    for text in texts:
+        assert text in page.text, (text, page.text[:6000])
+    return page
+
+
+def check_replacing(exams, registrar, network):
+    """The first essays are as long as essays can be.  Afterward, nothing is on record."""
+    case = exams.cases[0]
+    first = trial(network, scores([case], 40), (f"{case.id}.docx", document(77, " I would ask again." * 1570)), place="network")
+    first = says(first.submit(IMPORT), "2 of 2 went through")
+    exams.wait_quiet()
+    page = says(trial(registrar, scores(exams.cases, 41, 42), (f"{case.id}.docx", document(78))), "2 questions", "Ready: 1 score")
+    answers = {each.attributes["name"]: "replace" for each in page.all("select") if "Replace" in each.text}
+    page = says(page.submit(IMPORT, **answers), "Nothing was imported yet", "Replaces 40")
+    second = says(page.submit(IMPORT), "3 of 3 went through")
+    exams.wait_quiet()
+    says(first.submit("Take the import back", reason="Too late"), "nothing was taken back")
+    says(second.submit("Take the import back", reason="The wrong files"), "3 of 3 went through")
+    says(network.get(first.path).submit("Take the import back", reason="Wrong too"), "1 of 1 went through")
+
+
+def check_importing(exams, registrar, stranger):
+    essays = {f"essays/{case.id}.docx": document(number) for number, case in enumerate(exams.cases)}
+    files = scores(exams.cases, 47, 47, 47, *[52] * 9), ("all.zip", zipped(essays)), ("late.pdf", b"%PDF-1.7"), ("none.txt", b"")
+    page = says(trial(registrar, *files), "12 scores and 12 examinees' essays", "late.pdf: This is a PDF", "none.txt: This file is empty",
+                "Prompt 2: The form with twelve questions I would bring the 5 agencies", "in English")
+    done = says(page.submit(IMPORT), "24 of 24 went through")
+    assert page.submit(IMPORT).path == done.path
+    exams.wait_quiet()
+    says(trial(registrar, *files), "not imported again: 24", "Nothing new is ready")
+    says(trial(stranger, *files, place="VAIMH"), "Nothing new is ready")
+    assert stranger.get(done.path.replace(ASSOCIATION, "VAIMH")).status == 404
+
+
+def press(desk, path, action, **more):
+    hidden = dict(re.findall(r'name="(csrf|\w+_version)" value="([^"]*)"', desk.get(path).html))
+    page = desk.send(path, hidden | {"do": action} | more)
+    assert page.status == 200, page
+    return page
+
+
+def open_seats(exams, reader):
+    """Their desk, and its seats by the number in the essay."""
+    desk, seats = Member(types.SimpleNamespace(port=exams.port + 1)), {}
+    desk.sign_in(exams.fresh_link(reader))
+    for path in wait_until("all offers", lambda: len(found := set(re.findall(r"/seat/\w{13}", desk.get("/").html))) == 12 and found):
+        press(desk, path, "accept")
+        page = press(desk, path, "open")
+        assert "marzipan" not in page.html and "docx" not in page.html
+        seats[int(re.search(r"listen to the (\d+) families", page.text)[1])] = path
+    return desk, seats
+
+
+def check_report(exams, registrar, network, stranger):
+    readers = [exams.newcomer(capacity=50) for _ in range(2)]
+    desks = [open_seats(exams, reader) for reader in readers]
+
+    def score(numbers):
+        for number in numbers:
+            for (desk, seats), points in zip(desks, ([4, 4, 4, 4], [4, 5, 4 + (number < 4), 4])):
+                press(desk, seats[number], "submit", **{f"score:trait{n}": value for n, value in enumerate(points, 1)})
+                press(desk, seats[number], "known", known="no")
+        wait_until("the results", lambda: len(exams.told("exam.result.released")) == numbers.stop)
+        return registrar.get(f"/staff/{ASSOCIATION}/exam-report?sitting={DAY}")
+
+    says(score(range(9)), "once a group of ten", "wait for their result: 3")
+    agreement = "The relationship at the center 10 90% to 100% 90% to 100% Thinking 10 0% to 10% 90% to 100% Reflection 10 60% 90% to 100%"
+    says(score(range(9, 10)), agreement)
+    says(score(range(10, 12)), agreement, "Everyone 9 of 12 (75%) 12 of 12 (100%) 9 of 12 (75%)", "group is full: 2", "12 in 0 to 14 days")
+    exams.publish(exams.cases[0].event("exam.part.withdrawn", {"examId": "EX-1", "part": 2, "reason": "The wrong essays"}))
+    exams.wait_quiet()
+    says(network.get("/staff/network/exam-report"), agreement, "9 of 11 (82%)")
+    says(stranger.get("/staff/VAIMH/exam-report"), "No result of this period", "once a group of ten")
+
+
+def main():
+    with ExamInstallation(mentors=12, readers=0) as exams:
+        exams.advance("1d")
+        exams.publish(*(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": DAY}) for case in exams.cases))
+        exams.wait_quiet()
+        registrar, network, stranger = (Workspace(exams).add("registrar", place) for place in (ASSOCIATION, "network", "VAIMH"))
+        check_replacing(exams, registrar, network)
+        check_importing(exams, registrar, stranger)
+        check_report(exams, registrar, network, stranger)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,276 @@
+/* links: wf_exam_import wf_table wf_base */
+/* A vendor's files, from their bytes to what is ready, asked, left out, or refused. */
+#include "exam_import.h"
+
+#include "wf_exam_form.h"
+
+#include <check.h>
+#include <glib.h>
+#include <stdlib.h>
+#include <zip.h>
+
+#define ONE "I would listen to the mother and the baby."
+#define TWO "I would ask the teachers what they see."
+#define BOTH "Vignette 1\n" ONE "\nVignette 2\n" TWO
+#define ADAS "APP-1 en[" ONE "][" TWO "]"
+#define RUN(text) "<w:r><w:t>" text "</w:t></w:r>"
+#define PARAGRAPH(runs) "<w:p>" runs "</w:p>"
+
+static struct exam_files files;
+static json_t *examinees, *forms, *answers, *trial;
+static char said[4000];
+
+static void set_up(void)
+{
+    static const char *const names[] = {"Ada Sample", "José Núñez Ejemplo", "Kim B. O'Test",
+                                        "Sam Twin",   "Sam Twin",           "Lee Done"};
+    char mark[WF_EXAM_MARK + 1];
+    wf_exam_essays_mark("form-1", "en", (const char *const[]){ONE, TWO}, 2, mark);
+    files = (struct exam_files){.list = json_array()};
+    examinees = json_array();
+    answers = json_object();
+    trial = NULL;
+    forms = json_pack("[{s:s s:i s:[s s]} {s:s s:i s:[s]}]", "name", "form-1", "categories", 1,
+                      "prompts", "The quiet baby", "Biting", "name", "form-2", "categories", 2,
+                      "prompts", "A waiting list");
+    for (int i = 0; i < 6; i++)
+        (void)json_array_append_new(
+            examinees,
+            json_pack("{s:o s:o s:s s:i s:i s:i s:s s:b s:b}", "id", json_sprintf("APP-%d", i + 1),
+                      "email", json_sprintf("p%d@example.org", i + 1), "name", names[i],
+                      "questions", 60, "passMark", 48, "correct", 50, "essaysMark", mark,
+                      i == 5 ? "hasOne" : "wantsOne", true, i == 5 ? "hasEssays" : "wantsEssays",
+                      true));
+}
+
+static void tear_down(void)
+{
+    json_decref(json_pack("[o o o o o?]", files.list, examinees, forms, answers, trial));
+}
+
+static const json_t *row_of(const char *list, size_t index)
+{
+    return json_array_get(json_object_get(trial, list), index);
+}
+
+/* "APP-1=52", "APP-1 en[first][second]", "?question", "-left out", and "!refused", in this order. */
+static const char *try(void)
+{
+    struct exam_terms terms = {.examinees = examinees, .forms = forms, .answers = answers};
+    struct wf_buffer packed = {0};
+    g_autoptr(GString) all = g_string_new(NULL);
+    const json_t *row = NULL;
+    ck_assert(wf_date_parse("2026-11-02", &terms.on));
+    exam_files_pack(files.list, &packed);
+    json_auto_t *carried = exam_files_unpack(wf_buffer_bytes(&packed));
+    wf_buffer_fini(&packed);
+    json_decref(trial);
+    trial = exam_trial(carried, &terms);
+    for (size_t i = 0; (row = row_of("scores", i)); i++)
+        g_string_append_printf(all, " %s=%d", wf_text_in(row, "id"),
+                               (int)wf_number_in(row, "correct"));
+    for (size_t i = 0; (row = row_of("essays", i)); i++) {
+        const json_t *texts = json_object_get(row, "answers");
+        g_string_append_printf(all, " %s %s[%s][%s]", wf_text_in(row, "id"),
+                               wf_text_in(row, "language"),
+                               wf_text_in(json_array_get(texts, 0), "text"),
+                               wf_text_in(json_array_get(texts, 1), "text"));
+    }
+    for (size_t i = 0; (row = row_of("questions", i)); i++) {
+        if (wf_flag_in(row, "is_open"))
+            g_string_append_printf(all, " ?%s", wf_text_in(row, "text"));
+    }
+    for (size_t i = 0; (row = row_of("left_out", i)); i++)
+        g_string_append_printf(all, " -%s", wf_text_in(row, "text"));
+    for (size_t i = 0; (row = row_of("refused", i)); i++)
+        g_string_append_printf(all, " !%s: %s", wf_text_in(row, "where"), wf_text_in(row, "text"));
+    (void)g_strlcpy(said, all->str, sizeof said);
+    return g_strchug(said);
+}
+
+static void expect(const char *pattern)
+{
+    ck_assert_msg(g_pattern_match_simple(pattern, try()) && (pattern[0] != '?' || said[0] == '?'),
+                  "%s\nis not\n%s", said, pattern);
+}
+
+static const struct {
+    const char *name, *content, *first, *answer, *then;
+} cases[] = {
+#define READS(name, content, result)                                                               \
+    {                                                                                              \
+        name, content, result, NULL, NULL                                                          \
+    }
+#define SCORE(cell) "s.csv", "Name;Score\nAda Sample;" cell
+    {SCORE("52/60"), .first = "APP-1=52"},
+    {SCORE("52 out of 60 (87%)"), .first = "APP-1=52"},
+    {SCORE("86,7 %"), .first = "APP-1=52"},
+    {SCORE("86%"), .first = "APP-1=52"},
+    {SCORE("79%"), "?The score for Ada*", "47", "APP-1=47"},
+    {SCORE("52/65"), "?The score for Ada*", "out", "-You chose*"},
+    {SCORE("52/60 (80%)"), .first = "?The score for Ada*"},
+    {SCORE("55"), "?What is under*", "percent", "APP-1=33"},
+    {SCORE("0/60"), "?The score for Ada Sample is 0*", "import", "APP-1=0"},
+    {SCORE("No-show"), .first = "-The file says that Ada Sample did not take*"},
+    READS("s.csv",
+          "Results\n\nCandidate Last Name,First Name,# Correct,% Correct,Test Date\nNUNEZ "
+          "EJEMPLO,JOSE,48,0.8,11/2/2026 9:00\nAverage,,48",
+          "APP-2=48 -This row names no*"),
+    READS("s.txt", "Candidate\tRaw Score\nSAMPLE, ADA M., LCSW\t50\nKim OTest\t49",
+          "APP-1=50 APP-3=49"),
+    READS("s.csv", "Name,Correct\nKim C. O'Test,49", "?Whose*"),
+    {"s.csv", "Name,Correct\nSam Twin,49", "?Whose*", "APP-5", "APP-5=49"},
+    {"s.csv", "Name,Correct\nNo One,49", "?Whose*", "APP-9", "?Whose*"},
+    READS("s.csv", "Name,Email,Correct\nSam Twin,P4@example.org,49", "APP-4=49"),
+    READS("s.csv", "Name,ID,Correct\nAda Sample,APP-2,49", "?Whose*"),
+    READS("s.csv", "Name,ID,Correct\nPat Stranger,APP-2,49", "?Whose*"),
+    READS("s.csv", "ID,Correct,Status\nAPP-1,0,Absent", "-The file says*"),
+    READS("s.csv", "ID,Correct,Status\nAPP-1,50,Absent", "?The row for Ada*"),
+    READS("s.csv", "ID,Correct,Result\nAPP-1,45,Pass", "?The file says*"),
+    READS("s.csv", "ID,Correct,Status\nAPP-1,50,Held", "?Some rows have*"),
+    READS("s.csv", "ID,Correct,Voided\nAPP-1,50,Y\nAPP-2,50,N", "APP-2=50 ?The row for Ada*"),
+    READS("s.csv", "ID,Correct,Date\nAPP-1,50,2025-11-02", "?Some rows are dated*"),
+    READS("s.csv", "ID,Correct,Items\nAPP-1,45,50", "?The score*"),
+    READS("s.csv", "ID,Scaled score\nAPP-1,50", "!s.csv: This sheet needs*"),
+    {"s.csv", "ID,Correct\nAPP-1,45\nAPP-1,50", "?The files have different*", "50", "APP-1=50"},
+    READS("s.csv", "ID,Correct\nAPP-6,50", ""),
+    {"s.csv", "ID,Correct\nAPP-6,51", "?Part One is on record*", "replace", "APP-6=51"},
+
+    READS("e.csv", "ID,Essay 2,The quiet baby\nAPP-1," TWO "," ONE, ADAS),
+    READS("e.csv", "ID,Prompt,Response\nAPP-1,vignette-2," TWO "\nAPP-1,1," ONE, ADAS),
+    READS("e.csv", "ID,Q1,Q2\nAPP-1," ONE "_x000B_Yes.," TWO, "APP-1 en[" ONE "\nYes.][" TWO "]"),
+    READS("e.csv", "ID,Q1,Q2,Language\nAPP-1," ONE "," TWO ",Spanish", "?In which language*"),
+    READS("e.csv", "ID,Q1,Q2\nAPP-1," ONE "," ONE, "?The text that begins*"),
+    READS("Sample_Ada_essays_2026-11-02.txt", BOTH, ADAS),
+    READS("7731.txt",
+          "Endorsement Exam\nName: Ada Sample\nSeat 14\n\n2. Biting\n" TWO
+          "\nPage 1 of 2\fQuestion 1 - The Quiet Baby\n" ONE "\n\nAda Sample",
+          ADAS),
+    READS("APP-1.txt", "Answer 1: " ONE "\r\nAnswer 2: " TWO, ADAS),
+    READS("APP-1.txt", BOTH "\fQuestion 1\vMore\xe2\x80\x8e.",
+          "APP-1 en[" ONE "][" TWO "\n\nQuestion 1\nMore.]"),
+    READS("José Núñez Ejemplo.txt",
+          "Vi\xf1"
+          "eta 1\nHablar\xed"
+          "a con el ni\xf1o y su madre.\nVi\xf1"
+          "eta 2\n\x93Por las tardes\x94, con los maestros.",
+          "APP-2 es[Hablaría con el niño y su madre.][“Por las tardes”, con los maestros.]"),
+    READS("Ada Sample.txt", "Name: Sam Twin\n" BOTH, "?Whose*"),
+    READS("Ada Sample.txt", "Name: Pat Stranger\n" BOTH, "?Whose*"),
+    READS("Twin resent.txt", "Name: Ada Sample\n" BOTH, "?Whose*"),
+    READS("Ada Sample.txt", BOTH "\nName: Sam Twin\n" BOTH, "?This goes to Ada*"),
+    READS("Ada Sample.txt", "A waiting list\n" ONE, "?This names*"),
+    {"Ada Sample.txt", "I promise that this is my own work.\n" BOTH, "?Which prompt*", "out",
+     ADAS " -You chose*"},
+    {"Ada Sample Part 2.txt", ONE "\f" TWO, "?Which prompt*", "at-44", ADAS},
+    {"Ada Sample essay 2.txt", TWO, "?The files have no answer*", "blank",
+     "APP-1 en[(no answer)][" TWO "]"},
+    READS("Ada Sample.txt", BOTH " El niÃ±o.", "?Some letters*"),
+    READS("APP-1.txt", "The quiet baby\n" ONE "\n2\nMore.\nBiting\n" TWO,
+          "APP-1 en[" ONE "\n2\nMore.][" TWO "]"),
+    READS("APP-1.txt", "Case 1\n" ONE "\nCase 2: it is alike.\nCase 2\n" TWO,
+          "?The files have several*"),
+    READS("Lee Done.txt", BOTH, ""),
+    {"Lee Done.txt", BOTH " More.", "?Other essays are on record*", "replace", "APP-6 en*"},
+
+    READS("a.docx", "%PDF-1.7", "!a.docx: This is a PDF*(.docx)*"),
+    READS("a.doc", "\xd0\xcf\x11\xe0", "!a.doc: This is an older*"),
+    READS("a.txt", "{\\rtf1{\\author Ada}}", "!a.txt: This is a rich*"),
+    READS("a.eml", "From: Ada", "!a.eml: This kind*"),
+    READS("a.docx", "PK\x03\x04 cut off", "!a.docx: This file is damaged*"),
+    READS("a.txt", "", "!a.txt: This file is empty*"),
+};
+
+START_TEST(a_file_is_read_or_asked_about)
+{
+    exam_files_add(&files, cases[_i].name, wf_bytes_of(cases[_i].content));
+    expect(cases[_i].first);
+    if (!cases[_i].answer)
+        return;
+    for (size_t i = 0; row_of("questions", i); i++) {
+        if (wf_flag_in(row_of("questions", i), "is_open"))
+            wf_put(answers, wf_text_in(row_of("questions", i), "field"),
+                   json_pack("[s]", cases[_i].answer));
+    }
+    expect(cases[_i].then);
+}
+END_TEST
+
+/* An archive of one entry and a harmless other.  It lives until the next call. */
+static struct wf_bytes zipped(const char *name, struct wf_bytes content)
+{
+    static uint8_t bytes[1 << 16];
+    zip_source_t *source = zip_source_buffer_create(NULL, 0, 0, NULL);
+    zip_source_keep(source);
+    zip_t *archive = zip_open_from_source(source, ZIP_TRUNCATE, NULL);
+    ck_assert(zip_file_add(archive, name,
+                           zip_source_buffer(archive, content.data, content.length, 0), 0) >= 0);
+    ck_assert(zip_file_add(archive, "__MACOSX/._a", zip_source_buffer(archive, "x", 1, 0), 0) >= 0);
+    ck_assert(zip_close(archive) == 0 && zip_source_open(source) == 0);
+    struct wf_bytes made = {bytes, (size_t)zip_source_read(source, bytes, sizeof bytes)};
+    zip_source_free(source);
+    return made;
+}
+
+static void add_document(const char *name, const char *xml)
+{
+    exam_files_add(&files, name, zipped("word/document.xml", wf_bytes_of(xml)));
+}
+
+START_TEST(only_the_visible_body_of_a_document_is_read)
+{
+    /* clang-format off */
+    add_document("1.docx", "<w:body><w:tbl>" PARAGRAPH(RUN("Name")) PARAGRAPH(RUN("Ada Sample")) "</w:tbl>"
+        PARAGRAPH(RUN("Vig") RUN("nette 1") "<w:r><w:br/></w:r><w:ins w:author='SECRET'>" RUN(ONE) "</w:ins>"
+                  "<w:del>" RUN("SECRET") "</w:del><w:moveFrom>" RUN("SECRET") "</w:moveFrom>"
+                  "<w:r><w:rPr><w:vanish/></w:rPr><w:t>SECRET</w:t></w:r><w:r><w:instrText>SECRET</w:instrText></w:r>"
+                  "<w:r><w:br w:type='page'/></w:r>" RUN("Vignette 2"))
+        PARAGRAPH("<w:r><w:rPr><w:vanish w:val='0'/></w:rPr><w:t>" TWO "</w:t></w:r>") "</w:body>");
+    /* clang-format on */
+    expect(ADAS);
+    ck_assert(strstr(wf_text_in(row_of("remarks", 0), "text"), "deleted text and hidden text"));
+    add_document("APP-2.docx", PARAGRAPH(RUN(ONE) "<w:r><w:footnoteReference/></w:r>"));
+    expect(ADAS " ?This document has footnotes*");
+}
+END_TEST
+
+START_TEST(a_file_beyond_a_limit_is_refused_and_the_others_go_on)
+{
+    g_autofree char *huge = g_strnfill(5 << 20, 'a');
+    g_autofree char *lengthy = g_strdup_printf("ID,Q1,Q2\nAPP-2,a b c d %.30000s,e f g h i", huge);
+    g_autoptr(GString) deep = g_string_new(NULL);
+    for (int i = 0; i < 65; i++)
+        g_string_append(deep, "<a>");
+    add_document("huge.docx", huge);
+    add_document("deep.docx", deep->str);
+    add_document("type.docx", "<!DOCTYPE a [<!ENTITY b 'c'>]><a/>");
+    exam_files_add(&files, "a.odt", zipped("content.xml", wf_bytes_of("<a/>")));
+    exam_files_add(&files, "a.zip",
+                   zipped("b.zip", zipped("c.zip", zipped("d.txt", wf_bytes_of(ONE)))));
+    exam_files_add(&files, "long.csv", wf_bytes_of(lengthy));
+    exam_files_add(&files, "all.zip",
+                   zipped("Ada Sample.zip", zipped("essay1.txt", wf_bytes_of(ONE))));
+    exam_files_add(&files, "SampleAda_2.txt", wf_bytes_of(TWO));
+    expect(ADAS " !huge.docx: This file is larger* !deep.docx: This document is nested* "
+                "!type.docx: This file is damaged*"
+                " !a.odt: This is an OpenDocument* !a.zip/b.zip/c.zip: This is an archive* "
+                "!long.csv, row 2*too long*");
+}
+END_TEST
+
+int main(void)
+{
+    TCase *imports = tcase_create("imports");
+    tcase_add_checked_fixture(imports, set_up, tear_down);
+    tcase_set_timeout(imports, 30);
+    tcase_add_loop_test(imports, a_file_is_read_or_asked_about, 0, G_N_ELEMENTS(cases));
+    tcase_add_test(imports, only_the_visible_body_of_a_document_is_read);
+    tcase_add_test(imports, a_file_beyond_a_limit_is_refused_and_the_others_go_on);
+    Suite *suite = suite_create("exam_import");
+    suite_add_tcase(suite, imports);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
