@@ -1,7 +1,7 @@
 /* A redactor's pages.  Each asks intake with the redactor's pass, and forgets the answer.  DESK 6. */
-#include "desk_check.h"
-
 #include "desk.h"
+#include "wf_check.h"
+#include "wf_locale.h"
 
 static void show_words(struct page *page, unsigned status, const char *heading, const char *text)
 {
@@ -29,6 +29,23 @@ static const void *ask(struct page *page, struct page_call call,
     return message;
 }
 
+static json_t *list_model(const struct wf_exam_book *book, const Endorse__V1__RedactionPage *page)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < page->n_papers; i++) {
+        const Endorse__V1__RedactionRow *paper = page->papers[i];
+        const struct wf_exam_form *form = wf_exam_form_named(book, paper->form);
+        json_t *row = json_object();
+        wf_put_text(row, "handle", paper->handle);
+        wf_put_text(row, "title", form ? form->title : paper->form);
+        wf_put_text(row, "since", wf_day("en-US", wf_time_to_utc_date(paper->since_ms)));
+        wf_put_flag(row, "questioned", paper->questioned);
+        (void)json_array_append_new(rows, row);
+    }
+    return json_pack("{s:o,s:b,s:b}", "papers", rows, "any", page->n_papers > 0, "more",
+                     page->more);
+}
+
 void serve_checks(struct page *page)
 {
     Endorse__V1__CheckList question = ENDORSE__V1__CHECK_LIST__INIT;
@@ -39,8 +56,7 @@ void serve_checks(struct page *page)
     if (!papers)
         return;
     page->is_home = true;
-    page_show(page, "checks.html", TEXT_TITLE_CHECKS,
-              check_list_model(page->desk->service.book, papers));
+    page_show(page, "checks.html", TEXT_TITLE_CHECKS, list_model(page->desk->service.book, papers));
 }
 
 /* ---- one paper ---- */
@@ -48,15 +64,8 @@ void serve_checks(struct page *page)
 /* A refusal means that the paper changed a moment ago: sent again, the form shows how. */
 static void release(struct page *page, struct check_choice *choice)
 {
-    Endorse__V1__CheckDone done = ENDORSE__V1__CHECK_DONE__INIT;
-    Endorse__V1__RedactionSpan *spans[CHECK_SPANS_MAX];
-    for (size_t i = 0; i < choice->span_count; i++)
-        spans[i] = &choice->spans[i];
+    Endorse__V1__CheckDone done = check_act(choice);
     done.pass = page->pass;
-    done.text_version = choice->paper->text_version;
-    done.gathering = choice->paper->gathering;
-    done.accepted = spans;
-    done.n_accepted = choice->span_count;
     struct page_call call = desk_call_intake(page, WF_MESSAGE_CHECK_DONE, page->id, &done.base);
     const struct page_answer *answer = page_act(page, &call);
     if (answer->is_ok)
@@ -65,29 +74,16 @@ static void release(struct page *page, struct check_choice *choice)
         fail(page, answer->reply);
 }
 
-static bool is_wrong(const struct check_choice *choice)
-{
-    return choice->stale || choice->mistake.length;
-}
-
-static bool may_do(struct page *page, const struct check_choice *choice, const char *deed)
-{
-    return !is_wrong(choice) && strcmp(page_field(page, "do"), deed) == 0;
-}
-
 static void show_paper(struct page *page, struct check_choice *choice)
 {
-    bool preview = may_do(page, choice, "preview");
-    json_t *model = check_model(wf_exam_form_named(page->desk->service.book, choice->paper->form),
-                                choice, preview);
-    wf_put_text(model, "handle", page->id);
-    wf_put_text(model, "csrf", page->csrf);
-    wf_put_flag(model, "stale", choice->stale);
-    wf_put_optional(model, "mistake", wf_buffer_string(&choice->mistake));
+    bool is_wrong = choice->step == CHECK_WRONG;
+    json_t *model = check_model(
+        page_keep(page, check_form_words(page->desk->service.book, choice->paper->form)), choice);
+    wf_put_text(model, "form", page_hidden(page, "csrf", page->csrf));
     page->has_script = true;
-    page_show_status(page, is_wrong(choice) ? 422 : 200,
-                     preview ? "check_preview.html" : "check.html",
-                     is_wrong(choice) ? TEXT_TITLE_PROBLEM : TEXT_TITLE_CHECK, model);
+    page_show_status(page, is_wrong ? 422 : 200,
+                     choice->step == CHECK_PREVIEW ? "check_preview.html" : "check.html",
+                     is_wrong ? TEXT_TITLE_PROBLEM : TEXT_TITLE_CHECK, model);
 }
 
 static void check(struct page *page)
@@ -101,7 +97,7 @@ static void check(struct page *page)
         return;
     g_autofree struct check_choice *choice = g_new0(struct check_choice, 1);
     check_choose(paper, page->web.is_post ? page->web.fields : NULL, choice);
-    if (may_do(page, choice, "release"))
+    if (choice->step == CHECK_RELEASE)
         release(page, choice);
     else
         show_paper(page, choice);

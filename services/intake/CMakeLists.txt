@@ -6,8 +6,8 @@ wf_library(wf_intake_core SOURCES ${cores} DEPENDS wf_account wf_core wf_ethics 
 wf_library(
   wf_intake
   SOURCES ${shell}
-  DEPENDS wf_intake_core wf_record wf_branding wf_documents wf_forms wf_language wf_policy_rules wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
-  PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM)
+  DEPENDS wf_intake_core wf_record wf_branding wf_check wf_documents wf_forms wf_language wf_policy_rules wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
+  PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM PkgConfig::HUNSPELL)
 file(GLOB_RECURSE folders CONFIGURE_DEPENDS *.h *.def)
 list(TRANSFORM folders REPLACE "/[^/]*$" "")
 list(REMOVE_DUPLICATES folders)

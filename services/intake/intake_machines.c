@@ -52,7 +52,7 @@ static bool is_question(enum wf_message message)
     return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
            message == WF_MESSAGE_CHECK_VIEW || message == WF_MESSAGE_UNBLIND_VIEW ||
            message == WF_MESSAGE_WORDING_ASKED || message == WF_MESSAGE_FEES_ASKED ||
-           message == WF_MESSAGE_READER_DETAILS_ASKED;
+           message == WF_MESSAGE_READER_DETAILS_ASKED || message == WF_MESSAGE_CHECK_TEXT_READ;
 }
 
 /* The seal steps that seal_and_check() runs first. */
@@ -97,7 +97,7 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         if (machines[i].needs_seal && row->from & WF_FROM_ENDORSECTL)
             handler->seal = operator_seal_act;
     }
-    if (message == WF_MESSAGE_CHECK_DONE)
+    if (message == WF_MESSAGE_CHECK_DONE || message == WF_MESSAGE_CHECK_ENTERED)
         handler->seal = operator_seal_check;
     if (message == WF_MESSAGE_FILE_ACT) {
         handler->decode = application_decode_act;

@@ -15,6 +15,8 @@
 #include "operator_codec.h"
 #include "own_case.h"
 #include "paper_gather.h"
+#include "paper_queue.h"
+#include "paper_registrar.h"
 #include "paper_view.h"
 #include "person_directory.h"
 #include "person_doubts.h"
@@ -28,6 +30,7 @@
 #include "reader_office.h"
 #include "reader_people.h"
 #include "reader_roll.h"
+#include "redact_fold.h"
 #include "report.h"
 #include "staff_log.h"
 #include "watcher_codec.h"
@@ -127,6 +130,7 @@ static int open_intake(struct wf_worker *worker, void **service, struct wf_error
         wf_config_key(config, "desk-key", intake->desk_key, error) < 0 ||
         open_competencies(intake, wf_config_text(config, "forms_dir"), error) < 0 ||
         open_ethics(intake, wf_config_text(config, "ethics_dir"), error) < 0 ||
+        redact_find_spellers(error) < 0 ||
         wf_exam_forms_read(wf_config_text(config, "exam_forms_dir"), intake->forms, error) < 0)
         return -1;
     return 0;
@@ -162,6 +166,7 @@ static void close_intake(void **service)
     door_close(&intake->door);
     bulk_runs_close(intake);
     bulk_list_close(intake);
+    paper_queue_close(intake);
     person_directory_close(intake);
     person_doubts_close(intake);
     own_names_close(intake);
@@ -358,6 +363,8 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_CHECK_LIST, NULL, NULL, paper_list_checks},
     {WF_MESSAGE_CHECK_VIEW, &paper_machine, NULL, paper_view_check},
     {WF_MESSAGE_PAPER_TEXT_READ, NULL, NULL, office_text_answer},
+    {WF_MESSAGE_CHECKS_READ, NULL, NULL, paper_checks_answer},
+    {WF_MESSAGE_CHECK_TEXT_READ, &paper_machine, NULL, paper_check_text_answer},
     {WF_MESSAGE_ACCOUNTS_ASKED, NULL, NULL, reader_find_accounts},
     {WF_MESSAGE_REDACTION_VIEW, &paper_machine, NULL, paper_view_redaction},
     {WF_MESSAGE_UNBLIND_VIEW, &paper_machine, NULL, paper_view_unblinded},

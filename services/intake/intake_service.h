@@ -28,6 +28,7 @@ struct intake {
     struct read_shelves *files;    /* owned; NULL until staff ask for a list */
     struct bulk_run *runs;         /* owned: the bulk acts that this instance carries out now */
     struct bulk_list *bulks;       /* owned; NULL until someone asks for one */
+    struct paper_queue *checks;    /* owned; NULL until the first look */
     struct door *door;             /* owned; NULL where another instance holds it */
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
     wf_time desk_look_at;          /* monotonic: next look at who cannot sign in (SPEC 12.3) */

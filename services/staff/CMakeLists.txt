@@ -12,7 +12,7 @@ foreach(addition ${additions})
 endforeach()
 
 file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
-file(GLOB area_templates CONFIGURE_DEPENDS */templates/*)
+file(GLOB area_templates CONFIGURE_DEPENDS */templates/* ${CMAKE_SOURCE_DIR}/common/domain/check/*.html)
 set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg
   ${CMAKE_SOURCE_DIR}/common/domain/held/held.html ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html)
 wf_library(

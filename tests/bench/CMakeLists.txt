@@ -6,6 +6,12 @@ target_link_libraries(
                         PkgConfig::HIREDIS PkgConfig::JANSSON wf_instrument wf_warnings)
 target_compile_definitions(endorse-bench PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 
+# This one needs the whole of intake, and no server.
+add_executable(bench-redaction redaction/main.c)
+target_link_libraries(bench-redaction PRIVATE wf_intake wf_instrument wf_warnings)
+target_compile_definitions(bench-redaction PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+set_target_properties(bench-redaction PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+
 # The smallest store benchmark is also a test: it fails if an ended application takes more than 12 KB of Redis.
 if(NOT WF_SANITIZE)
   set_target_properties(endorse-bench PROPERTIES EXCLUDE_FROM_ALL FALSE)

@@ -47,6 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         return 0;
     learn();
     redact_cut((struct wf_bytes){.data = data, .length = size}, &cut);
+    redact_look_up((struct wf_bytes){.data = data, .length = size}, NULL, &cut);
     struct redact_span *spans = calloc(cut.count + 1, sizeof *spans);
     WF_ASSERT(spans);
     struct redact_text text = {.tokens = cut.tokens, .count = cut.count};

@@ -216,6 +216,7 @@ class House:
             "invitee": (self.staff["chief-reader"], f"/staff/{HOME}/readers?find=Invitee", r"/readers/(\w{26})"),
             "paper": (self.readers.get("redactor"), "/", r"/check/(\w+)"),
             "handle": (self.staff["chief-reader"], f"/staff/{HOME}/papers", r"/papers/(\w+)"),
+            "check": (self.staff["registrar"], f"/staff/{HOME}/redaction", r"/redaction/(\w{20})"),
             "seat": (self.readers.get("reader"), "/", r"/seat/(\w+)"),
             "other-seat": (self.readers.get("other-reader"), "/", r"/seat/(\w+)")}[name]
         return wait_until(f"${name}", lambda: re.search(pattern, visitor.get(path).html), PATIENCE)[1]

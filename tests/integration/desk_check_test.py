@@ -2,7 +2,6 @@
 """Who checks which papers, and who cannot: the policy, the redactor's pages, and the reader's first page, by plain HTTP on all programs."""
 import os
 import re
-import shutil
 import urllib.error
 import urllib.parse
 
@@ -34,7 +33,7 @@ def waiting(exams):
 
 def set_policy(exams, check):
     with open(os.path.join(ROOT, "deploy", "policy", "network.conf"), encoding="utf-8") as file:
-        text = file.read().replace("redaction_check = doubts", f"redaction_check = {check}")
+        text = file.read().replace("redaction_check = staffed", f"redaction_check = {check}")
     with open(os.path.join(exams.state, "rules", "network.conf"), "w", encoding="utf-8") as file:
         file.write(text)
     exams.doors.ctl("policy", "reload")
@@ -212,7 +211,6 @@ def check_last_redactor(exams, person, desk):
 
 def main():
     exams = ExamInstallation(mentors=6, readers=2, profiles=False)
-    exams.settings += 'policy_dir = "%s"\n' % shutil.copytree(os.path.join(ROOT, "deploy", "policy"), os.path.join(exams.state, "rules"))
     with exams:
         person = exams.redactor(Examiner(90))
         redactor = reader.sign_in(exams.links(person)[0])

@@ -1,11 +1,13 @@
 """A whole installation in which exams can be read: all programs, mentors who may sit their exam, readers, operators.  Papers come
 through the doors, readers' links from the mails; nothing is played."""
 import datetime
+import pathlib
 import re
+import shutil
 import subprocess
 
 from story import application, play, wait_until
-from system import System
+from system import ROOT, System
 
 import mailbox_reader
 
@@ -39,9 +41,10 @@ class Examiner:
 class ExamInstallation(System):
     """with ExamInstallation(mentors=1, readers=3) as exams: ...   With percent 0 nobody is given a calibration beside the papers."""
 
-    def __init__(self, mentors=1, readers=3, calibration_percent=0, settings="", profiles=True):
+    def __init__(self, mentors=1, readers=3, calibration_percent=0, settings="", profiles=True, check="doubts"):
         super().__init__(settings=f"sandbox = true\ncalibration_percent = {calibration_percent}\n" + settings)
         self.profiles = profiles  # without one, a paper waits for a redactor
+        self.check = check  # the policy's redaction_check, unless the settings name a policy; "staffed" is what is shipped
         self.cases = [application(7400 + number, PORTAL, "mentor") for number in range(mentors)]
         self.readers = [Examiner(number) for number in range(1, readers + 1)]
 
@@ -50,6 +53,11 @@ class ExamInstallation(System):
         return f"http://127.0.0.1:{self.port + 1}"
 
     def __enter__(self):
+        if "policy_dir" not in self.settings:
+            rules = shutil.copytree(pathlib.Path(ROOT, "deploy", "policy"), pathlib.Path(self.state, "rules"))
+            network = rules / "network.conf"
+            network.write_text(network.read_text().replace("redaction_check = staffed", f"redaction_check = {self.check}"))
+            self.settings += f'policy_dir = "{rules}"\n'
         super().__enter__()
         try:
             self._reach_exams()

@@ -195,6 +195,18 @@ START_TEST(spec_10_3_an_emptied_answer_is_a_value)
 }
 END_TEST
 
+START_TEST(spec_10_3_newer_rules_bring_nothing_back)
+{
+    state->text.version = 1;
+    state->hit_count = 2;
+    state->hits[0] = (struct paper_hit){.end = 4, .rule = REDACT_BY_PART, .certain = true};
+    state->hits[1] =
+        (struct paper_hit){.begin = 9, .end = 13, .rule = REDACT_BY_LOWER, .judgement = HIT_GOES};
+    ck_assert(redact_learn(dictionary, REDACT_NAME, "Hope Example", true));
+    ck_assert_str_eq(redacted("Hope has hope too."), "[NAME] has [NAME] too.");
+}
+END_TEST
+
 START_TEST(spec_10_3_a_span_never_cuts_a_letter)
 {
     state->hit_count = 1;
@@ -267,10 +279,12 @@ int main(void)
     tcase_add_test(tests, the_check_sees_what_an_idle_redactor_leaves);
     tcase_add_test(tests, a_mailing_address_goes_by_its_parts_and_leaves_common_words);
     tcase_add_test(tests, spec_10_3_an_emptied_answer_is_a_value);
+    tcase_add_test(tests, spec_10_3_newer_rules_bring_nothing_back);
     tcase_add_test(tests, spec_10_3_a_span_never_cuts_a_letter);
     tcase_add_test(tests, colleague_supervisor_and_same_domain_meet_strangers_do_not);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* so that the spellers are loaded once */
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

@@ -22,9 +22,10 @@ static const struct {
 };
 
 /* What people read, and no decision: it must be in a source that is no core. */
-static const char *const for_people[] = {
-    "name",     "disclaimer",   "shows_inactive", "label",          "locale", "waiver_disclosure",
-    "language", "namesakes_by", "trademark_line", "copyright_line", NULL};
+static const char *const for_people[] = {"name",           "disclaimer",      "shows_inactive",
+                                         "label",          "locale",          "waiver_disclosure",
+                                         "language",       "namesakes_by",    "trademark_line",
+                                         "copyright_line", "redaction_terms", NULL};
 /* Of these one value alone can be, which policy_idle.def says; the zone is read once, into offsets. */
 static const char *const settled[] = {
     "cohorts", "exam_reviewers", "exam_reconciliation", "exam_part2_pass_percent", "time_zone",

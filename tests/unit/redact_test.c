@@ -22,6 +22,9 @@ static void open_dictionary(void)
     ck_assert(redact_learn(dictionary, REDACT_PERSON, "Marisol Invented", true));
     ck_assert(redact_learn(dictionary, REDACT_EMPLOYER, "Bright Start Family Center", false));
     ck_assert(redact_learn(dictionary, REDACT_PLACE, "Nowhereville", false));
+    ck_assert(redact_learn(dictionary, REDACT_NAME, "May", true));
+    ck_assert(redact_learn(dictionary, REDACT_PERSON, "Selma Pawl", true));
+    ck_assert(redact_learn(dictionary, REDACT_EMPLOYER, "Head Start", false));
     ck_assert(redact_learn_phone(dictionary, "+1 (555) 010-4477"));
     redact_allow(allowed, "Marisol and her son Teo");
 }
@@ -39,6 +42,7 @@ static const char *seen(const char *text)
     size_t used = 0;
     uint32_t at = 0;
     redact_cut((struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)}, &cut);
+    redact_look_up(wf_bytes_of(text), "(Zelda) Quorrin, Tiny Lanterns", &cut);
     struct redact_span *spans = calloc(cut.count + 1, sizeof *spans);
     struct redact_text words = {.tokens = cut.tokens, .count = cut.count};
     ck_assert_ptr_nonnull(spans);
@@ -112,7 +116,16 @@ static const struct {
     /* the vignette's people stay */
     {"Marisol held Teo", "Marisol held Teo"},
     {"Marisol Invented", "[PERSON]"},
-    {"Invented", "[PERSON]"},
+    {"with Invented", "with [PERSON]"},
+    /* a name that is a word too */
+    {"Invented", "<Invented:also-a-word>"},
+    {"May I ask? Not in May, I may say.",
+     "<May:used-as-a-word> I ask? Not in <May:also-a-word>, I may say."},
+    {"they call me may.", "they call me <may:lower-case>."},
+    {"Ms. May has every example.", "Ms. [NAME] has every example."},
+    /* the field's terms */
+    {"Selma Fraiberg, Head Start, and Selma", "Selma Fraiberg, Head Start, and [PERSON]"},
+    {"as Pawl says", "as <Pawl:also-a-term> says"},
     {"Supercalifragilisticexpialidociousness",
      "<Supercalifragilisticexpialidociousness:long-word>"},
     {"", ""},
@@ -170,6 +183,20 @@ static const struct {
     {"Listening helps. Holding Teo, I asked Ms. Marisol on Monday: \"Why?\" It's hard. Let's try.",
      ""},
     {"The only way is to wait in the first year.", ""},
+    {"Peggy is patient. Patience is rare. Seperation hurts.", "Peggy[REMOVED]"},
+    {"my mentor, lavinia crake, was definately dysregulated in upper thaxted",
+     "lavinia crake[PERSON]upper thaxted[PLACE]"},
+    {"la relacion con mi jefa maricela. Acompañarla es lo primero.", "maricela[PERSON]"},
+    {"I asked J.K. and Dr. B about T. and Plan B, e.g. at 9 a.m.", "J.K[REMOVED]Dr. B[PERSON]"},
+    {"see @holds, ann_reads, or lullaby.org",
+     "@holds[CONTACT]ann_reads[CONTACT]lullaby.org[CONTACT]"},
+    {"call 555-0142, ext. 204, license LC-40771", "555-0142[REMOVED]204[REMOVED]LC-40771[REMOVED]"},
+    {"At 24-36 months, DC:0-5 and the PHQ-9 apply (2016-2021).", ""},
+    {"After six years as head of the state board, I know.", "head of the state board[REMOVED]"},
+    {"She is the only adult there. I am the only one she told.", ""},
+    {"I think of Mary Ainsworth, Circle of Security, Quorrin, Tiny Lanterns, and Vantrell (1999).",
+     ""},
+    {"I think of Karen Ainsworth.", "Karen Ainsworth[REMOVED]"},
     {"", ""},
 };
 
@@ -180,6 +207,7 @@ START_TEST(spec_10_5_names_and_telling_phrases_are_proposed_without_a_record)
     struct redact_span spans[40];
     struct wf_buffer said = {0};
     redact_cut((struct wf_bytes){(const uint8_t *)text, strlen(text)}, &cut);
+    redact_look_up(wf_bytes_of(text), "(Zelda) Quorrin, Tiny Lanterns", &cut);
     struct redact_text words = {.tokens = cut.tokens, .count = cut.count};
     uint32_t found = redact(dictionary, allowed, &words, spans);
     uint32_t count = redact_propose(allowed, &words, spans, found);
@@ -208,6 +236,7 @@ int main(void)
                         (int)(sizeof proposals / sizeof proposals[0]));
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* so that the spellers are loaded once */
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

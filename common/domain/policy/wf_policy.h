@@ -99,7 +99,8 @@ enum wf_disclosure { WF_DISCLOSE_NOTHING, WF_DISCLOSE_REASONS, WF_DISCLOSE_FORM 
 /* What makes the first renewal easier: it falls in the cycle of the submission, or of the endorsement; or
  * twelve full months must pass first. */
 enum wf_first_renewal { WF_FIRST_BY_SUBMISSION, WF_FIRST_BY_ENDORSEMENT, WF_FIRST_FULL_YEAR };
-enum wf_redaction_check { WF_CHECK_DOUBTS, WF_CHECK_ALWAYS, WF_CHECK_NEVER }; /* stored */
+/* Stored.  For each paper, STAFFED becomes ALWAYS if there is someone to check it, and DOUBTS if not. */
+enum wf_redaction_check { WF_CHECK_DOUBTS, WF_CHECK_ALWAYS, WF_CHECK_NEVER, WF_CHECK_STAFFED };
 enum wf_reconciliation { WF_SPLIT_THIRD_REVIEWER, WF_SPLIT_AVERAGE, WF_SPLIT_CONSENSUS };
 /* Which date chooses the edition that judges an application. */
 enum wf_judged_by { WF_JUDGED_BY_REGISTRATION, WF_JUDGED_BY_SUBMISSION, WF_JUDGED_BY_DECISION };
@@ -263,6 +264,7 @@ struct wf_association {
     char locale[8];
     char disclaimer[600]; /* shown on the registry */
     char regions[96];     /* its own, "US-MA US-RI"; "elsewhere": wherever no association is */
+    char redaction_terms[2000]; /* between commas: what is never marked in an essay */
     struct wf_contact contact;
     bool shows_inactive;
     enum wf_language language; /* for people who have not chosen one */

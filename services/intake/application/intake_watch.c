@@ -58,5 +58,9 @@ const struct wf_watched intake_watched[] = {
      .index = "redaction",
      .is_number_secret = true,
      .patience = 3 * WF_DAY},
+    {.condition = WF_CONDITION_PAPER_ON_HOLD,
+     .index = "paper-held",
+     .is_number_secret = true,
+     .patience = 14 * WF_DAY},
 };
 const size_t intake_watched_count = sizeof intake_watched / sizeof intake_watched[0];

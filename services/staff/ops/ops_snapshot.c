@@ -26,6 +26,7 @@ void ops_look(struct page *page, struct wf_health *health)
     /* These follow a change of address or an erasure at once, so they would tell staff who reads exams. */
     health->findings[WF_CONDITION_DESK_ADDRESS_WAITS] = (struct wf_finding){0};
     health->findings[WF_CONDITION_DESK_NO_REDACTOR] = (struct wf_finding){0};
+    health->findings[WF_CONDITION_ONLY_DOUBTS_CHECKED] = (struct wf_finding){0};
 }
 
 wf_time ops_sample(struct wf_worker *worker, wf_time monotonic)

@@ -1,6 +1,7 @@
 #include "operator_desk.h"
 
 #include "operator_seal.h"
+#include "paper_registrar.h"
 #include "person_codec.h"
 #include "wf_arena.h"
 #include "wf_seal.h"
@@ -88,6 +89,21 @@ int operator_load_redactor(const struct intake *intake, const char *id,
     return result;
 }
 
+int operator_find_redactors(const struct intake *intake, struct operator_redactors *found,
+                            struct wf_error *error)
+{
+    *found = (struct operator_redactors){0};
+    g_auto(GStrv) ids = operator_ids(intake, error);
+    int result = ids ? 0 : -1;
+    for (size_t i = 0; result == 0 && ids[i]; i++) {
+        struct operator_redactor redactor;
+        result = operator_load_redactor(intake, ids[i], &redactor, error);
+        found->has[redactor.access] = true;
+        found->has_any |= redactor.access != OPERATOR_NO_REDACTOR;
+    }
+    return result;
+}
+
 static bool can_sign_in(const struct operator_redactor *redactor)
 {
     return redactor->access == OPERATOR_CHECKS && redactor->record[0];
@@ -115,15 +131,24 @@ int operator_check_pass(const struct intake *intake, const char *pass, struct pa
     return 0;
 }
 
-static int keep_check(const struct intake *intake, const char *handle, Endorse__V1__CheckDone done,
-                      struct wf_buffer *kept, struct wf_error *error)
+static int find_signer(struct intake *intake, const struct wf_event_meta *meta, const char *pass,
+                       struct paper_signer *signer, struct wf_error *error)
+{
+    if (meta->message == WF_MESSAGE_CHECK_ENTERED)
+        return paper_registrar_sign(intake, meta, signer, error);
+    if (operator_check_pass(intake, pass, signer, error) < 0)
+        return -1;
+    return operator_check_not_writer(intake, signer->id, meta->self.id, error);
+}
+
+static int keep_check(struct intake *intake, const struct wf_event_meta *meta,
+                      Endorse__V1__CheckDone done, struct wf_buffer *kept, struct wf_error *error)
 {
     Endorse__V1__SealChecked checked = ENDORSE__V1__SEAL_CHECKED__INIT;
     Endorse__V1__OperatorSeal seal = ENDORSE__V1__OPERATOR_SEAL__INIT;
     Endorse__V1__OperatorRole role = ENDORSE__V1__OPERATOR_ROLE__OPERATOR_REDACTOR;
     struct paper_signer signer = {0};
-    if (operator_check_pass(intake, done.pass, &signer, error) < 0 ||
-        operator_check_not_writer(intake, signer.id, handle, error) < 0)
+    if (find_signer(intake, meta, done.pass, &signer, error) < 0)
         return -1;
     checked.known = true;
     checked.roles = &role;
@@ -143,7 +168,7 @@ int operator_seal_check(void *service, const struct wf_event_meta *meta, struct 
     wf_arena_init(&arena, CHECK_ARENA);
     const Endorse__V1__CheckDone *done = (const Endorse__V1__CheckDone *)wf_unpack(
         &endorse__v1__check_done__descriptor, payload, &arena);
-    int result = done ? keep_check(service, meta->self.id, *done, kept, error)
+    int result = done ? keep_check(service, meta, *done, kept, error)
                       : wf_fail(error, WF_INVALID, "the payload is not a redactor's check");
     wf_arena_fini(&arena);
     return result;

@@ -30,10 +30,17 @@ int operator_load_redactor(const struct intake *intake, const char *id,
                            struct operator_redactor *redactor,
                            struct wf_error *error) WF_MUST_CHECK;
 
+struct operator_redactors {
+    bool has[OPERATOR_NO_REDACTOR + 1]; /* whether some operator has that access */
+    bool has_any; /* by role alone, which no change to a person's record gives away */
+};
+int operator_find_redactors(const struct intake *intake, struct operator_redactors *found,
+                            struct wf_error *error) WF_MUST_CHECK;
+
 /* Finds whose pass this is.  WF_DENIED: it is forged or too old, or its operator may not redact. */
 int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
                         struct wf_error *error) WF_MUST_CHECK;
-/* wf_handler.seal of CheckDone: puts the operator in the place of their pass. */
+/* wf_handler.seal of CheckDone: names the operator of the pass, or the registrar's account. */
 int operator_seal_check(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                         struct wf_buffer *kept, struct wf_error *error);
 /* Has every redactor told that a paper waits.  Nothing retries this: the condition paper-unchecked

@@ -151,11 +151,9 @@ static void take_id(void *context, struct wf_bytes member, struct wf_bytes value
 char **operator_ids(const struct intake *intake, struct wf_error *error)
 {
     g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (wf_store_hash(wf_worker_store(intake->worker), partition, "operators", take_id, ids,
-                          error) < 0)
-            return NULL;
-    }
+    if (wf_store_hashes(wf_worker_store(intake->worker), NULL, "operators", take_id, ids, error) <
+        0)
+        return NULL;
     return g_strv_builder_end(ids);
 }
 

@@ -435,6 +435,7 @@ static const struct {
     [WF_MESSAGE_PAPER_WAITING] = {PAPER_EVENT_WAITING, decode_waiting},
     [WF_MESSAGE_REDACTION_CHECKED] = {PAPER_EVENT_CHECKED, decode_checked},
     [WF_MESSAGE_CHECK_DONE] = {PAPER_EVENT_CHECKED, decode_check_done},
+    [WF_MESSAGE_CHECK_ENTERED] = {PAPER_EVENT_CHECKED, decode_check_done},
     [WF_MESSAGE_PAPER_HOLD_ORDERED] = {PAPER_EVENT_HOLD_ORDERED, decode_hold_ordered},
     [WF_MESSAGE_UNBLIND_REQUESTED] = {PAPER_EVENT_UNBLIND_REQUESTED, decode_unblind_requested},
     [WF_MESSAGE_UNBLIND_APPROVED] = {PAPER_EVENT_UNBLIND_APPROVED, decode_unblind_approved},

@@ -243,12 +243,10 @@ static void take_text(struct work *work)
         push(work, PAPER_EXCLUDE, i);
 }
 
-enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book,
-                                           const struct paper_state *state, wf_time now)
+enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book, const char *code,
+                                           wf_time now)
 {
-    if (state->text.version > 0)
-        return state->check;
-    const struct wf_association *association = wf_policy_association(book, state->association);
+    const struct wf_association *association = wf_policy_association(book, code);
     const struct wf_edition *edition =
         association ? wf_policy_edition(association, wf_policy_local_date(book, association, now))
                     : NULL;

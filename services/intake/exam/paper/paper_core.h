@@ -209,9 +209,9 @@ bool paper_holds(const void *state, const char **broken);
 const char *paper_state_name(enum paper_state_id state);
 extern const struct wf_reason paper_reasons[PAPER_REASON_COUNT];
 
-/* When a person checks this paper, by its association's policy.  SPEC 10.6. */
-enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book,
-                                           const struct paper_state *state, wf_time now);
+/* When a person checks the papers of this association, by its policy.  SPEC 10.6. */
+enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book, const char *code,
+                                           wf_time now);
 /* Whether a passage stays removed even when a later job does not find it. */
 bool paper_hit_lasts(const struct paper_hit *hit);
 bool paper_is_canary(const struct paper_state *state);

@@ -8,6 +8,7 @@
 #include "own_case.h"
 #include "paper_codec.h"
 #include "paper_key.h"
+#include "paper_queue.h"
 #include "paper_redact.h"
 #include "person_directory.h"
 #include "read_staff.h"
@@ -230,6 +231,7 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
     const struct paper_state *state = gathering->state;
     gathering->tokens.key = gathering->intake->conflict_key;
     conflict_of_staff(&gathering->tokens, STAFF_OPS);
+    /* Exam knows a paper's office by the second token (exam SPEC 6.13). */
     conflict_of_staff(&gathering->tokens, state->association);
     if (gather_person(gathering, state->person, true, error) < 0)
         return -1;
@@ -333,9 +335,12 @@ static int gather(struct gathering *gathering, const struct wf_address *paper, u
     if (essay && !form)
         (void)wf_fail(error, WF_CONFIG, "form %s is not in exam_forms_dir any more",
                       gathering->state->form);
+    if (result == 0)
+        result = paper_check_now(gathering->intake, gathering->state, &gathering->check, error);
     if (result == 0) {
-        gathering->check = paper_check_policy(gathering->intake->policy.book, gathering->state,
-                                              wf_worker_now(gathering->intake->worker));
+        const struct wf_association *association =
+            wf_policy_association(gathering->intake->policy.book, gathering->state->association);
+        gathering->result.terms = association ? association->redaction_terms : NULL;
         gathering->result.unattended = gathering->check == WF_CHECK_NEVER;
         redact_essay(&gathering->dictionary, form, gathering->state, essay, &gathering->result);
         result = seal_text(gathering, version, &sealed, &sealed_key, error);

@@ -3,6 +3,7 @@
 #include "outcome_plan.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
+#include "paper_queue.h"
 #include "wf_json.h"
 #include "wf_messages.h"
 #include "wf_say.h"
@@ -169,10 +170,30 @@ static void perform(struct planning *planning, int kind)
 static void queue(struct planning *planning, enum wf_index_op op)
 {
     struct wf_index index = {.op = op,
-                             .name = wf_bytes_of("redaction"),
+                             .name = wf_bytes_of(PAPER_INDEX_WAITING),
                              .member = wf_bytes_of(planning->handle),
                              .score = planning->after->since};
     wf_plan_index(planning->plan, &index);
+}
+
+static void list_hold(struct planning *planning, bool held)
+{
+    g_autofree char *member =
+        g_strconcat(planning->after->association, "/", planning->handle, NULL);
+    wf_plan_index(planning->plan,
+                  &(struct wf_index){.op = held ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
+                                     .name = wf_bytes_of(PAPER_INDEX_HELD),
+                                     .member = wf_bytes_of(member),
+                                     .score = wf_plan_now(planning->plan)});
+}
+
+static void list_association(struct planning *planning)
+{
+    wf_plan_index(planning->plan,
+                  &(struct wf_index){.op = WF_INDEX_ZSET_PUT,
+                                     .name = wf_bytes_of(PAPER_INDEX_EXAMINING),
+                                     .member = wf_bytes_of(planning->after->association),
+                                     .score = planning->after->since});
 }
 
 static void carry_out(struct planning *planning, const struct paper_effect *effect)
@@ -204,9 +225,11 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
         break;
     case PAPER_SEND_HOLD:
         send_hold(planning, effect->index != 0);
+        list_hold(planning, effect->index != 0);
         break;
     case PAPER_SEND_VOID:
         send_void(planning);
+        list_hold(planning, false);
         break;
     case PAPER_FORGET_KEY:
         perform(planning, PAPER_JOB_FORGET);
@@ -243,6 +266,8 @@ static int paper_plan(void *service, const void *before, const void *event,
     (void)error;
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++)
         carry_out(&planning, &list->list[i]);
+    if (verdict.step == WF_APPLIED && told->kind == PAPER_EVENT_RECEIVED && !paper_is_canary(after))
+        list_association(&planning);
     return 0;
 }
 

@@ -75,11 +75,16 @@ struct answer {
     uint32_t length;
 };
 
+static bool is_same_place(const struct paper_hit *a, const struct paper_hit *b)
+{
+    return a->prompt == b->prompt && a->begin == b->begin && a->end == b->end;
+}
+
 static const struct paper_hit *judged(const struct paper_state *state, const struct paper_hit *hit)
 {
     for (int32_t i = 0; i < state->hit_count; i++) {
         const struct paper_hit *known = &state->hits[i];
-        if (known->prompt == hit->prompt && known->begin == hit->begin && known->end == hit->end)
+        if (is_same_place(known, hit))
             return known;
     }
     return NULL;
@@ -135,8 +140,8 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
                       struct proposals *proposals)
 {
     struct redact_tokens cut = {0};
-    redact_cut((struct wf_bytes){.data = (const uint8_t *)answer->text, .length = answer->length},
-               &cut);
+    redact_cut(wf_bytes_of(answer->text), &cut);
+    redact_look_up(wf_bytes_of(answer->text), result->terms, &cut);
     struct redact_text text = {.tokens = cut.tokens, .count = cut.count};
     struct redact_span *spans = calloc(cut.count + 1, sizeof *spans);
     struct redact_allowed *allowed = calloc(1, sizeof *allowed);
@@ -147,6 +152,8 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
         allow_names(allowed, &form->prompts[i]);
     uint32_t count = redact_propose(allowed, &text, spans, found);
     for (uint32_t i = 0; i < count; i++) {
+        if (result->unattended && spans[i].rule == REDACT_BY_AS_WORD)
+            continue;
         struct paper_hit hit = hit_of(&spans[i], answer, result->unattended);
         if (i >= found && proposals->count < PAPER_PROPOSALS) {
             proposals->hits[proposals->count++] = hit;
@@ -180,6 +187,23 @@ static void find_all(const struct redact_dictionary *dictionary, const struct wf
     for (int32_t i = 0; i < proposals.count; i++)
         result->crowded |=
             result->hit_count >= PAPER_PROPOSALS || !add_hit(result, &proposals.hits[i]);
+}
+
+/* The rules change between releases.  What readers were not given, or a redactor removed, must not come back by that. */
+static void keep_removed(const struct paper_state *state, struct redact_result *result)
+{
+    for (const struct paper_hit *old = state->hits; old < state->hits + state->hit_count; old++) {
+        if (paper_hit_lasts(old) ||
+            !(old->judgement == HIT_GOES || (old->certain && state->text.version > 0)))
+            continue;
+        struct paper_hit *hit = result->hits, *end = hit + result->hit_count;
+        while (hit < end && !is_same_place(hit, old))
+            hit++;
+        if (hit < end)
+            hit->certain |= old->certain;
+        else
+            (void)add_hit(result, old);
+    }
 }
 
 /* ---- writing it without them ---- */
@@ -272,6 +296,7 @@ void redact_essay(const struct redact_dictionary *dictionary, const struct wf_ex
     Endorse__V1__PaperAnswer *list[PAPER_PROMPTS];
     struct wf_buffer texts[PAPER_PROMPTS] = {{0}};
     find_all(dictionary, form, essay, result);
+    keep_removed(state, result);
     for (size_t i = 0; i < essay->n_answers && i < PAPER_PROMPTS; i++) {
         const struct wf_exam_prompt *prompt = &form->prompts[i];
         struct answer answer = answer_of(essay, i);

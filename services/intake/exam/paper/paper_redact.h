@@ -8,6 +8,7 @@
 
 struct redact_result {
     bool unattended;       /* set by the caller: no one will check, so every doubt is removed */
+    const char *terms;     /* the same: the association's own, or NULL */
     bool crowded;          /* there was no room for every proposal */
     struct wf_buffer text; /* packed PaperText */
     int32_t hit_count;

@@ -4,6 +4,7 @@
 #include "operator_seal.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
+#include "paper_queue.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_messages.h"
@@ -46,8 +47,8 @@ int paper_list_redactions(void *service, struct wf_worker *worker, const Protobu
     (void)id;
     (void)state;
     for (unsigned partition = instance; partition < WF_PARTITIONS; partition += instances) {
-        if (wf_store_zset(wf_worker_store(worker), partition, "redaction", 0, LISTED, append_paper,
-                          reply, error) < 0)
+        if (wf_store_zset(wf_worker_store(worker), partition, PAPER_INDEX_WAITING, 0, LISTED,
+                          append_paper, reply, error) < 0)
             return -1;
     }
     return 0;
@@ -76,8 +77,9 @@ static void show_answers(const struct paper_state *paper, const Endorse__V1__Ess
     shown->answers = list;
 }
 
-static int show(const struct intake *intake, const char *handle, const struct paper_state *paper,
-                struct wf_buffer *reply, struct wf_error *error)
+int paper_show_answers(const struct intake *intake, const char *handle,
+                       const struct paper_state *paper, struct wf_buffer *reply,
+                       struct wf_error *error)
 {
     Endorse__V1__RedactionShown shown = ENDORSE__V1__REDACTION_SHOWN__INIT;
     Endorse__V1__PaperAnswer rows[PAPER_PROMPTS];
@@ -129,7 +131,7 @@ int paper_view_redaction(void *service, struct wf_worker *worker, const Protobuf
         return wf_fail(error, WF_DENIED, "%s", paper_reasons[reason].text);
     if (!paper->answers.length)
         return wf_fail(error, WF_NOT_FOUND, "there is no such paper, or it is void");
-    return show(service, id, paper, reply, error);
+    return paper_show_answers(service, id, paper, reply, error);
 }
 
 int paper_view_unblinded(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -173,24 +175,6 @@ static int waits_for(const struct intake *intake, const char *handle,
     return error->code == WF_DENIED ? 0 : -1;
 }
 
-struct queued {
-    char handle[WF_ID_MAX + 1];
-    wf_time since;
-};
-
-static void take_queued(void *context, struct wf_bytes member, int64_t score)
-{
-    struct queued row = {.since = score};
-    memcpy(row.handle, member.data, MIN(member.length, WF_ID_MAX));
-    g_array_append_val((GArray *)context, row);
-}
-
-static int oldest_first(const void *one, const void *other)
-{
-    const struct queued *a = one, *b = other;
-    return (a->since > b->since) - (a->since < b->since);
-}
-
 static void append_check(char *handle, struct paper_state *paper, bool more,
                          struct wf_buffer *reply)
 {
@@ -212,20 +196,17 @@ int paper_list_checks(void *service, struct wf_worker *worker, const ProtobufCMe
                       struct wf_error *error)
 {
     struct paper_signer signer = {0};
-    g_autoptr(GArray) queue = g_array_new(FALSE, FALSE, sizeof(struct queued));
+    (void)worker;
     (void)id;
     (void)state;
     if (operator_check_pass(service, ((const Endorse__V1__CheckList *)payload)->pass, &signer,
                             error) < 0)
         return -1;
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (wf_store_zset(wf_worker_store(worker), partition, "redaction", 0, LISTED, take_queued,
-                          queue, error) < 0)
-            return -1;
-    }
-    g_array_sort(queue, oldest_first);
+    g_autoptr(GPtrArray) queue = paper_queue_read(service, error);
+    if (!queue)
+        return -1;
     for (guint i = 0, listed = 0; i < queue->len && listed <= LISTED_AT_DESK; i++) {
-        char *handle = g_array_index(queue, struct queued, i).handle;
+        char *handle = ((struct paper_queued *)queue->pdata[i])->handle;
         g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
         if (paper_load(service, handle, paper, error) < 0)
             return -1;
@@ -252,5 +233,5 @@ int paper_view_check(void *service, struct wf_worker *worker, const ProtobufCMes
         return -1;
     if (!waits)
         return wf_fail(error, WF_NOT_FOUND, "%s", paper_reasons[PAPER_REASON_NOT_CHECKING].text);
-    return show(service, id, state, reply, error);
+    return paper_show_answers(service, id, state, reply, error);
 }

@@ -2,7 +2,13 @@
 #ifndef PAPER_VIEW_H
 #define PAPER_VIEW_H
 
-#include "wf_domain.h"
+#include "intake_service.h"
+#include "paper_core.h"
+
+/* Packs a RedactionShown, for an asker whom the caller has admitted. */
+int paper_show_answers(const struct intake *intake, const char *handle,
+                       const struct paper_state *paper, struct wf_buffer *reply,
+                       struct wf_error *error);
 
 /* Lists this instance's papers that are waiting for a redactor. */
 int paper_list_redactions(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

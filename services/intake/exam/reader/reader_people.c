@@ -3,7 +3,7 @@
 #include "operator_desk.h"
 #include "operator_seal.h"
 #include "outcome_plan.h"
-#include "paper_gather.h"
+#include "paper_queue.h"
 #include "person_core.h"
 #include "read_staff.h"
 #include "reader_codec.h"
@@ -175,19 +175,6 @@ static bool has_access(const json_t *row, enum operator_access access)
     return strcmp(wf_text_in(row, "access"), access_names[access]) == 0;
 }
 
-/* The canary's papers have a redactor of their own. */
-static int any_paper_waits(const struct intake *intake, bool *any, struct wf_error *error)
-{
-    g_auto(GStrv) handles = reader_index(intake, "redaction", error);
-    for (size_t i = 0; handles && handles[i] && !*any; i++) {
-        g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-        if (paper_load(intake, handles[i], paper, error) < 0)
-            return -1;
-        *any = paper->state == PAPER_CHECKING && !paper_is_canary(paper);
-    }
-    return handles ? 0 : -1;
-}
-
 /* A record does not know that it is a redactor's, so it cannot tell the account that no more links are to be sent. */
 static int close_erased(const struct intake *intake, const json_t *rows, struct wf_error *error)
 {
@@ -207,24 +194,20 @@ static int close_erased(const struct intake *intake, const json_t *rows, struct 
 }
 
 /* A condition names no one, because the heartbeat that carries it reaches the workspace. */
-static int look(const struct intake *intake, json_t *rows, struct wf_error *error)
+static int look(struct intake *intake, json_t *rows, struct wf_error *error)
 {
-    bool has_redactor = false, address_waits = false, paper_waits = false;
+    bool address_waits = false;
     wf_store_begin_walk(wf_worker_store(intake->worker));
     bool failed =
         add_redactors(intake, NULL, rows, error) || add_waiting_readers(intake, rows, error);
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        has_redactor |= has_access(json_array_get(rows, i), OPERATOR_CHECKS);
+    for (size_t i = 0; i < json_array_size(rows); i++)
         address_waits |= has_access(json_array_get(rows, i), OPERATOR_UNCONFIRMED);
-    }
-    failed = failed || (!has_redactor && any_paper_waits(intake, &paper_waits, error));
     if (wf_store_end_walk(wf_worker_store(intake->worker), failed ? -1 : 0, error))
         return -1;
     if (!intake->door) /* another instance keeps them */
         return 0;
     wf_worker_condition(intake->worker, WF_CONDITION_DESK_ADDRESS_WAITS, address_waits ? "" : NULL);
-    wf_worker_condition(intake->worker, WF_CONDITION_DESK_NO_REDACTOR, paper_waits ? "" : NULL);
-    return close_erased(intake, rows, error);
+    return close_erased(intake, rows, error) ? -1 : paper_queue_look(intake, error);
 }
 
 /* A look that fails changes nothing; a lost store and a damaged record have conditions of their own. */

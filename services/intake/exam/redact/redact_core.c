@@ -1,5 +1,5 @@
 /* What could give a writer away.  SPEC 10. */
-#include "redact_core.h"
+#include "redact_reading.h"
 
 #include <string.h>
 
@@ -158,6 +158,56 @@ static bool has_capital(const struct search *search, uint32_t tokens)
     return false;
 }
 
+static struct hit doubt(struct hit hit, enum redact_rule rule)
+{
+    return (struct hit){hit.tokens, hit.kind, (uint8_t)rule, false};
+}
+
+/* A name that is an ordinary word too.  Where it is used as one, a gap would spell it. */
+static struct hit judge_word(const struct search *search, struct hit hit)
+{
+    const struct reading in = {.text = search->text};
+    const struct redact_token *word = token(search, 0);
+    uint32_t at = search->at;
+    bool is_everyday = IS(&in, at, ALSO_NAME) || IS(&in, at, SMALL) || IS(&in, at, GENERIC) ||
+                       IS(&in, at, HARMLESS);
+    bool is_introduced = reading_is_introduced(&in, at);
+    if (!word->capital) {
+        bool is_signature = reading_at(&in, at + 1)->new_line && !reading_goes_on(&in, at);
+        bool may_be_name = !IS(&in, at, SMALL) &&
+                           (is_introduced || IS(&in, at + 1, AFTER_PERSON) ||
+                            (word->is_careless && !is_everyday && !IS(&in, at - 1, BEFORE_WORD)));
+        bool is_addressed =
+            !reading_goes_on(&in, at + 1) &&
+            (is_introduced || reading_is(&in, at - 1, "said|says|say|myself|dijo|decia"));
+        return hit.rule != REDACT_BY_PLURAL && (may_be_name || is_signature || is_addressed)
+                   ? doubt(hit, REDACT_BY_LOWER)
+                   : (struct hit){0};
+    }
+    if (!reading_opens(&in, at))
+        return is_everyday && !is_introduced ? doubt(hit, REDACT_BY_ALSO_WORD) : hit;
+    bool is_word = reading_goes_on(&in, at + 1) &&
+                   (IS(&in, at + 1, BEFORE_WORD) ||
+                    redact_is_allowed(search->allowed, &reading_at(&in, at + 1)->word));
+    if (is_word && hit.kind != REDACT_NAME)
+        return (struct hit){0};
+    return doubt(hit, is_word ? REDACT_BY_AS_WORD : REDACT_BY_ALSO_WORD);
+}
+
+/* The "Mary" of "Mary Ainsworth" is not the writer's supervisor, and many people work for "Head Start".  Only a
+ * person's name that is a whole term is a doubt. */
+static struct hit judge_term(const struct search *search, struct hit hit)
+{
+    for (uint32_t i = 0; i < hit.tokens; i++) {
+        if (token(search, i)->term_words < hit.tokens)
+            return hit;
+    }
+    bool is_person = hit.kind == REDACT_NAME || hit.kind == REDACT_PERSON;
+    return is_person && hit.rule != REDACT_BY_NEAR && token(search, 0)->term_words == hit.tokens
+               ? doubt(hit, REDACT_BY_ALSO_TERM)
+               : (struct hit){0};
+}
+
 /* A single word that also appears in the vignette is kept.  If it is the writer's own name, a redactor
  * decides. */
 static struct hit judge_single(const struct search *search, const struct redact_entry *entry,
@@ -169,6 +219,8 @@ static struct hit judge_single(const struct search *search, const struct redact_
             return (struct hit){0};
         hit.rule = REDACT_BY_ALLOWED;
         hit.certain = false;
+    } else if (hit.tokens == 1 && (first->is.ordinary || first->lists >> LIST_ALSO_NAME & 1)) {
+        return judge_word(search, hit);
     } else if (!has_capital(search, hit.tokens)) {
         hit.rule = REDACT_BY_LOWER;
         hit.certain = false;
@@ -205,7 +257,9 @@ static struct hit match_near(const struct search *search, const struct redact_en
             return (struct hit){0};
         if (redact_is_same(&here->word, &entry->words[w]))
             continue;
-        if (!may_be_near(&here->word, &entry->words[w]) ||
+        bool is_word = entry->count == 1 && here->is.ordinary &&
+                       (!here->capital || here->opens || search->at == 0);
+        if (is_word || !may_be_near(&here->word, &entry->words[w]) ||
             redact_is_allowed(search->allowed, &here->word))
             return (struct hit){0};
         hit.tokens = entry->count; /* a slip somewhere; without one it is whole */
@@ -253,7 +307,25 @@ static struct hit match_beginning(const struct search *search, const struct reda
     memcpy(&shorter, entry, sizeof shorter);
     shorter.count = 2;
     hit.tokens = match_letters(search, &shorter, &plural);
-    return hit;
+    const struct reading in = {.text = search->text};
+    for (uint32_t i = 0; i < hit.tokens; i++) {
+        if (!reading_is(&in, search->at + i, "SMALL|GENERIC|OF_ORGANIZATION") ||
+            (i && token(search, i)->capital))
+            return hit;
+    }
+    return (struct hit){0};
+}
+
+/* "At lakeside": in lowercase, nothing else shows that the first word stands for the whole. */
+static struct hit match_first_word(const struct search *search, const struct redact_entry *entry)
+{
+    const struct reading in = {.text = search->text};
+    bool is_match = entry->count > 1 && entry->kind != REDACT_NAME &&
+                    entry->kind != REDACT_PERSON && !token(search, 0)->capital &&
+                    redact_is_same(&token(search, 0)->word, &entry->words[0]) &&
+                    reading_is(&in, search->at - 1, "at|BEFORE_PLACE") &&
+                    !reading_is(&in, search->at, "SMALL|GENERIC|OF_ORGANIZATION");
+    return (struct hit){is_match, entry->kind, REDACT_BY_BEGINNING, false};
 }
 
 /* ---- numbers ---- */
@@ -347,8 +419,9 @@ static struct hit best_of_words(const struct search *search,
         consider(&best, match_initials(search, entry));
         consider(&best, match_near(search, entry));
         consider(&best, match_beginning(search, entry));
+        consider(&best, match_first_word(search, entry));
     }
-    return best;
+    return best.tokens ? judge_term(search, best) : best;
 }
 
 static struct hit find_hit(const struct search *search, const struct redact_dictionary *dictionary)

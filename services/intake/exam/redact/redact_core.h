@@ -51,6 +51,15 @@ enum redact_class {
     REDACT_URL,
     REDACT_TOO_LONG
 };
+/* What holds for a word wherever the answer has it. */
+struct redact_knowledge {
+    bool ordinary;                 /* a word of the answer's language */
+    bool foreign;                  /* only of the other language */
+    bool proper;                   /* a speller has it as a name */
+    bool derived, slip;            /* unknown, but made from an ordinary word, or a typo of one */
+    bool seen_lower, seen_capital; /* the answer has it so, inside a sentence */
+    uint32_t first_place;
+};
 struct redact_token {
     uint32_t begin, end; /* bytes of the answer */
     uint8_t kind;        /* enum redact_class */
@@ -59,7 +68,15 @@ struct redact_token {
     bool capitals;       /* has two letters at least, all of them capitals */
     bool stop;           /* a full stop follows at once */
     bool opens;          /* follows the end of a sentence or line, or a quotation mark */
+    bool new_line;
+    bool is_tagged; /* "@" stands right before it */
+    char sign;      /* the last punctuation since the word before, as ASCII; else 0 */
     struct redact_word word;
+    /* From redact_look_up(): */
+    struct redact_knowledge is;
+    uint64_t lists;      /* one bit for each of redact_words.def */
+    uint32_t term_words; /* of the longest term of the field that it is part of */
+    bool is_careless;    /* its sentence begins without a capital */
 };
 struct redact_text {
     const struct redact_token *tokens;

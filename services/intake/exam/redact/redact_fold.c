@@ -107,6 +107,7 @@ struct cutter {
     enum redact_gap gap;
     unsigned breaks; /* line breaks since the last token */
     bool opens;
+    char sign;
     struct redact_tokens *tokens;
 };
 
@@ -126,6 +127,10 @@ static struct redact_token *add_token(struct cutter *cutter, enum redact_class k
     token->end = (uint32_t)(to - cutter->begin);
     token->stop = to < cutter->end && *to == '.';
     token->opens = cutter->opens;
+    token->new_line = cutter->breaks > 0 || tokens->count == 1;
+    token->sign = cutter->sign;
+    token->is_tagged = kind == REDACT_LETTERS && cutter->sign == '@' && cutter->at[-1] == '@';
+    cutter->sign = 0;
     cutter->opens = false;
     cutter->at = to;
     cutter->gap = REDACT_GAP_NONE;
@@ -196,7 +201,17 @@ static bool is_soft(gunichar c)
 
 static bool comes_before_sentence(gunichar c)
 {
-    return c == '.' || c == '?' || c == '!' || c == ':' || c == '\n' || c == '"' || c == 0x201c;
+    return c == '.' || c == '?' || c == '!' || c == ':' || c == '\n' || c == '"' || c == 0x201c ||
+           c == 0xbf || c == 0xa1 || c == 0xab || c == 0x2018 || c == 0x2026;
+}
+
+static char sign_of(gunichar c)
+{
+    if (c == 0x2019)
+        return '\'';
+    if (c == 0x201c || c == 0x201d || c == 0xab || c == 0x2018)
+        return '"';
+    return c < 0x80 ? (char)c : '-';
 }
 
 static void pass_over(struct cutter *cutter)
@@ -206,6 +221,8 @@ static void pass_over(struct cutter *cutter)
                           : is_soft(c) ? REDACT_GAP_SPACE
                                        : REDACT_GAP_HARD;
     cutter->opens |= comes_before_sentence(c);
+    if (!g_unichar_isspace(c) && !(c == '.' && cutter->sign == ')'))
+        cutter->sign = sign_of(c);
     cutter->breaks += c == '\n';
     if (cutter->breaks > 1)
         gap = REDACT_GAP_HARD;

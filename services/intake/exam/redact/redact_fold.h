@@ -4,6 +4,7 @@
 
 #include "redact_core.h"
 #include "wf_bytes.h"
+#include "wf_error.h"
 
 struct redact_tokens {
     struct redact_token *tokens; /* owned */
@@ -13,6 +14,12 @@ struct redact_tokens {
 /* Cuts a text (valid UTF-8) into tokens. */
 void redact_cut(struct wf_bytes text, struct redact_tokens *tokens);
 void redact_tokens_fini(struct redact_tokens *tokens);
+
+/* Adds what is known of each word of an answer.  `terms` are an association's own, between commas, or NULL. */
+void redact_look_up(struct wf_bytes text, const char *terms, struct redact_tokens *cut);
+void redact_mark_terms(const char *more, struct redact_tokens *answer);
+/* WF_CONFIG names the package that is missing. */
+int redact_find_spellers(struct wf_error *error) WF_MUST_CHECK;
 
 /* Adds a whole name, and with `parts` each of its parts.  Returns false if the dictionary is full and
  * some were left out. */

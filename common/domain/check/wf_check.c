@@ -1,12 +1,13 @@
 /* What a redactor chooses and sees.  DESK 6. */
-#include "desk_check.h"
+#include "wf_check.h"
 
-#include "wf_locale.h"
-#include "wf_member.h"
+#include "wf_say.h"
 
 #include <glib.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "check_texts.def"
 
 enum { WORDS_MAX = 8000, LINES_MAX = 100 };
 
@@ -15,6 +16,12 @@ enum { WORDS_MAX = 8000, LINES_MAX = 100 };
 static bool is_settled(const Endorse__V1__RedactionHit *hit)
 {
     return hit->certain || hit->removed;
+}
+
+/* A gap in "May I come in?" would spell the name that it hides. */
+static bool is_advised(const Endorse__V1__RedactionHit *hit)
+{
+    return !hit->kept && strcmp(hit->rule, "used-as-a-word") != 0;
 }
 
 static bool was_posted(const json_t *post, const char *name, size_t number)
@@ -33,6 +40,7 @@ static void add_span(struct check_choice *choice, char *prompt, uint32_t begin, 
 {
     Endorse__V1__RedactionSpan *span = &choice->spans[choice->span_count++];
     endorse__v1__redaction_span__init(span);
+    choice->list[choice->span_count - 1] = span;
     span->prompt = prompt;
     span->begin = begin;
     span->end = end;
@@ -83,6 +91,16 @@ static void add_words(struct check_choice *choice)
     }
 }
 
+static enum check_step step_of(const struct check_choice *choice, const json_t *post)
+{
+    const char *wanted = json_string_value(json_array_get(json_object_get(post, "do"), 0));
+    if (choice->stale || choice->mistake.length)
+        return CHECK_WRONG;
+    if (g_strcmp0(wanted, "release") == 0)
+        return CHECK_RELEASE;
+    return g_strcmp0(wanted, "preview") == 0 ? CHECK_PREVIEW : CHECK_EDIT;
+}
+
 void check_choose(const Endorse__V1__RedactionShown *paper, const json_t *post,
                   struct check_choice *choice)
 {
@@ -93,11 +111,23 @@ void check_choose(const Endorse__V1__RedactionShown *paper, const json_t *post,
     choice->stale = post && !was_posted(post, "gathering", paper->gathering);
     for (size_t i = 0; i < paper->n_hits; i++) {
         const Endorse__V1__RedactionHit *hit = paper->hits[i];
-        choice->chosen[i] = post && !choice->stale ? was_posted(post, "remove", i) : !hit->kept;
+        choice->chosen[i] =
+            post && !choice->stale ? was_posted(post, "remove", i) : is_advised(hit);
         if (is_settled(hit) || choice->chosen[i])
             add_span(choice, hit->prompt, hit->begin, hit->end, hit->placeholder);
     }
     add_words(choice);
+    choice->step = step_of(choice, post);
+}
+
+Endorse__V1__CheckDone check_act(struct check_choice *choice)
+{
+    Endorse__V1__CheckDone done = ENDORSE__V1__CHECK_DONE__INIT;
+    done.text_version = choice->paper->text_version;
+    done.gathering = choice->paper->gathering;
+    done.accepted = choice->list;
+    done.n_accepted = choice->span_count;
+    return done;
 }
 
 /* ---- showing: an answer is a row of pieces ---- */
@@ -172,20 +202,20 @@ static json_t *pieces_of(const struct check_choice *choice, const Endorse__V1__P
     return pieces;
 }
 
-static json_t *answer_model(const struct wf_exam_form *form, const struct check_choice *choice,
+static json_t *answer_model(const json_t *form, const struct check_choice *choice,
                             const Endorse__V1__PaperAnswer *answer, bool preview)
 {
-    int32_t place = form ? wf_exam_prompt_find(form, answer->prompt) : -1;
+    const json_t *prompt = json_object_get(json_object_get(form, "prompts"), answer->prompt);
     return json_pack("{s:s,s:s,s:b,s:o}", "title",
-                     place < 0 ? answer->prompt : form->prompts[place].title, "vignette",
-                     place < 0 ? "" : form->prompts[place].vignette, "questioned",
+                     prompt ? wf_text_in(prompt, "title") : answer->prompt, "vignette",
+                     wf_text_in(prompt, "vignette"), "questioned",
                      strcmp(choice->paper->questioned, answer->prompt) == 0, "pieces",
                      pieces_of(choice, answer, preview));
 }
 
-json_t *check_model(const struct wf_exam_form *form, const struct check_choice *choice,
-                    bool preview)
+json_t *check_model(const json_t *form, struct check_choice *choice)
 {
+    bool preview = choice->step == CHECK_PREVIEW;
     const Endorse__V1__RedactionShown *paper = choice->paper;
     json_t *answers = json_array(), *chosen = json_array();
     for (size_t i = 0; i < paper->n_answers; i++)
@@ -196,25 +226,21 @@ json_t *check_model(const struct wf_exam_form *form, const struct check_choice *
             (void)json_array_append_new(chosen, json_pack("{s:i}", "number", (int)i));
     }
     json_t *model = json_pack("{s:o,s:o}", "answers", answers, "chosen", chosen);
-    wf_put_text(model, "form_title", form ? form->title : paper->form);
+    wf_put_text(model, "form_title", wf_text_in(form, "title"));
+    wf_put_flag(model, "stale", choice->stale);
+    wf_put_optional(model, "mistake", wf_buffer_string(&choice->mistake));
     wf_put_number(model, "gathering", paper->gathering);
     wf_put_text(model, "words", choice->words);
     return model;
 }
 
-json_t *check_list_model(const struct wf_exam_book *book, const Endorse__V1__RedactionPage *page)
+json_t *check_form_words(const struct wf_exam_book *book, const char *name)
 {
-    json_t *rows = json_array();
-    for (size_t i = 0; i < page->n_papers; i++) {
-        const Endorse__V1__RedactionRow *paper = page->papers[i];
-        const struct wf_exam_form *form = wf_exam_form_named(book, paper->form);
-        json_t *row = json_object();
-        wf_put_text(row, "handle", paper->handle);
-        wf_put_text(row, "title", form ? form->title : paper->form);
-        wf_put_text(row, "since", wf_day("en-US", wf_time_to_utc_date(paper->since_ms)));
-        wf_put_flag(row, "questioned", paper->questioned);
-        (void)json_array_append_new(rows, row);
-    }
-    return json_pack("{s:o,s:b,s:b}", "papers", rows, "any", page->n_papers > 0, "more",
-                     page->more);
+    const struct wf_exam_form *form = wf_exam_form_named(book, name);
+    json_t *prompts = json_object();
+    for (int32_t i = 0; form && i < form->prompt_count; i++)
+        wf_put(prompts, form->prompts[i].id,
+               json_pack("{s:s,s:s}", "title", form->prompts[i].title, "vignette",
+                         form->prompts[i].vignette));
+    return json_pack("{s:s,s:o}", "title", form ? form->title : name, "prompts", prompts);
 }

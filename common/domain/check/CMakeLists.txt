@@ -1,0 +1,1 @@
+wf_library(wf_check SOURCES wf_check.c DEPENDS wf_forms wf_wire PkgConfig::GLIB)

@@ -1,0 +1,39 @@
+/* paper_queue.h - the papers that wait for a check, and who there is to check them.  SPEC 10.6. */
+#ifndef PAPER_QUEUE_H
+#define PAPER_QUEUE_H
+
+#include "intake_service.h"
+#include "paper_core.h"
+
+#include <glib.h>
+
+/* Sorted sets, by the time since when.  Their names are stored. */
+#define PAPER_INDEX_WAITING "redaction"   /* handles */
+#define PAPER_INDEX_HELD "paper-held"     /* "<association>/<handle>" */
+#define PAPER_INDEX_EXAMINING "examining" /* the associations that have had a paper */
+#define PAPER_CHECK_PATIENCE (3 * WF_DAY)
+
+struct paper_queued {
+    char handle[WF_ID_MAX + 1];
+    char alias[WF_ID_MAX + 1]; /* for registrars, who know the writer and so never get the handle */
+    char person[WF_ID_MAX + 1];
+    char association[32];
+    char form[EXAM_FORM + 1];
+    wf_time since;
+    bool is_questioned, is_canary;
+};
+
+/* A new array, oldest first, of all instances' papers but the canary's.  Its rows live until the next call.  NULL on
+ * failure. */
+GPtrArray *paper_queue_read(struct intake *intake, struct wf_error *error);
+void paper_queue_close(struct intake *intake);
+
+/* Whether one of these accounts (account_members) is a registrar for the association. */
+bool paper_has_registrar(GHashTable *members, const char *association);
+/* When a person checks this paper.  Never WF_CHECK_STAFFED. */
+int paper_check_now(struct intake *intake, const struct paper_state *paper,
+                    enum wf_redaction_check *check, struct wf_error *error) WF_MUST_CHECK;
+/* Brings the conditions desk-no-redactor and only-doubts-checked up to date. */
+int paper_queue_look(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+
+#endif

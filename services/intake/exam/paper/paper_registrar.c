@@ -1,0 +1,186 @@
+#include "paper_registrar.h"
+
+#include "operator_desk.h"
+#include "own_case.h"
+#include "paper_gather.h"
+#include "paper_queue.h"
+#include "paper_view.h"
+#include "person_directory.h"
+#include "wf_check.h"
+#include "wf_slice.h"
+#include "wf_views.h"
+
+enum { ROWS_MOST = 100, HELD_OF_ONE_PARTITION = 500 };
+
+static bool may_check(const struct own *own, const char *association, const char *writer)
+{
+    return account_roles_at(&own->member->state, own->place) & STAFF_REGISTRAR &&
+           wf_office_serves(own->place, association) && own_relation(own, writer) == OWN_OTHER;
+}
+
+/* ---- lists ---- */
+
+struct viewing {
+    struct own own;
+    GPtrArray *theirs, *others; /* of this place: what the asker may check, and the rest */
+};
+
+static json_t *tally_of(const GPtrArray *papers)
+{
+    const struct paper_queued *oldest = papers->len ? papers->pdata[0] : NULL;
+    return oldest ? json_pack("{s:i,s:I}", "count", (int)papers->len, "since",
+                              (json_int_t)oldest->since)
+                  : json_null();
+}
+
+struct holds {
+    const char *place;
+    wf_time since;
+};
+
+static void take_hold(void *context, struct wf_bytes member, int64_t score)
+{
+    struct holds *holds = context;
+    g_autofree char *association = g_strndup((const char *)member.data, member.length);
+    association[strcspn(association, "/")] = '\0';
+    if (wf_office_serves(holds->place, association) && (!holds->since || score < holds->since))
+        holds->since = score;
+}
+
+/* A coordinator hears of papers once they are late, and at once if no one has the role to check them. */
+static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *error)
+{
+    const struct own *own = &viewing->own;
+    const struct paper_queued *oldest = viewing->others->pdata[0];
+    struct operator_redactors redactors;
+    *is = account_roles_at(&own->member->state, own->place) & STAFF_REGISTRAR ||
+          wf_worker_now(own->intake->worker) - oldest->since >= PAPER_CHECK_PATIENCE;
+    if (*is || paper_has_registrar(own->members, own->place))
+        return 0;
+    int result = operator_find_redactors(own->intake, &redactors, error);
+    *is = !redactors.has_any;
+    return result;
+}
+
+/* {theirs, others: {count, since} or null, heldSince}.  Whoever placed a hold knows its handle, so no name goes with it. */
+static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    struct holds holds = {.place = viewing->own.place};
+    bool stalled = false;
+    (void)asked;
+    if ((viewing->others->len && is_stalled(viewing, &stalled, error)) ||
+        wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_HELD, 0,
+                       HELD_OF_ONE_PARTITION, take_hold, &holds, error))
+        return NULL;
+    return json_pack("{s:o,s:o,s:I}", "theirs", tally_of(viewing->theirs), "others",
+                     stalled ? tally_of(viewing->others) : json_null(), "heldSince",
+                     (json_int_t)holds.since);
+}
+
+static json_t *row_of(struct intake *intake, const struct paper_queued *paper)
+{
+    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, paper->form);
+    return json_pack("{s:s,s:s,s:s,s:s,s:I,s:b}", "alias", paper->alias, "name",
+                     person_directory_get(intake, own_continued(intake, paper->person))->name,
+                     "association", paper->association, "formTitle",
+                     form ? form->title : paper->form, "since", (json_int_t)paper->since,
+                     "isQuestioned", paper->is_questioned);
+}
+
+static json_t *view_rows(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const GPtrArray *papers = viewing->theirs;
+    uint32_t mark = 0;
+    (void)error;
+    for (guint i = 0; i < papers->len; i++)
+        mark = wf_slice_mark(mark, ((const struct paper_queued *)papers->pdata[i])->alias);
+    struct wf_slice slice = wf_slice_of(asked, papers->len, ROWS_MOST, mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        (void)json_array_append_new(slice.rows, row_of(viewing->own.intake, papers->pdata[i]));
+    wf_put_number(slice.answer, "total", papers->len);
+    return slice.answer;
+}
+
+/* {alias} -> its row, its form, and the address for the page's own requests; {} if it does not wait for the asker. */
+static json_t *view_paper(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    (void)error;
+    for (guint i = 0; i < viewing->theirs->len; i++) {
+        const struct paper_queued *paper = viewing->theirs->pdata[i];
+        if (strcmp(paper->alias, wf_text_in(asked, "alias")) != 0)
+            continue;
+        json_t *row = row_of(viewing->own.intake, paper);
+        wf_put(row, "address", json_sprintf("intake/paper/%s", paper->handle));
+        wf_put(row, "form", check_form_words(viewing->own.intake->forms, paper->form));
+        return row;
+    }
+    return json_object();
+}
+
+int paper_checks_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                        const char *id, const void *state, struct wf_buffer *reply,
+                        struct wf_error *error)
+{
+    static const struct wf_view views[] = {
+        {"summary", view_summary}, {"rows", view_rows}, {"paper", view_paper}, {0}};
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    g_autoptr(GPtrArray) queue = paper_queue_read(service, error);
+    g_autoptr(GPtrArray) theirs = g_ptr_array_new(), others = g_ptr_array_new();
+    struct viewing viewing = {.theirs = theirs, .others = others};
+    (void)worker, (void)id, (void)state;
+    if (!queue || own_open(&viewing.own, service, question->account, question->association, error))
+        return -1;
+    if (queue->len)
+        own_find_namesakes(&viewing.own);
+    for (guint i = 0; i < queue->len; i++) {
+        struct paper_queued *paper = queue->pdata[i];
+        if (wf_office_serves(question->association, paper->association))
+            g_ptr_array_add(may_check(&viewing.own, paper->association, paper->person) ? theirs
+                                                                                       : others,
+                            paper);
+    }
+    int result = wf_view_answer(views, &viewing, question, reply, error);
+    own_close(&viewing.own);
+    return result;
+}
+
+/* ---- one paper ---- */
+
+static int admit(struct intake *intake, const char *account, const char *place,
+                 const struct paper_state *paper, struct wf_error *error)
+{
+    struct own own;
+    if (own_open(&own, intake, account, place, error))
+        return -1;
+    bool may = may_check(&own, paper->association, paper->person);
+    own_close(&own);
+    return may ? 0 : wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_UNKNOWN].text);
+}
+
+int paper_check_text_answer(void *service, struct wf_worker *worker,
+                            const ProtobufCMessage *payload, const char *id, const void *state,
+                            struct wf_buffer *reply, struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    const struct paper_state *paper = state;
+    (void)worker;
+    if (admit(service, question->account, question->association, paper, error))
+        return -1;
+    if (paper->state != PAPER_CHECKING)
+        return wf_fail(error, WF_NOT_FOUND, "%s", paper_reasons[PAPER_REASON_NOT_CHECKING].text);
+    return paper_show_answers(service, id, paper, reply, error);
+}
+
+int paper_registrar_sign(struct intake *intake, const struct wf_event_meta *meta,
+                         struct paper_signer *signer, struct wf_error *error)
+{
+    char place[STAFF_PLACE_MAX + 1];
+    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    (void)g_strlcpy(signer->id, wf_staff_account(meta->actor), sizeof signer->id);
+    if (paper_load(intake, meta->self.id, paper, error))
+        return -1;
+    return admit(intake, signer->id, wf_staff_association(meta->actor, place), paper, error);
+}

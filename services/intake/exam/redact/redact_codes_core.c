@@ -1,0 +1,81 @@
+/* Numbers, handles, and addresses of sites.  SPEC 10.5. */
+#include "redact_reading.h"
+
+enum { DIGITS_ALONE = 5, DIGITS_ANNOUNCED = 3, ANNOUNCED_WITHIN = 4, CODE_PARTS = 12 };
+
+/* Words and numbers without a space between them, as in "LC-40771" or "ann_reads". */
+struct code {
+    uint32_t end, digits;
+    bool is_handle, is_quantity;
+};
+
+static bool continues(const struct reading *in, uint32_t place)
+{
+    const struct redact_token *token = reading_at(in, place), *before = reading_at(in, place - 1);
+    if (token->new_line)
+        return false;
+    if (token->kind == REDACT_DIGITS && before->kind == REDACT_DIGITS && !token->opens)
+        return token->gap <= REDACT_GAP_SPACE;
+    return token->gap <= REDACT_GAP_TIGHT ||
+           (token->sign == '/' && token->begin == before->end + 1);
+}
+
+static bool makes_handle(const struct reading *in, uint32_t place)
+{
+    const struct redact_token *token = reading_at(in, place), *before = reading_at(in, place - 1);
+    if (token->kind == REDACT_DIGITS && token->gap == REDACT_GAP_NONE)
+        return before->word.length > 3 && token->word.length > 1 && !before->term_words;
+    if (token->sign != '.')
+        return token->sign == '_';
+    return IS(in, place, DOMAIN) ||
+           (!token->capital && token->word.length > 2 && before->word.length > 2 &&
+            token->kind == REDACT_LETTERS && (token->stop || !IS(in, place, SMALL)) &&
+            (!before->is.ordinary || (before->sign == '.' && before->gap == REDACT_GAP_TIGHT)));
+}
+
+static struct code read_code(const struct reading *in, uint32_t at)
+{
+    struct code code = {.end = at, .is_quantity = true, .is_handle = reading_at(in, at)->is_tagged};
+    do {
+        const struct redact_token *token = reading_at(in, code.end);
+        if (token->kind == REDACT_DIGITS) {
+            code.digits += token->word.length;
+            code.is_quantity &=
+                token->word.length <= 2 || reading_is(in, code.end, "#|100|1000|911|988|211");
+        }
+        code.is_handle |= code.end > at && makes_handle(in, code.end);
+    } while (++code.end < at + CODE_PARTS && continues(in, code.end));
+    return code;
+}
+
+static bool is_announced(const struct reading *in, uint32_t at)
+{
+    for (uint32_t back = 0; back <= ANNOUNCED_WITHIN; back++) {
+        if (IS(in, at - back, BEFORE_NUMBER))
+            return true;
+    }
+    return reading_at(in, at)->sign == '#';
+}
+
+static bool is_number(const struct reading *in, uint32_t at, const struct code *code)
+{
+    const struct redact_token *first = reading_at(in, at);
+    if (!code->digits || first->sign == '$')
+        return false;
+    if (code->is_quantity)
+        return reading_is(in, at - 1, "ext|extension|badge|candidate") ||
+               (code->digits >= DIGITS_ALONE && !first->term_words &&
+                (is_announced(in, at) || (code->end - at > 2 && code->digits > DIGITS_ALONE)));
+    return code->digits >= DIGITS_ALONE ||
+           (code->digits >= DIGITS_ANNOUNCED && (first->capital || is_announced(in, at)));
+}
+
+struct passage redact_find_code(const struct reading *in, uint32_t at)
+{
+    struct code code = read_code(in, at);
+    if (code.is_handle)
+        return (struct passage){at, code.end, REDACT_CONTACT, REDACT_BY_HANDLE};
+    if (is_number(in, at, &code))
+        return (struct passage){at, code.end, REDACT_OTHER, REDACT_BY_NUMBER};
+    return (struct passage){0};
+}

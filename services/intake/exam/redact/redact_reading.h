@@ -1,0 +1,50 @@
+/* redact_reading.h - what the parts of the redactor ask of a text's words; pure.  SPEC 10.5. */
+#ifndef REDACT_READING_H
+#define REDACT_READING_H
+
+#include "redact_core.h"
+
+enum redact_list {
+#define REDACT_LIST(symbol, words) LIST_##symbol,
+#include "redact_words.def"
+#undef REDACT_LIST
+    LIST_COUNT
+};
+_Static_assert(LIST_COUNT <= 64, "a token has one bit for each list");
+
+enum { SENTENCE_WORDS = 40 }; /* how far a rule looks to either side */
+
+struct reading {
+    const struct redact_allowed *allowed;
+    const struct redact_text *text;
+    const struct redact_span *found; /* by the dictionary, in order */
+    uint32_t found_count;
+};
+/* The words from `from` up to `to`; nothing if `to` is 0. */
+struct passage {
+    uint32_t from, to;
+    uint8_t kind, rule;
+};
+
+/* One bit for each list that has the word. */
+uint64_t redact_lists_of(const struct redact_word *word);
+
+/* A place outside the text, such as the one before 0, has an empty word that is on no list. */
+const struct redact_token *reading_at(const struct reading *in, uint32_t place);
+#define IS(in, place, list) ((reading_at(in, place)->lists >> LIST_##list & 1) != 0)
+/* One step of a pattern (redact_phrases.def), such as "of|for". */
+bool reading_is(const struct reading *in, uint32_t place, const char *step);
+/* Matches a whole pattern from this place on. */
+struct passage reading_match(const struct reading *in, uint32_t place, const char *pattern);
+
+bool reading_opens(const struct reading *in, uint32_t place);   /* a sentence */
+bool reading_goes_on(const struct reading *in, uint32_t place); /* the clause of the word before */
+bool reading_is_found(const struct reading *in, uint32_t place);
+/* Whether the words before it announce a person: "my supervisor", "Dr.", "call me". */
+bool reading_is_introduced(const struct reading *in, uint32_t place);
+
+/* What begins at this place.  A passage whose `from` is its `to` is harmless up to there. */
+struct passage redact_find_name(const struct reading *in, uint32_t at);
+struct passage redact_find_code(const struct reading *in, uint32_t at);
+
+#endif

@@ -1,0 +1,192 @@
+#include "redact_reading.h"
+
+#include <string.h>
+
+static const struct {
+    const char *name;
+    size_t name_length;
+    const char *words;
+} lists[LIST_COUNT] = {
+#define REDACT_LIST(symbol, words) {#symbol, sizeof #symbol - 1, words},
+#include "redact_words.def"
+#undef REDACT_LIST
+};
+
+/* ---- words ---- */
+
+const struct redact_token *reading_at(const struct reading *in, uint32_t place)
+{
+    static const struct redact_token outside = {
+        .kind = REDACT_TOO_LONG, .gap = REDACT_GAP_HARD, .opens = true, .new_line = true};
+    return place < in->text->count ? &in->text->tokens[place] : &outside;
+}
+
+static bool is_year(const struct redact_token *token)
+{
+    const uint32_t *digits = token->word.letters;
+    return token->kind == REDACT_DIGITS && token->word.length == 4 &&
+           ((digits[0] == '1' && digits[1] == '9') || (digits[0] == '2' && digits[1] == '0'));
+}
+
+static bool is_on_list(const struct redact_token *token, const char *name, size_t length)
+{
+    for (unsigned i = 0; token->lists && i < LIST_COUNT; i++) {
+        if (lists[i].name_length == length && memcmp(lists[i].name, name, length) == 0)
+            return token->lists >> i & 1;
+    }
+    return false;
+}
+
+static bool is_choice(const struct redact_token *token, const char *choice, size_t length)
+{
+    if (*choice == '#')
+        return is_year(token);
+    if (*choice >= 'A' && *choice <= 'Z')
+        return is_on_list(token, choice, length);
+    size_t same = 0;
+    while (same < length && same < token->word.length &&
+           token->word.letters[same] == (uint8_t)choice[same])
+        same++;
+    return same == length ? same == token->word.length : choice[same] == '*';
+}
+
+static bool is_among(const struct redact_token *token, const char *choices)
+{
+    for (;;) {
+        size_t length = strcspn(choices, "| ");
+        if (is_choice(token, choices, length))
+            return true;
+        if (choices[length] != '|')
+            return false;
+        choices += length + 1;
+    }
+}
+
+uint64_t redact_lists_of(const struct redact_word *word)
+{
+    const struct redact_token token = {.word = *word};
+    uint64_t bits = 0;
+    for (unsigned i = 0; i < LIST_COUNT; i++)
+        bits |= (uint64_t)is_among(&token, lists[i].words) << i;
+    return bits;
+}
+
+bool reading_is(const struct reading *in, uint32_t place, const char *step)
+{
+    return is_among(reading_at(in, place), step);
+}
+
+bool reading_is_found(const struct reading *in, uint32_t place)
+{
+    const struct redact_token *token = reading_at(in, place);
+    uint32_t low = 0, high = in->found_count;
+    while (low < high) {
+        uint32_t middle = (low + high) / 2;
+        if (in->found[middle].end <= token->begin)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low < in->found_count && in->found[low].begin < token->end;
+}
+
+/* ---- sentences ---- */
+
+bool reading_opens(const struct reading *in, uint32_t place)
+{
+    const struct redact_token *token = reading_at(in, place), *before = reading_at(in, place - 1);
+    if (place == 0 || !token->opens || !before->stop || token->new_line)
+        return place == 0 || token->opens;
+    if (IS(in, place - 1, TITLE) || IS(in, place - 1, SHORTENED))
+        return false;
+    bool after_initial = before->capital && before->word.length == 1;
+    return !after_initial ||
+           (token->is.ordinary && !token->is.proper && token->word.length > 1 &&
+            !IS(in, place - 2, TITLE)) ||
+           (token->capital && !token->stop && IS(in, place, SMALL));
+}
+
+bool reading_goes_on(const struct reading *in, uint32_t place)
+{
+    return reading_at(in, place)->gap < REDACT_GAP_HARD && !reading_opens(in, place);
+}
+
+static bool speaks_of_self(const struct reading *in, uint32_t place)
+{
+    uint32_t at = place;
+    while (place - at < SENTENCE_WORDS && !reading_opens(in, at))
+        at--;
+    do {
+        if (IS(in, at, SELF))
+            return true;
+    } while (++at < place + SENTENCE_WORDS && !reading_opens(in, at));
+    return false;
+}
+
+bool reading_is_introduced(const struct reading *in, uint32_t place)
+{
+    if (reading_at(in, place)->sign != '"' && reading_opens(in, place))
+        return false;
+    if (IS(in, place - 1, RELATION))
+        return IS(in, place - 2, MY) || IS(in, place - 3, MY) || IS(in, place - 4, MY);
+    return IS(in, place - 1, TITLE) || reading_match(in, place - 2, "call|calls|called me").to ||
+           reading_match(in, place - 2, "me llamo|llaman|dicen").to ||
+           reading_match(in, place - 3, "i go by").to ||
+           reading_match(in, place - 3, "know|knows|me me|conocen as|como").to;
+}
+
+/* ---- patterns ---- */
+
+struct match {
+    const struct reading *in;
+    uint32_t start;
+    struct passage passage;
+};
+
+static bool has_word(const struct match *match, uint32_t place)
+{
+    return place == match->start || reading_goes_on(match->in, place);
+}
+
+static bool takes(const struct match *match, uint32_t place, const char *step)
+{
+    return reading_is(match->in, place, step) && has_word(match, place);
+}
+
+static bool match_from(struct match *match, uint32_t place, const char *step)
+{
+    const char *rest = step + strcspn(step, " ");
+    rest += *rest == ' ';
+    switch (*step) {
+    case '\0':
+        match->passage.to = place;
+        return true;
+    case '^':
+        return !reading_goes_on(match->in, place) && match_from(match, place, rest);
+    case '=':
+        return speaks_of_self(match->in, match->start) && match_from(match, place, rest);
+    case '>':
+        match->passage.from = place;
+        return match_from(match, place, rest);
+    case '!':
+        return !takes(match, place, step + 1) && match_from(match, place, rest);
+    case '?':
+        return (takes(match, place, step + 1) && match_from(match, place + 1, rest)) ||
+               match_from(match, place, rest);
+    case '~':
+        for (uint32_t at = place; at <= place + (uint32_t)(step[1] - '0') && has_word(match, at);
+             at++) {
+            if (match_from(match, at, rest))
+                return true;
+        }
+        return false;
+    default:
+        return takes(match, place, step) && match_from(match, place + 1, rest);
+    }
+}
+
+struct passage reading_match(const struct reading *in, uint32_t place, const char *pattern)
+{
+    struct match match = {.in = in, .start = place, .passage.from = place};
+    return match_from(&match, place, pattern) ? match.passage : (struct passage){0};
+}

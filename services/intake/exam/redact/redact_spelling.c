@@ -1,0 +1,221 @@
+/* What Debian's spellers and our lists know of each word of an answer.  SPEC 10.1. */
+#include "redact_fold.h"
+#include "redact_reading.h"
+
+#include <glib.h>
+#include <hunspell.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { ENGLISH, SPANISH, LANGUAGES };
+/* Guessing at an unknown word takes hundreds of lookups, and an answer may be nothing but such words. */
+enum { GUESSED_WORDS = 60, STEM_LETTERS = 4 };
+
+static const struct {
+    const char *affixes, *words, *package;
+} files[LANGUAGES] = {
+    {"/usr/share/hunspell/en_US.aff", "/usr/share/hunspell/en_US.dic", "hunspell-en-us"},
+    {"/usr/share/hunspell/es_ES.aff", "/usr/share/hunspell/es_ES.dic", "hunspell-es"}};
+
+int redact_find_spellers(struct wf_error *error)
+{
+    for (int i = 0; i < LANGUAGES; i++) {
+        if (access(files[i].affixes, R_OK) || access(files[i].words, R_OK))
+            return wf_fail(error, WF_CONFIG, "redaction cannot read %s; install the package %s",
+                           files[i].words, files[i].package);
+    }
+    return 0;
+}
+
+/* They are loaded for the first essay, and stay. */
+static Hunhandle *speller(int language)
+{
+    static Hunhandle *spellers[LANGUAGES];
+    if (!spellers[language])
+        spellers[language] = Hunspell_create(files[language].affixes, files[language].words);
+    return spellers[language];
+}
+
+/* ---- one folded word ---- */
+
+static bool is_spelled(int language, const char *word)
+{
+    return Hunspell_spell(speller(language), word);
+}
+
+/* Any word may be capitalized, so only its stem shows that the speller has it as a name. */
+static bool is_listed_name(int language, const char *word)
+{
+    g_autofree char *name = g_strdup(word);
+    char **stems = NULL;
+    bool is = false;
+    name[0] = g_ascii_toupper(name[0]);
+    int count = Hunspell_stem(speller(language), &stems, name);
+    for (int i = 0; i < count; i++)
+        is |= g_ascii_isupper(name[0]) && strcmp(stems[i], name) == 0;
+    Hunspell_free_list(speller(language), &stems, count);
+    return is;
+}
+
+static bool is_with_change(int language, const char *word, size_t at, size_t dropped,
+                           const char *put)
+{
+    char changed[REDACT_WORD * 4 + 8];
+    (void)g_snprintf(changed, sizeof changed, "%.*s%s%s", (int)at, word, put, word + at + dropped);
+    return is_spelled(language, changed);
+}
+
+/* Many people type Spanish without its accents. */
+static bool is_word(int language, const char *word)
+{
+    static const char plain[] = "aeiounu", *const marked[] = {"á", "é", "í", "ó", "ú", "ñ", "ü"};
+    bool is = is_spelled(language, word);
+    for (size_t at = 0; language == SPANISH && !is && word[at]; at++) {
+        for (size_t i = 0; !is && plain[i]; i++)
+            is = word[at] == plain[i] && is_with_change(language, word, at, 1, marked[i]);
+    }
+    return is;
+}
+
+static bool is_stem(int language, const char *word, size_t length)
+{
+    g_autofree char *stem = g_strndup(word, length);
+    return length >= STEM_LETTERS &&
+           (is_word(language, stem) ||
+            (language == ENGLISH && is_with_change(language, stem, length, 0, "e")));
+}
+
+/* "Dysregulated", "unheld", "acompañarla": a word with a common beginning or ending. */
+static bool is_derived(int language, const char *word)
+{
+    static const char *const beginnings[LANGUAGES][28] = {
+        {"anti",  "bio",  "co",     "counter", "dis",   "dys",   "hyper", "hypo", "inter",
+         "intra", "meta", "micro",  "mis",     "multi", "neuro", "non",   "over", "peri",
+         "post",  "pre",  "psycho", "re",      "socio", "sub",   "trans", "un",   "under"},
+        {"anti",  "auto", "co",   "contra", "des",   "hiper", "inter", "intra", "micro", "multi",
+         "neuro", "peri", "post", "pre",    "psico", "re",    "sobre", "socio", "sub",   "trans"}};
+    static const char *const endings[LANGUAGES][16] = {
+        {"s", "ed", "ing", "ings", "ly", "ness", "ment", "able", "ity", "al", "ize", "izing",
+         "ized", "ization", "ful"},
+        {"mente", "la", "las", "le", "les", "lo", "los", "me", "nos", "se", "selo", "sela", "melo",
+         "idad"}};
+    size_t length = strlen(word);
+    for (const char *const *beginning = beginnings[language]; *beginning; beginning++) {
+        size_t cut = strlen(*beginning);
+        if (g_str_has_prefix(word, *beginning) && length >= cut + STEM_LETTERS &&
+            is_word(language, word + cut))
+            return true;
+    }
+    for (const char *const *ending = endings[language]; *ending; ending++) {
+        if (g_str_has_suffix(word, *ending) && is_stem(language, word, length - strlen(*ending)))
+            return true;
+    }
+    return false;
+}
+
+/* A letter too many or too few, two swapped, or one for another that sounds like it. */
+static bool is_slip(int language, const char *word)
+{
+    static const char *const alike[] = {"aeiouy", "csz", "bv", "gj"};
+    for (size_t at = 1; word[at - 1]; at++) {
+        if (word[at] && (is_with_change(language, word, at, 1, "") ||
+                         (word[at + 1] && is_with_change(language, word, at, 2,
+                                                         (char[]){word[at + 1], word[at], 0}))))
+            return true;
+        for (char letter[2] = "a"; letter[0] <= 'z'; letter[0]++) {
+            bool sounds_alike = false;
+            for (size_t i = 0; word[at] && i < G_N_ELEMENTS(alike); i++)
+                sounds_alike |= strchr(alike[i], letter[0]) && strchr(alike[i], word[at]);
+            if (is_with_change(language, word, at, 0, letter) ||
+                (sounds_alike && is_with_change(language, word, at, 1, letter)))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* ---- an answer ---- */
+
+struct lookup {
+    struct wf_bytes text;
+    int language, guesses;
+};
+
+static void look_up_word(struct lookup *lookup, struct redact_token *token)
+{
+    int own = lookup->language, other = own == ENGLISH ? SPANISH : ENGLISH;
+    g_autofree char *word =
+        g_ucs4_to_utf8(token->word.letters, token->word.length, NULL, NULL, NULL);
+    g_autofree char *written =
+        g_utf8_strdown((const char *)lookup->text.data + token->begin, token->end - token->begin);
+    struct redact_knowledge *is = &token->is;
+    token->lists = redact_lists_of(&token->word);
+    is->proper = token->lists >> LIST_SELDOM_WORD & 1;
+    if (is->proper || token->kind != REDACT_LETTERS || !word || !word[0])
+        return;
+    is->ordinary = token->lists >> LIST_SMALL & 1 || is_spelled(own, written) || is_word(own, word);
+    is->proper = is_listed_name(own, written);
+    if (is->ordinary || is->proper)
+        return;
+    is->foreign = is_spelled(other, written);
+    is->proper = !is->foreign && (is_listed_name(other, written) || is_listed_name(ENGLISH, word));
+    if (is->proper || !g_str_is_ascii(word) || lookup->guesses++ >= GUESSED_WORDS)
+        return;
+    is->derived = is_derived(own, word);
+    is->slip = !is->derived && !is->foreign && is_slip(own, word);
+}
+
+/* The answer decides, since a paper's language tag is the same for all of its answers. */
+static int language_of(const struct reading *in)
+{
+    int lead = 0;
+    for (uint32_t i = 0; i < in->text->count; i++)
+        lead += reading_is(in, i, "el|la|que|de|y|en|mi|con|una|es") -
+                reading_is(in, i, "the|and|to|of|i|in|my|with|is|at");
+    return lead > 0 ? SPANISH : ENGLISH;
+}
+
+static guint hash_of(const void *key)
+{
+    const struct redact_word *word = key;
+    guint hash = 0;
+    for (uint8_t i = 0; i < word->length; i++)
+        hash = hash * 33 + word->letters[i];
+    return hash;
+}
+
+static gboolean is_same(const void *one, const void *other)
+{
+    return redact_is_same(one, other);
+}
+
+void redact_look_up(struct wf_bytes text, const char *terms, struct redact_tokens *cut)
+{
+    const struct reading in = {.text = &(struct redact_text){cut->tokens, cut->count}};
+    struct lookup lookup = {.text = text, .language = language_of(&in)};
+    g_autoptr(GHashTable) firsts = g_hash_table_new(hash_of, is_same);
+    redact_mark_terms(terms, cut);
+    for (uint32_t i = 0; i < cut->count; i++) {
+        struct redact_token *token = &cut->tokens[i],
+                            *first = g_hash_table_lookup(firsts, &token->word);
+        if (!first) {
+            first = token;
+            look_up_word(&lookup, token);
+            (void)g_hash_table_insert(firsts, &token->word, token);
+        }
+        token->is.first_place = (uint32_t)(first - cut->tokens);
+        first->is.seen_lower |= !token->capital;
+        first->is.seen_capital |= i > 0 && token->capital && !token->capitals && !token->opens &&
+                                  !token->term_words && !token[-1].capital;
+    }
+    bool is_careless = false;
+    for (uint32_t i = 0; i < cut->count; i++) {
+        struct redact_token *token = &cut->tokens[i];
+        token->lists = cut->tokens[token->is.first_place].lists;
+        token->is = cut->tokens[token->is.first_place].is;
+        if (i == 0 || token->new_line ||
+            (token->sign == '.' && token->gap > REDACT_GAP_TIGHT && reading_opens(&in, i)))
+            is_careless = !token->capital;
+        token->is_careless = is_careless;
+    }
+}

@@ -1,0 +1,1 @@
+list(APPEND staff_libraries wf_check)

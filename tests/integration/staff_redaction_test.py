@@ -1,0 +1,111 @@
+#!/usr/bin/python3
+"""Who checks papers by default, the registrar's Redaction pages, and who is told of a paper that waits."""
+import pathlib
+import re
+
+from exam_installation import ASSOCIATION, PLAIN, TELLING, ExamInstallation
+from system import wait_until
+from workspace import Workspace
+
+import reader
+
+BASE = f"/staff/{ASSOCIATION}"
+
+
+def waiting(exams):
+    return {row["handle"] for row in exams.doors.ctl("exam", "redact", "list")}
+
+
+def await_conditions(exams, *wanted):
+    ours = {"only-doubts-checked", "desk-no-redactor"}
+    exams.addresses()
+    wait_until(f"the conditions {wanted}", lambda: exams.conditions() & ours == set(wanted))
+
+
+def check_without_anyone(exams, coordinator):
+    """A plain paper goes on, also with the association's own terms.  A doubtful one waits, and the coordinator is told."""
+    exams.doors.ctl("operators", "revoke", "rob", "--reason", "Has left", "--as", "ann")
+    policy = pathlib.Path(exams.state, "rules", f"{ASSOCIATION}.conf")
+    policy.write_text(policy.read_text().replace("  shows_inactive", '  redaction_terms = "(Zelda) Quorrin"\n  shows_inactive'))
+    exams.doors.ctl("policy", "reload")
+    exams.sit(exams.cases[0], (PLAIN[0], "I think of Quorrin here, by the old lighthouse."))
+    handle = exams.sealed()
+    exams.sit(exams.cases[1], TELLING)
+    wait_until("a doubt", lambda: waiting(exams))
+    await_conditions(exams, "only-doubts-checked", "desk-no-redactor")
+    page = coordinator.get(f"{BASE}/today").follow("needs someone to check it")
+    assert page.follow("invite someone as a registrar").status == 200 and exams.cases[1].name not in page.text
+    return handle
+
+
+def check_report(exams, registrar):
+    desk = reader.sign_in(exams.fresh_link(exams.readers[0]))
+    code, = wait_until("a seat", desk.codes)
+    desk.get(f"{desk.base}/seat/{code}")
+    desk.press(code, "accept")
+    assert "lighthouse" in desk.press(code, "open")
+    desk.press(code, "question", prompt="vignette-2")
+    wait_until("the report", lambda: "Reported by a reader" in registrar.get(f"{BASE}/redaction").text)
+    page = registrar.get(f"{BASE}/redaction").follow(exams.cases[0].name)
+    assert "A reader reported" in page.text and code not in page.html
+    page.submit("See what", words="old lighthouse").submit("Send to the readers")
+    wait_until("the new text", lambda: "by the [REMOVED]" in desk.get(f"{desk.base}/seat/{code}"))
+
+
+def check_pages(exams, workspace, registrar):
+    handle, = waiting(exams)
+    listed = registrar.get(f"{BASE}/today").follow("Check 1 exam paper")
+    page = listed.follow(exams.cases[1].name)
+    boxes = page.fields("See what")["remove"]
+    stale = page.submit("See what", gathering="99", remove=[], do="release")
+    assert stale.status == 422 and stale.fields("See what")["remove"] == boxes, stale
+    assert page.submit("See what", words="nowhere").status == 422
+    preview = page.submit("See what")
+    assert "Fraiberg" in preview.text and not re.search("Portuguese|Fall River|Heron|Quill", preview.text), preview
+    assert handle not in listed.html + page.html + page.path + preview.html
+
+    writer = workspace.add("registrar", ASSOCIATION, name="Other Name", person=exams.cases[1].person)
+    for member, base in ((writer, BASE), (workspace.add("registrar", "VAIMH"), "/staff/VAIMH"),
+                         (workspace.add("registrar", "network", name=exams.cases[1].name), "/staff/network")):
+        path = page.path.replace(BASE, base)
+        assert "No paper is waiting for you" in member.get(f"{base}/redaction").text
+        assert member.get(path).status == member.post(path, do="release", gathering=1).status == 404
+    assert "You cannot check it" in writer.get(f"{BASE}/today").follow("needs someone to check it").text
+    assert "on its way" in preview.submit("Send to the readers").text
+    wait_until("exam has it", lambda: handle in exams.papers())
+    assert "checked already" in registrar.get(page.path).text
+
+
+def check_waits(exams, workspace, coordinator, held):
+    """With a registrar a plain paper waits too, and no timer releases it."""
+    exams.sit(exams.cases[2], PLAIN)
+    handle, = wait_until("a plain paper waits", lambda: waiting(exams))
+    assert "needs someone" not in coordinator.get(f"{BASE}/today").text
+    exams.doors.ctl("exam", "hold", held, "--reason", "A concern", "--as", "ann")
+    exams.advance("15d")
+    wait_until("both conditions", lambda: {"paper-unchecked", "paper-on-hold"} <= exams.conditions())
+    coordinator.sign_in()
+    page = coordinator.get(f"{BASE}/today").follow("on hold")
+    assert "has waited for a check" in page.text and exams.cases[0].name not in page.text and waiting(exams) == {handle}
+    exams.doors.ctl("exam", "resume", held, "--reason", "Settled", "--as", "ann")
+    page = workspace.add("registrar", "network").get("/staff/network/today").follow("Start checking")
+    page.follow(exams.cases[2].name).submit("See what").submit("Send to the readers")
+    assert "nothing to follow up" in coordinator.get(f"{BASE}/redaction/delays").text
+    record = coordinator.get(f"{BASE}/record")
+    assert record.status == 200 and not re.search("(?i)redaction|paper", record.text), record
+
+
+def main():
+    with ExamInstallation(mentors=3, readers=2, check="staffed") as exams:
+        workspace = Workspace(exams)
+        coordinator = workspace.add("coordinator", ASSOCIATION)
+        first = check_without_anyone(exams, coordinator)
+        registrar = workspace.add("registrar", ASSOCIATION, name="Reggie Template")
+        await_conditions(exams)
+        check_report(exams, registrar)
+        check_pages(exams, workspace, registrar)
+        check_waits(exams, workspace, coordinator, first)
+
+
+if __name__ == "__main__":
+    main()
