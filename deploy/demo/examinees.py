@@ -1,6 +1,6 @@
-"""The Mentors' exams: what four invented examinees write, who reads it blind, and how the readers score three of them.
+"""The Mentors' exams: what five invented examinees write, who reads it blind, and how the readers score four of them.
 
-The fourth is left for the visitor."""
+The fifth is left for the visitor."""
 import re
 
 import cast
@@ -24,6 +24,9 @@ ANSWERS = {
     "mentor-fails": [
         "The board should decide by the figures. Visits that are shorter are cheaper, and more visits are better.",
         "Twelve questions are quickly answered. I would remind the centres of the date."],
+    "mentor-committee": [
+        "A waiting list is a room without a door. I would not vote at all until the board had stood in it for a while.",
+        "The form asks twelve questions and listens to no answer. I would keep two, and let Edda choose which."],
     "mentor-unread": [
         "Both are right, and I, {name}, would say so aloud. Then I would ask which family on the list can wait and which "
         "cannot; a list knows names, a visitor knows that.",
@@ -37,9 +40,11 @@ SHEETS = {
     "mentor": [(5, 4, 4, 4), (4, 5, 4, 4)],
     "mentor-split": [(5, 4, 4, 4), (3, 4, 4, 4), (4, 4, 4, 4)],
     "mentor-fails": [(2, 2, 3, 2), (2, 3, 2, 2)],
+    "mentor-committee": [(5, 5, 5, 4), (2, 3, 2, 1), (4, 4, 4, 3)],
 }
 # The demo recognizes each paper by a phrase in its answer.
-WORDS = {"mentor": "a morning with a visitor", "mentor-split": "halved the visits", "mentor-fails": "decide by the figures"}
+WORDS = {"mentor": "a morning with a visitor", "mentor-split": "halved the visits", "mentor-fails": "decide by the figures",
+         "mentor-committee": "a room without a door"}
 
 REDACTOR = "redactor@scoring.example"
 READERS = [(f"p-reader-{i}", f"Exam Reader {name}", f"reader{i}@scoring.example")

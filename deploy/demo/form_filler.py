@@ -42,9 +42,9 @@ class Visitor:
             return self.open(form["action"], *multipart(fields))
         return self.open(form["action"], urllib.parse.urlencode(fields, doseq=True).encode())
 
-    def fill(self, path, /, **fields):
-        """Opens a page, and sends the last form that leads back to it."""
+    def fill(self, path, action=None, /, **fields):
+        """Opens a page, and sends the last form that leads back to it, or to `action`."""
         forms = rater.read(self.open(path)).forms
         here = urllib.parse.urlsplit(self.url).path
         return self.send(next(form for form in reversed(forms) if form["method"] == "post" and
-                              urllib.parse.urlsplit(form["action"]).path in ("", here)), fields)
+                              urllib.parse.urlsplit(form["action"]).path in ((action,) if action else ("", here))), fields)

@@ -10,12 +10,16 @@ from typing import Any
 
 import cast
 import portfolios
+import sitting
 from form_filler import Visitor
 
 ASSOCIATION, PORTAL = "Example", "demo-example"
 REVIEWERS = {"kai": "Kai Template", "lee": "Lee Mockup"}
 STAFF = [("coordinator", "robin", "Robin Example"), *(("reviewer", key, name) for key, name in REVIEWERS.items()),
-         ("advisor", "max", "Max Draftwell"), ("operations", "sam", "Sam Placeholder"), ("auditor", "ash", "Ash Prototype")]
+         ("advisor", "max", "Max Draftwell"), ("operations", "sam", "Sam Placeholder"), ("auditor", "ash", "Ash Prototype"),
+         ("registrar", "remy", "Remy Rollcall"), ("chief-reader", "chris", "Chris Markwell"),
+         ("committee", "cam", "Cam Quorum"), ("committee", "cory", "Cory Ballot")]
+EXAM_ROLES = ("registrar", "chief-reader", "committee")
 SPREADSHEET = "people-to-import.csv"
 
 POLICY = """# Invented by the demo.  Its renewal was due two weeks after the demo ran.
@@ -80,7 +84,7 @@ def found(doors: Any) -> bool:
     doors.ctl("policy", "reload")
     doors.add_portal(PORTAL, ASSOCIATION)
     for role, key, name in reversed(STAFF):
-        place = [] if role == "operations" else ["--association", ASSOCIATION]
+        place = [] if role == "operations" else ["--association", "network" if role in EXAM_ROLES else ASSOCIATION]
         person = ["--person", f"example-{key}"] if role == "reviewer" else []
         doors.ctl("staff", "add", f"{key}@staff.example", "--name", name, "--role", role, "--no-email", *place, *person)
     return True
@@ -178,8 +182,9 @@ def ways_in(doors: Any) -> str:
     links: dict[str, str] = {}
     for role, key, _ in STAFF:
         if role not in links and (made := doors.ctl("staff", "link", f"{key}@staff.example", may_fail=True)):
-            links[role] = f"  {role.capitalize():<22}{made['link']}\n"
+            links[role] = f"  {role.capitalize().replace('-', ' '):<22}{made['link']}\n"
     if not links:
         return ""
     return ("Work as staff. Each link works once, for 15 minutes; after that, it offers a new one by email:\n"
-            + "".join(links.values()) + f"  A list to import      {pathlib.Path(doors.state, SPREADSHEET)}\n")
+            + "".join(links.values()) + f"  A list to import      {pathlib.Path(doors.state, SPREADSHEET)}\n"
+            f"  A sitting to import   {pathlib.Path(doors.state, sitting.SPREADSHEET)}\n")

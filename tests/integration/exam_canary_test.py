@@ -10,7 +10,7 @@ import subprocess
 
 from system import BUILD, ROOT, System, skip, wait_until
 
-from admin.canary import course, scanner, watch
+from admin.canary import course, exam_office, scanner, watch
 from browser import Browser
 
 WITHOUT_REDACTOR = os.path.join(BUILD, "tests", "intake-without-redactor")
@@ -151,7 +151,7 @@ def symbols(path):
 
 def run_as_operations(system):
     done = subprocess.run([os.path.join(ROOT, "deploy", "canary", "run"), "--state", system.state, "--port", str(system.port),
-                           "--association", system.association], capture_output=True, text=True, check=False,
+                           "--association", system.association, "--office"], capture_output=True, text=True, check=False,
                           env=system.environment)
     return done.returncode, [json.loads(line) for line in done.stdout.splitlines()], done.stderr
 
@@ -161,6 +161,7 @@ def check_exit_codes(system, redactor):
     code, finds, said = run_as_operations(system)
     assert (code, bool(finds)) == ((0, False) if redactor else (1, True)), (code, finds[:3], said)
     assert all(set(find) == {"channel", "where", "field", "form"} for find in finds)
+    assert exam_office.BLIND in {find["channel"] for find in finds} or redactor, finds[:3]
     if redactor:
         system.association = "NoSuchAssociation"
         code, finds, said = run_as_operations(system)

@@ -15,7 +15,7 @@ from doors import Doors
 
 from ..command_line import Options, note
 from ..installation import Installation, Refused
-from . import course, scanner
+from . import course, exam_office, scanner
 
 
 def fly(options: argparse.Namespace, has_profile: bool) -> scanner.Report:
@@ -25,7 +25,9 @@ def fly(options: argparse.Namespace, has_profile: bool) -> scanner.Report:
     try:
         run.to_the_exam()
         run.to_the_readers()
-        run.read()
+        run.read(disagree=options.office and has_profile)
+        if options.office and has_profile:
+            exam_office.look(run)
         run.scan()
     finally:
         run.leave()
@@ -42,6 +44,8 @@ def main():
                         "read there (default: the sandbox mailbox, which stays empty when a relay is set)")
     parser.add_argument("--mail-domain", metavar="DOMAIN", help="email domain of the canary; its readers use "
                         "readers.DOMAIN; needs --maildir")
+    parser.add_argument("--office", action="store_true", help="also search the exam office's pages; the coordinators get an "
+                        "email about each of the three roles that this takes for a moment")
     parser.add_argument("--seconds", type=int, default=120, help="seconds to wait for each step (default 120)")
     options = parser.parse_args()
     if bool(options.maildir) != bool(options.mail_domain):

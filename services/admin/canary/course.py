@@ -12,6 +12,7 @@ from . import scanner, watch
 
 FORM, LANGUAGE = "canary-1", "qaa"  # deploy/exam/forms/canary-1.conf; "qaa" is a private-use code in ISO 639
 FAILS = {f"trait{i}": 1 for i in range(1, 5)}  # the canary must never be endorsed
+FAILS_LESS = dict.fromkeys(FAILS, 3)  # beside FAILS, it takes a third reader
 READERS = 2
 REDACTOR = "canary-redactor"  # intake SPEC 14.3
 
@@ -64,7 +65,7 @@ class Canary(cast.Application):
             "rsc-1": {"providerName": f"{word('provider')} {word('provider')}"}}
         number = scanner.new_word().lower()
         readers_domain = f"readers.{mail_domain}" if mail_domain else "scoring.example"  # the writer's would be a conflict
-        self.readers = [(f"canary-reader-{number}-{i}", f"Reading Canary {i}",
+        self.readers = [(f"canary-reader-{number}-{i}", f"Reading {scanner.new_word()}",
                          f"canary-reader-{number}-{i}@{readers_domain}")
                         for i in range(1, READERS + 1)]
 
@@ -225,11 +226,11 @@ class Course:
                     self.desks[letter.to] = reader.sign_in(letter.entry, watch.Recorder(self.report))
             return len(self.desks) == READERS
         wait_until("the links of both readers", entered, self.seconds)
-        self.handles = sorted({row["handle"] for row in self.doors.ctl("exam", "list")} - before)
+        self.handles = sorted({row["handle"] for row in self.doors.ctl("exam", "list") if row["form"] == FORM} - before)
 
-    def read(self, look=None):
+    def read(self, look=None, disagree=False):
         """Each reader reads, and locks; `look` sees a desk at the moment when the text is on it."""
-        for desk in self.desks.values():
+        for desk, sheet in zip(self.desks.values(), (FAILS, FAILS_LESS if disagree else FAILS)):
             codes = wait_until("a seat", lambda desk=desk: desk.codes(waiting=True), self.seconds)
             self.codes[desk] = codes
             for code in codes:
@@ -242,7 +243,7 @@ class Course:
                 watch.look_at_desk(desk, codes)
                 if look:
                     look(desk, code)
-                desk.score(code, FAILS)
+                desk.score(code, sheet)
             watch.look_at_desk(desk, codes)
 
     def leave(self):
