@@ -367,8 +367,8 @@ def endings_and_corrections(office):
     page = page.follow("Undo the audit").submit("Undo", reason=WHY)
 
     form = office.get("/people").follow("Add a supervisor")
-    supervisor = sees(form.submit("Add", name="Sol Faraway", category="MHS-IMH", fromOn="2015-01-02"), "Endorsed elsewhere")
-    hours = page.follow("Enter hours").submit("Save", topic="Reflective supervision", amount="2", on=f"{office.year}-09-01", supervisor="Sol Faraway")
+    supervisor = sees(form.submit("Add", name="Sol Faraway LMSW", category="MHS-IMH", fromOn="2015-01-02"), "Endorsed elsewhere")
+    hours = page.follow("Enter hours").submit("Save", topic="Reflective supervision", amount="2", on=f"{office.year}-09-01", supervisor="Sol Faraway LMSW")
     sees(sees(hours, "with Sol Faraway").follow("Remove the hours").submit("Remove", reason=WHY), "We removed 2 hours from September 1")
     assert "Endorsed elsewhere" not in supervisor.follow("Remove").submit("Remove", reason=WHY).text
 

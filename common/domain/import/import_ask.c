@@ -257,9 +257,10 @@ const char *import_ask_supervisor(const struct import_source *source, const char
                                   const char **problem, const char **similar)
 {
     g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, WF_EMAIL_MAX));
-    import_name_bare(g_strstrip(search), search, strlen(search) + 1);
+    g_autofree char *whole = g_strdup(g_strstrip(search));
+    import_name_bare(whole, search, strlen(search) + 1);
     const json_t *found = source->ask(source->context, WF_MESSAGE_PEOPLE_READ, "provider",
-                                      json_pack("{s:s}", "find", search));
+                                      json_pack("{s:s s:s}", "find", search, "whole", whole));
     int64_t count = wf_number_in(found, "count");
     *similar = wf_text_in(found, "similar");
     *problem = count > 0   ? TEXT_MANY_SUPERVISORS

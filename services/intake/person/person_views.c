@@ -497,8 +497,8 @@ static bool is_named_exactly(const struct viewing *viewing, const struct person_
            person_directory_ended_as(viewing->intake, entry, viewing->association, typed);
 }
 
-/* "provider" {find}: the {count} of supervisors with exactly that name or address, the {id} of one, and the name of
- * another who is {similar} */
+/* "provider" {find, whole?}: the {count} of supervisors with exactly that name or address, the {id} of one, and the name of
+ * another who is {similar}.  {whole} is the name with its letters, which a record may have without a comma. */
 static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error *error)
 {
     const char *typed = wf_text_in(asked, "find");
@@ -507,7 +507,7 @@ static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error
     int count = 0, tried = 0;
     for (guint i = 0; i < entries->len && count < 2; i++) {
         const struct person_entry *entry = entries->pdata[i];
-        bool is_exact = is_named_exactly(viewing, entry, typed);
+        bool is_exact = is_named_exactly(viewing, entry, typed) || wf_names_are_same(wf_text_in(asked, "whole"), entry->name);
         if (!is_exact && (similar[0] || ++tried > PROVIDERS_MAX))
             continue;
         if (load_state(viewing, entry->id, error))
