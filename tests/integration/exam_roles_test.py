@@ -25,6 +25,8 @@ def check_sides(exams):
         assert "must not learn who wrote" in invite(inviter, place, member.email, role).text, role
     assert invite(chief, ASSOCIATION, "kai@example.org", "registrar").status == 422
     assert "We are emailing" in invite(chief, ASSOCIATION, "kai@example.org", "committee").text
+    assert "your own roles" in invite(robin, ASSOCIATION, robin.email, "auditor").text
+    assert invite(robin, ASSOCIATION, robin.email, "registrar").follow("Sittings").status == 200
     assert "Exams of all associations" in invite(sam, "ops", "lee@example.org", "registrar").text
     assert "lee@example.org" in robin.get(f"/staff/{ASSOCIATION}/staff").text
 
@@ -32,6 +34,9 @@ def check_sides(exams):
     for member, word in ((registrar, "denied"), (chief, "denied"), (robin, "ok")):
         member.association, member.role = ASSOCIATION, "coordinator"
         assert owners.send(member, "FILE_ASKED", file, {}, False).word == word
+    for act in {"kind": "ACCOUNT_ACT_CHOOSE", "name": "Other Name"}, {"kind": "ACCOUNT_ACT_TIE", "person": exams.cases[0].person}:
+        assert [owners.send(member, "ACCOUNT_ACT", f"intake/account/{member.account}", act, True).word
+                for member in (chief, registrar)] == ["invalid", "ok"], act
     owners.close()
 
     robin.post(f"/staff/{ASSOCIATION}/staff/{registrar.account}/registrar", role="none", reason="Left")

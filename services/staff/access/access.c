@@ -205,6 +205,7 @@ static void show_account(struct page *page)
     json_t *model = narrow();
     wf_put_text(model, "typed_name", wf_text_in(account, "name"));
     wf_put_text(model, "email", wf_text_in(account, "email"));
+    wf_put_flag(model, "is_blind", roles_held(account) & STAFF_BLIND);
     wf_put(model, "places", places_of(page, json_object_get(account, "grants")));
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
         if (!(roles_held(account) & choice->role))
@@ -220,7 +221,8 @@ static void save_account(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(CHOOSE);
-    act.name = (char *)page_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
+    if (!(roles_held(page->me) & STAFF_BLIND))
+        act.name = (char *)page_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
         if (roles_held(page->me) & choice->role && !page_field(page, choice->field)[0])
             act.mails_off |= choice->mail;

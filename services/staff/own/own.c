@@ -160,6 +160,7 @@ static void my_records(struct page *page)
         page_done(page, here, TEXT_DENIED);
     else if (strcmp(answer, "all") == 0 && finish(page, model))
         page_done(page, staff_home(page, page->association, page->role), TEXT_ANSWERED);
+    wf_put_flag(model, "is_blind", page->role & STAFF_BLIND);
     wf_put_flag(model, "is_unanswered", wf_flag_in(page->me, "isUnanswered"));
     wf_put_text(model, "email", wf_text_in(page->me, "email"));
     wf_put_flag(model, "can_invite", page->role == STAFF_COORDINATOR && !page->is_stand_in);

@@ -45,7 +45,8 @@ static json_t *member_model(struct page *page, json_t *member)
                     ? staff_url(page, "/records-of/%s", account)
                     : "");
     wf_put_text(row, "change",
-                strcmp(association, place_of(page, role)) == 0 && !is_me
+                strcmp(association, place_of(page, role)) == 0 &&
+                        (!is_me || role == STAFF_REGISTRAR)
                     ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
                     : "");
     wf_put_flag(row, "is_me", is_me);
@@ -107,8 +108,9 @@ static void show_invitation(struct page *page)
         json_array_append_new(places, json_pack("{s:s, s:s}", "id", page->book->associations[i].id,
                                                 "name", page->book->associations[i].name));
     page_show(page, "team_invite.html", TEXT_TITLE_INVITE,
-              json_pack("{s:b, s:b, s:o, s:s}", "narrow", true, "is_ops", staff_is_at_ops(page),
-                        "places", places, "roles", role_choices(page, roles_offered(page))));
+              json_pack("{s:b, s:b, s:b, s:o, s:s}", "is_blind", page->role == STAFF_CHIEF_READER,
+                        "narrow", true, "is_ops", staff_is_at_ops(page), "places", places, "roles",
+                        role_choices(page, roles_offered(page))));
 }
 
 /* Someone other than `account` who has the role, and this value as their member `name`. */

@@ -21,6 +21,7 @@ static bool staffs_committee(const struct wf_staff_request *request)
 {
     const Endorse__V1__AccountAct *act = (const void *)request->payload;
     return request->message == WF_MESSAGE_ACCOUNT_ACT && act->role == STAFF_COMMITTEE &&
+           !act->person[0] &&
            (act->kind == ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_GRANT ||
             act->kind == ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_END);
 }

@@ -53,9 +53,7 @@ void office_plan_card(const struct intake *intake, struct wf_plan *plan, const c
     Endorse__V1__OperatorCard card = ENDORSE__V1__OPERATOR_CARD__INIT;
     Endorse__V1__OperatorRole roles[2];
     struct keys keys;
-    uint32_t held = 0;
-    for (int32_t i = 0; i < account->grant_count; i++)
-        held |= account->grants[i].role;
+    uint32_t held = account_roles(account);
     if (held & STAFF_CHIEF_READER)
         roles[card.n_roles++] = ENDORSE__V1__OPERATOR_ROLE__OPERATOR_CHIEF_READER;
     if (held & STAFF_COMMITTEE)

@@ -219,6 +219,28 @@ static int spare_the_dead(struct intake *intake, const char *id, Endorse__V1__Ac
     return 0;
 }
 
+/* A member's own paper is closed to them.  So whoever could call themselves by an examinee's name, or claim their record,
+ * would see which paper closes. */
+static int keep_blind(struct intake *intake, const struct wf_event_meta *meta,
+                      const Endorse__V1__AccountAct *act, struct wf_error *error)
+{
+    char here[STAFF_PLACE_MAX + 1];
+    struct own own;
+    bool renames = act->kind == KIND(CHOOSE) && act->sealed_name.len;
+    if ((!renames && act->kind != KIND(TIE)) ||
+        strcmp(wf_staff_account(meta->actor), meta->self.id) != 0)
+        return 0;
+    if (own_open(&own, intake, meta->self.id, wf_staff_association(meta->actor, here), error))
+        return -1;
+    bool is_probe = account_roles(&own.member->state) & STAFF_BLIND &&
+                    (renames || own_relation(&own, act->person) == OWN_OTHER);
+    own_close(&own);
+    return is_probe ? wf_fail(error, WF_INVALID,
+                              "A chief reader or committee member cannot change their own name or "
+                              "records. Please ask a coordinator or an operator.")
+                    : 0;
+}
+
 static int pack_with_coordinators(struct intake *intake, const struct wf_event_meta *meta,
                                   Endorse__V1__AccountAct act, struct wf_buffer *kept,
                                   struct wf_error *error)
@@ -227,7 +249,8 @@ static int pack_with_coordinators(struct intake *intake, const struct wf_event_m
                             ? account_team(intake, "", STAFF_ANY_ROLE, error)
                             : json_array();
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
-    if (!team || add_witnesses(intake, meta, &act, ids, error))
+    if (!team || keep_blind(intake, meta, &act, error) ||
+        add_witnesses(intake, meta, &act, ids, error))
         return -1;
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);

@@ -108,6 +108,14 @@ static struct account_grant *grant_here(struct work *work, uint32_t role)
     return NULL;
 }
 
+uint32_t account_roles(const struct account_state *account)
+{
+    uint32_t roles = 0;
+    for (int32_t i = 0; i < account->grant_count; i++)
+        roles |= account->grants[i].role;
+    return roles;
+}
+
 uint32_t account_roles_at(const struct account_state *account, const char *association)
 {
     uint32_t roles = 0;
@@ -125,14 +133,18 @@ static bool is_by_owner(const struct account_event *event)
 
 /* In an association, operations names the first coordinator and does nothing else.  It also staffs the network's exam
  * office. */
-static uint16_t check_actor(const struct account_event *event)
+static uint16_t check_actor(const struct work *work)
 {
+    const struct account_event *event = work->event;
     bool names_coordinator =
         event->kind == ACCOUNT_EVENT_GRANT && event->grant.role == STAFF_COORDINATOR;
     const char *actor = event->meta.actor;
     if (!wf_is_staff(actor))
         return ACCOUNT_REASON_NONE; /* the terminal */
-    if (is_by_owner(event))
+    /* A coordinator knows the examinees anyway, and often has no colleague. */
+    bool may_be_own = event->grant.role == STAFF_REGISTRAR &&
+                      account_roles_at(work->after, event->grant.association) & STAFF_COORDINATOR;
+    if (is_by_owner(event) && !may_be_own)
         return ACCOUNT_REASON_OWN;
     if (!wf_is_staff_of(actor, event->grant.association) &&
         !((names_coordinator || strcmp(event->grant.association, STAFF_NETWORK) == 0) &&
@@ -192,7 +204,7 @@ static uint16_t check_blindness(const struct work *work)
 static struct wf_verdict rule_grant(struct work *work)
 {
     const struct account_event *event = work->event;
-    uint16_t refusal = check_actor(event);
+    uint16_t refusal = check_actor(work);
     if (refusal)
         return wf_refused(refusal);
     if (!fits_its_place(work))
@@ -259,7 +271,7 @@ static struct wf_verdict rule_end(struct work *work)
 {
     struct account_state *after = work->after;
     const struct account_grant *grant = grant_here(work, work->event->grant.role);
-    uint16_t refusal = check_actor(work->event);
+    uint16_t refusal = check_actor(work);
     if (refusal || !grant)
         return wf_refused(refusal ? refusal : ACCOUNT_REASON_UNKNOWN);
     if (!set_tie(after, grant->person, account_tie_of(after, grant->person)))

@@ -137,6 +137,7 @@ struct wf_verdict account_step(const void *policy, const void *before, const voi
 wf_time account_next_deadline(const void *policy, const void *state);
 enum account_tie_kind account_tie_of(const struct account_state *account, const char *person);
 /* The roles that the account has there, as bits. */
+uint32_t account_roles(const struct account_state *account); /* anywhere */
 uint32_t account_roles_at(const struct account_state *account, const char *association);
 /* Of several roles with a Today, the first keeps the visits and gets the daily email.  0: none. */
 uint32_t account_today_role(const struct account_state *account, const char *association);
