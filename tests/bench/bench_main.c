@@ -209,6 +209,7 @@ static void print_list(FILE *stream)
     (void)fputs(
         "  staff    how long the pages of the workspace take, with ten people at work\n"
         "  applying the same for applicants and staff, among 1,000 full portfolios\n"
+        "  sittings the exam office with 2,000 readers and 1,000 papers, and its imports\n"
         "  redaction what is caught in essays with known details, and the false alarms\n"
         "  doors    events a second through each door of the shipped programs\n"
         "  registry how long ten people wait for a search among 20,000 names\n"
