@@ -170,6 +170,7 @@ static const struct {
           "APP-1 en[" ONE "\n2\nMore.][" TWO "]"),
     READS("APP-1.txt", "Case 1\n" ONE "\nCase 2: it is alike.\nCase 2\n" TWO,
           "?The files have several*"),
+    READS("APP-1.txt", BOTH "\nCandidate: Ada Sample (7731)", ADAS),
     READS("Lee Done.txt", BOTH, ""),
     {"Lee Done.txt", BOTH " More.", "?Other essays are on record*", "replace", "APP-6 en*"},
 

@@ -1,6 +1,8 @@
 /* Takes a text apart into its cover lines, its headings, and the answer to each prompt. */
 #include "exam_reading.h"
 
+#include "wf_names.h"
+
 enum { COVER_WORDS = 12, COVER_LINES = 60, LINE_BYTES = 200, STARTS_OFFERED = 80 };
 
 static const char prompt_words[] = "vignette|question|prompt|essay|answer|response|case|scenario|q|"
@@ -217,7 +219,10 @@ static void take_line(struct parting *parting, char *const *lines)
     if (named && !is_on_cover && !json_object_get(named, wf_text_in(parting->examinee->row, "id")))
         parting->doubt = exam_say(parting->reading, TEXT_EXAM_NAMES_OTHER, {"text", line},
                                   {"name", parting->examinee->name});
-    if (named || is_page_number(line) || (is_on_cover && (label || !begins_prose(lines))) ||
+    bool is_signature =
+        label == NAME_LABEL && wf_name_compare(parting->examinee->name, value) != WF_NAME_OTHER;
+    if (named || is_signature || is_page_number(line) ||
+        (is_on_cover && (label || !begins_prose(lines))) ||
         (label && value[0] && !is_prose(value) && (!parting->text->len || label == ID_LABEL)))
         g_string_append_printf(parting->dropped, "%s%s", parting->dropped->len ? " / " : "", line);
     else
