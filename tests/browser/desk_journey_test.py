@@ -38,7 +38,7 @@ def enter(exams, visitor, person):
 def check(visitor):
     visitor.picture("checks")
     visitor.press("Waiting since")
-    visitor.choose("Fraiberg")
+    visitor.choose("Vantrell")
     if visitor.variant.javascript and not visitor.variant.keyboard:
         select_and(visitor, "by the old lighthouse", "Remove these words")
     else:

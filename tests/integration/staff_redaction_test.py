@@ -92,7 +92,7 @@ def check_waits(exams, workspace, coordinator, held):
     page.follow(exams.cases[2].name).submit("See what").submit("Send to the readers")
     assert "nothing to follow up" in coordinator.get(f"{BASE}/redaction/delays").text
     record = coordinator.get(f"{BASE}/record")
-    assert record.status == 200 and not re.search("(?i)redaction|paper", record.text), record
+    assert record.status == 200 and record.text.count("Reggie Template Registrar") == 1, "only the sign-in is recorded"
 
 
 def main():

@@ -18,7 +18,7 @@ PLAIN = ("Before the board votes I would ask each of us to spend a morning with 
          "who came back.")
 TELLING = ("As the only Portuguese-speaking mentor in Fall River, I know the list that Maud means. At Late Heron Family Center, my "
            "supervisor Odile Quill kept one in our rooms by the old lighthouse.\r\n\r\nFrom Fraiberg we learned to listen first, and "
-           "the board could do the same before it votes.", PLAIN[1])
+           "the board could do the same before it votes, or read Vantrell.", PLAIN[1])
 
 
 class Examiner:
