@@ -227,14 +227,30 @@ static bool is_in_heading(const struct reading *in, uint32_t at)
            !reading_is(in, from, "i|yo");
 }
 
-/* "Zeanah and Smyke": a single name that is listed with one of the field's. */
-static bool is_coauthor(const struct reading *in, uint32_t at)
+static bool is_author(const struct reading *in, uint32_t place)
 {
-    const struct redact_token *before = reading_at(in, at - 2), *after = reading_at(in, at + 2);
+    const struct redact_token *token = reading_at(in, place);
+    return token->term_words && token->capital && !token->capitals &&
+           (token->term_words == 1 || !token->is.ordinary);
+}
+
+/* "Zeanah and Smyke", "Carter, Osofsky": a name that is listed with one of the field's. */
+static bool is_coauthor(const struct reading *in, uint32_t at, uint32_t end)
+{
     return (reading_is(in, at - 1, "and|y") && reading_goes_on(in, at - 1) &&
-            before->term_words == 1 && before->capital && !before->capitals) ||
-           (reading_is(in, at + 1, "and|y") && reading_goes_on(in, at + 1) &&
-            after->term_words == 1 && after->capital && !after->capitals);
+            is_author(in, at - 2)) ||
+           (reading_is(in, end, "and|y") && reading_goes_on(in, end) && is_author(in, end + 1)) ||
+           (end == at + 1 && reading_at(in, end)->sign == ',' && is_author(in, end));
+}
+
+/* "In our own study (Vantrell, 2021)" names the writer. */
+static bool is_own_work(const struct reading *in, uint32_t at)
+{
+    for (uint32_t i = at; at - i < NAME_WORDS && !reading_opens(in, i); i--) {
+        if (reading_match(in, i - 1, "MY own|study|paper|article|chapter|estudio|articulo").to)
+            return true;
+    }
+    return false;
 }
 
 static bool is_cited(const struct reading *in, uint32_t at, uint32_t end)
@@ -246,8 +262,10 @@ static bool is_cited(const struct reading *in, uint32_t at, uint32_t end)
         reading_is(in, end, "and|y") && reading_at(in, end + 1)->capital ? end + 2 : end;
     bool is_dated = reading_is(in, last, "#") &&
                     (reading_at(in, last)->sign == '(' || reading_at(in, last + 1)->sign == ')');
-    return is_dated || (end == at + 1 && is_coauthor(in, at)) || IS(in, end - 1, OF_IDEA) ||
-           IS(in, at, BEFORE_IDEA) || reading_match(in, at - 2, "BEFORE_IDEA de").to ||
+    return (is_dated && !is_own_work(in, at)) || (end <= at + 2 && is_coauthor(in, at, end)) ||
+           reading_is(in, at - 1, "escala|modelo|metodo|cuestionario") ||
+           IS(in, end - 1, OF_IDEA) || IS(in, at, BEFORE_IDEA) ||
+           reading_match(in, at - 2, "BEFORE_IDEA de").to ||
            (reading_goes_on(in, end) &&
             (reading_match(in, end, "?s OF_IDEA !me|to").to ||
              reading_match(in, end, "et|and|y al|colleagues|colaboradores").to));
@@ -317,7 +335,8 @@ static bool is_used_as_name(const struct reading *in, uint32_t place, uint32_t a
            (IS(in, place, ALSO_NAME) &&
             (acts_as_person(in, end) || end == in->text->count || reading_is(in, end, "s") ||
              reading_match(in, end, "^ me|my|you|i|she|he").to)) ||
-           (token->is.seen_capital && !token->is.seen_lower && !is_in_heading(in, at));
+           (token->is.seen_capital && !token->is.seen_lower && token->sign != ')' &&
+            !is_in_heading(in, at));
 }
 
 /* Plain words still name something in "my supervisor, Dr. Perry", "Main Street", and "at Family Services". */

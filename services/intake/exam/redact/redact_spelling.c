@@ -85,6 +85,15 @@ static bool is_stem(int language, const char *word, size_t length)
             (language == ENGLISH && is_with_change(language, stem, length, 0, "e")));
 }
 
+/* "zapatitos".  Short stems are left out, because "Lupita" and "Rosita" are names. */
+static bool is_diminutive(const char *word)
+{
+    const char *ending = g_strrstr(word, "it");
+    return ending && ending - word >= STEM_LETTERS &&
+           g_strv_contains((const char *[]){"ito", "ita", "itos", "itas", NULL}, ending) &&
+           is_with_change(SPANISH, word, (size_t)(ending - word), 2, "");
+}
+
 /* "Dysregulated", "unheld", "acompañarla": a word with a common beginning or ending. */
 static bool is_derived(int language, const char *word)
 {
@@ -110,7 +119,7 @@ static bool is_derived(int language, const char *word)
         if (g_str_has_suffix(word, *ending) && is_stem(language, word, length - strlen(*ending)))
             return true;
     }
-    return false;
+    return language == SPANISH && is_diminutive(word);
 }
 
 /* A letter too many or too few, two swapped, or one for another that sounds like it. */
