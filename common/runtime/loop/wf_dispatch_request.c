@@ -96,7 +96,8 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
         return "another program answers this";
     if (request->payload.len > row->bytes_max)
         return "the payload is too large";
-    if (is_ours && from == WF_STAFF && (row->to == WF_EXAM || passes_intake(request, row))) {
+    if (is_ours && from == WF_STAFF &&
+        ((row->to == WF_EXAM && row->from & WF_FROM_STAFF) || passes_intake(request, row))) {
         *status = WF_REPLY_DENIED;
         return "staff ask for that through intake";
     }
