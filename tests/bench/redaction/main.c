@@ -31,8 +31,8 @@ static void redact_one(const json_t *essay, const struct wf_exam_form *form,
     char *text = (char *)wf_text_in(essay, "text");
     const json_t *given = json_object_get(essay, "profile");
     struct paper_record writer = {.profile = &profile};
-    g_autofree struct redact_dictionary *dictionary = g_new0(struct redact_dictionary, 1);
-    g_autofree struct paper_state *state = g_new0(struct paper_state, 1);
+    struct redact_dictionary *dictionary = g_new0(struct redact_dictionary, 1);
+    static struct paper_state unchecked;
     profile.n_employers = take_texts(given, "employers", profile.employers = employers);
     profile.n_places = take_texts(given, "places", profile.places = places);
     profile.n_supervisors = take_texts(given, "supervisors", profile.supervisors = supervisors);
@@ -40,7 +40,8 @@ static void redact_one(const json_t *essay, const struct wf_exam_form *form,
     submitted.answers = &text;
     submitted.n_answers = 1;
     redact_learn_writer(dictionary, &writer);
-    redact_essay(dictionary, form, state, &submitted, result);
+    redact_essay(dictionary, form, &unchecked, &submitted, result);
+    g_free(dictionary);
 }
 
 /* ---- counting: `marked` and `telling` have a byte for each of the text's ---- */
@@ -84,7 +85,9 @@ static bool count_essay(struct tally *tally, const json_t *essay,
     const char *text = wf_text_in(essay, "text");
     const json_t *details = json_object_get(essay, "details");
     const struct paper_hit *end = result->hits + result->hit_count;
-    g_autofree char *marked = g_malloc0(strlen(text) + 1), *telling = g_malloc0(strlen(text) + 1);
+    char marked[WF_EXAM_ANSWER_MAX] = "", telling[WF_EXAM_ANSWER_MAX] = "";
+    if (strlen(text) > WF_EXAM_ANSWER_MAX)
+        return false;
     tally->essays++;
     for (const struct paper_hit *hit = result->hits; hit < end; hit++)
         memset(marked + hit->begin, 1, hit->end - hit->begin);
@@ -110,23 +113,23 @@ static int measure(const char *path, struct tally *tally, struct wf_error *error
 {
     json_error_t problem;
     json_auto_t *essays = json_load_file(path, 0, &problem);
-    g_autofree struct wf_exam_book *book = g_new0(struct wf_exam_book, 1);
+    static struct wf_exam_book book;
     if (!json_array_size(essays))
         return wf_fail(error, WF_INVALID, "%s",
                        essays ? "the file must be a list of essays" : problem.text);
     if (redact_find_spellers(error) ||
-        wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", book, error))
+        wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", &book, error))
         return -1;
     for (size_t i = 0; i < json_array_size(essays); i++) {
         struct redact_result result = {0};
-        redact_one(json_array_get(essays, i), wf_exam_form_named(book, "mentor-clinical-1"),
+        redact_one(json_array_get(essays, i), wf_exam_form_named(&book, "mentor-clinical-1"),
                    &result);
         bool is_sound = count_essay(tally, json_array_get(essays, i), &result);
         redact_result_fini(&result);
         if (!is_sound)
-            return wf_fail(error, WF_INVALID,
-                           "essay %zu needs a text, and a list of details that are all in it",
-                           i + 1);
+            return wf_fail(
+                error, WF_INVALID,
+                "essay %zu needs a text of up to 60,000 bytes, and details that are in it", i + 1);
     }
     return 0;
 }
