@@ -119,14 +119,15 @@ void exam_files_pack(const json_t *list, struct wf_buffer *packed)
 json_t *exam_files_unpack(struct wf_bytes packed)
 {
     uLongf length = UNPACKED_MAX;
-    g_autofree char *text = g_malloc(length);
+    char *text = g_malloc(length);
     size_t values = 0;
     if (!packed.length || uncompress((Bytef *)text, &length, packed.data, packed.length) != Z_OK)
-        return json_array();
+        length = 0;
     /* It comes back from a browser, and a value takes far more memory than text. */
     for (size_t i = 0; i < length; i++)
         values += text[i] == ',' || text[i] == '[' || text[i] == '{' || text[i] == '\\';
     json_auto_t *list =
         values <= 4 * KEPT_MAX / CELL_COST ? json_loadb(text, length, 0, NULL) : NULL;
+    g_free(text);
     return json_is_array(list) ? json_incref(list) : json_array();
 }
