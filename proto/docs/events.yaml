@@ -423,7 +423,7 @@ fields:
   school: The college or other school.
   StandingImported.status: Leave it out for someone who is endorsed now. A lapsed endorsement can be reinstated by the usual rules.
   WorkAdded.kind: The kind of work. Leave it out for practice with families.
-  language: The language of the answers, such as `en`.
+  language: The language of the answers, such as `en` or `es-MX`. An English or Spanish form takes both.
   languages: The languages that the reader scores.
   level: The level of education.
   liftedOn: The day the sanction ended.

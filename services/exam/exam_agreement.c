@@ -7,12 +7,13 @@
 
 #include <stdlib.h>
 
-/* An appeal or a withdrawal leaves the sheets of the first round as they are. */
+/* An appeal or a withdrawal leaves the sheets of the first round as they are.  A committee's result counts none of them,
+ * so this takes the last that was locked in the place. */
 static const struct exam_sheet *first_sheet(const struct paper *paper, int32_t place)
 {
-    for (int32_t i = 0; i < paper->seat_count; i++) {
+    for (int32_t i = paper->seat_count; i-- > 0;) {
         const struct paper_seat *seat = &paper->seats[i];
-        if (seat->round == 1 && seat->place == place && seat->counted)
+        if (seat->round == 1 && seat->place == place && seat->sheet.version)
             return &seat->sheet;
     }
     return NULL;
@@ -36,11 +37,13 @@ static void count_paper(json_t *criteria, const struct paper *paper)
     }
 }
 
-/* "All" or "none" would be true of each paper, so they look the same as "all but one" and "one". */
-static void add_range(json_t *range, int64_t count)
+/* "All" or "none" would be true of each paper, so they look the same as "all but one" and "one".  A paper that
+ * was decided without two sheets may have gone either way. */
+static void add_range(json_t *range, int64_t count, int64_t unknown)
 {
     enum { ALL = STAFF_REPORT_GROUP };
     wf_put_more(range, "least", count <= 1 ? 0 : count == ALL ? ALL - 1 : count);
+    count += unknown;
     wf_put_more(range, "most", count >= ALL - 1 ? ALL : count == 0 ? 1 : count);
 }
 
@@ -50,12 +53,11 @@ static void add_counts(json_t *rubric, json_t *criteria)
     const json_t *counts = NULL;
     json_object_foreach(criteria, name, counts)
     {
-        if (wf_number_in(counts, "papers") != STAFF_REPORT_GROUP)
-            continue;
+        int64_t unknown = STAFF_REPORT_GROUP - wf_number_in(counts, "papers");
         json_t *sum = member(member(rubric, "criteria"), name);
         wf_put_more(sum, "papers", STAFF_REPORT_GROUP);
-        add_range(member(sum, "same"), wf_number_in(counts, "same"));
-        add_range(member(sum, "near"), wf_number_in(counts, "near"));
+        add_range(member(sum, "same"), wf_number_in(counts, "same"), unknown);
+        add_range(member(sum, "near"), wf_number_in(counts, "near"), unknown);
     }
 }
 
@@ -64,6 +66,7 @@ static int add_group(const struct exam_service *service, const json_t *handles, 
 {
     struct wf_load loads[STAFF_REPORT_GROUP] = {0};
     json_auto_t *criteria = json_object();
+    json_t *rubric = NULL;
     for (size_t i = 0; i < STAFF_REPORT_GROUP; i++) {
         loads[i] =
             (struct wf_load){.kind = "paper", .id = json_string_value(json_array_get(handles, i))};
@@ -75,12 +78,13 @@ static int add_group(const struct exam_service *service, const json_t *handles, 
         memset(paper, 0, sizeof *paper);
         fails = fails || paper_read(&loads[i].fields, paper, error);
         wf_fields_fini(&loads[i].fields);
-        if (fails)
+        if (fails || !paper->pack.name[0])
             continue;
+        rubric = member(rubrics, paper->pack.name);
         count_paper(criteria, paper);
-        wf_put_flag(member(member(rubrics, paper->pack.name), "forms"), paper->form, true);
+        wf_put_flag(member(rubric, "forms"), paper->form, true);
     }
-    add_counts(member(rubrics, paper->pack.name), criteria);
+    add_counts(rubric, criteria);
     return fails ? -1 : 0;
 }
 

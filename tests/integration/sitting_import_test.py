@@ -62,9 +62,10 @@ def check_replacing(exams, registrar, network):
 
 def check_importing(exams, registrar, stranger):
     essays = {f"essays/{case.id}.docx": document(number) for number, case in enumerate(exams.cases)}
+    essays[f"essays/{exams.cases[11].id}.docx"] = document(11, " Yo empezaría por escuchar a la madre y al bebé en su casa, con calma." * 9)
     files = scores(exams.cases, 47, 47, 47, *[52] * 9), ("all.zip", zipped(essays)), ("late.pdf", b"%PDF-1.7"), ("none.txt", b"")
     page = says(trial(registrar, *files), "12 scores and 12 examinees' essays", "late.pdf: This is a PDF", "none.txt: This file is empty",
-                "Prompt 2: The form with twelve questions I would bring the 5 agencies", "in English")
+                "Prompt 2: The form with twelve questions I would bring the 5 agencies", "in English", "in Spanish")
     done = says(page.submit(IMPORT), "24 of 24 went through")
     assert page.submit(IMPORT).path == done.path
     exams.wait_quiet()
@@ -92,15 +93,25 @@ def open_seats(exams, reader):
     return desk, seats
 
 
+def decide_split(exams):
+    """A committee's paper has no counted sheets, and is part of its group all the same."""
+    chief = Workspace(exams).add("chief-reader", "network", "Chris Markwell")
+    handle, = wait_until("the split", lambda: [row["handle"] for row in exams.doors.ctl("exam", "list") if row["state"] == "unassignable"])
+    chief.get(f"/staff/network/papers/{handle}").submit("Send to the committee")
+    chief.get(f"/staff/network/committee/{handle}").submit("Propose these", reason="Sound.", **{f"trait{n}": 4 for n in range(1, 5)})
+
+
 def check_report(exams, registrar, network, stranger):
-    readers = [exams.newcomer(capacity=50) for _ in range(2)]
+    readers = [exams.newcomer(capacity=50, languages=["en", "es-MX"]) for _ in range(2)]
     desks = [open_seats(exams, reader) for reader in readers]
 
     def score(numbers):
         for number in numbers:
-            for (desk, seats), points in zip(desks, ([4, 4, 4, 4], [4, 5, 4 + (number < 4), 4])):
+            for (desk, seats), points in zip(desks, ([4, 4, 4, 4 - (number == 9)], [4, 5, 4 + (number < 4), 4])):
                 press(desk, seats[number], "submit", **{f"score:trait{n}": value for n, value in enumerate(points, 1)})
                 press(desk, seats[number], "known", known="no")
+            if number == 9:
+                decide_split(exams)
         wait_until("the results", lambda: len(exams.told("exam.result.released")) == numbers.stop)
         return registrar.get(f"/staff/{ASSOCIATION}/exam-report?sitting={DAY}")
 
@@ -115,7 +126,7 @@ def check_report(exams, registrar, network, stranger):
 
 
 def main():
-    with ExamInstallation(mentors=12, readers=0) as exams:
+    with ExamInstallation(mentors=12, readers=0, settings="committee_members = 1\n") as exams:
         exams.advance("1d")
         exams.publish(*(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": DAY}) for case in exams.cases))
         exams.wait_quiet()

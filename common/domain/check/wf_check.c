@@ -21,7 +21,8 @@ static bool is_settled(const Endorse__V1__RedactionHit *hit)
 /* A gap in "May I come in?" would spell the name that it hides. */
 static bool is_advised(const Endorse__V1__RedactionHit *hit)
 {
-    return !hit->kept && strcmp(hit->rule, "used-as-a-word") != 0;
+    return !hit->kept && strcmp(hit->rule, "used-as-a-word") != 0 &&
+           strcmp(hit->rule, "also-in-the-vignette") != 0;
 }
 
 static bool was_posted(const json_t *post, const char *name, size_t number)

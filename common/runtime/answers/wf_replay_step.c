@@ -113,15 +113,14 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
         result->problem = "nobody here decides lines of its type any more";
         return;
     }
+    if (line->revision < WF_REVISIONS)
+        work.revisions_behind = WF_REVISIONS - 1 - line->revision;
     int status = read_state(worker, work.machine, state, &error);
     if (!status)
         status = wf_event_decode(
             worker, &work,
             (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
             line->entropy.data, &error);
-    if (line->revision < WF_REVISIONS)
-        ((struct wf_event_meta *)worker->event)->revisions_behind =
-            WF_REVISIONS - 1 - line->revision;
     state->has_gap |= status && error.code == WF_NOT_FOUND;
     if (!status)
         status = decide(worker, &work, line->time_ms, state, result, &error);

@@ -11,6 +11,7 @@
 
 #include "endorse/v1/events.pb-c.h"
 
+#include <glib.h>
 #include <string.h>
 
 enum { ESSAY_ARENA = 256 * 1024 };
@@ -84,6 +85,20 @@ void application_discard_essay(void *service, enum wf_message message, struct wf
     wf_arena_fini(&arena);
 }
 
+static bool is_redactable(const char *language)
+{
+    return g_regex_match_simple("^(en|es)([-_]|$)", language, G_REGEX_CASELESS, 0);
+}
+
+/* An English form can be answered in Spanish, and the other way round.  The pool finds readers for the answers. */
+static bool takes_language(const struct wf_exam_form *form, const char *language,
+                           const struct wf_event_meta *meta)
+{
+    return strcmp(form->language, language) == 0 ||
+           (!wf_event_predates(meta, WF_REVISION_EXAM_OFFICE) && is_redactable(form->language) &&
+            is_redactable(language));
+}
+
 int application_decode_essay(void *service, const ProtobufCMessage *payload, void *event,
                              struct wf_error *error)
 {
@@ -103,7 +118,7 @@ int application_decode_essay(void *service, const ProtobufCMessage *payload, voi
     essay->sealed = from->kept->sealed_answers.data;
     essay->sealed_size = from->kept->sealed_answers.len;
     const struct wf_exam_form *form = wf_exam_form_named(intake->forms, from->form);
-    if (form && strcmp(form->language, from->language) == 0) {
+    if (form && takes_language(form, from->language, &decoded->meta)) {
         essay->form_known = true;
         essay->form_categories = form->categories;
         essay->prompts = form->prompt_count;
