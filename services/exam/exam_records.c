@@ -192,6 +192,7 @@ static const struct record_member paper_rows[] = {
     RECORD(31, BOOL, paper, forgotten),
     RECORD(32, BOOL, paper, recounted),
     RECORD(33, INT, paper, missed),
+    RECORD(34, BOOL, paper, rereading),
     RESULT(40, paper, result),
     RESULT(60, paper, earlier),
     RECORD(80, INT, paper, proposal.number),
@@ -216,11 +217,17 @@ static const struct record_member token_rows[] = {
     RECORD(2, BYTES, exam_token, bytes),
 };
 static const struct record_member paper_seat_rows[] = {
-    RECORD(1, TEXT, paper_seat, code),      RECORD(2, TEXT, paper_seat, reader),
-    RECORD(3, INT, paper_seat, place),      RECORD(4, INT, paper_seat, round),
-    RECORD(5, INT, paper_seat, state),      RECORD(6, BOOL, paper_seat, counted),
-    RECORD(7, INT, paper_seat, known),      RECORD(8, BOOL, paper_seat, asking),
-    RECORD(9, BOOL, paper_seat, told_late), SHEET(paper_seat),
+    RECORD(1, TEXT, paper_seat, code),
+    RECORD(2, TEXT, paper_seat, reader),
+    RECORD(3, INT, paper_seat, place),
+    RECORD(4, INT, paper_seat, round),
+    RECORD(5, INT, paper_seat, state),
+    RECORD(6, BOOL, paper_seat, counted),
+    RECORD(7, INT, paper_seat, known),
+    RECORD(8, BOOL, paper_seat, asking),
+    RECORD(9, BOOL, paper_seat, told_late),
+    RECORD(10, BOOL, paper_seat, doubts),
+    SHEET(paper_seat),
 };
 static const struct record_member lent_rows[] = {
     RECORD(1, TEXT, paper_lent, code),

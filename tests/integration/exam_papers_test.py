@@ -9,6 +9,8 @@ from exam_installation import ASSOCIATION, ExamInstallation
 from story import wait_until
 from workspace import Workspace
 
+import mailbox_reader
+
 BASE, WORDS = f"/staff/{ASSOCIATION}", "spend a morning with a visitor"
 
 
@@ -123,7 +125,7 @@ def a_committee_decides(office, reader):
 def a_late_slip_is_put_right(office, seat):
     exams = office.exams
     seat.act("correct")
-    showing(office.chief, office.paper, "already final")
+    showing(office.chief, office.paper, "This reading is closed")
     assert "too late" in exams.said("exam", "correct", seat.code, "--as", "ann")
     office.press("Have it scored again")
     seat.reads("went to other readers")
@@ -132,6 +134,8 @@ def a_late_slip_is_put_right(office, seat):
         fresh.act("known", known="no")
     assert office.result(2) == 2000
     wait_until("the endorsement", lambda: exams.told("application.endorsed"))
+    wait_until("the reason", lambda: any("News about your exam essays" in letter.subject
+                                         for letter in mailbox_reader.letters(exams.state)))
 
 
 def main():

@@ -80,6 +80,14 @@ def nothing_held_gets_out(office):
         desk = reader.sign_in(exams.fresh_link(examiner))
         desk.score(wait_until("a seat", desk.codes)[0], {f"trait{number}": 1 for number in range(1, 5)})
     wait_until("the held result", lambda: "Ready to release" in office.page_of(office.sitter).text)
+    code = desk.codes()[0]
+    for _ in range(2):  # a reader who was declined can ask again
+        wait_until("the form", lambda: 'value="correct"' in desk.get(f"{desk.base}/seat/{code}"))
+        desk.press(code, "correct")
+        wait_until("the doubt", lambda: "Being scored." in office.page_of(office.sitter).text)
+        says(office.page_of(office.sitter), "In, no result yet")
+        exams.said("exam", "correct", code, "--decline", "--as", "ann")
+        wait_until("the answer", lambda: "Ready to release" in office.page_of(office.sitter).text)
     office.advance("16d")
     says(office.coordinator.get(f"{BASE}/today"), "is still held")
     assert not exams.told("exam.part.recorded") + exams.told("exam.result.released") + office.letters("Your exam results")
@@ -97,6 +105,13 @@ def retakes_appeals_and_wrong_essays(office):
     office.mailed("We have your request for a retake")
     office.mailed("We have your appeal")
     says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "appealed, and waits", "asked for a retake on")
+    says(page.follow("Correct part one").submit("Correct the score", correct="54", reason="Miscounted"),
+         "Passed, 54 of 60", "Appeal being decided.", "They asked for a retake")
+    for act, button in (("withdraw", "Withdraw it"), ("reopen", "Reopen")):
+        office.coordinator.get(f"{BASE}/applications/{office.sitter.id}/do/{act}").submit(button, reason="A mistake")
+    says(office.registrar.get(f"{BASE}/today"), "Essays must be imported again", "closed for a while")
+    office.hand_in()
+    says(office.page_of(office.sitter), "Appeal being decided.")
     says(page.follow("replace the essays").submit("Take back the essays", reason="Another's"), "A part is missing.")
     office.mailed("Please disregard")
     office.hand_in()

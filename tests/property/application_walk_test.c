@@ -159,7 +159,7 @@ static bool is_watched(const struct application_exam *exam)
 {
     return exam->owed_on || (exam->ready_on && exam->hold) ||
            (exam->paper[0] && exam->part_two == EXAM_OPEN) || exam_is_appealed(exam) ||
-           exam->retake_parts;
+           exam->retake_parts || (exam->step == EXAM_SCORING && exam->appealed_on);
 }
 
 static void assert_exam(const struct application_script *script, const char *trace)

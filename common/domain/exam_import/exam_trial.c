@@ -91,6 +91,7 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
         return false;
     (void)json_object_update(ready, score);
     wf_put_number(ready, "before", before);
+    wf_put_number(ready, "passMark", wf_number_in(examinee->row, "passMark"));
     wf_put_number(ready, "items", wf_number_in(examinee->row, "questions"));
     wf_put_flag(ready, "passes", correct >= wf_number_in(examinee->row, "passMark"));
     return true;

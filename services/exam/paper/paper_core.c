@@ -499,10 +499,11 @@ static bool order_if_late(const struct paper_turn *turn, const struct paper_seat
 static struct wf_verdict rule_ask(const struct paper_turn *turn)
 {
     struct paper_seat *seat = sender_of(turn);
-    if (!seat || seat->state != PAPER_SEAT_LOCKED || seat->asking || seat->told_late)
+    if (!seat || seat->state != PAPER_SEAT_LOCKED || seat->asking || seat->doubts)
         return wf_ignored();
     seat->told_late = order_if_late(turn, seat);
     seat->asking = !seat->told_late;
+    seat->doubts = seat->told_late;
     return wf_applied();
 }
 
@@ -538,10 +539,11 @@ static struct wf_verdict rule_reopen(const struct paper_turn *turn)
 static struct wf_verdict rule_keep(const struct paper_turn *turn)
 {
     struct paper_seat *seat = sender_of(turn);
-    if (!seat || !seat->asking)
+    if (!seat || !(seat->asking || seat->doubts))
         return wf_ignored();
-    seat->asking = false;
-    if (paper_is_reading(turn->after))
+    bool held_it = seat->asking;
+    seat->asking = seat->doubts = false;
+    if (held_it && paper_is_reading(turn->after))
         advance(turn);
     return wf_applied();
 }
@@ -695,6 +697,7 @@ static struct wf_verdict rule_pass_gate(const struct paper_turn *turn)
         return wf_applied();
     }
     paper->resolution++;
+    paper->rereading = false;
     paper->state = PAPER_RELEASED;
     paper->released_at = turn->now;
     turn->effects->released = true;
@@ -832,6 +835,7 @@ static struct wf_verdict rule_appeal(const struct paper_turn *turn)
 static struct wf_verdict rule_rescore(const struct paper_turn *turn)
 {
     const struct paper_seat *seat = sender_of(turn);
+    turn->after->rereading = true;
     return seat && seat->told_late && seat->round == turn->after->round ? appeal(turn, true)
                                                                         : wf_ignored();
 }

@@ -55,6 +55,7 @@ struct paper_seat {
     bool counted;   /* it takes part in the result of its round */
     bool asking;    /* for a correction */
     bool told_late; /* it asked after its result had left */
+    bool doubts;    /* and has no answer yet */
     int32_t known;  /* proto enum WriterKnown; 0: not said yet */
     struct exam_sheet sheet;
 };
@@ -121,6 +122,7 @@ struct paper {
     bool forgotten;               /* the text was deleted */
     wf_time resolved_at, gate_at; /* gate_at: when the gate was last asked, 0: not yet */
     char gate_why[EXAM_CERTIFICATE_MAX + 1];
+    bool rereading; /* a reader's request led to this round, which has released nothing yet */
     bool recounted; /* this round's result was out before a clerical appeal */
     int32_t missed; /* offers that came back unopened since all places were last opened */
     wf_time waits_since[PAPER_WAIT_COUNT]; /* 0: it does not, or an earlier release stored it */
@@ -249,6 +251,8 @@ bool paper_may_call(const struct paper *paper);
 /* ---- paper_waits_core.c ---- */
 /* Whether a request for a correction holds it.  SPEC 6.11. */
 bool paper_is_asked(const struct paper *paper);
+/* Whether such a request can still change a result that intake has. */
+bool paper_is_doubted(const struct paper *paper);
 /* A bit for each enum paper_wait. */
 unsigned paper_waits(const struct paper *paper);
 void paper_note_waits(const struct paper *before, struct paper *after, wf_time now);

@@ -318,6 +318,17 @@ static void tell_intake(const struct outgoing *out)
         resolve(out);
 }
 
+/* It follows the result, so that intake never sends the old one in between.  SPEC 6.11. */
+static void tell_doubt(const struct outgoing *out)
+{
+    char since[WF_DATE_TEXT];
+    Endorse__V1__PaperWaiting waiting = ENDORSE__V1__PAPER_WAITING__INIT;
+    wf_date_format(wf_time_to_utc_date(out->after->since), since);
+    waiting.state = (char *)(paper_is_doubted(out->after) ? "doubted" : "settled");
+    waiting.since_on = since;
+    wf_plan_send(out->plan, WF_MESSAGE_PAPER_WAITING, out->handle, &waiting.base);
+}
+
 /* The entry for `exam list`: a status, never how many sheets are in. */
 static void list(const struct outgoing *out)
 {
@@ -352,6 +363,8 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
     if (out.effects->needs)
         tell_pool(&out);
     tell_intake(&out);
+    if (paper_is_doubted(before) != paper_is_doubted(after))
+        tell_doubt(&out);
     if (out.effects->waiting || out.after->state == PAPER_VOID)
         list(&out);
     office_plan_paper(plan, out.handle, before, after);

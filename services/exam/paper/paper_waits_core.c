@@ -13,6 +13,16 @@ bool paper_is_asked(const struct paper *paper)
     return false;
 }
 
+bool paper_is_doubted(const struct paper *paper)
+{
+    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+        int32_t seat = paper_seat_at(paper, place);
+        if (seat >= 0 && paper->seats[seat].doubts && !paper->forgotten)
+            return true;
+    }
+    return paper->rereading;
+}
+
 unsigned paper_waits(const struct paper *paper)
 {
     if (paper->state == PAPER_UNKNOWN || paper->state == PAPER_RELEASED ||

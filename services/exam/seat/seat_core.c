@@ -277,6 +277,13 @@ static struct wf_verdict rule_submit(const struct turn *turn)
 
 static struct wf_verdict rule_question(const struct turn *turn)
 {
+    struct seat *seat = turn->after;
+    bool is_of_old = wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
+    if (is_of_old && seat->state == SEAT_CORRECTING)
+        return wf_ignored();
+    /* A calibration is unlocked without its paper, which would stop the clock. */
+    if (!is_of_old && seat->calibration && seat->state == SEAT_SUBMITTED && !seat->paused_at)
+        seat->paused_at = turn->now;
     tell(turn, SEAT_TOLD_IT_QUESTIONED, "");
     return wf_applied();
 }
@@ -319,7 +326,10 @@ static struct wf_verdict rule_resume(const struct turn *turn)
         seat->due_until += longer;
         seat->paused_at = 0;
     }
-    if (!seat_is_live(seat) && !paused) /* a locked sheet keeps its text */
+    /* A reader who has locked needs it too: a report pauses their desk, and a correction may follow. */
+    bool keeps_text =
+        seat->forgotten || wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
+    if (!seat_is_live(seat) && !paused && keeps_text)
         return wf_ignored();
     seat->text_version = turn->event->text.version;
     turn->effects->desk = SEAT_DESK_TEXT;

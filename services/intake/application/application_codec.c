@@ -144,6 +144,9 @@ static const struct record_member exam[] = {
     RECORD(27, INT, application_exam, ready_on),
     RECORD(28, INT, application_exam, result_on),
     RECORD(29, INT, application_exam, appealed_on),
+    RECORD(30, BOOL, application_exam, are_essays_lost),
+    RECORD(31, BOOL, application_exam, is_doubted),
+    RECORD(32, INT, application_exam, lost_resolutions),
 };
 static const struct record_member attempt[] = {
     RECORD(1, INT, application_attempt, number),
@@ -161,6 +164,12 @@ static const struct record_member attempt[] = {
     RECORD(13, BOOL, application_attempt, is_elsewhere),
     RECORD(14, BOOL, application_attempt, is_lapsed),
     RECORD(15, TEXT, application_attempt, form),
+    RECORD(16, TEXT, application_attempt, id),
+    RECORD(17, TEXT, application_attempt, paper),
+    RECORD(18, INT, application_attempt, resolution),
+    RECORD(19, BOOL, application_attempt, is_doubted),
+    RECORD(20, BOOL, application_attempt, is_appealed),
+    RECORD(21, INT, application_attempt, untold),
 };
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),

@@ -157,22 +157,33 @@ struct application_exam {
     struct application_comment comments[EXAM_COMMENTS]; /* codes of the form's bank */
     int32_t
         parts; /* of this attempt, one bit for each; 0: it began while deadlines still failed parts */
-    int32_t missed;     /* the parts for which the examinee was absent */
-    int32_t hold;       /* enum exam_hold */
-    bool is_one_untold; /* part one came during the hold */
-    bool is_paper_gone; /* the application was closed for a while, which destroyed it */
+    int32_t missed;            /* the parts for which the examinee was absent */
+    int32_t hold;              /* enum exam_hold */
+    bool is_one_untold;        /* part one came during the hold */
+    bool is_paper_gone;        /* the application was closed for a while, which destroyed it */
+    bool are_essays_lost;      /* and they must come again */
+    bool is_doubted;           /* a reader's request, or the new reading that it led to, is open */
+    uint32_t lost_resolutions; /* those of destroyed papers with the same essays */
     /* These four are 0 where they do not apply. */
     wf_date owed_on;     /* since when a part is missing */
     wf_date ready_on;    /* since when a whole result is held */
     wf_date result_on;   /* when the result first went out */
     wf_date appealed_on; /* of the appeal that has no answer yet */
 };
+/* Bits for what a letter says of a later reading.  Stored: never change a number. */
+enum exam_news { EXAM_NEWS_APPEAL = 1, EXAM_NEWS_PASS = 2 };
 /* What lists and reports keep of an attempt. */
 struct application_attempt {
     int32_t number, parts, part_one, part_two, correct, items, score_hundredths, most, appeals;
     wf_date sitting_on, essays_on, result_on;
     bool is_elsewhere, is_lapsed;
     char form[EXAM_FORM + 1];
+    char id[WF_ID_MAX + 1];
+    /* Its paper can still bring a result.  Empty: there is none, or the next attempt carries it on. */
+    char paper[EXAM_HANDLE + 1];
+    uint32_t resolution;
+    bool is_doubted, is_appealed;
+    int32_t untold; /* enum exam_news */
 };
 struct application_attempts {
     int32_t count;
@@ -430,8 +441,8 @@ union application_content {
     } appeal;
     struct application_paper_result {
         char handle[EXAM_HANDLE + 1];
-        uint32_t resolution;
-        bool passed;
+        uint32_t resolution; /* 0: no result, only news of a doubt */
+        bool passed, is_doubted;
         int32_t score_hundredths, most;
         int32_t criterion_count, comment_count;
         struct application_criterion criteria[EXAM_CRITERIA];
@@ -632,6 +643,8 @@ enum application_mail_id {
     X(EXAM_ELIGIBLE, "application-exam-eligible")                                                  \
     X(EXAM_SCHEDULED, "application-exam-scheduled")                                                \
     X(EXAM_MOVED, "application-exam-moved")                                                        \
+    X(EXAM_COUNTED, "application-exam-counted")                                                    \
+    X(EXAM_RESCORED, "application-exam-rescored")                                                  \
     X(EXAM_CANCELED, "application-exam-canceled")                                                  \
     X(EXAM_RETAKE, "application-exam-retake")                                                      \
     X(EXAM_APPEAL, "application-exam-appeal")                                                      \

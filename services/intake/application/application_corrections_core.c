@@ -177,20 +177,6 @@ static void restore(struct application_work *work, struct application_left left,
     application_push(work, APPLICATION_GRANT)->day = after->decided_on;
 }
 
-/* Closing destroyed the essays' key, so they must be submitted again. */
-static void forget_paper(struct application_work *work)
-{
-    struct application_exam *exam = &work->after->exam;
-    if (!wf_event_predates(&work->event->meta, WF_REVISION_EXAM_OFFICE))
-        exam->is_paper_gone = exam->paper[0] && exam->part_two != EXAM_OPEN;
-    exam->appealed_on = 0;
-    if (!exam->paper[0] || exam->part_two != EXAM_OPEN)
-        return;
-    memset(exam->paper, 0, sizeof exam->paper);
-    exam->essays_on = 0;
-    work->after->due = application_end_of(work, application_today(work) + work->policy->held_days);
-}
-
 static void reopen(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -200,7 +186,6 @@ static void reopen(struct application_work *work)
     left.state = state_left(after);
     memset(&after->left, 0, sizeof after->left);
     restore(work, left, days);
-    forget_paper(work);
     /* It is now the later of the two, and its submission was judged before that. */
     after->recheck |= work->event->is_second && application_is_with_reviewers(after->state);
     application_come_back(work);
@@ -218,6 +203,7 @@ struct wf_verdict application_rule_lives(struct application_work *work)
         return wf_applied();
     reopen(work);
     application_corrected_as(work, APPLICATION_EVENT_REOPENED);
+    application_resume_exam(work);
     return wf_applied();
 }
 
@@ -228,6 +214,7 @@ struct wf_verdict application_rule_reopening(struct application_work *work)
     reopen(work);
     application_corrected(work);
     application_mail(work, APPLICATION_MAIL_REOPENED, application_today(work));
+    application_resume_exam(work);
     return wf_applied();
 }
 

@@ -64,8 +64,24 @@ static inline int32_t exam_parts_taken_late(const struct application_exam *exam)
 /* Earlier releases did not keep the day of an appeal. */
 static inline bool exam_is_appealed(const struct application_exam *exam)
 {
-    return exam->step == EXAM_FAILED && !exam->is_paper_gone &&
-           (exam->appealed_on || (exam->appeals && exam->resolution == 1));
+    return exam->step == EXAM_FAILED &&
+           (exam->appealed_on || (exam->appeals && exam->resolution == 1 && !exam->is_paper_gone));
+}
+
+/* The result of part two can still change. */
+static inline bool exam_is_unsettled(const struct application_exam *exam)
+{
+    return exam->is_doubted || exam->appealed_on || exam_is_appealed(exam);
+}
+
+/* The same, for any attempt. */
+static inline bool exam_awaits_reading(const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        if (state->attempts.list[i].is_doubted || state->attempts.list[i].is_appealed)
+            return true;
+    }
+    return exam_is_unsettled(&state->exam);
 }
 
 void application_sum_up_attempt(const struct application_exam *exam,

@@ -46,7 +46,8 @@ static void leave_time(struct application_work *work, int32_t more_days)
 static void forget_scores(struct application_exam *exam)
 {
     exam->appeals = exam->appealed_on = 0;
-    exam->resolution = 0;
+    exam->resolution = exam->lost_resolutions = 0;
+    exam->is_doubted = exam->are_essays_lost = false;
     exam->resolved_on = WF_NO_DATE;
     exam->criterion_count = exam->comment_count = 0;
     memset(exam->criteria, 0, sizeof exam->criteria);
@@ -86,15 +87,24 @@ void application_sum_up_attempt(const struct application_exam *exam,
     memcpy(attempt->form, exam->form, sizeof attempt->form);
 }
 
-static void remember_attempt(struct application_work *work)
+static void remember_attempt(struct application_work *work, bool with_paper)
 {
+    const struct application_exam *exam = &work->after->exam;
     struct application_attempts *attempts = &work->after->attempts;
     if (is_of_old(work) || work->after->exam.step != EXAM_FAILED)
         return;
     if (attempts->count == EXAM_EARLIER)
         memmove(attempts->list, attempts->list + 1,
                 (size_t)--attempts->count * sizeof attempts->list[0]);
-    application_sum_up_attempt(&work->after->exam, &attempts->list[attempts->count++]);
+    struct application_attempt *attempt = &attempts->list[attempts->count++];
+    application_sum_up_attempt(exam, attempt);
+    memcpy(attempt->id, exam->id, sizeof attempt->id);
+    if (!with_paper || !exam->resolution || exam->is_paper_gone)
+        return;
+    memcpy(attempt->paper, exam->paper, sizeof attempt->paper);
+    attempt->resolution = exam->resolution - exam->lost_resolutions;
+    attempt->is_doubted = exam->is_doubted;
+    attempt->is_appealed = exam_is_appealed(exam);
 }
 
 /* ---- sittings ---- */
@@ -110,8 +120,9 @@ static enum application_reason_id may_sit(const struct application_work *work,
         return APPLICATION_REASON_RETAKE_NOT_REQUESTED;
     if (exam->step == EXAM_FAILED && is_current(exam, wish->exam))
         return APPLICATION_REASON_EXAM_ID_USED;
-    /* A new attempt drops the appeal, which therefore has until the day of the retake. */
-    if (exam->appealed_on && wish->on > application_today(work))
+    /* A new attempt drops an appeal whose essays are lost, so they have until the day of the retake. */
+    if (exam->step == EXAM_FAILED && exam->appealed_on && exam->are_essays_lost &&
+        wish->on > application_today(work))
         return APPLICATION_REASON_APPEAL_OPEN;
     if (exam->step != EXAM_FAILED && exam->parts && exam->retake_from != WF_NO_DATE &&
         wish->on < exam->retake_from)
@@ -127,7 +138,7 @@ static enum application_reason_id may_sit(const struct application_work *work,
 static void begin_attempt(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    remember_attempt(work);
+    remember_attempt(work, exam->retake_parts & EXAM_TWO);
     memset(&work->after->exam_here, 0, sizeof work->after->exam_here);
     int32_t parts = exam->step == EXAM_FAILED ? exam->retake_parts : EXAM_BOTH;
     for (int32_t part = EXAM_PART_ONE; part <= EXAM_PART_TWO; part++) {
@@ -138,7 +149,7 @@ static void begin_attempt(struct application_work *work)
     if (exam->part_two == EXAM_OPEN)
         forget_essays(exam);
     exam->parts = is_of_old(work) ? 0 : exam_parts_owed(exam);
-    exam->missed = exam->result_on = exam->appealed_on = 0;
+    exam->missed = exam->result_on = 0;
     exam->attempt++;
     exam->retake_on = WF_NO_DATE;
     exam->retake_parts = 0;
@@ -218,7 +229,8 @@ static void endorse(struct application_work *work)
 static void decide(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    if (exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN || exam->hold)
+    if (exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN || exam->hold ||
+        exam->is_doubted || exam->appealed_on)
         return;
     if (!is_of_old(work))
         exam->result_on = application_today(work);
@@ -235,6 +247,8 @@ static void decide(struct application_work *work)
 static void begin_scoring(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
+    if (exam->step == EXAM_ELIGIBLE && !is_of_old(work)) /* they were told that it was no attempt */
+        application_mail(work, APPLICATION_MAIL_EXAM_COUNTED, exam->sitting_on);
     exam->step = EXAM_SCORING;
     work->after->due = exam_parts_owed(exam)
                            ? application_end_of(work, exam->sitting_on + work->policy->held_days)
@@ -247,8 +261,8 @@ struct wf_verdict application_rule_tick_exam(struct application_work *work)
     bool over = application_emerging_over(work);
     if (!application_is_over(work->after, work->after->due, work->now))
         return application_remind(work) || over ? wf_applied() : wf_ignored();
-    bool is_our_wait =
-        exam_is_under_way(exam) || exam_is_appealed(exam) || exam->retake_on != WF_NO_DATE;
+    bool is_our_wait = exam_is_under_way(exam) || exam_awaits_reading(work->after) ||
+                       exam->retake_on != WF_NO_DATE;
     if (is_our_wait && !is_of_old(work)) {
         work->after->due = 0;
         return wf_applied();
@@ -276,7 +290,8 @@ void application_mind_exam(struct application_work *work)
         exam->owed_on = 0;
     else if (!exam->owed_on)
         exam->owed_on = exam->sitting_on;
-    if (!waits || exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN)
+    if (!waits || exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN ||
+        exam_is_unsettled(exam))
         exam->ready_on = 0;
     else if (!exam->ready_on)
         exam->ready_on = application_today(work);
@@ -293,6 +308,8 @@ struct wf_verdict application_rule_exam_missed(struct application_work *work)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (!exam_parts_owed(exam))
         return application_refuse(APPLICATION_REASON_NOTHING_MISSING);
+    if (exam_parts_owed(exam) & EXAM_TWO)
+        exam->are_essays_lost = false;
     if (!exam_parts_in(exam)) {
         exam->step = EXAM_ELIGIBLE;
         work->after->due = 0;
@@ -429,12 +446,32 @@ static enum application_reason_id judge_part_one(const struct application_work *
     return APPLICATION_REASON_NONE;
 }
 
+static struct wf_verdict amend_score(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    if (exam->correct == work->event->is.part.correct)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    exam->correct = work->event->is.part.correct;
+    exam->is_one_untold = exam->hold != EXAM_NOT_HELD;
+    if (!exam->hold)
+        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
+    return wf_applied();
+}
+
 struct wf_verdict application_rule_exam_part(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     const struct application_part *part = &work->event->is.part;
     bool passed = false;
     enum application_reason_id reason = judge_part_one(work, part, &passed);
+    /* Staff correct a score in place if its verdict stays, since nothing rests on the number. */
+    bool amends = reason == APPLICATION_REASON_NONE && application_by_staff(work) &&
+                  exam_parts_in(exam) & EXAM_ONE && passed == (exam->part_one == EXAM_PASSED) &&
+                  !work->after->removed_on;
+    if (amends)
+        return amend_score(work);
+    if (work->after->state == APPLICATION_ENDORSED)
+        return application_rule_refuse_ended(work);
     if (reason == APPLICATION_REASON_NONE && application_is_ahead(work, exam->sitting_on))
         reason = APPLICATION_REASON_DATE_AHEAD;
     if (reason != APPLICATION_REASON_NONE)
@@ -471,7 +508,7 @@ static enum application_reason_id may_hand_in(const struct application_work *wor
         return APPLICATION_REASON_DATE_AHEAD;
     if (exam->part_two == EXAM_PASSED && !exam->hold)
         return APPLICATION_REASON_PART_PASSED;
-    if (exam->part_two != EXAM_OPEN || exam->paper[0])
+    if ((exam->part_two != EXAM_OPEN || exam->paper[0]) && !exam->are_essays_lost)
         return APPLICATION_REASON_ESSAY_TWICE;
     if (!essay->form_known || !(essay->form_categories >> work->after->registration.category & 1))
         return APPLICATION_REASON_FORM_UNKNOWN;
@@ -489,47 +526,249 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
         return application_refuse(reason);
     memcpy(exam->paper, work->event->is.essay.handle, sizeof exam->paper);
     memcpy(exam->form, work->event->is.essay.form, sizeof exam->form);
-    exam->essays_on = application_today(work);
-    begin_scoring(work);
+    exam->are_essays_lost = exam->is_paper_gone = false;
+    exam->lost_resolutions = exam->resolution;
+    if (!exam->resolution) {
+        exam->essays_on = application_today(work);
+        begin_scoring(work);
+    }
     application_push(work, APPLICATION_PAPER);
     application_tell(work, INTAKE_OUTCOME_EXAM_IN_REVIEW, 0);
     return wf_applied();
 }
 
-/* A later resolution comes from an appeal, which never turns a pass into a fail. */
-struct wf_verdict application_rule_paper_result(struct application_work *work)
+/* ---- results of the essays ---- */
+
+static bool has_passed(const struct application_exam *exam)
+{
+    return exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED;
+}
+
+static void leave_time_to_retake(struct application_work *work)
+{
+    const struct wf_edition *edition = application_edition(work, application_today(work));
+    if (edition && !is_of_old(work))
+        leave_time(work, edition->exam_retake_notice_days);
+}
+
+/* Returns the day of a requested retake that is no longer needed, or WF_NO_DATE. */
+static wf_date drop_request(struct application_exam *exam)
+{
+    wf_date day = exam->retake_on;
+    exam->retake_parts &= ~EXAM_TWO;
+    if (exam->retake_parts)
+        return WF_NO_DATE;
+    exam->retake_on = WF_NO_DATE;
+    return day;
+}
+
+static void announce_again(struct application_work *work)
+{
+    leave_time_to_retake(work);
+    if (has_passed(&work->after->exam))
+        endorse(work);
+    else
+        tell_result(work);
+}
+
+/* A retake that is called off was no attempt. */
+static void return_to_last_attempt(struct application_state *after)
+{
+    struct application_exam *exam = &after->exam;
+    struct application_attempt *last = &after->attempts.list[--after->attempts.count];
+    exam->step = EXAM_FAILED;
+    exam->hold = EXAM_NOT_HELD;
+    exam->attempt = last->number;
+    exam->parts = last->parts;
+    exam->sitting_on = last->sitting_on;
+    exam->result_on = last->result_on;
+    exam->essays_on = strcmp(last->paper, exam->paper) == 0 ? last->essays_on : 0;
+    memcpy(exam->id, last->id, sizeof exam->id);
+    memset(last, 0, sizeof *last);
+}
+
+/* The earlier pass takes the place of any later essays. */
+static void carry_pass(struct application_work *work, const struct application_attempt *attempt,
+                       int32_t news)
 {
     struct application_exam *exam = &work->after->exam;
-    const struct application_paper_result *result = &work->event->is.paper_result;
-    bool appealed = exam->step == EXAM_FAILED;
-    if (strcmp(result->handle, exam->paper) != 0 || result->resolution <= exam->resolution ||
-        application_exam_is_recorded(exam))
-        return wf_ignored();
-    /* Only in a sandbox does a result have an actor: the portal, in place of the readers. */
-    if (work->event->meta.actor[0])
+    wf_date called_off = drop_request(exam);
+    if (exam->paper[0] && strcmp(exam->paper, attempt->paper) != 0)
         application_push(work, APPLICATION_PAPER_END);
-    exam->resolution = result->resolution;
+    forget_essays(exam);
+    memcpy(exam->paper, attempt->paper, sizeof exam->paper);
+    memcpy(exam->form, attempt->form, sizeof exam->form);
+    exam->part_two = EXAM_PASSED;
+    exam->resolution = attempt->resolution;
+    exam->score_hundredths = attempt->score_hundredths;
+    exam->most = attempt->most;
+    exam->appeals = attempt->appeals;
+    exam->missed &= ~EXAM_TWO;
+    exam->parts &= ~EXAM_TWO;
+    if (!exam_is_finished(exam) && !exam->parts) {
+        if (exam_is_under_way(exam))
+            called_off = exam->sitting_on;
+        return_to_last_attempt(work->after);
+    } else if (exam->step == EXAM_SCORING && exam->part_one == EXAM_OPEN) {
+        exam->step = EXAM_SCHEDULED;
+    }
+    application_mail_reading(work, news | EXAM_NEWS_PASS, called_off);
+    if (exam->step == EXAM_FAILED)
+        announce_again(work);
+}
+
+/* Acts on what earlier papers brought, and ends the waits that are over. */
+static void settle(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_exam *exam = &after->exam;
+    if (after->state != APPLICATION_EXAM_ELIGIBLE)
+        return;
+    for (int32_t i = 0; i < after->attempts.count && exam->step != EXAM_OVER; i++) {
+        struct application_attempt *attempt = &after->attempts.list[i];
+        int32_t news = attempt->untold;
+        bool is_needed = exam->part_two != EXAM_PASSED || (news && exam_is_under_way(exam));
+        attempt->untold = 0;
+        if (attempt->paper[0] && attempt->part_two == EXAM_PASSED && is_needed)
+            carry_pass(work, attempt, news);
+        else if (news & EXAM_NEWS_APPEAL)
+            application_mail_reading(work, news, WF_NO_DATE);
+    }
+    if (exam_is_under_way(exam))
+        decide(work);
+    else if (exam->step != EXAM_OVER && !after->due && !exam_awaits_reading(after))
+        leave_time_to_retake(work);
+}
+
+/* Each paper keeps its own results from falling.  Only the application knows those of a destroyed one. */
+static bool take_result(struct application_work *work, struct application_exam *exam)
+{
+    const struct application_paper_result *result = &work->event->is.paper_result;
+    if (strcmp(result->handle, exam->paper) != 0 || application_exam_is_recorded(exam) ||
+        exam->is_paper_gone ||
+        (result->resolution && exam->lost_resolutions + result->resolution <= exam->resolution))
+        return false;
+    if (result->resolution <= 1)
+        exam->is_doubted = result->is_doubted;
+    if (!result->resolution)
+        return true;
+    exam->resolution = exam->lost_resolutions + result->resolution;
     exam->appealed_on = 0;
     exam->resolved_on = application_today(work);
     exam->part_two = result->passed ? EXAM_PASSED : EXAM_NOT_PASSED;
+    if (exam->lost_resolutions && result->score_hundredths < exam->score_hundredths)
+        return true;
     exam->score_hundredths = result->score_hundredths;
     exam->most = result->most;
     exam->criterion_count = result->criterion_count;
     memcpy(exam->criteria, result->criteria, sizeof exam->criteria);
     exam->comment_count = result->comment_count;
     memcpy(exam->comments, result->comments, sizeof exam->comments);
-    if (!appealed) {
-        decide(work);
-        return wf_applied();
+    return true;
+}
+
+/* Returns the earlier attempt that the event was news for, or NULL. */
+static const struct application_attempt *take_earlier_result(struct application_work *work)
+{
+    const struct application_paper_result *result = &work->event->is.paper_result;
+    for (int32_t i = 0; i < work->after->attempts.count; i++) {
+        struct application_attempt *attempt = &work->after->attempts.list[i];
+        if (strcmp(result->handle, attempt->paper) != 0 ||
+            (result->resolution && result->resolution <= attempt->resolution))
+            continue;
+        if (result->resolution <= 1)
+            attempt->is_doubted = result->is_doubted;
+        if (!result->resolution)
+            return attempt;
+        if (attempt->is_appealed)
+            attempt->untold |= EXAM_NEWS_APPEAL;
+        if (result->passed && attempt->part_two != EXAM_PASSED) {
+            attempt->untold |= EXAM_NEWS_PASS;
+            attempt->part_two = EXAM_PASSED;
+        }
+        attempt->is_appealed = false;
+        attempt->resolution = result->resolution;
+        if (result->score_hundredths > attempt->score_hundredths)
+            attempt->score_hundredths = result->score_hundredths;
+        return attempt;
     }
-    const struct wf_edition *edition = application_edition(work, application_today(work));
-    if (edition && !is_of_old(work))
-        leave_time(work, edition->exam_retake_notice_days);
-    if (exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED)
-        endorse(work);
-    else
-        tell_result(work);
+    return NULL;
+}
+
+/* For an examinee who has had a result of these essays.  A reading that no doubt went before is an appeal's. */
+static void tell_later_result(struct application_work *work)
+{
+    const struct application_exam *was = &work->before->exam;
+    struct application_exam *exam = &work->after->exam;
+    bool is_appeal = was->appealed_on || exam_is_appealed(was) || !was->is_doubted;
+    bool passes = exam->part_two == EXAM_PASSED && was->part_two != EXAM_PASSED;
+    int32_t news = (is_appeal ? EXAM_NEWS_APPEAL : 0) | (passes ? EXAM_NEWS_PASS : 0);
+    if (exam->step != EXAM_FAILED) {
+        bool is_carried = !(exam_parts_in(was) & EXAM_TWO);
+        if (news && (is_carried || was->appealed_on) && !is_of_old(work))
+            application_mail_reading(work, news, WF_NO_DATE);
+    } else if (news) {
+        wf_date called_off = passes && !is_of_old(work) ? drop_request(exam) : WF_NO_DATE;
+        if (!is_appeal || called_off != WF_NO_DATE)
+            application_mail_reading(work, news, called_off);
+        announce_again(work);
+    } else if (exam->score_hundredths != was->score_hundredths) {
+        application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
+    }
+}
+
+struct wf_verdict application_rule_paper_result(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_exam *exam = &after->exam;
+    bool is_open = after->state == APPLICATION_EXAM_ELIGIBLE,
+         had_failed = exam->step == EXAM_FAILED;
+    if (!is_open && (is_of_old(work) || after->removed_on))
+        return wf_ignored();
+    const struct application_attempt *earlier = take_earlier_result(work);
+    bool is_current_paper =
+        (is_open || after->state == APPLICATION_ENDORSED) && take_result(work, exam);
+    if (!earlier && !is_current_paper)
+        return wf_ignored();
+    (void)take_result(work, &after->exam_here);
+    /* Only in a sandbox does a result have an actor: the portal, in place of the readers. */
+    if (work->event->meta.actor[0])
+        application_push(work, APPLICATION_PAPER_END);
+    if (is_open && exam->step != EXAM_OVER && exam->resolution > work->before->exam.resolution)
+        tell_later_result(work);
+    if (after->state == APPLICATION_EXPIRED && earlier && earlier->untold & EXAM_NEWS_PASS &&
+        !after->has_died && !after->ratings_removed_on)
+        return application_rule_reopening(work);
+    if (!is_of_old(work))
+        settle(work);
+    else if (!had_failed)
+        decide(work);
     return wf_applied();
+}
+
+void application_resume_exam(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    bool was_unscored = exam->paper[0] && exam->part_two == EXAM_OPEN;
+    if (was_unscored) {
+        memset(exam->paper, 0, sizeof exam->paper);
+        exam->essays_on = 0;
+        work->after->due =
+            application_end_of(work, application_today(work) + work->policy->held_days);
+    }
+    if (is_of_old(work))
+        return;
+    if (exam_is_appealed(exam) && !exam->appealed_on)
+        exam->appealed_on = application_today(work);
+    exam->is_doubted &= exam->part_two == EXAM_NOT_PASSED;
+    exam->is_paper_gone = exam->paper[0];
+    exam->are_essays_lost |= was_unscored || exam_is_unsettled(exam);
+    for (int32_t i = 0; i < work->after->attempts.count; i++) {
+        struct application_attempt *attempt = &work->after->attempts.list[i];
+        if (strcmp(attempt->paper, exam->paper) == 0)
+            attempt->is_doubted = false; /* no answer will come */
+    }
+    settle(work);
 }
 
 /* ---- an exam that was taken elsewhere ---- */
@@ -559,7 +798,7 @@ struct wf_verdict application_rule_exam_recorded(struct application_work *work)
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
     if (result->on <= exam->sitting_on && !was_canceled)
         return application_refuse(APPLICATION_REASON_EXAM_NOT_LATER);
-    remember_attempt(work);
+    remember_attempt(work, true);
     if (exam->id[0])
         set_exam_aside(work->after);
     for (int32_t part = EXAM_PART_ONE; part <= EXAM_PART_TWO; part++) {
@@ -581,9 +820,14 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     wf_date today = application_today(work);
     if (!application_exam_is_recorded(&after->exam))
         return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
-    take_endorsement_back(work);
+    bool stands = has_passed(&after->exam_here); /* by a later reading */
+    if (stands)
+        after->exam_here.step = EXAM_OVER;
+    else
+        take_endorsement_back(work);
     after->exam_here.is_paper_gone |= after->exam.is_paper_gone;
     after->exam = after->exam_here;
+    after->exam.is_doubted &= !after->exam.is_paper_gone;
     memset(&after->exam_here, 0, sizeof after->exam_here);
     if (!after->exam.attempt) {
         after->exam.sitting_on = after->exam.retake_on = WF_NO_DATE;
@@ -592,6 +836,8 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     struct application_attempts *attempts = &after->attempts;
     while (attempts->count && attempts->list[attempts->count - 1].number >= after->exam.attempt)
         memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
+    if (stands)
+        return wf_applied();
     leave_time(work, 0);
     if (after->portal[0])
         application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
@@ -660,14 +906,16 @@ struct wf_verdict application_rule_exam_appeal(struct application_work *work)
         return application_refuse(APPLICATION_REASON_NOTHING_FAILED);
     if (exam->appeals >> appeal->kind & 1)
         return application_refuse(APPLICATION_REASON_APPEAL_TWICE);
-    if (exam->is_paper_gone || (appeal->kind == APPEAL_RESCORE && is_text_gone(work)))
+    if ((exam->is_paper_gone || appeal->kind == APPEAL_RESCORE) && is_text_gone(work))
         return application_refuse(APPLICATION_REASON_APPEAL_LATE);
     if (exam->appealed_on) /* endorse-exam takes one at a time */
         return application_refuse(APPLICATION_REASON_APPEAL_OPEN);
     if (!is_of_old(work))
         exam->appealed_on = application_today(work);
     exam->appeals |= 1 << appeal->kind;
-    application_push(work, APPLICATION_PAPER_APPEAL)->index = appeal->kind;
+    exam->are_essays_lost = exam->is_paper_gone;
+    if (!exam->is_paper_gone)
+        application_push(work, APPLICATION_PAPER_APPEAL)->index = appeal->kind;
     application_tell(work, INTAKE_OUTCOME_EXAM_APPEAL, appeal->kind);
     application_mail(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work));
     return wf_applied();

@@ -3,6 +3,7 @@
 #include "application_words.h"
 
 #include "application_details.h"
+#include "application_exam.h"
 #include "application_judge.h"
 #include "application_outcomes.h"
 #include "outcome_plan.h"
@@ -312,7 +313,7 @@ static void say_part(struct draft *draft, const char *locale, const char *text, 
                          wf_in(locale, exam->missed ? TEXT_PART_MISSED : TEXT_PART_ABSENT));
 }
 
-static void put_parts(struct draft *draft, const char *name, const char *locale)
+static void put_parts(struct draft *draft, const char *name, const char *locale, bool is_appeal)
 {
     const struct application_exam *exam = &draft->state->exam;
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
@@ -320,6 +321,8 @@ static void put_parts(struct draft *draft, const char *name, const char *locale)
     /* The form's scoring rules decide part two.  The policy's mark is stated only if it explains the result. */
     if ((exam->score_hundredths >= percent * exam->most) != (exam->part_two == EXAM_PASSED))
         percent = 0;
+    if (is_appeal)
+        wf_buffer_format(&draft->text, "%s\n", wf_in(locale, TEXT_APPEAL_ANSWERED));
     say_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
              edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
     wf_buffer_text(&draft->text, "\n");
@@ -408,13 +411,13 @@ static void put_appeal(struct draft *draft)
     }
 }
 
-static void put_exam(struct draft *draft)
+static void put_exam(struct draft *draft, bool is_appeal)
 {
     const struct application_exam *exam = &draft->state->exam;
     bool passed = exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED;
     put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
-    put_parts(draft, "parts", NULL);
-    put_parts(draft, "parts-es", SPANISH);
+    put_parts(draft, "parts", NULL, is_appeal);
+    put_parts(draft, "parts-es", SPANISH, is_appeal);
     put_criteria(draft, "criteria", NULL);
     put_criteria(draft, "criteria-es", SPANISH);
     put_feedback(draft);
@@ -428,6 +431,18 @@ static void put_exam(struct draft *draft)
         put_day(draft, "retake-until", draft->state->eligible_until);
         put_appeal(draft);
     }
+}
+
+/* It names no result of part one, which may be held. */
+static void put_rescored(struct draft *draft, const struct application_effect *effect)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    bool passed = effect->index & EXAM_NEWS_PASS;
+    put_day(draft, effect->index & EXAM_NEWS_APPEAL ? "decided-on" : "rescored-on", draft->today);
+    put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
+    put_day(draft, "retake-on", effect->day);
+    if (passed)
+        put_day(draft, "sitting-on", exam_is_under_way(exam) ? exam->sitting_on : exam->retake_on);
 }
 
 /* ---- each letter ---- */
@@ -474,6 +489,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_EXAM_SCHEDULED:
     case APPLICATION_MAIL_EXAM_MOVED:
+    case APPLICATION_MAIL_EXAM_COUNTED:
     case APPLICATION_MAIL_EXAM_RETAKE:
         put_day(draft, "sitting-on", effect->day);
         break;
@@ -484,8 +500,11 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_EXAM_APPEAL:
         put_day(draft, "appealed-on", effect->day);
         break;
+    case APPLICATION_MAIL_EXAM_RESCORED:
+        put_rescored(draft, effect);
+        break;
     case APPLICATION_MAIL_EXAM_FEEDBACK:
-        put_exam(draft);
+        put_exam(draft, effect->index & EXAM_NEWS_APPEAL);
         break;
     case APPLICATION_MAIL_ENDORSED:
         put_designation(draft);

@@ -27,7 +27,7 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
     if (is_spared(after, mail))
         return;
     if (mail == APPLICATION_MAIL_EXPIRING &&
-        (exam_is_appealed(&after->exam) || after->exam.retake_parts))
+        (exam_awaits_reading(after) || after->exam.retake_parts))
         return; /* it does not expire while the wait is ours */
     if (mail == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
         requirements_bar(after) == BAR_NOT_NEEDED)
@@ -49,7 +49,16 @@ void application_mail(struct application_work *work, enum application_mail_id ma
     bool revokes =
         (mail == APPLICATION_MAIL_CORRECTED || mail == APPLICATION_MAIL_EXAM_CORRECTED) &&
         application_revokes(work);
-    push_mail(work, mail, day, revokes && work->event->grant_is_superseded ? 2 : revokes);
+    if (mail == APPLICATION_MAIL_EXAM_FEEDBACK && work->before->exam.appealed_on &&
+        work->after->exam.resolution > work->before->exam.resolution)
+        push_mail(work, mail, day, EXAM_NEWS_APPEAL);
+    else
+        push_mail(work, mail, day, revokes && work->event->grant_is_superseded ? 2 : revokes);
+}
+
+void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off)
+{
+    push_mail(work, APPLICATION_MAIL_EXAM_RESCORED, called_off, news);
 }
 
 bool application_is_with_reviewers(enum application_state_id state)

@@ -59,6 +59,10 @@ application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
     application_rule_exam_hold, application_rule_lapse_undone;
 /* After each step: no deadline runs while the examinee waits for us, and each such wait has its first day. */
 void application_mind_exam(struct application_work *work);
+/* `news` is of enum exam_news.  `called_off` is the day of a retake, or WF_NO_DATE. */
+void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);
+/* After a reopening: closing destroyed the paper, and an earlier one may have brought a result since. */
+void application_resume_exam(struct application_work *work);
 /* application_letters_core.c */
 application_rule_f application_rule_mail_reported;
 /* application_people_core.c */

@@ -315,7 +315,7 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_buffer_text(out, TEXT_EXAM_APPEAL);
         break;
     case APPLICATION_EVENT_PAPER_RESULT:
-        wf_buffer_text(out, TEXT_PAPER_RESULT);
+        wf_buffer_text(out, is->paper_result.resolution ? TEXT_PAPER_RESULT : TEXT_PAPER_NEWS);
         break;
     case APPLICATION_EVENT_ADVISOR:
         wf_say(out, TEXT_ADVISOR, {"id", is->person.id});

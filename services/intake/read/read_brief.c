@@ -393,6 +393,8 @@ static struct read_place place_in_exam(const struct read_asked *asked,
     if (exam_parts_lapsed(exam))
         return (struct read_place){
             "exam", "exam-lapsed", "me", NULL, start_of(asked, exam->sitting_on), 0};
+    if (exam->are_essays_lost)
+        return (struct read_place){"exam", "exam-lost", "me", NULL, brief->since, 0};
     if (exam_is_under_way(exam) && exam_parts_owed(exam) && owed_on < asked->today)
         return (struct read_place){
             "exam", "exam-results",           is_alone || owed_on <= late ? "me" : "exam",

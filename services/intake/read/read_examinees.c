@@ -54,6 +54,8 @@ static const char *stage_of(const struct row *row, wf_date today)
     if (exam_has_lapsed(exam, state) &&
         (is_open || (state == APPLICATION_EXPIRED && row->kept->can_reopen)))
         return "lapsed";
+    if (is_open && exam->are_essays_lost)
+        return "lost";
     if (is_open && exam_is_appealed(exam))
         return today >= MAX(exam->appealed_on, exam->resolved_on) + EXAM_SLOW_DAYS ? "slow"
                                                                                    : "appeal";
@@ -149,6 +151,11 @@ static void take_file(void *context, const char *id, const struct read_brief *br
     if (brief->state == APPLICATION_WITHDRAWN && g_str_has_prefix(id, "canary-"))
         return;
     application_sum_up_attempt(&row.kept->exam, &row.attempt);
+    if (row.kept->exam.is_doubted && exam_is_under_way(&row.kept->exam) &&
+        exam_parts_in(&row.kept->exam) & EXAM_TWO) {
+        row.attempt.part_two = EXAM_OPEN;
+        row.attempt.score_hundredths = row.attempt.most = 0;
+    }
     row.stage = stage_of(&row, wf_policy_local_date(book, row.association, listing->asked.now));
     offer(listing, &row);
     row.is_earlier = true;
@@ -213,7 +220,7 @@ static json_t *rows_json(const struct listing *listing)
     return slice.answer;
 }
 
-/* Adds the row to {count, holds, canHold, canMove, firstDue, stages: {stage: count}}. */
+/* Adds the row to {count, holds, canHold, canMove, firstDue, firstReady, stages: {stage: count}}. */
 static void count_row(json_t *counts, const struct row *row)
 {
     const struct application_exam *exam = &row->kept->exam;
@@ -225,6 +232,9 @@ static void count_row(json_t *counts, const struct row *row)
         wf_put_more(counts, exam->hold ? "holds" : "canHold", 1);
     if (is_open(row) && exam->step == EXAM_SCHEDULED)
         wf_put_more(counts, "canMove", 1);
+    int64_t ready = wf_number_in(counts, "firstReady");
+    if (is_open(row) && exam->ready_on && (!ready || exam->ready_on < ready))
+        wf_put_number(counts, "firstReady", exam->ready_on);
     wf_date due = exam->retake_parts ? exam->retake_on : row->kept->eligible_until;
     int64_t first = wf_number_in(counts, "firstDue");
     if (picks_waiting(NULL, row) && due > 0 && (!first || due < first))

@@ -104,12 +104,13 @@ static void open_undoing(struct page *page, const json_t *entries, wf_date on, c
         if (!wf_flag_in(entry, "can_go"))
             continue;
         wf_bulk_add_item(undoing->bulk, wf_text_in(examinee, "id"), 0);
-        sitting_add_withdrawal(undoing->bulk, examinee,
-                               wf_text_in(entry, "score")[0] ? SITTING_SCORE : SITTING_ESSAYS,
-                               reason);
-        if (wf_text_in(entry, "before")[0])
-            sitting_add_score(undoing->bulk, examinee,
-                              strtol(wf_text_in(entry, "before"), NULL, 10));
+        const char *before = wf_text_in(entry, "before");
+        if (!before[0] || sitting_verdict_turns(examinee, strtol(before, NULL, 10)))
+            sitting_add_withdrawal(undoing->bulk, examinee,
+                                   wf_text_in(entry, "score")[0] ? SITTING_SCORE : SITTING_ESSAYS,
+                                   reason);
+        if (before[0])
+            sitting_add_score(undoing->bulk, examinee, strtol(before, NULL, 10));
         (void)json_array_append_new(undoing->people,
                                     json_pack("{s:s}", "id", wf_text_in(examinee, "person")));
     }

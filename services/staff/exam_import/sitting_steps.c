@@ -21,6 +21,12 @@ void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum s
     add_step(bulk, WF_MESSAGE_EXAM_PART_WITHDRAWN, &withdrawn.base);
 }
 
+bool sitting_verdict_turns(const json_t *examinee, int64_t other)
+{
+    int64_t mark = wf_number_in(examinee, "passMark");
+    return (wf_number_in(examinee, "correct") >= mark) != (other >= mark);
+}
+
 void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct)
 {
     Endorse__V1__ExamPartResult result = ENDORSE__V1__EXAM_PART_RESULT__INIT;
@@ -51,7 +57,8 @@ static void add_item(struct wf_bulk *bulk, const json_t *ready, enum sitting_par
     unsigned row = (unsigned)wf_bulk_items(bulk) + 1;
     g_autoptr(GString) brought = g_string_new(NULL);
     wf_bulk_add_item(bulk, wf_text_in(ready, "id"), row);
-    if (wf_flag_in(ready, "replaces"))
+    if (wf_flag_in(ready, "replaces") &&
+        (part == SITTING_ESSAYS || sitting_verdict_turns(ready, wf_number_in(ready, "before"))))
         sitting_add_withdrawal(bulk, ready, part, TEXT_SITTING_REPLACED);
     if (part == SITTING_ESSAYS) {
         add_essays(bulk, ready);

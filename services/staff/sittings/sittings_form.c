@@ -64,13 +64,19 @@ static void read_part(struct staff_form *form, const struct staff_row *row)
 }
 static const struct staff_field part_field = {.read = read_part};
 
+static bool is_used(const struct staff_form *form, const char *code)
+{
+    return (strcmp(code, "APPEAL_CLERICAL") == 0 && wf_flag_in(form->facts, "askedClerical")) ||
+           (strcmp(code, "APPEAL_RESCORE") == 0 && wf_flag_in(form->facts, "askedRescore"));
+}
+
 static json_t *labels_of(const struct staff_form *form, const struct staff_row *row)
 {
     json_t *choices = json_array();
-    (void)form;
     for (const struct wf_label *label = NULL; (label = wf_label_next(row->source, label));)
-        (void)json_array_append_new(
-            choices, json_pack("{s:s s:s}", "value", label->code, "label", label->words));
+        if (!is_used(form, label->code))
+            (void)json_array_append_new(
+                choices, json_pack("{s:s s:s}", "value", label->code, "label", label->words));
     return choices;
 }
 
@@ -85,11 +91,12 @@ static const struct staff_field label_field = {read_label, .choices = labels_of}
 
 /* ---- acts that take more than sending ---- */
 
-/* The same score again must not revoke an endorsement on its way. */
+/* A score with the same verdict must not revoke an endorsement on its way. */
 static bool withdraw_other_score(struct staff_form *form, struct page_call call)
 {
     if (wf_flag_in(form->facts, "hasOne") &&
-        wf_number_in(form->facts, "new_score") != wf_number_in(form->facts, "correct"))
+        (wf_number_in(form->facts, "new_score") >= wf_number_in(form->facts, "passMark")) !=
+            (strcmp(wf_text_in(form->facts, "partOne"), "passed") == 0))
         return staff_form_act(form, call)->is_ok;
     json_decref(call.data);
     return true;

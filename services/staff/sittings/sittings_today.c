@@ -10,6 +10,7 @@ static const struct line {
 } lines[] = {
     {"lapsed", TEXT_TODO_LAPSED, TEXT_DO_LOOK, NULL},
     {"missing", TEXT_TODO_MISSING, TEXT_DO_IMPORT, "import"},
+    {"lost", TEXT_TODO_LOST, TEXT_DO_IMPORT, "import"},
     {"held", TEXT_TODO_HELD, TEXT_DO_RELEASE, "do/release"},
     {"slow", TEXT_TODO_SLOW, TEXT_DO_LOOK, NULL},
 };
@@ -28,6 +29,9 @@ static void add_sitting(struct page *page, const json_t *sitting)
     for (const struct line *line = lines; line < lines + G_N_ELEMENTS(lines); line++) {
         int64_t count = wf_number_in(stages, line->stage);
         const char *list = page_format(page, "%s?stage=%s", url, line->stage);
+        wf_date since = strcmp(line->stage, "held") == 0
+                            ? (wf_date)wf_number_in(sitting, "firstReady")
+                            : sittings_date(on);
         if (count > 0)
             staff_todo(
                 page,
@@ -39,7 +43,7 @@ static void add_sitting(struct page *page, const json_t *sitting)
                     .url = list,
                     .button = line->button,
                     .button_url = line->path ? page_format(page, "%s/%s", url, line->path) : list,
-                    .since = wf_time_from_utc_date(sittings_date(on)) + 12 * WF_HOUR});
+                    .since = wf_time_from_utc_date(since) + 12 * WF_HOUR});
     }
     if (wf_number_in(stages, "scheduled") > 0)
         staff_beside(page, &(struct staff_beside){.side = STAFF_DATES,

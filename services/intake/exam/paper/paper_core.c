@@ -420,6 +420,9 @@ static struct wf_verdict rule_waiting(struct work *work)
     if (strcmp(work->after->waiting, work->event->is.waiting) == 0)
         return wf_ignored();
     memcpy(work->after->waiting, work->event->is.waiting, sizeof work->after->waiting);
+    if (strcmp(work->after->waiting, "doubted") == 0 ||
+        strcmp(work->after->waiting, "settled") == 0)
+        push(work, PAPER_TELL_DOUBT, 0);
     return wf_applied();
 }
 

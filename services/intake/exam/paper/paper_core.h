@@ -184,6 +184,7 @@ enum paper_effect_id {
     PAPER_REPLACE_TEXT,
     PAPER_CHANGE_TOKENS,
     PAPER_TELL_RESULT,
+    PAPER_TELL_DOUBT,
     PAPER_SEND_APPEAL, /* index: kind */
     PAPER_SEND_HOLD,   /* index: 1 held, 0 no longer */
     PAPER_SEND_VOID,

@@ -156,6 +156,18 @@ static void tell_result(struct planning *planning)
                  &message.base);
 }
 
+/* A result without a number carries exam's word as its only comment.  SPEC 11.2 */
+static void tell_doubt(struct planning *planning)
+{
+    Endorse__V1__PaperResult message = ENDORSE__V1__PAPER_RESULT__INIT;
+    char *word = (char *)planning->after->waiting;
+    message.handle = (char *)planning->handle;
+    message.n_comments = 1;
+    message.comments = &word;
+    wf_plan_send(planning->plan, WF_MESSAGE_PAPER_RESULT, planning->after->application,
+                 &message.base);
+}
+
 /* ---- jobs and the redactors' queue ---- */
 
 static void perform(struct planning *planning, int kind)
@@ -219,6 +231,9 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
         break;
     case PAPER_TELL_RESULT:
         tell_result(planning);
+        break;
+    case PAPER_TELL_DOUBT:
+        tell_doubt(planning);
         break;
     case PAPER_SEND_APPEAL:
         send_appeal(planning, effect->index);
