@@ -125,8 +125,10 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->seal = reader_knows_seal;
     if (message == WF_MESSAGE_LISTING_CHOSEN)
         handler->seal = listing_seal;
-    if (message == WF_MESSAGE_SANDBOX_SCORED)
+    if (message == WF_MESSAGE_SANDBOX_SCORED) {
+        handler->decode = portal_decode_scores;
         handler->seal = portal_seal_scores;
+    }
     if (message == WF_MESSAGE_WEBHOOK_ORDERED)
         handler->seal = portal_seal_order;
     if (message == WF_MESSAGE_ACCOUNT_ACT)

@@ -462,7 +462,8 @@ static const struct {
      "false,true",
      NULL, "2 B 2027-08-01 # *"},
     /* A title that names a kind of hours */
-    {IMPORT_HOURS, "Name,Type,Title,Date,Hours\nB,RSC,Clinical supervision,2026-12-01,1", NULL, "2 ? Reflective supervision titled Clinical supervision"},
+    {IMPORT_HOURS, "Name,Type,Title,Date,Hours\nB,RSC,Clinical supervision,2026-12-01,1", NULL,
+     "2 ? Reflective supervision titled Clinical supervision"},
     {IMPORT_HOURS, TITLES, NULL,
      "2 ? Training titled DEI workshop; 3 ? Training titled Giving reflective supervision; 4 ? "
      "Reflective supervision titled Peer group; 5 E Training Play *; 6 F Training on diversity*; "

@@ -135,7 +135,7 @@ static void close_world(void)
 static char *address_of(enum wf_message message, const char *application, const char *person)
 {
     const struct wf_message_row *row = wf_message_row(message);
-    if (!(row->from & (WF_FROM_STAFF | WF_FROM_PORTAL)) || message == WF_MESSAGE_ESSAY_SUBMITTED ||
+    if (!(row->from & (WF_FROM_STAFF | WF_FROM_PORTAL)) ||
         message == WF_MESSAGE_EXAM_READER_ENROLLED)
         return NULL;
     if (strcmp(row->kind, "application") == 0 || message == WF_MESSAGE_FILE_ASKED)
@@ -171,6 +171,12 @@ START_TEST(every_message_about_a_case_is_refused_to_its_owner_alone)
         expect(STAFF_OWN_CASE, (struct asked){message, HERE(OWNER), own, NULL, false});
         expect(STAFF_OWN_CASE,
                (struct asked){message, "staff/VAIMH/" OWNER, own, NULL, can_be_dry});
+        if (message == WF_MESSAGE_ESSAY_SUBMITTED || message == WF_MESSAGE_EXAM_HOLD_CHANGED ||
+            message == WF_MESSAGE_READER_INVITED || message == WF_MESSAGE_READER_ERASED) {
+            /* Only the exam office sends these. */
+            expect("denied", (struct asked){message, HERE(COLLEAGUE), own, NULL, false});
+            continue;
+        }
         expect(wf_message_row(message)->to == WF_REFERENCE ? "denied"
                                                            : "admitted", /* no such file */
                (struct asked){message, HERE(OWNER), other, NULL, can_be_dry});

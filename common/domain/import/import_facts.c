@@ -28,7 +28,9 @@ static bool names_other_topic(const char *title, enum import_topic topic)
 {
     g_autofree char *words = import_words(title);
     if (topic == IMPORT_SUPERVISION)
-        return import_has_any(words, "peer|peers") || (import_has_any(words, "clinical|administrative|licensure") && !import_has_any(words, "reflective|rsc"));
+        return import_has_any(words, "peer|peers") ||
+               (import_has_any(words, "clinical|administrative|licensure") &&
+                !import_has_any(words, "reflective|rsc"));
     return topic == IMPORT_TRAINING &&
            import_has_any(words, "dei|deib|deia|edi|jedi|diversity|equity|inclusion|racism|"
                                  "antiracism|racist|antiracist|racial|bias|cultural|culturally|"

@@ -13,7 +13,7 @@ static bool is_flag(const json_t *value)
 void serve_sandbox_score(struct page *page)
 {
     static const struct api_field fields[] = {{"passed", is_flag, TEXT_SCORE_PASSED}, {0}};
-    Endorse__V1__PaperResult result = ENDORSE__V1__PAPER_RESULT__INIT;
+    Endorse__V1__SandboxScored result = ENDORSE__V1__SANDBOX_SCORED__INIT;
     const char *id = page->web.params.values[0];
     if (!api_may_pretend(page) || !api_body_only(page, fields) ||
         !api_admit(page, 1, PORTAL_CREDIT, NULL))

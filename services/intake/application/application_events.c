@@ -367,8 +367,7 @@ DECODING(paper_result, PaperResult)
     struct application_paper_result *result = &is->paper_result;
     PAYLOAD_TEXT(reader, result->handle, from, handle);
     result->resolution = from->resolution;
-    result->is_doubted =
-        !from->resolution && from->n_comments && strcmp(from->comments[0], "doubted") == 0;
+    result->is_doubted = from->is_doubted;
     result->passed = from->passed;
     result->score_hundredths = from->score_hundredths;
     result->most = from->most;

@@ -507,7 +507,8 @@ static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error
     int count = 0, tried = 0;
     for (guint i = 0; i < entries->len && count < 2; i++) {
         const struct person_entry *entry = entries->pdata[i];
-        bool is_exact = is_named_exactly(viewing, entry, typed) || wf_names_are_same(wf_text_in(asked, "whole"), entry->name);
+        bool is_exact = is_named_exactly(viewing, entry, typed) ||
+                        wf_names_are_same(wf_text_in(asked, "whole"), entry->name);
         if (!is_exact && (similar[0] || ++tried > PROVIDERS_MAX))
             continue;
         if (load_state(viewing, entry->id, error))

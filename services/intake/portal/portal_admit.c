@@ -139,11 +139,11 @@ bool portal_vendor_sends(enum wf_message message)
 static int admit_vendor(const struct act *act, const struct wf_event_meta *meta,
                         struct wf_error *error)
 {
-    g_autofree struct application_state *application = g_new0(struct application_state, 1);
     if (!portal_vendor_sends((enum wf_message)meta->message)) {
         *act->reason = "exam-events-only";
         return wf_fail(error, WF_DENIED, "%s", TEXT_EXAM_EVENTS_ONLY);
     }
+    g_autofree struct application_state *application = g_new0(struct application_state, 1);
     if (wf_current_read(act->worker, &application_machine, meta->self.id, application, error))
         return -1;
     for (int32_t i = 0; i < act->sender->vendor_count; i++) {

@@ -1,6 +1,6 @@
 #include "portal_sandbox.h"
 
-#include "application_core.h"
+#include "application_codec.h"
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "wf_arena.h"
@@ -15,6 +15,7 @@
 static void pack_scores(const struct application_exam *exam, const struct wf_exam_form *form,
                         bool passed, struct wf_buffer *kept)
 {
+    Endorse__V1__SandboxScored scored = ENDORSE__V1__SANDBOX_SCORED__INIT;
     Endorse__V1__PaperResult result = ENDORSE__V1__PAPER_RESULT__INIT;
     Endorse__V1__CriterionResult rows[WF_EXAM_CRITERIA_MAX], *list[WF_EXAM_CRITERIA_MAX];
     result.handle = (char *)exam->paper;
@@ -32,7 +33,8 @@ static void pack_scores(const struct application_exam *exam, const struct wf_exa
         result.most += criterion->most;
         list[result.n_criteria++] = &rows[i];
     }
-    wf_pack(&result.base, kept);
+    scored.kept = &result;
+    wf_pack(&scored.base, kept);
 }
 
 int portal_seal_scores(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
@@ -49,10 +51,19 @@ int portal_seal_scores(void *service, const struct wf_event_meta *meta, struct w
     if (!wf_config_flag(wf_worker_config(intake->worker), "sandbox") ||
         strcmp(file->portal, meta->actor) != 0 || !waits || !form)
         return wf_fail(error, WF_DENIED, "this portal has no essays here that wait for a result");
-    Endorse__V1__PaperResult *wanted =
-        endorse__v1__paper_result__unpack(NULL, payload.length, payload.data);
+    Endorse__V1__SandboxScored *wanted =
+        endorse__v1__sandbox_scored__unpack(NULL, payload.length, payload.data);
     WF_ASSERT(wanted); /* the runtime has validated it */
     pack_scores(exam, form, wanted->passed, kept);
-    endorse__v1__paper_result__free_unpacked(wanted, NULL);
+    endorse__v1__sandbox_scored__free_unpacked(wanted, NULL);
     return 0;
+}
+
+int portal_decode_scores(void *service, const ProtobufCMessage *payload, void *event,
+                         struct wf_error *error)
+{
+    const Endorse__V1__SandboxScored *scored = (const void *)payload;
+    if (!scored->kept)
+        return wf_fail(error, WF_INVALID, "the scores came unsealed");
+    return application_decode(service, &scored->kept->base, event, error);
 }

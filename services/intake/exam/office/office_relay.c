@@ -14,8 +14,10 @@
 /* One's own paper is refused like an unknown one, since another answer would say who wrote it. */
 static int check_paper(const struct own *own, const char *handle, struct wf_error *error)
 {
+    if (!wf_id_is_valid(handle))
+        return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (wf_id_is_valid(handle) && paper_load(own->intake, handle, paper, error))
+    if (paper_load(own->intake, handle, paper, error))
         return -1;
     if (!wf_office_serves(own->place, paper->association) ||
         own_relation(own, paper->person) != OWN_OTHER)

@@ -75,8 +75,12 @@ static json_t *view_text(void *context, const json_t *asked, struct wf_error *er
 {
     const struct viewing *viewing = context;
     const char *handle = wf_text_in(asked, "handle");
+    if (!wf_id_is_valid(handle)) {
+        (void)wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
+        return NULL;
+    }
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (wf_id_is_valid(handle) && paper_load(viewing->intake, handle, paper, error))
+    if (paper_load(viewing->intake, handle, paper, error))
         return NULL;
     Endorse__V1__PaperText *text =
         wf_office_serves(viewing->place, paper->association)

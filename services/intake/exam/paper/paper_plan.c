@@ -156,14 +156,11 @@ static void tell_result(struct planning *planning)
                  &message.base);
 }
 
-/* A result without a number carries exam's word as its only comment.  SPEC 11.2 */
 static void tell_doubt(struct planning *planning)
 {
     Endorse__V1__PaperResult message = ENDORSE__V1__PAPER_RESULT__INIT;
-    char *word = (char *)planning->after->waiting;
     message.handle = (char *)planning->handle;
-    message.n_comments = 1;
-    message.comments = &word;
+    message.is_doubted = strcmp(planning->after->waiting, "doubted") == 0;
     wf_plan_send(planning->plan, WF_MESSAGE_PAPER_RESULT, planning->after->application,
                  &message.base);
 }

@@ -36,7 +36,6 @@ static int read_entry(const struct intake *intake, const struct wf_load *load,
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     struct wf_load record = {.kind = "person", .id = entry->state.person};
-    g_autofree struct person_state *person = g_new0(struct person_state, 1);
     memset(&entry->state, 0, sizeof entry->state);
     explicit_bzero(&entry->card, sizeof entry->card);
     if (reader_read(&load->fields, &entry->state, error))
@@ -44,6 +43,7 @@ static int read_entry(const struct intake *intake, const struct wf_load *load,
     if (entry->state.state != READER_KNOWN) /* their record was faster */
         return 0;
     memcpy(entry->card.id, entry->state.person, sizeof entry->card.id);
+    g_autofree struct person_state *person = g_new0(struct person_state, 1);
     bool failed = wf_people_read(store, intake->person_key, &entry->card, 1, error) ||
                   wf_store_load(store, &record, 1, error) ||
                   person_read(&record.fields, person, error);

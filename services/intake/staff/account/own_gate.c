@@ -415,9 +415,9 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
                      wf_staff_association(request->actor, place));
     if (request->is_bulk_step)
         recall_closed(&own, request->actor);
-    int result = office_admit(&own, request, error);
+    int result = judge(&own, request, arguments, error);
     if (result == 0)
-        result = judge(&own, request, arguments, error);
+        result = office_admit(&own, request, error);
     if (result == 0)
         result = judge_helpers(&own, request, error);
     if (result == 0 && request->message == WF_MESSAGE_FILE_ACT)
