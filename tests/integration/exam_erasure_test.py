@@ -34,12 +34,14 @@ def read(browser):
 def live(exams, case):
     """A result, a text that was redacted anew meanwhile, and an appeal whose readers are at work."""
     exams.sit(case)
-    exams.sealed()
+    handle = exams.sealed()
     first, second = (sign_in(exams, reader) for reader in exams.asked(2))
     read(first)
     code = seat(second)
     second.open(code)
     exams.publish(case.event("person.profile.changed", {"nicknames": ["Before"]}, f"person/{case.person}"))
+    wait_until("the doubt about an ordinary word", lambda: exams.doors.ctl("exam", "redact", "list"))
+    exams.doors.ctl("exam", "redact", "check", handle, "--accept", "1", "--as", "rob")
     wait_until("the text without the nickname", lambda: "[NAME]" in second.get(f"/seat/{code}").text)
     read(second)
     wait_until("a result", lambda: exams.told("exam.result.released", case))

@@ -43,7 +43,7 @@ static int read_entry(const struct intake *intake, const struct wf_load *load,
     if (entry->state.state != READER_KNOWN) /* their record was faster */
         return 0;
     memcpy(entry->card.id, entry->state.person, sizeof entry->card.id);
-    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    struct person_state *person = g_new0(struct person_state, 1);
     bool failed = wf_people_read(store, intake->person_key, &entry->card, 1, error) ||
                   wf_store_load(store, &record, 1, error) ||
                   person_read(&record.fields, person, error);
@@ -51,6 +51,7 @@ static int read_entry(const struct intake *intake, const struct wf_load *load,
     memcpy(entry->enroller, person->enroller[0] ? person->enroller : person->keeper,
            sizeof entry->enroller);
     person_associations(person, &entry->belongs_to);
+    g_free(person);
     g_free(entry->sort_key);
     entry->sort_key = g_str_to_ascii(entry->card.name, "C");
     return failed ? -1 : 0;
