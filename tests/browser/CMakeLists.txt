@@ -13,5 +13,6 @@ foreach(script ${scripts})
                        "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
 # The longest start first, so that none runs alone at the end.
-set_tests_properties(gateway_pages_test bad_input_pages_test desk_way_test operations_test staff_first_day_test
+set_tests_properties(gateway_pages_test applicant_journey_test desk_way_test operations_test staff_first_day_test
                      PROPERTIES COST 100)
+wf_label_long_tests(browser)

@@ -33,5 +33,6 @@ foreach(script ${scripts})
                        "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
 # The longest start first, so that none runs alone at the end.
-set_tests_properties(import_test access_test install_test status_test two_years_test people_pages_test exam_killed_test
+set_tests_properties(import_test access_test install_test status_test two_years_test erasure_words_test portal_journey_test
                      exam_canary_test sanctions_test rights_test restart_test webhooks_test PROPERTIES COST 100)
+wf_label_long_tests(integration)

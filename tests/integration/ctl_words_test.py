@@ -50,7 +50,7 @@ class Words(unittest.TestCase):
     def test_no_command_runs_with_a_word_that_it_does_not_take(self):
         commands = re.findall(r'^CTL_COMMAND\("([^"]+)", \w+, (\d), (\w+),', TABLE, re.M)
         self.assertEqual(len(commands), TABLE.count("\nCTL_COMMAND("))
-        for command, least, most in commands:
+        for turn, (command, least, most) in enumerate(commands):
             line = [*command.split(), *["x"] * int(least)]
             usage = self.ctl(*line, "-h").stdout
             self.assertRegex(usage, rf"^Usage: endorsectl {command}")
@@ -60,6 +60,8 @@ class Words(unittest.TestCase):
             if "--yes" in usage:
                 wrong += [(["--by", "--yes"], "--by needs a value"), (["--yes=no"], "--yes takes no value"),
                           (["--by=a", "--by", "b"], "--by only once")]
+            if os.environ.get("ENDORSE_VARIANTS") != "all":  # One parser reads all options, so the mistakes take turns.
+                wrong = [wrong[turn % len(wrong)]]
             if most.isdigit():
                 wrong.append((["x"] * (int(most) - int(least)) + ["extra"], 'does not expect "extra"'))
             for words, complaint in wrong:

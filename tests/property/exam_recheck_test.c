@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { CASES = 20000 };
+enum { CASES = 20000 / WF_FEWER };
 
 static uint64_t state;
 static int32_t draw(int32_t below)
@@ -199,8 +199,8 @@ START_TEST(SPEC_7_3_both_say_the_same_of_any_pack_and_sheets)
         json_decref(theirs);
     }
     for (size_t i = 0; i < sizeof met / sizeof *met; i++)
-        ck_assert_msg(met[i] > 100 || i == ADJUDICATE_PATH_PAIR_STANDS, "%s was met %zu times",
-                      path_names[i], met[i]);
+        ck_assert_msg(met[i] > 100 / WF_FEWER || i == ADJUDICATE_PATH_PAIR_STANDS,
+                      "%s was met %zu times", path_names[i], met[i]);
 }
 END_TEST
 
@@ -227,7 +227,7 @@ START_TEST(SPEC_7_4_both_say_the_same_of_an_appeal)
         kept += stands;
         json_decref(theirs);
     }
-    ck_assert_uint_gt(kept, 100);
+    ck_assert_uint_gt(kept, 100 / WF_FEWER);
 }
 END_TEST
 

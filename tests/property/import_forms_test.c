@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LISTS = 400, ROWS = 10, COLUMNS_MAX = 20, TODAY = 20805 /* 2026-12-18 */ };
+enum { LISTS = 400 / WF_FEWER, ROWS = 10, COLUMNS_MAX = 20, TODAY = 20805 /* 2026-12-18 */ };
 
 static GRand *dice;
 static GStringChunk *texts;

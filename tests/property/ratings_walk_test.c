@@ -8,7 +8,7 @@
 #include <string.h>
 
 enum {
-    WALKS = 60,
+    WALKS = 60 / WF_FEWER,
     STEPS = 250,
     GENERATIONS = 300,
     REMINDERS_MOST = 3,

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ESSAYS = 200, WORDS_EACH = 120, TEXT = 8000 };
+enum { ESSAYS = 200 / WF_FEWER, WORDS_EACH = 120, TEXT = 8000 };
 
 static const char *const plain[] = {"the",    "baby",    "looked", "away",  "and",    "her",
                                     "mother", "waited",  "while",  "Maud",  "spoke",  "softly",

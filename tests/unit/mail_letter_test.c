@@ -43,6 +43,8 @@ static const struct {
 static const char *mail_from = "office@endorse.example";
 static const char *recipient = "";
 static bool has_own_pages;
+static struct wf_ethics_book ethics;
+static struct mail_templates *shipped;
 static char folder[] = "/tmp/endorse-letter-XXXXXX";
 
 static void put(const char *name, const char *head, const char *text, const char *tail)
@@ -55,7 +57,6 @@ static void put(const char *name, const char *head, const char *text, const char
 /* The letter with the shipped texts, or with `text` for rating-thanks.  Free it with g_free(). */
 static char *message_of(const struct effect *effect, const char *keys, const char *text)
 {
-    static struct wf_ethics_book ethics;
     struct wf_policy_book *book = NULL;
     struct wf_error error = {0};
     struct wf_buffer message = {0};
@@ -75,10 +76,10 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
                               .staff_url = "https://staff.example",
                               .mail_from = mail_from,
                               .mail_address = "office@endorse.example"};
-    ck_assert_msg(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error) &&
-                      !mail_templates_load(&courier.templates,
-                                           text ? folder : WF_SOURCE_DIR "/deploy/mail", &error),
-                  "%s", error.text);
+    if (text)
+        ck_assert_msg(!mail_templates_load(&courier.templates, folder, &error), "%s", error.text);
+    else
+        courier.templates = shipped;
     struct mail_look look;
     struct mail_letter letter = {"e", effect, "a@mail.example", recipient, "", &look, NULL, false};
     mail_look_standard(&courier, &effect->mail, &look);
@@ -87,7 +88,8 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
     GString *unwrapped = g_string_new(wf_buffer_string(&message));
     (void)g_string_replace(unwrapped, "=\r\n", "", 0);
     wf_buffer_fini(&message);
-    mail_templates_free(&courier.templates);
+    if (text)
+        mail_templates_free(&courier.templates);
     free(book);
     return g_string_free(unwrapped, false);
 }
@@ -424,6 +426,9 @@ int main(void)
 {
     WF_ASSERT(mkdtemp(folder));
     run_on_folder("cd '" WF_SOURCE_DIR "/deploy' && cp policy/network.conf");
+    struct wf_error error = {0};
+    WF_ASSERT(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error));
+    WF_ASSERT(!mail_templates_load(&shipped, WF_SOURCE_DIR "/deploy/mail", &error));
     Suite *suite = suite_create("mail_letter");
     TCase *cases = tcase_create("SPEC 2.8");
     tcase_add_test(cases, the_html_links_our_addresses_and_keeps_a_name_as_text);
@@ -447,6 +452,7 @@ int main(void)
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
+    mail_templates_free(&shipped);
     run_on_folder("rm -r");
     return failed ? EXIT_FAILURE : EXIT_SUCCESS;
 }
