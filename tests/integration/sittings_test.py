@@ -107,8 +107,15 @@ def retakes_appeals_and_wrong_essays(office):
     says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "appealed, and waits", "asked for a retake on")
     says(page.follow("Correct part one").submit("Correct the score", correct="54", reason="Miscounted"),
          "Passed, 54 of 60", "Appeal being decided.", "They asked for a retake")
+    retake = says(page.follow("Schedule the exam").submit("Save the day"), "Scheduled.", "has no result yet")
+    says(office.registrar.get(office.sitting), "Appeal being decided")
+    for score, words in (("20", "Not passed, 20 of 60"), ("54", "Passed at an earlier sitting")):
+        says(retake.follow("Correct its part one").submit("Correct the score", correct=score, reason="Swapped"), "Scheduled.", words)
+    says(retake.follow("Call off the retake").submit("Call it off", reason="They asked"), "Appeal being decided.", "Passed, 54 of 60")
+    office.mailed("Your retake is called off")
     for act, button in (("withdraw", "Withdraw it"), ("reopen", "Reopen")):
         office.coordinator.get(f"{BASE}/applications/{office.sitter.id}/do/{act}").submit(button, reason="A mistake")
+        assert ("That stopped their appeal" in office.page_of(office.sitter).text) == (act == "withdraw")
     says(office.registrar.get(f"{BASE}/today"), "Essays must be imported again", "closed for a while")
     office.hand_in()
     says(office.page_of(office.sitter), "Appeal being decided.")

@@ -147,6 +147,8 @@ static const struct record_member exam[] = {
     RECORD(30, BOOL, application_exam, are_essays_lost),
     RECORD(31, BOOL, application_exam, is_doubted),
     RECORD(32, INT, application_exam, lost_resolutions),
+    RECORD(33, INT, application_exam, spared),
+    RECORD(34, BOOL, application_exam, was_absent),
 };
 static const struct record_member attempt[] = {
     RECORD(1, INT, application_attempt, number),
@@ -170,6 +172,11 @@ static const struct record_member attempt[] = {
     RECORD(19, BOOL, application_attempt, is_doubted),
     RECORD(20, BOOL, application_attempt, is_appealed),
     RECORD(21, INT, application_attempt, untold),
+    RECORD(22, TEXT, application_attempt, essays),
+    RECORD(23, INT, application_attempt, gained),
+    RECORD(24, INT, application_attempt, spared),
+    RECORD(25, INT, application_attempt, resolved_on),
+    RECORD(26, INT, application_attempt, appealed_on),
 };
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),

@@ -164,6 +164,9 @@ struct application_exam {
     bool are_essays_lost;      /* and they must come again */
     bool is_doubted;           /* a reader's request, or the new reading that it led to, is open */
     uint32_t lost_resolutions; /* those of destroyed papers with the same essays */
+    int32_t
+        spared; /* the parts that left this attempt, since an earlier one passed them after all */
+    bool was_absent; /* a part that arrived overruled an absence from the whole sitting */
     /* These four are 0 where they do not apply. */
     wf_date owed_on;     /* since when a part is missing */
     wf_date ready_on;    /* since when a whole result is held */
@@ -171,7 +174,7 @@ struct application_exam {
     wf_date appealed_on; /* of the appeal that has no answer yet */
 };
 /* Bits for what a letter says of a later reading.  Stored: never change a number. */
-enum exam_news { EXAM_NEWS_APPEAL = 1, EXAM_NEWS_PASS = 2 };
+enum exam_news { EXAM_NEWS_APPEAL = 1, EXAM_NEWS_PASS = 2, EXAM_NEWS_FIRST = 4 };
 /* What lists and reports keep of an attempt. */
 struct application_attempt {
     int32_t number, parts, part_one, part_two, correct, items, score_hundredths, most, appeals;
@@ -183,7 +186,11 @@ struct application_attempt {
     char paper[EXAM_HANDLE + 1];
     uint32_t resolution;
     bool is_doubted, is_appealed;
-    int32_t untold; /* enum exam_news */
+    int32_t untold;               /* enum exam_news */
+    char essays[EXAM_HANDLE + 1]; /* the handle of its own essays, wherever their results go */
+    int32_t gained; /* the parts that were passed elsewhere, or in an attempt that is not kept */
+    int32_t spared;
+    wf_date resolved_on, appealed_on;
 };
 struct application_attempts {
     int32_t count;
@@ -648,6 +655,9 @@ enum application_mail_id {
     X(EXAM_CANCELED, "application-exam-canceled")                                                  \
     X(EXAM_RETAKE, "application-exam-retake")                                                      \
     X(EXAM_APPEAL, "application-exam-appeal")                                                      \
+    X(EXAM_UNCOUNTED, "application-exam-uncounted")                                                \
+    X(EXAM_AMENDED, "application-exam-amended")                                                    \
+    X(EXAM_CALLED_OFF, "application-exam-called-off")                                              \
     X(EXAM_FEEDBACK, "exam-feedback")                                                              \
     X(ENDORSED, "application-endorsed")                                                            \
     X(EMERGING, "application-emerging")                                                            \

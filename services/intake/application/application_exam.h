@@ -43,7 +43,8 @@ static inline int32_t exam_parts_lapsed(const struct application_exam *exam)
     int32_t failed = (exam->part_one == EXAM_NOT_PASSED ? EXAM_ONE : 0) |
                      (exam->part_two == EXAM_NOT_PASSED && !exam->paper[0] ? EXAM_TWO : 0);
     bool has_sat = exam->id[0] && (exam->step == EXAM_SCORING || exam->step == EXAM_FAILED);
-    return has_sat && !exam->parts ? failed & ~exam_parts_in(exam) & ~exam->missed : 0;
+    return has_sat && !exam->parts && !exam->spared ? failed & ~exam_parts_in(exam) & ~exam->missed
+                                                    : 0;
 }
 
 /* Such a deadline failed a part, or ended the application while all of a sitting was missing. */
@@ -74,17 +75,97 @@ static inline bool exam_is_unsettled(const struct application_exam *exam)
     return exam->is_doubted || exam->appealed_on || exam_is_appealed(exam);
 }
 
-/* The same, for any attempt. */
+static inline int32_t exam_parts_with(int32_t one, int32_t two, enum exam_part_state state)
+{
+    return (one == (int32_t)state ? EXAM_ONE : 0) | (two == (int32_t)state ? EXAM_TWO : 0);
+}
+
+static inline int32_t exam_parts_to_pass(const struct application_exam *exam)
+{
+    return EXAM_BOTH & ~exam_parts_with(exam->part_one, exam->part_two, EXAM_PASSED);
+}
+
+/* The last day to ask for a new reading, or WF_NO_DATE.  The time runs from when the examinee got the result. */
+static inline wf_date exam_appeal_until(const struct application_exam *exam, int32_t days)
+{
+    if (!days || exam->resolved_on == WF_NO_DATE)
+        return WF_NO_DATE;
+    return (exam->result_on > exam->resolved_on ? exam->result_on : exam->resolved_on) + days;
+}
+
+/* ---- earlier attempts ---- */
+
+static inline int32_t attempt_parts_in(const struct application_attempt *attempt)
+{
+    return attempt->parts & ((attempt->items ? EXAM_ONE : 0) | (attempt->essays[0] ? EXAM_TWO : 0));
+}
+
+/* The parts that a correction has left without a result so far. */
+static inline int32_t attempt_parts_open(const struct application_attempt *attempt)
+{
+    return exam_parts_with(attempt->part_one, attempt->part_two, EXAM_OPEN) |
+           (attempt->untold & EXAM_NEWS_FIRST ? EXAM_TWO : 0);
+}
+
+static inline int32_t attempt_parts_owed(const struct application_attempt *attempt)
+{
+    return attempt_parts_open(attempt) & ~attempt_parts_in(attempt);
+}
+
+/* The passes that later attempts have from this one. */
+static inline int32_t attempt_passes(const struct application_attempt *attempt)
+{
+    return attempt->gained | (attempt->parts & ~attempt_parts_open(attempt) &
+                              exam_parts_with(attempt->part_one, attempt->part_two, EXAM_PASSED));
+}
+
+/* An earlier attempt may yet pass a part that the examinee lacks. */
+static inline bool exam_awaits_correction(const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        if (attempt_parts_open(&state->attempts.list[i]) & exam_parts_to_pass(&state->exam))
+            return true;
+    }
+    return false;
+}
+
+/* A retake has its day, or had one that was missed, and nothing of it is in. */
+static inline bool exam_is_unsat_retake(const struct application_exam *exam,
+                                        const struct application_attempts *attempts)
+{
+    return attempts->count && (exam->step == EXAM_SCHEDULED || exam->step == EXAM_ELIGIBLE);
+}
+
+static inline bool exam_has_open_appeal(const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        if (state->attempts.list[i].is_appealed)
+            return true;
+    }
+    return state->exam.appealed_on || exam_is_appealed(&state->exam);
+}
+
+/* The result of some attempt can still change. */
 static inline bool exam_awaits_reading(const struct application_state *state)
 {
     for (int32_t i = 0; i < state->attempts.count; i++) {
         if (state->attempts.list[i].is_doubted || state->attempts.list[i].is_appealed)
             return true;
     }
-    return exam_is_unsettled(&state->exam);
+    return exam_is_unsettled(&state->exam) || exam_awaits_correction(state);
 }
 
 void application_sum_up_attempt(const struct application_exam *exam,
                                 struct application_attempt *attempt);
+void application_remember_attempt(struct application_state *state, bool with_paper);
+/* Makes the last remembered attempt the current one.  Passes stay. */
+void application_restore_attempt(struct application_state *state);
+/* It was no attempt, so the later ones move up. */
+void application_drop_attempt(struct application_state *state, struct application_attempt *attempt);
+/* Brings what the remembered attempts carry up to date, and returns the parts that they passed. */
+int32_t application_align_attempts(struct application_state *state);
+
+/* With the bits of the parts, these say what the letter about a corrected earlier attempt tells.  Neither: taken back. */
+enum { EXAM_NOW_PASSED = 8, EXAM_NOW_NOT_PASSED = 16 };
 
 #endif

@@ -63,48 +63,34 @@ static void forget_essays(struct application_exam *exam)
     forget_scores(exam);
 }
 
-/* ---- attempts ---- */
-
-void application_sum_up_attempt(const struct application_exam *exam,
-                                struct application_attempt *attempt)
-{
-    memset(attempt, 0, sizeof *attempt);
-    attempt->number = exam->attempt;
-    attempt->parts =
-        exam_parts_in(exam) | exam_parts_owed(exam) | exam_parts_lapsed(exam) | exam->missed;
-    attempt->part_one = exam->part_one;
-    attempt->part_two = exam->part_two;
-    attempt->correct = exam->part_one == EXAM_OPEN ? 0 : exam->correct;
-    attempt->items = exam->part_one == EXAM_OPEN ? 0 : exam->items;
-    attempt->score_hundredths = exam->score_hundredths;
-    attempt->most = exam->most;
-    attempt->appeals = exam->appeals;
-    attempt->sitting_on = exam->sitting_on;
-    attempt->essays_on = exam->essays_on;
-    attempt->result_on = exam->result_on;
-    attempt->is_elsewhere = application_exam_is_recorded(exam);
-    attempt->is_lapsed = exam_parts_lapsed(exam) != 0;
-    memcpy(attempt->form, exam->form, sizeof attempt->form);
-}
+static void settle(struct application_work *work);
 
 static void remember_attempt(struct application_work *work, bool with_paper)
 {
-    const struct application_exam *exam = &work->after->exam;
-    struct application_attempts *attempts = &work->after->attempts;
-    if (is_of_old(work) || work->after->exam.step != EXAM_FAILED)
-        return;
-    if (attempts->count == EXAM_EARLIER)
-        memmove(attempts->list, attempts->list + 1,
-                (size_t)--attempts->count * sizeof attempts->list[0]);
-    struct application_attempt *attempt = &attempts->list[attempts->count++];
-    application_sum_up_attempt(exam, attempt);
-    memcpy(attempt->id, exam->id, sizeof attempt->id);
-    if (!with_paper || !exam->resolution || exam->is_paper_gone)
-        return;
-    memcpy(attempt->paper, exam->paper, sizeof attempt->paper);
-    attempt->resolution = exam->resolution - exam->lost_resolutions;
-    attempt->is_doubted = exam->is_doubted;
-    attempt->is_appealed = exam_is_appealed(exam);
+    if (!is_of_old(work) && work->after->exam.step == EXAM_FAILED)
+        application_remember_attempt(work->after, with_paper);
+}
+
+/* NULL: the ID is no earlier attempt's.  A result from elsewhere hides them, until it is taken back. */
+static struct application_attempt *earlier_attempt(struct application_work *work, const char *id)
+{
+    struct application_state *after = work->after;
+    if (!id[0] || !after->exam.id[0] || is_current(&after->exam, id))
+        return NULL;
+    for (int32_t i = after->attempts.count - 1; i >= 0; i--) {
+        if (strcmp(after->attempts.list[i].id, id) == 0)
+            return &after->attempts.list[i];
+    }
+    return NULL;
+}
+
+static void call_off_request(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    if (exam->retake_on != WF_NO_DATE && !is_of_old(work))
+        application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, exam->retake_on);
+    exam->retake_on = WF_NO_DATE;
+    exam->retake_parts = 0;
 }
 
 /* ---- sittings ---- */
@@ -127,7 +113,9 @@ static enum application_reason_id may_sit(const struct application_work *work,
     if (exam->step != EXAM_FAILED && exam->parts && exam->retake_from != WF_NO_DATE &&
         wish->on < exam->retake_from)
         return APPLICATION_REASON_RETAKE_EARLY;
-    if (wish->on < work->after->decided_on)
+    /* A retake has its own first day, and a revoked endorsement has moved the day of the decision. */
+    bool is_retake_here = exam->step == EXAM_FAILED && exam->id[0] && !is_of_old(work);
+    if (wish->on < work->after->decided_on && !is_retake_here)
         return APPLICATION_REASON_SITTING_EARLY;
     if (work->after->eligible_until != WF_NO_DATE && wish->on > work->after->eligible_until)
         return APPLICATION_REASON_AFTER_ELIGIBILITY;
@@ -146,10 +134,11 @@ static void begin_attempt(struct application_work *work)
             *part_of(exam, part) = EXAM_OPEN;
     }
     exam->essays_on = 0;
-    if (exam->part_two == EXAM_OPEN)
+    /* Under a result from elsewhere, the handle is that of an earlier attempt. */
+    if (exam->part_two == EXAM_OPEN || (!exam->id[0] && exam->paper[0] && !exam->resolution))
         forget_essays(exam);
     exam->parts = is_of_old(work) ? 0 : exam_parts_owed(exam);
-    exam->missed = exam->result_on = 0;
+    exam->missed = exam->spared = exam->result_on = 0;
     exam->attempt++;
     exam->retake_on = WF_NO_DATE;
     exam->retake_parts = 0;
@@ -168,6 +157,8 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
         exam->step != EXAM_FAILED && !was_canceled && !adds_hold)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     enum application_reason_id reason = may_sit(work, wish);
+    if (reason == APPLICATION_REASON_NONE && !keeps_id && earlier_attempt(work, wish->exam))
+        reason = APPLICATION_REASON_EXAM_ID_USED;
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     if (!moves && !was_canceled)
@@ -176,6 +167,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
     bool is_news = wish->on + application_by_staff(work) > application_today(work) &&
                    !(moves && exam->sitting_on == wish->on);
     exam->owed_on = 0;
+    exam->was_absent = false;
     exam->step = EXAM_SCHEDULED;
     if (adds_hold)
         exam->hold = senders_hold(work);
@@ -219,6 +211,8 @@ static void endorse(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     wf_date today = application_today(work);
+    if (!is_of_old(work))
+        call_off_request(work);
     exam->step = EXAM_OVER;
     work->after->due = 0; /* a passed exam does not run out while a sanction holds up the grant */
     tell_result(work);
@@ -230,7 +224,8 @@ static void decide(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     if (exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN || exam->hold ||
-        exam->is_doubted || exam->appealed_on)
+        exam->is_doubted || exam->appealed_on ||
+        (exam->id[0] && exam_awaits_correction(work->after)))
         return;
     if (!is_of_old(work))
         exam->result_on = application_today(work);
@@ -240,6 +235,11 @@ static void decide(struct application_work *work)
     }
     exam->step = EXAM_FAILED;
     begin_waiting(work);
+    /* A request for a retake outlasts a correction. */
+    if (exam->retake_on != WF_NO_DATE && exam->retake_on >= exam->retake_from)
+        exam->retake_parts = exam_parts_to_pass(exam);
+    else
+        call_off_request(work);
     tell_result(work);
 }
 
@@ -247,8 +247,11 @@ static void decide(struct application_work *work)
 static void begin_scoring(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    if (exam->step == EXAM_ELIGIBLE && !is_of_old(work)) /* they were told that it was no attempt */
+    if (exam->step == EXAM_ELIGIBLE &&
+        !is_of_old(work)) { /* they were told that it was no attempt */
+        exam->was_absent = true;
         application_mail(work, APPLICATION_MAIL_EXAM_COUNTED, exam->sitting_on);
+    }
     exam->step = EXAM_SCORING;
     work->after->due = exam_parts_owed(exam)
                            ? application_end_of(work, exam->sitting_on + work->policy->held_days)
@@ -278,74 +281,36 @@ struct wf_verdict application_rule_tick_exam(struct application_work *work)
     return wf_applied();
 }
 
+static bool is_earlier_part_owed(const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        if (attempt_parts_owed(&state->attempts.list[i]))
+            return state->state == APPLICATION_EXAM_ELIGIBLE;
+    }
+    return false;
+}
+
 void application_mind_exam(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     bool waits = work->after->state == APPLICATION_EXAM_ELIGIBLE && exam_is_under_way(exam);
     if (is_of_old(work))
         return;
+    (void)application_align_attempts(work->after);
     if (waits)
         work->after->due = 0;
-    if (!waits || !exam_parts_owed(exam))
+    wf_date today = application_today(work), since = work->before->exam.owed_on;
+    if (is_earlier_part_owed(work->after))
+        exam->owed_on = since && since < today ? since : today;
+    else if (!waits || !exam_parts_owed(exam))
         exam->owed_on = 0;
-    else if (!exam->owed_on)
+    else if (exam->owed_on < exam->sitting_on)
         exam->owed_on = exam->sitting_on;
     if (!waits || exam->part_one == EXAM_OPEN || exam->part_two == EXAM_OPEN ||
-        exam_is_unsettled(exam))
+        exam_is_unsettled(exam) || exam_awaits_correction(work->after))
         exam->ready_on = 0;
     else if (!exam->ready_on)
         exam->ready_on = application_today(work);
-}
-
-/* ---- an absence, and a hold ---- */
-
-struct wf_verdict application_rule_exam_missed(struct application_work *work)
-{
-    struct application_exam *exam = &work->after->exam;
-    if (!is_current(exam, work->event->is.correction.id))
-        return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
-    if (exam->step == EXAM_ELIGIBLE || (exam->missed && !exam_parts_owed(exam)))
-        return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (!exam_parts_owed(exam))
-        return application_refuse(APPLICATION_REASON_NOTHING_MISSING);
-    if (exam_parts_owed(exam) & EXAM_TWO)
-        exam->are_essays_lost = false;
-    if (!exam_parts_in(exam)) {
-        exam->step = EXAM_ELIGIBLE;
-        work->after->due = 0;
-        leave_time(work, 0);
-        application_corrected(work);
-        application_mail(work, APPLICATION_MAIL_EXAM_CANCELED, exam->sitting_on);
-        return wf_applied();
-    }
-    exam->missed = exam_parts_owed(exam);
-    *part_of(exam, exam->missed == EXAM_ONE ? EXAM_PART_ONE : EXAM_PART_TWO) = EXAM_NOT_PASSED;
-    if (exam->missed == EXAM_ONE)
-        exam->correct = exam->items = 0;
-    decide(work);
-    return wf_applied();
-}
-
-struct wf_verdict application_rule_exam_hold(struct application_work *work)
-{
-    struct application_exam *exam = &work->after->exam;
-    const struct application_sitting *wish = &work->event->is.sitting;
-    int32_t hold = senders_hold(work);
-    if (!exam->id[0] || exam->sitting_on != wish->on)
-        return application_refuse(APPLICATION_REASON_OTHER_SITTING);
-    if (wish->is_held ? exam->hold >= hold : !exam->hold)
-        return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (exam_is_finished(exam))
-        return application_refuse(APPLICATION_REASON_RESULT_OUT);
-    if (exam->hold > hold)
-        return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
-    exam->hold = wish->is_held ? hold : EXAM_NOT_HELD;
-    if (!exam->hold && exam->is_one_untold) {
-        exam->is_one_untold = false;
-        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
-    }
-    decide(work);
-    return wf_applied();
 }
 
 /* ---- taking a part back, SPEC 2.12 ---- */
@@ -380,8 +345,10 @@ static void reopen_parts(struct application_work *work, int32_t parts)
     exam->missed &= ~parts;
     exam->retake_parts = exam->result_on = 0;
     exam->step = exam_parts_in(exam) || is_of_old(work) ? EXAM_SCORING : EXAM_SCHEDULED;
+    if (is_of_old(work))
+        exam->retake_on = WF_NO_DATE;
     if (was_out || is_of_old(work))
-        exam->retake_from = exam->retake_on = after->eligible_until = WF_NO_DATE;
+        exam->retake_from = after->eligible_until = WF_NO_DATE;
     if (is_of_old(work))
         after->due = application_end_of(work, application_today(work) + work->policy->held_days);
     else
@@ -396,6 +363,230 @@ static void take_late(struct application_work *work, int32_t part)
         reopen_parts(work, part);
 }
 
+/* ---- correcting an earlier attempt ---- */
+
+static void tell_amended(struct application_work *work, const struct application_attempt *attempt,
+                         int32_t news)
+{
+    application_mail_about(work, APPLICATION_MAIL_EXAM_AMENDED, attempt->sitting_on, news);
+}
+
+/* Takes away the passes that no earlier attempt gives any more.  A retake that is still to be sat then covers them. */
+static void follow_earlier(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_exam *exam = &after->exam;
+    int32_t carried = EXAM_BOTH & ~exam->parts & ~exam_parts_in(exam);
+    int32_t lost = carried & ~application_align_attempts(after);
+    if (after->attempts.count)
+        lost &= ~exam_parts_to_pass(exam);
+    bool is_absent = exam->step == EXAM_ELIGIBLE;
+    int32_t owed = is_absent || exam->step == EXAM_SCHEDULED || !after->attempts.count
+                       ? lost
+                       : lost & exam->spared;
+    if (lost & EXAM_ONE) {
+        exam->part_one = EXAM_NOT_PASSED;
+        exam->correct = exam->items = exam->sat_one = 0;
+    }
+    if (lost & EXAM_TWO) {
+        exam->part_two = EXAM_NOT_PASSED;
+        forget_essays(exam);
+    }
+    exam->parts |= owed;
+    exam->spared &= ~owed;
+    if (exam->retake_parts)
+        exam->retake_parts |= lost;
+    if (owed || (lost && exam->step == EXAM_OVER))
+        reopen_parts(work, owed);
+    if (is_absent)
+        exam->step = EXAM_ELIGIBLE;
+    settle(work);
+}
+
+static void end_earlier_essays(struct application_work *work, struct application_attempt *attempt)
+{
+    struct application_state *after = work->after;
+    application_push(work, APPLICATION_PAPER_END)->index =
+        (int32_t)(attempt - after->attempts.list) + 1;
+    if (strcmp(after->exam.paper, attempt->essays) == 0)
+        forget_essays(&after->exam);
+    for (int32_t i = 0; i < after->attempts.count; i++) {
+        struct application_attempt *holder = &after->attempts.list[i];
+        if (holder != attempt && strcmp(holder->paper, attempt->essays) != 0)
+            continue;
+        memset(holder->paper, 0, sizeof holder->paper);
+        holder->is_appealed = holder->is_doubted = false;
+        holder->score_hundredths = holder->most = holder->appeals = holder->untold =
+            holder->essays_on = 0;
+        holder->resolution = 0;
+    }
+    memset(attempt->essays, 0, sizeof attempt->essays);
+}
+
+static void reopen_earlier(struct application_work *work, struct application_attempt *attempt,
+                           int32_t part)
+{
+    if (!(attempt_parts_open(attempt) & part))
+        tell_amended(work, attempt, part);
+    attempt->is_lapsed = false;
+    *(part == EXAM_ONE ? &attempt->part_one : &attempt->part_two) = EXAM_OPEN;
+    if (part == EXAM_ONE)
+        attempt->correct = attempt->items = 0;
+    else if (attempt->essays[0])
+        end_earlier_essays(work, attempt);
+}
+
+static struct wf_verdict withdraw_earlier(struct application_work *work,
+                                          struct application_attempt *attempt, int32_t part)
+{
+    const struct application_exam *exam = &work->after->exam;
+    if (!application_by_staff(work))
+        return application_refuse(APPLICATION_REASON_REGISTRAR_ONLY);
+    if (!(attempt_parts_in(attempt) & part))
+        return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
+    if (exam->step == EXAM_OVER && !(attempt_passes(attempt) & part))
+        return application_refuse(APPLICATION_REASON_PASSED_SINCE);
+    reopen_earlier(work, attempt, part);
+    application_corrected(work);
+    follow_earlier(work);
+    return wf_applied();
+}
+
+static struct wf_verdict miss_earlier(struct application_work *work,
+                                      struct application_attempt *attempt)
+{
+    int32_t owed = attempt_parts_owed(attempt);
+    if (!owed)
+        return application_refuse(APPLICATION_REASON_NOTHING_MISSING);
+    if (attempt_parts_in(attempt) || attempt->gained) {
+        *(owed == EXAM_ONE ? &attempt->part_one : &attempt->part_two) = EXAM_NOT_PASSED;
+        tell_amended(work, attempt, owed | EXAM_NOW_NOT_PASSED);
+    } else {
+        application_mail(work, APPLICATION_MAIL_EXAM_UNCOUNTED, attempt->sitting_on);
+        application_drop_attempt(work->after, attempt);
+    }
+    application_corrected(work);
+    follow_earlier(work);
+    return wf_applied();
+}
+
+static struct wf_verdict score_earlier(struct application_work *work,
+                                       struct application_attempt *attempt)
+{
+    struct application_exam *exam = &work->after->exam;
+    const struct application_part *part = &work->event->is.part;
+    const struct wf_edition *edition = application_edition(work, attempt->sitting_on);
+    if (!(attempt->parts & EXAM_ONE))
+        return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
+    if (!edition || part->items != edition->exam_part1_items || part->correct > part->items)
+        return application_refuse(APPLICATION_REASON_PART_ITEMS);
+    int32_t verdict = part->correct >= edition->exam_part1_pass ? EXAM_PASSED : EXAM_NOT_PASSED;
+    bool amends = attempt->items != 0;
+    if (amends && attempt->correct == part->correct)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (amends && (verdict != attempt->part_one || !application_by_staff(work)))
+        return application_refuse(APPLICATION_REASON_PART_DIFFERS);
+    if (!amends && exam->step == EXAM_OVER)
+        return application_refuse(APPLICATION_REASON_PASSED_SINCE);
+    attempt->part_one = verdict;
+    attempt->correct = part->correct;
+    attempt->items = part->items;
+    if (exam->sat_one == attempt->number)
+        exam->correct = part->correct;
+    if (amends)
+        return wf_applied();
+    attempt->is_lapsed = false;
+    tell_amended(work, attempt,
+                 EXAM_ONE | (verdict == EXAM_PASSED ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
+    settle(work);
+    return wf_applied();
+}
+
+static struct wf_verdict unrecord_earlier(struct application_work *work)
+{
+    struct application_attempts *attempts = &work->after->attempts;
+    for (int32_t i = attempts->count - 1; i >= 0; i--) {
+        if (!attempts->list[i].is_elsewhere)
+            continue;
+        tell_amended(work, &attempts->list[i], EXAM_BOTH);
+        application_drop_attempt(work->after, &attempts->list[i]);
+    }
+    if (attempts->count == work->before->attempts.count)
+        return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
+    application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
+    follow_earlier(work);
+    return wf_applied();
+}
+
+/* ---- an absence, and a hold ---- */
+
+static void cancel_sitting(struct application_work *work, enum application_mail_id mail)
+{
+    struct application_state *after = work->after;
+    const struct wf_edition *edition = application_edition(work, application_today(work));
+    after->exam.step = EXAM_ELIGIBLE;
+    after->exam.was_absent = false;
+    after->due = 0;
+    /* A result that was taken back took the last day with it. */
+    if (after->eligible_until == WF_NO_DATE && edition && edition->exam_eligibility_days)
+        after->eligible_until = application_today(work) + edition->exam_eligibility_days;
+    leave_time(work, 0);
+    application_mail(work, mail, after->exam.sitting_on);
+    call_off_request(work);
+}
+
+struct wf_verdict application_rule_exam_missed(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    struct application_attempt *earlier = earlier_attempt(work, work->event->is.correction.id);
+    if (earlier)
+        return miss_earlier(work, earlier);
+    if (!is_current(exam, work->event->is.correction.id))
+        return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
+    if (exam->step == EXAM_ELIGIBLE || (exam->missed && !exam_parts_owed(exam)))
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (!exam_parts_owed(exam))
+        return application_refuse(APPLICATION_REASON_NOTHING_MISSING);
+    if (exam_parts_owed(exam) & EXAM_TWO)
+        exam->are_essays_lost = false;
+    if (!exam_parts_in(exam)) {
+        reopen_parts(work, exam->missed);
+        application_corrected(work);
+        cancel_sitting(work, APPLICATION_MAIL_EXAM_CANCELED);
+        return wf_applied();
+    }
+    exam->missed = exam_parts_owed(exam);
+    *part_of(exam, exam->missed == EXAM_ONE ? EXAM_PART_ONE : EXAM_PART_TWO) = EXAM_NOT_PASSED;
+    if (exam->missed == EXAM_ONE)
+        exam->correct = exam->items = 0;
+    decide(work);
+    return wf_applied();
+}
+
+struct wf_verdict application_rule_exam_hold(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    const struct application_sitting *wish = &work->event->is.sitting;
+    int32_t hold = senders_hold(work);
+    if (!exam->id[0] || exam->sitting_on != wish->on)
+        return application_refuse(APPLICATION_REASON_OTHER_SITTING);
+    if (wish->is_held ? exam->hold >= hold : !exam->hold)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (exam_is_finished(exam))
+        return application_refuse(APPLICATION_REASON_RESULT_OUT);
+    if (exam->hold > hold)
+        return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
+    exam->hold = wish->is_held ? hold : EXAM_NOT_HELD;
+    if (!exam->hold && exam->is_one_untold) {
+        exam->is_one_untold = false;
+        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
+    }
+    decide(work);
+    return wf_applied();
+}
+
+/* ---- a part that was wrong ---- */
+
 struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -405,13 +596,22 @@ struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
     bool has_one = exam->part_one != EXAM_OPEN && exam->sat_one == exam->attempt;
     if (part == EXAM_TWO && is_of_old(work))
         return application_refuse(APPLICATION_REASON_PART_SCORED_HERE);
+    struct application_attempt *earlier = earlier_attempt(work, wish->id);
+    if (earlier)
+        return withdraw_earlier(work, earlier, part);
     if (!is_current(exam, wish->id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
     if (!((exam_parts_in(exam) | unsat | (has_one ? EXAM_ONE : 0)) & part))
         return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
+    if (work->event->is_by_vendor && (exam_is_finished(exam) || exam->appealed_on))
+        return application_refuse(APPLICATION_REASON_REGISTRAR_ONLY);
     /* A part counts as missed only beside one that was taken. */
     reopen_parts(work, part | unsat);
     application_corrected(work);
+    if (exam->was_absent && !exam_parts_in(exam))
+        cancel_sitting(work, APPLICATION_MAIL_EXAM_UNCOUNTED);
+    if (work->after->attempts.count)
+        settle(work);
     return wf_applied();
 }
 
@@ -462,6 +662,9 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     const struct application_part *part = &work->event->is.part;
+    struct application_attempt *earlier = earlier_attempt(work, part->exam);
+    if (earlier && part->part == EXAM_PART_ONE && !work->after->removed_on)
+        return score_earlier(work, earlier);
     bool passed = false;
     enum application_reason_id reason = judge_part_one(work, part, &passed);
     /* Staff correct a score in place if its verdict stays, since nothing rests on the number. */
@@ -498,6 +701,16 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
 
 /* ---- part two ---- */
 
+static enum application_reason_id judge_form(const struct application_work *work)
+{
+    const struct application_essay *essay = &work->event->is.essay;
+    if (!essay->form_known || !(essay->form_categories >> work->after->registration.category & 1))
+        return APPLICATION_REASON_FORM_UNKNOWN;
+    if (essay->answers != essay->prompts)
+        return APPLICATION_REASON_ANSWERS_DIFFER;
+    return APPLICATION_REASON_NONE;
+}
+
 static enum application_reason_id may_hand_in(const struct application_work *work)
 {
     const struct application_exam *exam = &work->after->exam;
@@ -510,20 +723,43 @@ static enum application_reason_id may_hand_in(const struct application_work *wor
         return APPLICATION_REASON_PART_PASSED;
     if ((exam->part_two != EXAM_OPEN || exam->paper[0]) && !exam->are_essays_lost)
         return APPLICATION_REASON_ESSAY_TWICE;
-    if (!essay->form_known || !(essay->form_categories >> work->after->registration.category & 1))
-        return APPLICATION_REASON_FORM_UNKNOWN;
-    if (essay->answers != essay->prompts)
-        return APPLICATION_REASON_ANSWERS_DIFFER;
-    return APPLICATION_REASON_NONE;
+    return judge_form(work);
+}
+
+static struct wf_verdict hand_in_earlier(struct application_work *work,
+                                         struct application_attempt *attempt)
+{
+    const struct application_essay *essay = &work->event->is.essay;
+    enum application_reason_id reason = attempt->parts & ~attempt_parts_in(attempt) & EXAM_TWO
+                                            ? judge_form(work)
+                                            : APPLICATION_REASON_ESSAY_TWICE;
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
+    reopen_earlier(work, attempt, EXAM_TWO);
+    memcpy(attempt->essays, essay->handle, sizeof attempt->essays);
+    memcpy(attempt->paper, essay->handle, sizeof attempt->paper);
+    memcpy(attempt->form, essay->form, sizeof attempt->form);
+    attempt->essays_on = application_today(work);
+    application_push(work, APPLICATION_PAPER);
+    return wf_applied();
 }
 
 struct wf_verdict application_rule_exam_essay(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
+    struct application_attempt *earlier = earlier_attempt(work, work->event->is.essay.exam);
+    if (earlier)
+        return hand_in_earlier(work, earlier);
     take_late(work, EXAM_TWO);
     enum application_reason_id reason = may_hand_in(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
+    for (int32_t i = 0; exam->paper[0] && i < work->after->attempts.count; i++) {
+        char *essays = work->after->attempts.list[i].essays;
+        if (strcmp(essays, exam->paper) ==
+            0) /* they were lost, and this attempt only carries them */
+            memcpy(essays, work->event->is.essay.handle, sizeof exam->paper);
+    }
     memcpy(exam->paper, work->event->is.essay.handle, sizeof exam->paper);
     memcpy(exam->form, work->event->is.essay.form, sizeof exam->form);
     exam->are_essays_lost = exam->is_paper_gone = false;
@@ -552,11 +788,11 @@ static void leave_time_to_retake(struct application_work *work)
 }
 
 /* Returns the day of a requested retake that is no longer needed, or WF_NO_DATE. */
-static wf_date drop_request(struct application_exam *exam)
+static wf_date drop_request(struct application_exam *exam, int32_t part)
 {
     wf_date day = exam->retake_on;
-    exam->retake_parts &= ~EXAM_TWO;
-    if (exam->retake_parts)
+    exam->retake_parts &= ~part;
+    if (exam->retake_parts || exam->step != EXAM_FAILED)
         return WF_NO_DATE;
     exam->retake_on = WF_NO_DATE;
     return day;
@@ -572,27 +808,53 @@ static void announce_again(struct application_work *work)
 }
 
 /* A retake that is called off was no attempt. */
-static void return_to_last_attempt(struct application_state *after)
+static void return_to_last_attempt(struct application_work *work)
 {
-    struct application_exam *exam = &after->exam;
-    struct application_attempt *last = &after->attempts.list[--after->attempts.count];
-    exam->step = EXAM_FAILED;
-    exam->hold = EXAM_NOT_HELD;
-    exam->attempt = last->number;
-    exam->parts = last->parts;
-    exam->sitting_on = last->sitting_on;
-    exam->result_on = last->result_on;
-    exam->essays_on = strcmp(last->paper, exam->paper) == 0 ? last->essays_on : 0;
-    memcpy(exam->id, last->id, sizeof exam->id);
-    memset(last, 0, sizeof *last);
+    struct application_exam *exam = &work->after->exam;
+    call_off_request(work);
+    application_restore_attempt(work->after);
+    if (exam->step != EXAM_FAILED)
+        exam->retake_from = WF_NO_DATE;
+    else if (exam->retake_from == WF_NO_DATE)
+        begin_waiting(work);
+    else
+        leave_time_to_retake(work);
+}
+
+/* An earlier attempt has passed the part.  Returns the day of a retake that has nothing left to test, or WF_NO_DATE. */
+static wf_date spare_part(struct application_work *work, int32_t part)
+{
+    struct application_exam *exam = &work->after->exam;
+    wf_date called_off = drop_request(exam, part);
+    exam->spared |= exam->parts & part;
+    exam->missed &= ~part;
+    exam->parts &= ~part;
+    if (!exam_is_finished(exam) && !exam->parts) {
+        if (exam_is_under_way(exam))
+            called_off = exam->sitting_on;
+        return_to_last_attempt(work);
+    } else if (exam->step == EXAM_SCORING && exam_parts_owed(exam)) {
+        exam->step = exam_parts_in(exam) ? EXAM_SCORING : EXAM_SCHEDULED;
+    }
+    return called_off;
+}
+
+static wf_date carry_score(struct application_work *work, const struct application_attempt *attempt)
+{
+    struct application_exam *exam = &work->after->exam;
+    exam->part_one = EXAM_PASSED;
+    exam->sat_one = attempt->number;
+    exam->correct = attempt->correct;
+    exam->items = attempt->items;
+    exam->is_one_untold = false;
+    return spare_part(work, EXAM_ONE);
 }
 
 /* The earlier pass takes the place of any later essays. */
-static void carry_pass(struct application_work *work, const struct application_attempt *attempt,
-                       int32_t news)
+static wf_date carry_essays(struct application_work *work,
+                            const struct application_attempt *attempt)
 {
     struct application_exam *exam = &work->after->exam;
-    wf_date called_off = drop_request(exam);
     if (exam->paper[0] && strcmp(exam->paper, attempt->paper) != 0)
         application_push(work, APPLICATION_PAPER_END);
     forget_essays(exam);
@@ -603,21 +865,39 @@ static void carry_pass(struct application_work *work, const struct application_a
     exam->score_hundredths = attempt->score_hundredths;
     exam->most = attempt->most;
     exam->appeals = attempt->appeals;
-    exam->missed &= ~EXAM_TWO;
-    exam->parts &= ~EXAM_TWO;
-    if (!exam_is_finished(exam) && !exam->parts) {
-        if (exam_is_under_way(exam))
-            called_off = exam->sitting_on;
-        return_to_last_attempt(work->after);
-    } else if (exam->step == EXAM_SCORING && exam->part_one == EXAM_OPEN) {
-        exam->step = EXAM_SCHEDULED;
-    }
-    application_mail_reading(work, news | EXAM_NEWS_PASS, called_off);
-    if (exam->step == EXAM_FAILED)
+    return spare_part(work, EXAM_TWO);
+}
+
+static void tell_carried(struct application_work *work, wf_date called_off)
+{
+    if (called_off != WF_NO_DATE)
+        application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, called_off);
+    if (work->after->exam.step == EXAM_FAILED)
         announce_again(work);
 }
 
-/* Acts on what earlier papers brought, and ends the waits that are over. */
+static void settle_essays(struct application_work *work, struct application_attempt *attempt)
+{
+    const struct application_exam *exam = &work->after->exam;
+    int32_t news = attempt->untold;
+    bool passed = attempt->paper[0] && attempt->part_two == EXAM_PASSED;
+    bool carries = passed && (exam->part_two != EXAM_PASSED || (news && exam_is_under_way(exam)));
+    if (news & EXAM_NEWS_FIRST && attempt->is_doubted)
+        return;
+    attempt->untold = 0;
+    if (news & EXAM_NEWS_FIRST) {
+        tell_amended(work, attempt, EXAM_TWO | (passed ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
+        if (carries)
+            tell_carried(work, carry_essays(work, attempt));
+    } else if (carries) {
+        application_mail_reading(work, news | EXAM_NEWS_PASS, carry_essays(work, attempt));
+        tell_carried(work, WF_NO_DATE);
+    } else if (news & EXAM_NEWS_APPEAL) {
+        application_mail_reading(work, news, WF_NO_DATE);
+    }
+}
+
+/* Acts on what earlier attempts brought, and ends the waits that are over. */
 static void settle(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -626,13 +906,12 @@ static void settle(struct application_work *work)
         return;
     for (int32_t i = 0; i < after->attempts.count && exam->step != EXAM_OVER; i++) {
         struct application_attempt *attempt = &after->attempts.list[i];
-        int32_t news = attempt->untold;
-        bool is_needed = exam->part_two != EXAM_PASSED || (news && exam_is_under_way(exam));
-        attempt->untold = 0;
-        if (attempt->paper[0] && attempt->part_two == EXAM_PASSED && is_needed)
-            carry_pass(work, attempt, news);
-        else if (news & EXAM_NEWS_APPEAL)
-            application_mail_reading(work, news, WF_NO_DATE);
+        /* A held score gives way whatever it is, or the letters would tell it. */
+        if (attempt_passes(attempt) & EXAM_ONE &&
+            (exam->part_one != EXAM_PASSED || exam->is_one_untold))
+            tell_carried(work, carry_score(work, attempt));
+        if (i < after->attempts.count && exam->step != EXAM_OVER)
+            settle_essays(work, attempt);
     }
     if (exam_is_under_way(exam))
         decide(work);
@@ -680,6 +959,12 @@ static const struct application_attempt *take_earlier_result(struct application_
             attempt->is_doubted = result->is_doubted;
         if (!result->resolution)
             return attempt;
+        if (attempt->part_two == EXAM_OPEN) {
+            attempt->untold |= EXAM_NEWS_FIRST;
+            attempt->part_two = EXAM_NOT_PASSED;
+            attempt->most = result->most;
+        }
+        attempt->resolved_on = application_today(work);
         if (attempt->is_appealed)
             attempt->untold |= EXAM_NEWS_APPEAL;
         if (result->passed && attempt->part_two != EXAM_PASSED) {
@@ -708,7 +993,7 @@ static void tell_later_result(struct application_work *work)
         if (news && (is_carried || was->appealed_on) && !is_of_old(work))
             application_mail_reading(work, news, WF_NO_DATE);
     } else if (news) {
-        wf_date called_off = passes && !is_of_old(work) ? drop_request(exam) : WF_NO_DATE;
+        wf_date called_off = passes && !is_of_old(work) ? drop_request(exam, EXAM_TWO) : WF_NO_DATE;
         if (!is_appeal || called_off != WF_NO_DATE)
             application_mail_reading(work, news, called_off);
         announce_again(work);
@@ -778,6 +1063,8 @@ static void set_exam_aside(struct application_state *after)
 {
     struct application_exam *exam = &after->exam;
     after->exam_here = *exam;
+    after->exam_here.retake_on = WF_NO_DATE;
+    after->exam_here.retake_parts = exam->spared = 0;
     memset(exam->id, 0, sizeof exam->id);
     exam->correct = exam->items = exam->essays_on = exam->parts = exam->missed = 0;
     exam->hold = EXAM_NOT_HELD;
@@ -807,11 +1094,29 @@ struct wf_verdict application_rule_exam_recorded(struct application_work *work)
     }
     exam->attempt += !was_canceled;
     exam->sitting_on = result->on;
-    exam->retake_on = WF_NO_DATE;
+    if (is_of_old(work))
+        exam->retake_on = WF_NO_DATE;
     exam->retake_parts = 0;
     work->after->noticed_at[NOTICE_EXAM] = 0;
     decide(work);
     return wf_applied();
+}
+
+/* After a retake was called off, only the list of attempts has the last one that was made here. */
+static void find_exam_here(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_attempts *attempts = &after->attempts;
+    while (attempts->count && attempts->list[attempts->count - 1].is_elsewhere)
+        memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
+    if (!attempts->count)
+        return;
+    forget_essays(&after->exam);
+    after->exam.part_one = after->exam.part_two = EXAM_OPEN;
+    after->exam.retake_from = WF_NO_DATE;
+    return_to_last_attempt(work);
+    after->exam_here = after->exam;
+    after->due = work->before->due;
 }
 
 struct wf_verdict application_rule_exam_unrecorded(struct application_work *work)
@@ -819,7 +1124,10 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     struct application_state *after = work->after;
     wf_date today = application_today(work);
     if (!application_exam_is_recorded(&after->exam))
-        return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
+        return unrecord_earlier(work);
+    call_off_request(work);
+    if (!after->exam_here.attempt)
+        find_exam_here(work);
     bool stands = has_passed(&after->exam_here); /* by a later reading */
     if (stands)
         after->exam_here.step = EXAM_OVER;
@@ -836,12 +1144,17 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     struct application_attempts *attempts = &after->attempts;
     while (attempts->count && attempts->list[attempts->count - 1].number >= after->exam.attempt)
         memset(&attempts->list[--attempts->count], 0, sizeof attempts->list[0]);
-    if (stands)
+    if (stands) {
+        if (after->state == APPLICATION_EXAM_ELIGIBLE && work->before->exam.step != EXAM_OVER)
+            endorse(work);
         return wf_applied();
+    }
     leave_time(work, 0);
     if (after->portal[0])
         application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
     application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, today);
+    if (attempts->count)
+        settle(work);
     return wf_applied();
 }
 
@@ -888,6 +1201,25 @@ struct wf_verdict application_rule_exam_retake(struct application_work *work)
     return wf_applied();
 }
 
+struct wf_verdict application_rule_retake_called_off(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_exam *exam = &after->exam;
+    if (exam->retake_on != WF_NO_DATE) {
+        call_off_request(work);
+    } else if (exam_is_unsat_retake(exam, &after->attempts)) {
+        application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, exam->sitting_on);
+        return_to_last_attempt(work);
+    } else {
+        return application_refuse(after->attempts.count && has_results(exam)
+                                      ? APPLICATION_REASON_RETAKE_SAT
+                                      : APPLICATION_REASON_NO_RETAKE);
+    }
+    application_corrected_as(work, APPLICATION_EVENT_EXAM_MISSED);
+    settle(work);
+    return wf_applied();
+}
+
 /* endorse-exam keeps the text a week longer, so an appeal accepted here still finds it. */
 static bool is_text_gone(const struct application_work *work)
 {
@@ -906,17 +1238,25 @@ struct wf_verdict application_rule_exam_appeal(struct application_work *work)
         return application_refuse(APPLICATION_REASON_NOTHING_FAILED);
     if (exam->appeals >> appeal->kind & 1)
         return application_refuse(APPLICATION_REASON_APPEAL_TWICE);
-    if ((exam->is_paper_gone || appeal->kind == APPEAL_RESCORE) && is_text_gone(work))
+    bool lacks_text = (exam->is_paper_gone || appeal->kind == APPEAL_RESCORE) && is_text_gone(work);
+    if (lacks_text &&
+        application_today(work) > exam_appeal_until(exam, work->policy->keep_text_days))
         return application_refuse(APPLICATION_REASON_APPEAL_LATE);
     if (exam->appealed_on) /* endorse-exam takes one at a time */
         return application_refuse(APPLICATION_REASON_APPEAL_OPEN);
     if (!is_of_old(work))
         exam->appealed_on = application_today(work);
     exam->appeals |= 1 << appeal->kind;
+    /* The result went out late, so the appeal is in time, and the essays must come again. */
+    if (lacks_text && !exam->is_paper_gone) {
+        application_push(work, APPLICATION_PAPER_END);
+        exam->is_paper_gone = true;
+    }
     exam->are_essays_lost = exam->is_paper_gone;
     if (!exam->is_paper_gone)
         application_push(work, APPLICATION_PAPER_APPEAL)->index = appeal->kind;
     application_tell(work, INTAKE_OUTCOME_EXAM_APPEAL, appeal->kind);
-    application_mail(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work));
+    application_mail_about(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work),
+                           appeal->kind);
     return wf_applied();
 }

@@ -63,7 +63,7 @@ void application_send_paper(struct wf_plan *plan, const struct application_state
         (ProtobufCBinaryData){.len = essay->sealed_size, .data = (uint8_t *)essay->sealed};
     message.n_people = people.count;
     message.people = people.list;
-    wf_plan_send(plan, WF_MESSAGE_PAPER_RECEIVED, after->exam.paper, &message.base);
+    wf_plan_send(plan, WF_MESSAGE_PAPER_RECEIVED, essay->handle, &message.base);
 }
 
 void application_appeal_paper(struct wf_plan *plan, const struct application_state *after,
@@ -74,13 +74,13 @@ void application_appeal_paper(struct wf_plan *plan, const struct application_sta
     wf_plan_send(plan, WF_MESSAGE_PAPER_APPEAL_WANTED, after->exam.paper, &message.base);
 }
 
-void application_end_paper(struct wf_plan *plan, const struct application_state *before,
+void application_end_paper(struct wf_plan *plan, const char *handle,
                            enum application_state_id state)
 {
     Endorse__V1__PaperEnded message = ENDORSE__V1__PAPER_ENDED__INIT;
     message.reason = (char *)application_state_name(
         application_state_is_final(state) ? state : APPLICATION_WITHDRAWN);
-    wf_plan_send(plan, WF_MESSAGE_PAPER_ENDED, before->exam.paper, &message.base);
+    wf_plan_send(plan, WF_MESSAGE_PAPER_ENDED, handle, &message.base);
 }
 
 /* ---- to the portal ---- */

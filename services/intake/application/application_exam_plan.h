@@ -14,7 +14,7 @@ void application_send_paper(struct wf_plan *plan, const struct application_state
                             const struct application_event *event);
 void application_appeal_paper(struct wf_plan *plan, const struct application_state *after,
                               int32_t kind);
-void application_end_paper(struct wf_plan *plan, const struct application_state *before,
+void application_end_paper(struct wf_plan *plan, const char *handle,
                            enum application_state_id state);
 
 /* The data of the exam's outcomes. */

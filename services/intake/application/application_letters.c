@@ -394,8 +394,7 @@ static void put_retake(struct draft *draft, const char *next, const char *notice
 static void put_appeal(struct draft *draft)
 {
     const struct application_exam *exam = &draft->state->exam;
-    int32_t days = draft->policy->keep_text_days;
-    wf_date last = days && exam->resolved_on != WF_NO_DATE ? exam->resolved_on + days : WF_NO_DATE;
+    wf_date last = exam_appeal_until(exam, draft->policy->keep_text_days);
     bool clerical = !(exam->appeals >> APPEAL_CLERICAL & 1);
     bool rescore =
         !(exam->appeals >> APPEAL_RESCORE & 1) && (last == WF_NO_DATE || last >= draft->today);
@@ -425,6 +424,10 @@ static void put_exam(struct draft *draft, bool is_appeal)
         put(draft, "congratulations", TEXT_CONGRATULATIONS);
         put(draft, "next",
             requirements_bar(draft->state) == SANCTION_NONE ? TEXT_EXAM_DONE : TEXT_EXAM_PAUSED);
+    } else if (exam->retake_parts) {
+        put(draft, "next", TEXT_REQUEST_STANDS);
+        put_day(draft, "retake-on", exam->retake_on);
+        put_appeal(draft);
     } else {
         put_retake(draft, "next", "retake-notice", application_locale(draft->policy, draft->state));
         put_retake(draft, "next-es", "retake-notice-es", SPANISH);
@@ -443,6 +446,40 @@ static void put_rescored(struct draft *draft, const struct application_effect *e
     put_day(draft, "retake-on", effect->day);
     if (passed)
         put_day(draft, "sitting-on", exam_is_under_way(exam) ? exam->sitting_on : exam->retake_on);
+    else if (exam->step == EXAM_SCHEDULED && exam->sitting_on >= draft->today)
+        put_day(draft, "stays-on", exam->sitting_on);
+}
+
+static void put_part_names(struct draft *draft, const char *name, int32_t parts)
+{
+    put(draft, name,
+        parts == EXAM_ONE   ? TEXT_NAME_ONE
+        : parts == EXAM_TWO ? TEXT_NAME_TWO
+                            : TEXT_NAME_BOTH);
+}
+
+static void put_amended(struct draft *draft, const struct application_effect *effect)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    bool has_result = effect->index & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED);
+    put_day(draft, "sitting-on", effect->day);
+    put_part_names(draft, has_result ? "part" : "taken-back", effect->index & EXAM_BOTH);
+    if (has_result)
+        put(draft, "result", effect->index & EXAM_NOW_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED);
+    if (exam->step == EXAM_SCHEDULED && exam->sitting_on >= draft->today) {
+        put_day(draft, "stays-on", exam->sitting_on);
+        put_part_names(draft, "covers", exam_parts_owed(exam));
+    }
+}
+
+static void put_called_off(struct draft *draft, wf_date day)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    put_day(draft, exam->step == EXAM_OVER ? "needless-on" : "retake-on", day);
+    if (exam->step != EXAM_FAILED)
+        return;
+    put_day(draft, "retake-from", MAX(exam->retake_from, draft->today));
+    put_day(draft, "eligible-until", draft->state->eligible_until);
 }
 
 /* ---- each letter ---- */
@@ -487,11 +524,29 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "eligible-until", effect->day);
         (void)put_reasons(draft, false);
         break;
-    case APPLICATION_MAIL_EXAM_SCHEDULED:
     case APPLICATION_MAIL_EXAM_MOVED:
     case APPLICATION_MAIL_EXAM_COUNTED:
+        put_day(draft, "sitting-on", effect->day);
+        break;
+    case APPLICATION_MAIL_EXAM_SCHEDULED:
+        put_day(draft, "sitting-on", effect->day);
+        if (state->exam.attempt > 1)
+            put_part_names(draft, "covers", exam_parts_owed(&state->exam));
+        break;
     case APPLICATION_MAIL_EXAM_RETAKE:
         put_day(draft, "sitting-on", effect->day);
+        put_part_names(draft, "part", exam_parts_to_pass(&state->exam));
+        break;
+    case APPLICATION_MAIL_EXAM_AMENDED:
+        put_amended(draft, effect);
+        break;
+    case APPLICATION_MAIL_EXAM_CALLED_OFF:
+        put_called_off(draft, effect->day);
+        break;
+    case APPLICATION_MAIL_EXAM_UNCOUNTED:
+        put_day(draft, "sitting-on", effect->day);
+        if (state->exam.step == EXAM_ELIGIBLE)
+            put_day(draft, "eligible-until", state->eligible_until);
         break;
     case APPLICATION_MAIL_EXAM_CANCELED:
         put_day(draft, "sitting-on", effect->day);
@@ -499,6 +554,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_EXAM_APPEAL:
         put_day(draft, "appealed-on", effect->day);
+        put(draft, "appeal",
+            effect->index == APPEAL_CLERICAL ? TEXT_APPEAL_CLERICAL : TEXT_APPEAL_RESCORE);
+        put_day(draft, "retake-on", state->exam.retake_on);
         break;
     case APPLICATION_MAIL_EXAM_RESCORED:
         put_rescored(draft, effect);

@@ -61,6 +61,12 @@ void application_mail_reading(struct application_work *work, int32_t news, wf_da
     push_mail(work, APPLICATION_MAIL_EXAM_RESCORED, called_off, news);
 }
 
+void application_mail_about(struct application_work *work, enum application_mail_id mail,
+                            wf_date day, int32_t about)
+{
+    push_mail(work, mail, day, about);
+}
+
 bool application_is_with_reviewers(enum application_state_id state)
 {
     return state == APPLICATION_SUBMITTED || state == APPLICATION_UNDER_REVIEW;

@@ -428,7 +428,12 @@ static void carry_out(struct planning *planning, const struct application_effect
         application_appeal_paper(planning->outcomes.plan, planning->after, effect->index);
         break;
     case APPLICATION_PAPER_END:
-        application_end_paper(planning->outcomes.plan, planning->before, planning->after->state);
+        /* The index counts the earlier attempts from 1. */
+        application_end_paper(planning->outcomes.plan,
+                              effect->index
+                                  ? planning->before->attempts.list[effect->index - 1].essays
+                                  : planning->before->exam.paper,
+                              planning->after->state);
         break;
     case APPLICATION_EFFECT_NONE:
         break;

@@ -228,7 +228,7 @@ void application_removal_plan(struct wf_plan *plan, const char *id,
     Endorse__V1__ApplicationRemoval again = ENDORSE__V1__APPLICATION_REMOVAL__INIT;
     again.keeps_amounts = true;
     if (after->removed_on && before->exam.paper[0])
-        application_end_paper(plan, before, before->state);
+        application_end_paper(plan, before->exam.paper, before->state);
     if (after->removed_on)
         wf_plan_send(plan, WF_MESSAGE_APPLICATION_ERASED, id, &empty.base);
     else if (after->ratings_removed_on)

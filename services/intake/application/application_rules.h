@@ -54,13 +54,17 @@ application_rule_f application_rule_entry_late, application_rule_entry,
 /* application_exam_core.c */
 application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
     application_rule_exam_part, application_rule_part_withdrawn, application_rule_exam_recorded,
-    application_rule_exam_unrecorded, application_rule_exam_essay, application_rule_paper_result,
-    application_rule_exam_retake, application_rule_exam_appeal, application_rule_exam_missed,
-    application_rule_exam_hold, application_rule_lapse_undone;
+    application_rule_retake_called_off, application_rule_exam_unrecorded,
+    application_rule_exam_essay, application_rule_paper_result, application_rule_exam_retake,
+    application_rule_exam_appeal, application_rule_exam_missed, application_rule_exam_hold,
+    application_rule_lapse_undone;
 /* After each step: no deadline runs while the examinee waits for us, and each such wait has its first day. */
 void application_mind_exam(struct application_work *work);
 /* `news` is of enum exam_news.  `called_off` is the day of a retake, or WF_NO_DATE. */
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);
+/* A letter about the exam that names parts or a kind of appeal. */
+void application_mail_about(struct application_work *work, enum application_mail_id mail,
+                            wf_date day, int32_t about);
 /* After a reopening: closing destroyed the paper, and an earlier one may have brought a result since. */
 void application_resume_exam(struct application_work *work);
 /* application_letters_core.c */

@@ -157,6 +157,15 @@ static void fill_exam(struct wf_payload_reader *reader, const Endorse__V1__FileA
     event->is.correction.part = parts_passed(from->requirement);
 }
 
+/* The item "retake" takes back a retake, and no item the results from elsewhere. */
+static void fill_exam_undone(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                             struct application_event *event)
+{
+    fill_correction(reader, from, event);
+    if (strcmp(from->item_id, "retake") == 0)
+        event->kind = APPLICATION_EVENT_RETAKE_CALLED_OFF;
+}
+
 #define KIND(name) ENDORSE__V1__FILE_ACT_KIND__FILE_##name
 static const struct act_row {
     Endorse__V1__FileActKind kind;
@@ -186,7 +195,7 @@ static const struct act_row {
     {KIND(REFUND), false, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(REFUND), true, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(EXAM), false, APPLICATION_EVENT_EXAM_RECORDED, fill_exam},
-    {KIND(EXAM), true, APPLICATION_EVENT_EXAM_UNRECORDED, fill_correction},
+    {KIND(EXAM), true, APPLICATION_EVENT_EXAM_UNRECORDED, fill_exam_undone},
     {KIND(REOPEN), false, APPLICATION_EVENT_REOPENED, fill_correction},
     {KIND(CORRECT), false, APPLICATION_EVENT_CATEGORY, fill_registration},
 };

@@ -450,6 +450,9 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_EXAM_RECORDED:
         wf_say(out, TEXT_EXAM_RECORDED, {"date", wf_day(locale, is->correction.on)});
         break;
+    case APPLICATION_EVENT_RETAKE_CALLED_OFF:
+        wf_buffer_text(out, TEXT_RETAKE_CALLED_OFF);
+        break;
     case APPLICATION_EVENT_EXAM_UNRECORDED:
         wf_buffer_text(out, TEXT_EXAM_UNRECORDED);
         break;

@@ -395,7 +395,8 @@ static struct read_place place_in_exam(const struct read_asked *asked,
             "exam", "exam-lapsed", "me", NULL, start_of(asked, exam->sitting_on), 0};
     if (exam->are_essays_lost)
         return (struct read_place){"exam", "exam-lost", "me", NULL, brief->since, 0};
-    if (exam_is_under_way(exam) && exam_parts_owed(exam) && owed_on < asked->today)
+    if ((exam->owed_on || (exam_is_under_way(exam) && exam_parts_owed(exam))) &&
+        owed_on < asked->today)
         return (struct read_place){
             "exam", "exam-results",           is_alone || owed_on <= late ? "me" : "exam",
             NULL,   start_of(asked, owed_on), 0};

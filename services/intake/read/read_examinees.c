@@ -61,6 +61,8 @@ static const char *stage_of(const struct row *row, wf_date today)
                                                                                    : "appeal";
     if (is_open && exam->retake_parts)
         return "retake";
+    if (state == APPLICATION_WITHDRAWN && (exam_is_appealed(exam) || exam->retake_parts))
+        return "closed";
     if (exam_is_finished(exam))
         return exam->step == EXAM_OVER ? "passed" : "not-passed";
     if (!is_open)
@@ -68,6 +70,27 @@ static const char *stage_of(const struct row *row, wf_date today)
     if (exam->step == EXAM_ELIGIBLE)
         return exam->attempt ? "absent" : "waiting";
     return stage_under_way(exam, today);
+}
+
+static const char *earlier_stage(const struct row *row, wf_date today)
+{
+    const struct application_attempt *attempt = &row->attempt;
+    if (!attempt_parts_open(attempt) && !attempt->is_appealed)
+        return attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED ? "passed"
+                                                                                    : "not-passed";
+    if (row->brief->state != APPLICATION_EXAM_ELIGIBLE)
+        return "closed";
+    if (attempt_parts_owed(attempt))
+        return "missing";
+    if (today >= MAX(attempt->appealed_on, attempt->essays_on) + EXAM_SLOW_DAYS)
+        return "slow";
+    return attempt->is_appealed ? "appeal" : "scoring";
+}
+
+static bool can_correct(const struct row *row)
+{
+    return row->brief->state == APPLICATION_EXAM_ELIGIBLE ||
+           (row->brief->state == APPLICATION_ENDORSED && row->kept->can_reopen);
 }
 
 static bool is_open(const struct row *row)
@@ -98,7 +121,8 @@ static bool picks_waiting(const struct listing *listing, const struct row *row)
 
 static bool picks_finished(const struct listing *listing, const struct row *row)
 {
-    return (row->is_earlier || exam_is_finished(&row->kept->exam)) &&
+    return (row->is_earlier ? !attempt_parts_open(&row->attempt)
+                            : exam_is_finished(&row->kept->exam)) &&
            row->attempt.sitting_on >= listing->from && row->attempt.sitting_on <= listing->until;
 }
 
@@ -156,12 +180,15 @@ static void take_file(void *context, const char *id, const struct read_brief *br
         row.attempt.part_two = EXAM_OPEN;
         row.attempt.score_hundredths = row.attempt.most = 0;
     }
-    row.stage = stage_of(&row, wf_policy_local_date(book, row.association, listing->asked.now));
+    wf_date today = wf_policy_local_date(book, row.association, listing->asked.now);
+    row.stage = stage_of(&row, today);
     offer(listing, &row);
     row.is_earlier = true;
-    row.stage = "not-passed";
     for (int32_t i = 0; i < row.kept->attempts.count; i++) {
         row.attempt = row.kept->attempts.list[i];
+        if (attempt_parts_open(&row.attempt) & EXAM_TWO)
+            row.attempt.part_two = EXAM_OPEN;
+        row.stage = earlier_stage(&row, today);
         offer(listing, &row);
     }
 }
@@ -188,7 +215,7 @@ static json_t *row_json(const struct listing *listing, const struct row *row)
                                                                          : TO_REGISTRAR,
                                   listing->asked.intake, row};
     json_t *shown = attempt_view(&at, 0);
-    wf_show_f *const more[] = {examinee_view, current_view, open_view, failed_view};
+    wf_show_f *const more[] = {examinee_view, current_view, earlier_view, open_view, failed_view};
     for (size_t i = 0; i < G_N_ELEMENTS(more); i++) {
         json_auto_t *members = more[i](&at, 0);
         if (members)

@@ -121,9 +121,28 @@ static const struct staff_row forms[] = {
 #include "sittings_forms.def"
     {0}};
 
-void sittings_form(struct page *page)
+/* A form is about the current attempt, unless it names an earlier one by its day. */
+static json_t *open_attempt(struct page *page)
 {
     json_t *examinee = sittings_open_examinee(page);
+    const char *on = page_field(page, "of");
+    if (!examinee || !on[0] || strcmp(on, wf_text_in(examinee, "on")) == 0)
+        return examinee;
+    const json_t *earlier = json_object_get(examinee, "earlier");
+    for (size_t i = 0; i < json_array_size(earlier); i++) {
+        json_t *attempt = json_array_get(earlier, i);
+        if (strcmp(on, wf_text_in(attempt, "on")) == 0) {
+            wf_put_text(attempt, "url", wf_text_in(examinee, "url"));
+            return attempt;
+        }
+    }
+    page_done(page, wf_text_in(examinee, "url"), TEXT_MOVED_ON);
+    return NULL;
+}
+
+void sittings_form(struct page *page)
+{
+    json_t *examinee = open_attempt(page);
     struct staff_form form = {page, examinee, "application", page->id, .send = sittings_send};
     if (!examinee)
         return;

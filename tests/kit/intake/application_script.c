@@ -135,6 +135,11 @@ bool application_script_event(struct application_script *script, const char *tex
         portal = "portal/B";
         text += 3;
     }
+    if (strncmp(text, "V: ", 3) == 0) { /* a testing vendor */
+        portal = "portal/V";
+        event->is_by_vendor = true;
+        text += 3;
+    }
     char staff[WF_ID_MAX + 1];
     if (strncmp(text, "S: ", 3) == 0 ||
         strncmp(text, "X: ", 3) == 0) { /* its staff, or another's */

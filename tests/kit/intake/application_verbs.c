@@ -699,6 +699,7 @@ ACTING(note, NOTE)
 ACTING(nudge, NUDGE)
 ACTING(resend, RESEND)
 ACTING(unrecord, EXAM_UNRECORDED)
+ACTING(unretake, RETAKE_CALLED_OFF)
 ACTING(discount, DISCOUNT)
 ACTING(unextend, EXTENSION_UNDONE)
 /* advise [advisor] [section] [words, or - for none] */
@@ -799,6 +800,7 @@ static const struct {
     {"record", verb_record, false},
     {"dismiss", verb_dismiss, true},
     {"unrecord", verb_unrecord, false},
+    {"unretake", verb_unretake, false},
     {"notice", verb_notice, false},
     {"remind", verb_remind, false},
     {"resend", verb_resend, false},

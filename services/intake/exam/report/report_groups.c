@@ -23,6 +23,9 @@ void report_note_result(const struct intake *intake, struct wf_plan *plan,
     char sitting[WF_DATE_TEXT];
     if (before->exam.resolution || !exam->resolution || !exam->paper[0] || !intake->forms)
         return;
+    /* The paper of an earlier attempt comes back when a retake is called off, and keeps its place. */
+    if (strcmp(before->exam.paper, exam->paper) != 0)
+        return;
     const struct wf_exam_form *form = wf_exam_form_named(intake->forms, exam->form);
     if (!form || strcmp(form->name, REPORT_CANARY_FORM) == 0)
         return;
