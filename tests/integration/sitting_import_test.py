@@ -56,8 +56,10 @@ def check_replacing(exams, registrar, network):
     second = says(page.submit(IMPORT), "3 of 3 went through")
     exams.wait_quiet()
     says(first.submit("Take the import back", reason="Too late"), "nothing was taken back")
-    says(second.submit("Take the import back", reason="The wrong files"), "3 of 3 went through")
-    says(network.get(first.path).submit("Take the import back", reason="Wrong too"), "1 of 1 went through")
+    says(second.submit("Take the import back", reason="The wrong files"), "took this import back", "3 of 3 taken back")
+    says(network.get(first.path).submit("Take the import back", reason="Wrong too"), "took part of", "1 of 2 taken back",
+         "What was not taken back", "essays. This was changed or removed")
+    says(registrar.get(f"/staff/{ASSOCIATION}/sittings/{DAY}/import"), "Taken back")
 
 
 def check_importing(exams, registrar, stranger):
@@ -72,6 +74,8 @@ def check_importing(exams, registrar, stranger):
     says(trial(registrar, *files), "not imported again: 24", "Nothing new is ready")
     says(trial(stranger, *files, place="VAIMH"), "Nothing new is ready")
     assert stranger.get(done.path.replace(ASSOCIATION, "VAIMH")).status == 404
+    says(trial(registrar, (f"{exams.cases[1].id}.docx", document(2))), "is already on record for", "Nothing new is ready")
+    return done
 
 
 def press(desk, path, action, **more):
@@ -81,11 +85,11 @@ def press(desk, path, action, **more):
     return page
 
 
-def open_seats(exams, reader):
+def open_seats(exams, reader, count=12):
     """Their desk, and its seats by the number in the essay."""
     desk, seats = Member(types.SimpleNamespace(port=exams.port + 1)), {}
     desk.sign_in(exams.fresh_link(reader))
-    for path in wait_until("all offers", lambda: len(found := set(re.findall(r"/seat/\w{13}", desk.get("/").html))) == 12 and found):
+    for path in wait_until("all offers", lambda: len(found := set(re.findall(r"/seat/\w{13}", desk.get("/").html))) == count and found):
         press(desk, path, "accept")
         page = press(desk, path, "open")
         assert "marzipan" not in page.html and "docx" not in page.html
@@ -98,7 +102,34 @@ def decide_split(exams):
     chief = Workspace(exams).add("chief-reader", "network", "Chris Markwell")
     handle, = wait_until("the split", lambda: [row["handle"] for row in exams.doors.ctl("exam", "list") if row["state"] == "unassignable"])
     chief.get(f"/staff/network/papers/{handle}").submit("Send to the committee")
-    chief.get(f"/staff/network/committee/{handle}").submit("Propose these", reason="Sound.", **{f"trait{n}": 4 for n in range(1, 5)})
+    chief.get(f"/staff/network/committee/{handle}").submit("Propose these", reason="Sound.", **{f"trait{n}": 3 for n in range(1, 5)})
+
+
+def schedule_retake(exams, case, part):
+    day = (datetime.date.today() + datetime.timedelta(400)).isoformat()
+    exams.publish(case.event("exam.retake.requested", {"part": part, "requestedOn": DAY, "sittingOn": day}),
+                  case.event("exam.scheduled", {"examId": "EX-2", "sittingOn": day}))
+    exams.wait_quiet()
+
+
+def appeal(exams, case):
+    """The new reading passes once a retake has its day, so the paper comes back from an earlier attempt."""
+    exams.publish(case.event("exam.appeal.requested", {"examId": "EX-1", "kind": "APPEAL_RESCORE", "requestedOn": DAY}))
+    schedule_retake(exams, case, 2)
+    for reader in [exams.newcomer(capacity=50) for _ in range(2)]:
+        desk, seats = open_seats(exams, reader, 1)
+        press(desk, seats[9], "submit", **{f"score:trait{n}": 4 for n in range(1, 5)})
+        press(desk, seats[9], "known", known="no")
+    wait_until("the new result", lambda: len(exams.told("exam.result.released")) == 13)
+
+
+def check_taking_back(exams, registrar, done):
+    """By now most are endorsed, the essays of two are withdrawn, and one has a retake scheduled."""
+    schedule_retake(exams, exams.cases[1], 1)
+    says(trial(registrar, scores(exams.cases[1:4], 50, 47, 40)), "has gone on to a retake", "is endorsed already")
+    page = says(registrar.get(done.path), "They have gone on to a retake")
+    says(page.submit("Take the import back", reason="Another sitting's files"), "22 of 24 taken back", "essays. This was changed")
+    says(registrar.get(f"/staff/{ASSOCIATION}/exam-report"), "No result of this period", "once a group of ten")
 
 
 def check_report(exams, registrar, network, stranger):
@@ -107,7 +138,7 @@ def check_report(exams, registrar, network, stranger):
 
     def score(numbers):
         for number in numbers:
-            for (desk, seats), points in zip(desks, ([4, 4, 4, 4 - (number == 9)], [4, 5, 4 + (number < 4), 4])):
+            for (desk, seats), points in zip(desks, ([4, 4, 4, 4 - (number == 9)], [4, 5, 4 + (number < 3 or number == 9), 4])):
                 press(desk, seats[number], "submit", **{f"score:trait{n}": value for n, value in enumerate(points, 1)})
                 press(desk, seats[number], "known", known="no")
             if number == 9:
@@ -118,10 +149,15 @@ def check_report(exams, registrar, network, stranger):
     says(score(range(9)), "once a group of ten", "wait for their result: 3")
     agreement = "The relationship at the center 10 90% to 100% 90% to 100% Thinking 10 0% to 10% 90% to 100% Reflection 10 60% 90% to 100%"
     says(score(range(9, 10)), agreement)
-    says(score(range(10, 12)), agreement, "Everyone 9 of 12 (75%) 12 of 12 (100%) 9 of 12 (75%)", "group is full: 2", "12 in 0 to 14 days")
+    report = says(score(range(10, 12)), agreement)
+    appeal(exams, exams.cases[9])
+    says(registrar.get(report.path), agreement, "Everyone 9 of 12 (75%) 12 of 12 (100%) 9 of 12 (75%)", "group is full: 2", "12 in 0 to 14 days")
     exams.publish(exams.cases[0].event("exam.part.withdrawn", {"examId": "EX-1", "part": 2, "reason": "The wrong essays"}))
     exams.wait_quiet()
-    says(network.get("/staff/network/exam-report"), agreement, "9 of 11 (82%)")
+    says(network.get("/staff/network/exam-report"), agreement, "9 of 11 (82%)", "were taken back: 1")
+    exams.publish(exams.cases[10].event("exam.part.withdrawn", {"examId": "EX-1", "part": 2, "reason": "The wrong essays"}))
+    exams.wait_quiet()
+    says(registrar.get(report.path), agreement, "group is full: 1")
     says(stranger.get("/staff/VAIMH/exam-report"), "No result of this period", "once a group of ten")
 
 
@@ -132,8 +168,9 @@ def main():
         exams.wait_quiet()
         registrar, network, stranger = (Workspace(exams).add("registrar", place) for place in (ASSOCIATION, "network", "VAIMH"))
         check_replacing(exams, registrar, network)
-        check_importing(exams, registrar, stranger)
+        done = check_importing(exams, registrar, stranger)
         check_report(exams, registrar, network, stranger)
+        check_taking_back(exams, registrar, done)
 
 
 if __name__ == "__main__":

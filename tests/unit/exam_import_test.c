@@ -2,7 +2,7 @@
 /* A vendor's files, from their bytes to what is ready, asked, left out, or refused. */
 #include "exam_import.h"
 
-#include "wf_exam_form.h"
+#include "wf_exam_answer_mark.h"
 
 #include <check.h>
 #include <glib.h>
@@ -35,12 +35,12 @@ static void set_up(void)
                       "prompts", "A waiting list");
     for (int i = 0; i < 6; i++)
         (void)json_array_append_new(
-            examinees,
-            json_pack("{s:o s:o s:s s:i s:i s:i s:s s:b s:b}", "id", json_sprintf("APP-%d", i + 1),
-                      "email", json_sprintf("p%d@example.org", i + 1), "name", names[i],
-                      "questions", 60, "passMark", 48, "correct", 50, "essaysMark", mark,
-                      i == 5 ? "hasOne" : "wantsOne", true, i == 5 ? "hasEssays" : "wantsEssays",
-                      true));
+            examinees, json_pack("{s:o s:o s:s s:i s:i s:i s:s s:b s:b s:b}", "id",
+                                 json_sprintf("APP-%d", i + 1), "email",
+                                 json_sprintf("p%d@example.org", i + 1), "name", names[i],
+                                 "questions", 60, "passMark", 48, "correct", 50, "essaysMark", mark,
+                                 "canCorrect", true, i == 5 ? "hasOne" : "wantsOne", true,
+                                 i == 5 ? "hasEssays" : "wantsEssays", true));
 }
 
 static void tear_down(void)
@@ -141,6 +141,20 @@ static const struct {
     READS("e.csv", "ID,Q1,Q2\nAPP-1," ONE "_x000B_Yes.," TWO, "APP-1 en[" ONE "\nYes.][" TWO "]"),
     READS("e.csv", "ID,Q1,Q2,Language\nAPP-1," ONE "," TWO ",Spanish", "?In which language*"),
     READS("e.csv", "ID,Q1,Q2\nAPP-1," ONE "," ONE, "?The text that begins*"),
+    {"e.csv", "ID,Essay 1,Essay 1 (continued),Essay 2\nAPP-1," ONE ",Yes.," TWO, "?What is under*",
+     "essay-1", "APP-1 en[" ONE "\nYes.][" TWO "]"},
+    {"e.csv", "ID,Q1,Q2,Field 9\nAPP-1," ONE "," TWO ",Then I wait.", "?What is under*", "out",
+     ADAS},
+    READS("e.csv", "ID,Q1,Q1 - more,Q2\nAPP-1," ONE ",too," TWO, "?What is under*"),
+    READS("e.csv", "ID,Q1,Essay 1 words,Q2,Site\nAPP-1," ONE ",9," TWO ",North Hall", ADAS),
+    READS("e.csv",
+          "ID,Q1,Q2\nAPP-1,<p class='a'>" ONE
+          "</p><P>Ni&ntilde;o&#39;s&nbsp;<b>a</b>ge<br/>&lt;3</P>," TWO " a<b and c>d",
+          "APP-1 en[" ONE "\n\nNiño's age\n<3][" TWO " a<b and c>d]"),
+    READS("e.csv", "ID,Q1,Q2\nAPP-1," ONE "<img src=a.png>," TWO, "?*web page*"),
+    {"Ada Sample A2.txt", TWO, "?The files have no answer*", "blank",
+     "APP-1 en[(no answer)][" TWO "]"},
+    READS("Ada Sample A4.txt", BOTH, ADAS),
     READS("Sample_Ada_essays_2026-11-02.txt", BOTH, ADAS),
     READS("7731.txt",
           "Endorsement Exam\nName: Ada Sample\nSeat 14\n\n2. Biting\n" TWO
@@ -182,18 +196,59 @@ static const struct {
     READS("a.txt", "", "!a.txt: This file is empty*"),
 };
 
+static void answer_all(const char *answer)
+{
+    for (size_t i = 0; row_of("questions", i); i++) {
+        if (wf_flag_in(row_of("questions", i), "is_open"))
+            wf_put(answers, wf_text_in(row_of("questions", i), "field"), json_pack("[s]", answer));
+    }
+}
+
 START_TEST(a_file_is_read_or_asked_about)
 {
     exam_files_add(&files, cases[_i].name, wf_bytes_of(cases[_i].content));
     expect(cases[_i].first);
     if (!cases[_i].answer)
         return;
-    for (size_t i = 0; row_of("questions", i); i++) {
-        if (wf_flag_in(row_of("questions", i), "is_open"))
-            wf_put(answers, wf_text_in(row_of("questions", i), "field"),
-                   json_pack("[s]", cases[_i].answer));
-    }
+    answer_all(cases[_i].answer);
     expect(cases[_i].then);
+}
+END_TEST
+
+/* What is on record for Ada, and her file.  Any question is answered with "import". */
+static const struct {
+    const char *record, *name, *content, *first, *then;
+} records[] = {
+    {"{\"stage\":\"absent\"}", SCORE("52/60"), "?*recorded as absent*", "APP-1=52"},
+    {"{\"unsatPart\":1}", SCORE("52/60"), "?*recorded as absent*", "APP-1=52"},
+    {"{\"unsatPart\":2}", "APP-1.txt", BOTH, "?*recorded as absent*", ADAS},
+    {"{\"unsatPart\":2,\"stage\":\"lapsed\"}", "APP-1.txt", BOTH, ADAS, ADAS},
+    {"{\"hasOne\":true,\"isEndorsed\":true}", SCORE("40/60"), "?Ada Sample is endorsed*", "?*"},
+    {"{\"hasOne\":true,\"isEarlier\":true}", SCORE("40/60"), "?*retake*Replace it?*", "?*"},
+    {"{\"hasOne\":true,\"canCorrect\":false}", SCORE("40/60"), "-*cannot be changed*", "-*"},
+    {"{\"name\":\"Ada A4\"}", "Ada A4.txt", BOTH, ADAS, ADAS},
+};
+
+START_TEST(the_record_is_heeded)
+{
+    ck_assert(!json_object_update_new(json_array_get(examinees, 0),
+                                      json_loads(records[_i].record, 0, NULL)));
+    exam_files_add(&files, records[_i].name, wf_bytes_of(records[_i].content));
+    expect(records[_i].first);
+    answer_all("import");
+    expect(records[_i].then);
+}
+END_TEST
+
+START_TEST(a_text_on_record_for_someone_else_is_a_question)
+{
+    char mark[WF_EXAM_MARK + 1];
+    wf_exam_answer_mark("I would ask the Teachers\nwhat they see", mark);
+    wf_put(json_array_get(examinees, 5), "answerMarks", json_pack("[s]", mark));
+    exam_files_add(&files, "APP-1.txt", wf_bytes_of(BOTH));
+    expect("?*on record for Lee Done. Did Ada Sample write it?");
+    answer_all("import");
+    expect(ADAS);
 }
 END_TEST
 
@@ -265,6 +320,8 @@ int main(void)
     tcase_add_checked_fixture(imports, set_up, tear_down);
     tcase_set_timeout(imports, 30);
     tcase_add_loop_test(imports, a_file_is_read_or_asked_about, 0, G_N_ELEMENTS(cases));
+    tcase_add_loop_test(imports, the_record_is_heeded, 0, G_N_ELEMENTS(records));
+    tcase_add_test(imports, a_text_on_record_for_someone_else_is_a_question);
     tcase_add_test(imports, only_the_visible_body_of_a_document_is_read);
     tcase_add_test(imports, a_file_beyond_a_limit_is_refused_and_the_others_go_on);
     Suite *suite = suite_create("exam_import");

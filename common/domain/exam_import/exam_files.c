@@ -8,7 +8,7 @@ enum { KEPT_MAX = 16 << 20, CELL_COST = 32, UNPACKED_MAX = 3 * KEPT_MAX };
 /* Each cell and each line takes work, however short it is. */
 static json_t *tidy_json(const char *text, size_t *size)
 {
-    g_autofree char *tidy = exam_tidy(text);
+    g_autofree char *plain = exam_without_markup(text), *tidy = exam_tidy(plain);
     *size += strlen(tidy) + CELL_COST;
     for (const char *at = tidy; (at = strchr(at, '\n')); at += strspn(at, "\n"))
         *size += CELL_COST;

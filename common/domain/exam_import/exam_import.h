@@ -22,9 +22,10 @@ json_t *exam_files_unpack(struct wf_bytes packed);
 
 struct exam_terms {
     wf_date on;
-    const json_t *examinees; /* intake's rows, with `categoryName`, `passMark`, and `essaysMark` */
-    const json_t *forms;     /* {name, title, categories, prompts}; the prompts are titles */
-    const json_t *answers;   /* by a question's `field`: a list with the `value` of an option */
+    const json_t *
+        examinees; /* intake's rows, with `categoryName`, `passMark`, `essaysMark`, and `answerMarks` */
+    const json_t *forms;   /* {name, title, categories, prompts}; the prompts are titles */
+    const json_t *answers; /* by a question's `field`: a list with the `value` of an option */
 };
 /* A new object of lists:
  *   refused, left_out, remarks   {where, text}, and the `id` of an examinee whose page has the remedy

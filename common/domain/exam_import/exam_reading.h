@@ -26,6 +26,8 @@ struct exam_reading {
     json_t *index;   /* the places of examinees, by their IDs, addresses, and names */
     json_t *writers; /* by text: for which examinees and prompts it is given */
     json_t *titles;  /* by form: the words of its prompts' titles */
+    json_t *
+        owners; /* by the mark of an answer on record: the names of those who have it, by application */
     GPtrArray *kept;
 };
 
@@ -106,6 +108,10 @@ struct exam_essay {
 };
 void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
                      const struct exam_essay *essay);
+
+/* ---- exam_markup.c ---- */
+char *exam_without_markup(const char *text); /* a new text */
+bool exam_has_markup(const char *text);
 
 /* ---- exam_prose.c ---- */
 /* A new text that an owner takes: every kind of break is a line feed, and what no one sees is gone. */

@@ -21,7 +21,7 @@ static const struct {
 #include "exam_columns.def"
 #undef EXAM_COLUMN
 };
-enum { HEADINGS_WITHIN = 30, PROSE_WORDS = 25, SCORES_TO_TELL = 5 };
+enum { HEADINGS_WITHIN = 30, PROSE_WORDS = 25, CLAUSE_WORDS = 6, SCORES_TO_TELL = 5 };
 
 static const char people[] = "candidate|examinee|student|applicant|participant|taker|candidato";
 static const char nothing[] = "na|none|no|n|false|0";
@@ -34,6 +34,7 @@ struct sheet {
     const char *where;
     const json_t *rows;
     size_t header, width;
+    bool has_prose; /* under the heading of an essay */
     enum meaning columns[WF_TABLE_COLUMNS_MAX];
 };
 
@@ -56,16 +57,21 @@ static size_t count_of(const struct sheet *sheet, enum meaning from, enum meanin
 }
 
 /* A dash or "n/a" is an empty cell. */
+static bool is_filled(const struct sheet *sheet, const char *text)
+{
+    return exam_words(sheet->reading, text)[1] && g_ascii_strcasecmp(text, "n/a") != 0;
+}
+
+/* The columns of one essay are joined. */
 static const char *cell_of(const struct sheet *sheet, size_t row, enum meaning meaning)
 {
+    GString *all = g_string_new(NULL);
     for (size_t i = 0; i < sheet->width; i++) {
         const char *text = cell(sheet, row, i);
-        if (sheet->columns[i] == meaning)
-            return exam_words(sheet->reading, text)[1] && g_ascii_strcasecmp(text, "n/a") != 0
-                       ? text
-                       : "";
+        if (sheet->columns[i] == meaning && is_filled(sheet, text))
+            g_string_append(g_string_append(all, all->len ? "\n" : ""), text);
     }
-    return "";
+    return exam_keep(sheet->reading, g_string_free(all, FALSE));
 }
 
 static const char *row_where(const struct sheet *sheet, size_t row)
@@ -146,6 +152,7 @@ struct survey {
     size_t words;        /* of its longest cell */
     size_t bare, marked; /* numbers alone, and those with more, such as "52/60" */
     double highest;
+    bool has_word, has_sentence;
 };
 
 static struct survey survey_of(const struct sheet *sheet, size_t column)
@@ -156,7 +163,10 @@ static struct survey survey_of(const struct sheet *sheet, size_t column)
         size_t words = exam_word_count(at);
         survey.first = survey.first || !*at ? survey.first : at;
         survey.words = MAX(survey.words, words);
+        survey.has_sentence |=
+            words >= CLAUSE_WORDS || (words > 1 && strchr(".?!", at[strlen(at) - 1]));
         double number = exam_take_number(&at, &(int){0});
+        survey.has_word |= number < 0 && strlen(at) > 1 && g_ascii_strcasecmp(at, "n/a") != 0;
         survey.bare += number >= 0 && !*at;
         survey.marked += number >= 0 && *at;
         survey.highest = *at ? survey.highest : MAX(survey.highest, number);
@@ -176,6 +186,17 @@ static enum meaning score_means(const struct sheet *sheet, const struct survey *
                : UNSURE;
 }
 
+/* Beside essays, even one word may be the end of one. */
+static bool may_continue(const struct sheet *sheet, size_t column, const struct survey *survey)
+{
+    const char *words = exam_words(sheet->reading, cell(sheet, sheet->header, column));
+    bool is_named_so =
+        !words[1] || sheet->columns[column] != UNUSED ||
+        import_has_any(words, "continued|continuation|cont|contd|overflow|more|rest|addendum|"
+                              "continuacion|essay|answer|response|vignette|ensayo|respuesta");
+    return sheet->has_prose && (survey->has_sentence || (is_named_so && survey->has_word));
+}
+
 static enum meaning column_means(const struct sheet *sheet, size_t column,
                                  const struct survey *survey)
 {
@@ -186,10 +207,13 @@ static enum meaning column_means(const struct sheet *sheet, size_t column,
         return score_means(sheet, survey);
     /* "Q1" may also head the letters or the points of a multiple-choice question. */
     if (meaning >= ESSAY && meaning < UNUSED && survey->words < 2)
-        return UNUSED;
+        meaning = UNUSED;
     if (meaning == NAME && count_of(sheet, LAST, LAST) && !count_of(sheet, FIRST, FIRST))
         return FIRST;
-    return meaning == UNUSED && survey->words >= PROSE_WORDS ? UNSURE : meaning;
+    return meaning == UNUSED &&
+                   (survey->words >= PROSE_WORDS || may_continue(sheet, column, survey))
+               ? UNSURE
+               : meaning;
 }
 
 static const char *answer_of(struct exam_reading *reading, enum meaning meaning)
@@ -226,6 +250,8 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
                                      .assumed = is_doubled(sheet, sheet->columns[column])
                                                     ? NULL
                                                     : answer_of(reading, sheet->columns[column])};
+    if (sheet->has_prose && !question.assumed)
+        question.text = exam_say(reading, TEXT_EXAM_MAY_CONTINUE, {"question", question.text});
     enum meaning meaning = 0;
     for (enum meaning each = 0; each < UNUSED; each++)
         wf_put_text(question.options, answer_of(reading, each), label_of(reading, each));
@@ -244,8 +270,11 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
 static bool settle_columns(struct sheet *sheet)
 {
     const char *firsts[WF_TABLE_COLUMNS_MAX] = {0}, *fault = NULL;
-    for (size_t i = 0; i < sheet->width; i++)
+    for (size_t i = 0; i < sheet->width; i++) {
         sheet->columns[i] = heading_means(sheet->reading, cell(sheet, sheet->header, i));
+        sheet->has_prose |= sheet->columns[i] >= ESSAY && sheet->columns[i] < UNUSED &&
+                            survey_of(sheet, i).words > 1;
+    }
     struct sheet guessed = *sheet;
     for (size_t i = 0; i < sheet->width; i++) {
         struct survey survey = survey_of(sheet, i);
@@ -256,7 +285,7 @@ static bool settle_columns(struct sheet *sheet)
         sheet->columns[i] = firsts[i] ? ask_column(&guessed, i, firsts[i]) : UNUSED;
     if (count_of(sheet, UNSURE, UNSURE))
         return false;
-    for (enum meaning meaning = 0; meaning < UNUSED; meaning++) {
+    for (enum meaning meaning = 0; meaning < ESSAY; meaning++) {
         if (is_doubled(sheet, meaning))
             fault = exam_say(sheet->reading, TEXT_EXAM_COLUMN_TWICE,
                              {"meaning", label_of(sheet->reading, meaning)});
@@ -349,19 +378,22 @@ static const char *absence_in(const struct sheet *sheet, size_t row,
 
 static void read_essays(const struct sheet *sheet, size_t row, struct examinee *examinee)
 {
+    bool is_read[UNUSED] = {0};
     if (cell_of(sheet, row, LANGUAGE)[0])
         examinee->language = cell_of(sheet, row, LANGUAGE);
     for (size_t i = 0; i < sheet->width; i++) {
         enum meaning meaning = sheet->columns[i];
-        if (meaning < ESSAY || meaning >= UNUSED || !cell_of(sheet, row, meaning)[0])
+        if (meaning < ESSAY || meaning >= UNUSED || is_read[meaning] ||
+            !is_filled(sheet, cell(sheet, row, i)))
             continue;
+        is_read[meaning] = true;
         exam_read_essay(
             sheet->reading, examinee,
-            &(struct exam_essay){column_where(sheet, row_where(sheet, row), i), cell(sheet, row, i),
-                                 meaning == ESSAY
-                                     ? exam_prompt_of(sheet->reading, cell_of(sheet, row, PROMPT))
-                                     : (int)(meaning - ESSAY),
-                                 .form = cell_of(sheet, row, FORM)});
+            &(struct exam_essay){
+                column_where(sheet, row_where(sheet, row), i), cell_of(sheet, row, meaning),
+                meaning == ESSAY ? exam_prompt_of(sheet->reading, cell_of(sheet, row, PROMPT))
+                                 : (int)(meaning - ESSAY),
+                .form = cell_of(sheet, row, FORM)});
     }
 }
 

@@ -1,33 +1,68 @@
 /* Reads all files, and then compares what each examinee got with what is on record. */
 #include "exam_reading.h"
 
-#include "wf_exam_form.h"
+#include "wf_exam_answer_mark.h"
 
 enum { ANSWER_MAX = 30000 /* as in fields.def */, ESSAY_WORDS_LEAST = 5, QUESTIONS_MAX = 5000 };
+
+/* A part that only a deadline has failed is no absence. */
+static bool was_absent(const json_t *row, bool is_score)
+{
+    const char *stage = wf_text_in(row, "stage");
+    return strcmp(stage, "absent") == 0 ||
+           (wf_number_in(row, "unsatPart") == (is_score ? 1 : 2) && strcmp(stage, "lapsed") != 0);
+}
+
+/* The question, with what else is at stake. */
+static const char *with_stakes(struct exam_reading *reading, const struct examinee *examinee,
+                               const char *question)
+{
+    const char *text = wf_flag_in(examinee->row, "isEndorsed")  ? TEXT_EXAM_IS_ENDORSED
+                       : wf_flag_in(examinee->row, "isEarlier") ? TEXT_EXAM_HAS_RETAKE
+                                                                : NULL;
+    return text ? exam_say(reading, text, {"name", examinee->name}, {"question", question})
+                : question;
+}
+
+static void leave_out(struct exam_reading *reading, const struct examinee *examinee,
+                      const char *where, const char *why)
+{
+    wf_put_text(
+        exam_note(reading, "left_out", where, exam_say(reading, why, {"name", examinee->name})),
+        "id", wf_text_in(examinee->row, "id"));
+}
 
 /* `from` is the first row or text that brought the part. */
 static bool is_wanted(struct exam_reading *reading, const struct examinee *examinee,
                       const json_t *from, bool is_score)
 {
     const json_t *row = examinee->row;
-    if (!wf_flag_in(row, "isEarlier") && (wf_flag_in(row, is_score ? "wantsOne" : "wantsEssays") ||
-                                          wf_flag_in(row, is_score ? "hasOne" : "hasEssays")))
+    const char *where = wf_text_in(from, "where");
+    if (wf_flag_in(row, is_score ? "hasOne" : "hasEssays"))
         return true;
-    const char *why =
-        exam_say(reading, is_score ? TEXT_EXAM_SCORE_UNWANTED : TEXT_EXAM_ESSAYS_UNWANTED,
-                 {"name", examinee->name});
-    wf_put_text(exam_note(reading, "left_out", wf_text_in(from, "where"), why), "id",
-                wf_text_in(row, "id"));
-    return false;
+    if (!wf_flag_in(row, is_score ? "wantsOne" : "wantsEssays")) {
+        leave_out(reading, examinee, where,
+                  is_score ? TEXT_EXAM_SCORE_UNWANTED : TEXT_EXAM_ESSAYS_UNWANTED);
+        return false;
+    }
+    if (!was_absent(row, is_score))
+        return true;
+    const char *question = exam_say(reading, TEXT_EXAM_WAS_ABSENT, {"name", examinee->name},
+                                    {"part", is_score ? TEXT_EXAM_PART_ONE : TEXT_EXAM_ESSAYS});
+    return exam_confirm(reading, NULL, where, with_stakes(reading, examinee, question));
 }
 
 /* Lends the new row.  `replacing` is the question if something else is on record.  NULL: it is not ready. */
 static json_t *add_ready(struct exam_reading *reading, const struct examinee *examinee,
                          const char *list, const char *replacing)
 {
+    if (replacing && !wf_flag_in(examinee->row, "canCorrect")) {
+        leave_out(reading, examinee, examinee->label, TEXT_EXAM_IS_FINAL);
+        return NULL;
+    }
     if (replacing &&
         !exam_ask(reading, &(struct exam_question){
-                               examinee->label, replacing,
+                               examinee->label, with_stakes(reading, examinee, replacing),
                                .options = json_pack("{s:s}", "replace", TEXT_EXAM_REPLACE)}))
         return NULL;
     json_t *ready =
@@ -99,17 +134,37 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
 
 /* ---- essays ---- */
 
-static bool is_plausible(struct exam_reading *reading, const json_t *answer)
+/* The name of someone who has the text on record, unless the examinee has it too; or NULL. */
+static const char *other_owner(const struct exam_reading *reading, const struct examinee *examinee,
+                               const char *text)
 {
-    const char *text = wf_text_in(answer, "text"), *doubt = NULL;
-    if (exam_word_count(text) < ESSAY_WORDS_LEAST)
-        doubt = TEXT_EXAM_TEXT_SHORT;
-    else if (json_object_size(json_object_get(reading->writers, text)) > 1)
-        doubt = TEXT_EXAM_TEXT_SHARED;
-    else if (exam_is_garbled(text))
-        doubt = TEXT_EXAM_TEXT_GARBLED;
-    return !doubt || exam_confirm(reading, NULL, wf_text_in(answer, "where"),
-                                  exam_say(reading, doubt, {"text", exam_excerpt(reading, text)}));
+    char mark[WF_EXAM_MARK + 1];
+    wf_exam_answer_mark(text, mark);
+    json_t *owners = json_object_get(reading->owners, mark);
+    return json_object_get(owners, wf_text_in(examinee->row, "id"))
+               ? NULL
+               : json_string_value(json_object_iter_value(json_object_iter(owners)));
+}
+
+static bool is_plausible(struct exam_reading *reading, const struct examinee *examinee,
+                         const json_t *answer)
+{
+    const char *text = wf_text_in(answer, "text"), *owner = other_owner(reading, examinee, text);
+    bool is_shared = json_object_size(json_object_get(reading->writers, text)) > 1;
+    const char *const doubts[] = {exam_word_count(text) < ESSAY_WORDS_LEAST ? TEXT_EXAM_TEXT_SHORT
+                                  : owner                                   ? TEXT_EXAM_TEXT_OWNED
+                                  : is_shared                               ? TEXT_EXAM_TEXT_SHARED
+                                                                            : NULL,
+                                  exam_is_garbled(text) ? TEXT_EXAM_TEXT_GARBLED : NULL,
+                                  exam_has_markup(text) ? TEXT_EXAM_TEXT_MARKUP : NULL};
+    for (size_t i = 0; i < G_N_ELEMENTS(doubts); i++) {
+        if (doubts[i] &&
+            !exam_confirm(reading, NULL, wf_text_in(answer, "where"),
+                          exam_say(reading, doubts[i], {"text", exam_excerpt(reading, text)},
+                                   {"owner", owner}, {"name", examinee->name})))
+            return false;
+    }
+    return true;
 }
 
 /* A new object, or NULL. */
@@ -145,7 +200,7 @@ static json_t *answer_to(struct exam_reading *reading, const struct examinee *ex
     }
     json_t *chosen = choose(reading, examinee, distinct, options,
                             exam_say(reading, TEXT_EXAM_TEXTS_DIFFER, {"title", title}));
-    return chosen && is_plausible(reading, chosen) ? json_copy(chosen) : NULL;
+    return chosen && is_plausible(reading, examinee, chosen) ? json_copy(chosen) : NULL;
 }
 
 static const char *language_of(struct exam_reading *reading, const struct examinee *examinee,
@@ -249,6 +304,18 @@ static void settle(struct exam_reading *reading, const struct examinee *examinee
     wf_buffer_fini(&list);
 }
 
+static void note_owner(struct exam_reading *reading, const struct examinee *examinee)
+{
+    const json_t *marks = json_object_get(examinee->row, "answerMarks");
+    for (size_t i = 0; i < json_array_size(marks); i++) {
+        const char *mark = exam_text_at(marks, i);
+        if (!json_object_get(reading->owners, mark))
+            wf_put(reading->owners, mark, json_object());
+        wf_put_text(json_object_get(reading->owners, mark), wf_text_in(examinee->row, "id"),
+                    examinee->name);
+    }
+}
+
 static void open_reading(struct exam_reading *reading)
 {
     for (size_t i = 0; i < reading->count; i++) {
@@ -260,6 +327,7 @@ static void open_reading(struct exam_reading *reading)
             .label = exam_keep(
                 reading, g_strdup_printf("%s (%s%s%s)", name, email, email[0] ? ", " : "", id))};
         (void)exam_note(reading, "everyone", id, reading->examinees[i].label);
+        note_owner(reading, &reading->examinees[i]);
     }
     exam_index(reading);
     for (size_t i = 0; i < json_array_size(reading->terms->forms); i++) {
@@ -276,7 +344,7 @@ static void open_reading(struct exam_reading *reading)
 json_t *exam_trial(const json_t *files, const struct exam_terms *terms)
 {
     json_auto_t *asked = json_object(), *index = json_object(), *writers = json_object(),
-                *titles = json_object();
+                *titles = json_object(), *owners = json_object();
     g_autoptr(GPtrArray) kept = g_ptr_array_new_with_free_func(g_free);
     size_t count = json_array_size(terms->examinees);
     g_autofree struct examinee *examinees = g_new0(struct examinee, count);
@@ -284,7 +352,7 @@ json_t *exam_trial(const json_t *files, const struct exam_terms *terms)
         json_pack("{s[] s[] s[] s[] s[] s[] s[] s[] s[]}", "refused", "left_out", "remarks",
                   "questions", "scores", "essays", "known", "missing", "everyone");
     struct exam_reading reading = {terms, trial,   asked,  examinees, count,
-                                   index, writers, titles, kept};
+                                   index, writers, titles, owners,    kept};
     open_reading(&reading);
     for (size_t i = 0; i < json_array_size(files); i++) {
         const json_t *file = json_array_get(files, i);

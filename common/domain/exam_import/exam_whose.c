@@ -155,6 +155,15 @@ void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, 
                                        strcmp(*word, "o") == 0 ? "" : " "); /* O'Hara */
         }
         add_hits(clues, exam_named(reading, name->str));
+        /* A word with a digit may be part of the name, and is then no prompt's number. */
+        for (char **word = words; name->len && *word; word++) {
+            g_autofree char *spaced = g_strconcat(" ", *word, " ", NULL),
+                            *longer = g_strconcat(name->str, spaced, NULL);
+            const json_t *hits = strpbrk(*word, "0123456789") ? exam_named(reading, longer) : NULL;
+            add_hits(clues, hits);
+            if (hits)
+                (void)g_string_replace(rest, spaced, " ", 1);
+        }
         g_string_append(all, rest->str + 1);
     }
     clues->path = exam_keep(reading, g_string_free(all, FALSE));

@@ -1,4 +1,4 @@
-#include "wf_exam_form.h"
+#include "wf_exam_answer_mark.h"
 
 #include <glib.h>
 #include <string.h>
@@ -17,4 +17,16 @@ void wf_exam_essays_mark(const char *form, const char *language, const char *con
     for (size_t i = 0; i < count; i++)
         add(sum, answers[i]);
     (void)g_strlcpy(mark, g_checksum_get_string(sum), WF_EXAM_MARK + 1);
+}
+
+void wf_exam_answer_mark(const char *answer, char mark[static WF_EXAM_MARK + 1])
+{
+    g_autoptr(GString) letters = g_string_new(NULL);
+    for (const char *at = answer; *at; at = g_utf8_next_char(at)) {
+        if (g_ascii_isalnum(*at))
+            g_string_append_c(letters, g_ascii_tolower(*at));
+        else if (g_unichar_isalnum(g_utf8_get_char(at)))
+            g_string_append_unichar(letters, g_unichar_tolower(g_utf8_get_char(at)));
+    }
+    wf_exam_essays_mark("", "", (const char *const[]){letters->str}, 1, mark);
 }

@@ -4,6 +4,7 @@
 
 #include "import_entries.h"
 #include "wf_arena.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
@@ -53,6 +54,8 @@ json_t *import_histories(const json_t *bulks, wf_time since)
     json_t *all = json_object();
     for (size_t i = 0; i < json_array_size(bulks); i++) {
         const char *import = wf_text_in(json_array_get(bulks, i), "import");
+        if (g_str_has_prefix(wf_text_in(json_array_get(bulks, i), "kind"), STAFF_EXAM_IMPORT))
+            continue;
         if (import[0] && !json_object_get(all, import))
             wf_put(all, import, json_pack("{s:[] s:[]}", "runs", "undos"));
         if (import[0])

@@ -497,7 +497,7 @@ static int application_plan(void *service, const void *before, const void *event
         application_log_fold(plan, wf_worker_store(planning.intake->worker), planning.id);
     application_log_plan(&news, told);
     application_details_plan(service, plan, told, before, planning.after);
-    report_note_result(planning.intake, plan, before, planning.after);
+    report_note_result(planning.intake, plan, told->kind, before, planning.after);
     read_files_plan(plan, news.policy, planning.id, before, planning.after, wf_plan_now(plan));
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);

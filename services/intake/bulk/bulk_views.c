@@ -11,6 +11,8 @@
 #include <glib.h>
 
 enum { LISTED_AT_ONCE = 100, PARTS_AT_ONCE = 20, ROWS_ENOUGH = 20 };
+/* What a sitting's import has brought takes a few words a row, so that many times as much fits a frame. */
+enum { SITTING_FACTOR = 12 };
 
 struct bulk_list {
     struct wf_mirror *mirror;
@@ -247,8 +249,10 @@ static json_t *view_parts(void *context, const json_t *asked, struct wf_error *e
         return NULL;
     }
     int32_t parts = is_shared ? bulk->head.parts : bulk->parts_done;
-    for (int32_t end = MIN(number + PARTS_AT_ONCE, parts);
-         number < end && json_array_size(rows) < ROWS_ENOUGH; number++) {
+    int32_t factor = g_str_has_prefix(bulk->head.kind, STAFF_EXAM_IMPORT) ? SITTING_FACTOR : 1;
+    size_t enough = ROWS_ENOUGH * (size_t)(is_shared ? factor : 1);
+    for (int32_t end = MIN(number + factor * PARTS_AT_ONCE, parts);
+         number < end && json_array_size(rows) < enough; number++) {
         if ((is_shared ? add_shared : add_items)(context, asked, number, rows, error))
             return NULL;
     }

@@ -15,6 +15,8 @@ struct sitting_roster {
 };
 /* Of the route's sitting.  False: not yet, or there is none. */
 bool sitting_roster_read(struct page *page, bool with_marks, struct sitting_roster *roster);
+/* Intake opens the essays of each, so this is for no more examinees than need it. */
+void sitting_add_marks(struct page *page, const json_t *examinees);
 /* What all of these pages show of it. */
 json_t *sitting_roster_model(struct page *page, const struct sitting_roster *roster);
 
@@ -36,5 +38,7 @@ void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t cor
 
 /* ---- sitting_result.c ---- */
 page_f sitting_import_result;
+/* The bulk acts that took an import back, oldest first; the page's.  They have its kind, and name it as their `import`. */
+const json_t *sitting_undos_of(struct page *page, const json_t *bulks, const char *import);
 
 #endif

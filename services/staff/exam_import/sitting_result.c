@@ -4,16 +4,26 @@
 struct undoing {
     struct staff_work work;
     struct wf_bulk *bulk;
-    char *title, *reason;
+    char *title, *reason, *kind, *import;
     json_t *people;
 };
 
-static const json_t *rows_of(struct page *page, const char *view)
+const json_t *sitting_undos_of(struct page *page, const json_t *bulks, const char *import)
 {
-    return json_object_get(
-        staff_ask_list(page, WF_MESSAGE_BULKS_READ, "intake",
-                       json_pack("{s:s s:s}", "view", view, "bulk", page->second_id)),
-        "rows");
+    json_t *undos = page_keep(page, json_array());
+    for (size_t i = 0; i < json_array_size(bulks); i++) {
+        if (strcmp(wf_text_in(json_array_get(bulks, i), "import"), import) == 0)
+            (void)json_array_append(undos, json_array_get(bulks, i));
+    }
+    return undos;
+}
+
+static json_t *rows_of(struct page *page, const char *bulk, const char *view, bool only_noted)
+{
+    return json_object_get(staff_ask_list(page, WF_MESSAGE_BULKS_READ, "intake",
+                                          json_pack("{s:s s:s s:b}", "view", view, "bulk", bulk,
+                                                    "onlyNoted", only_noted)),
+                           "rows");
 }
 
 static const char *word_of(const json_t *shared, size_t index)
@@ -22,39 +32,91 @@ static const char *word_of(const json_t *shared, size_t index)
     return word ? word : "";
 }
 
-static json_t *entry_of(const json_t *item, const json_t *shared, json_t *examinee)
+/* `examinee` is NULL for the asker, who must not see the score, and for someone who has left the sitting. */
+static json_t *entry_of(const json_t *shared, json_t *examinee)
 {
-    const char *value = word_of(shared, BROUGHT_VALUE);
+    const char *value = examinee ? word_of(shared, BROUGHT_VALUE) : "",
+               *id = wf_text_in(shared, "id");
     bool is_score = strtol(word_of(shared, BROUGHT_PART), NULL, 10) == SITTING_SCORE;
-    bool is_there = is_score ? wf_flag_in(examinee, "hasOne") &&
-                                   wf_number_in(examinee, "correct") == strtol(value, NULL, 10)
-                             : wf_flag_in(examinee, "hasEssays") &&
-                                   strcmp(wf_text_in(examinee, "essaysMark"), value) == 0;
-    bool is_refused = wf_flag_in(item, "isRefused");
-    return json_pack("{s:O s:s s:s s:s s:b s:b s:b}", "examinee", examinee, "score",
-                     is_score ? value : "", "before", word_of(shared, BROUGHT_BEFORE), "text",
-                     wf_text_in(item, "text"), "is_refused", is_refused, "is_there", is_there,
-                     "can_go", is_there && !is_refused && wf_number_in(item, "changed"));
+    return json_pack("{s:O* s:s s:s s:O s:b s:s s:s}", "examinee", examinee, "application", id,
+                     "name", examinee ? wf_text_in(examinee, "name") : id, "row",
+                     json_object_get(shared, "row"), "is_score", is_score,
+                     is_score ? "score" : "mark", value, "before", word_of(shared, BROUGHT_BEFORE));
 }
 
-/* One for each item, except the asker's own and those of people who have left the sitting. */
-static json_t *entries_of(struct page *page, const struct sitting_roster *roster)
+static json_t *entry_for(const json_t *entries, const json_t *item)
 {
-    const json_t *items = rows_of(page, "items"), *shared = rows_of(page, "shared");
-    json_t *by_id = page_keep(page, json_object()), *entries = page_keep(page, json_array());
-    for (size_t i = 0; items && shared && i < json_array_size(roster->examinees); i++)
-        (void)json_object_set(by_id, wf_text_in(json_array_get(roster->examinees, i), "id"),
-                              json_array_get(roster->examinees, i));
+    return json_array_get(entries, (size_t)wf_number_in(item, "row") - 1);
+}
+
+static void add_results(const json_t *entries, const json_t *items, const json_t *undone)
+{
     for (size_t i = 0; i < json_array_size(items); i++) {
         const json_t *item = json_array_get(items, i);
-        json_t *examinee = json_object_get(by_id, wf_text_in(item, "id"));
-        if (examinee)
-            (void)json_array_append_new(
-                entries,
-                entry_of(item, json_array_get(shared, (size_t)wf_number_in(item, "row") - 1),
-                         examinee));
+        (void)json_object_update_new(
+            entry_for(entries, item),
+            json_pack("{s:b s:b s:s}", "is_refused", wf_flag_in(item, "isRefused"), "was_known",
+                      !wf_number_in(item, "changed"), "text", wf_text_in(item, "text")));
     }
+    for (size_t i = 0; i < json_array_size(undone); i++) {
+        const json_t *item = json_array_get(undone, i);
+        (void)json_object_update_new(entry_for(entries, item),
+                                     wf_flag_in(item, "isRefused")
+                                         ? json_pack("{s:s}", "refusal", wf_text_in(item, "text"))
+                                         : json_pack("{s:b}", "is_undone", true));
+    }
+}
+
+/* One for each item; NULL: not yet.  The page runs again for each slice, so nothing is built until all are here. */
+static json_t *entries_of(struct page *page, const json_t *undos, struct sitting_roster *roster)
+{
+    const json_t *items = rows_of(page, page->second_id, "items", !page->web.is_post),
+                 *shared = rows_of(page, page->second_id, "shared", false);
+    json_t *undone = page_keep(page, json_array());
+    for (size_t i = 0; i < json_array_size(undos); i++)
+        (void)json_array_extend(
+            undone, rows_of(page, wf_text_in(json_array_get(undos, i), "id"), "items", false));
+    if (page_is_waiting(page) || !sitting_roster_read(page, page->web.is_post, roster))
+        return NULL;
+    json_t *by_id = page_keep(page, json_object()), *entries = page_keep(page, json_array());
+    for (size_t i = 0; i < json_array_size(roster->examinees); i++)
+        (void)json_object_set(by_id, wf_text_in(json_array_get(roster->examinees, i), "id"),
+                              json_array_get(roster->examinees, i));
+    for (size_t i = 0; i < json_array_size(shared); i++) {
+        const json_t *row = json_array_get(shared, i);
+        (void)json_array_append_new(entries,
+                                    entry_of(row, json_object_get(by_id, wf_text_in(row, "id"))));
+    }
+    add_results(entries, items, undone);
     return entries;
+}
+
+/* NULL: it can be taken back.  Essays count as unchanged until their mark is read. */
+static const char *obstacle_to(const json_t *entry)
+{
+    const json_t *examinee = json_object_get(entry, "examinee"),
+                 *mark = json_object_get(examinee, "essaysMark");
+    bool is_score = wf_flag_in(entry, "is_score");
+    if (!examinee)
+        return TEXT_SITTING_NOT_LISTED;
+    if (is_score ? wf_number_in(examinee, "correct") != strtol(wf_text_in(entry, "score"), NULL, 10)
+                 : mark && !json_equal(mark, json_object_get(entry, "mark")))
+        return TEXT_SITTING_CHANGED;
+    if (!wf_flag_in(examinee, is_score ? "hasOne" : "hasEssays"))
+        return TEXT_SITTING_CHANGED;
+    if (!wf_flag_in(examinee, "canCorrect"))
+        return TEXT_SITTING_CLOSED;
+    return wf_flag_in(entry, "was_known") ? TEXT_SITTING_NOT_BROUGHT : NULL;
+}
+
+static bool is_left(const json_t *entry)
+{
+    return !wf_flag_in(entry, "is_refused") && !wf_flag_in(entry, "is_undone");
+}
+
+static bool can_go(const json_t *entry)
+{
+    return is_left(entry) && !obstacle_to(entry);
 }
 
 /* ---- taking it back ---- */
@@ -67,6 +129,8 @@ static void free_undoing(void *pointer)
     json_decref(undoing->people);
     g_free(undoing->title);
     g_free(undoing->reason);
+    g_free(undoing->kind);
+    g_free(undoing->import);
     g_free(undoing);
 }
 
@@ -83,7 +147,8 @@ static void undo(struct page_work *thread, void *context)
     struct undoing *undoing = context;
     (void)staff_work_port(&undoing->work, thread);
     staff_work_do(&undoing->work, undoing->bulk,
-                  (struct wf_bulk_head){.kind = "act", .title = undoing->title});
+                  (struct wf_bulk_head){
+                      .kind = undoing->kind, .import = undoing->import, .title = undoing->title});
     staff_work_end(&undoing->work);
 }
 
@@ -94,6 +159,8 @@ static void open_undoing(struct page *page, const json_t *entries, wf_date on, c
         .bulk = wf_bulk_create(),
         .title = g_strdup(page_say(page, TEXT_SITTING_UNDONE, {"day", staff_day(page, on)})),
         .reason = g_strdup(reason),
+        .kind = g_strconcat(STAFF_EXAM_IMPORT, page->id, NULL),
+        .import = g_strdup(page->second_id),
         .people = json_array()};
     staff_work_open(&undoing->work, page);
     undoing->work.record = record;
@@ -101,9 +168,10 @@ static void open_undoing(struct page *page, const json_t *entries, wf_date on, c
     for (size_t i = 0; i < json_array_size(entries); i++) {
         const json_t *entry = json_array_get(entries, i),
                      *examinee = json_object_get(entry, "examinee");
-        if (!wf_flag_in(entry, "can_go"))
+        if (!can_go(entry))
             continue;
-        wf_bulk_add_item(undoing->bulk, wf_text_in(examinee, "id"), 0);
+        wf_bulk_add_item(undoing->bulk, wf_text_in(examinee, "id"),
+                         (unsigned)wf_number_in(entry, "row"));
         const char *before = wf_text_in(entry, "before");
         if (!before[0] || sitting_verdict_turns(examinee, strtol(before, NULL, 10)))
             sitting_add_withdrawal(undoing->bulk, examinee,
@@ -138,20 +206,71 @@ static bool take_back(struct page *page, const json_t *entries, wf_date on)
 
 /* ---- the page ---- */
 
-static void show_result(struct page *page, const struct sitting_roster *roster, const json_t *bulk,
-                        json_t *entries)
+/* Those on this page, with their marks.  Whatever needs the registrar comes first. */
+static json_t *slice_of(struct page *page, const json_t *entries, bool is_undone)
 {
-    json_t *model = sitting_roster_model(page, roster);
-    int64_t refused = wf_number_in(bulk, "refused"), unanswered = wf_number_in(bulk, "unanswered");
+    json_t *sorted = page_keep(page, json_array()), *rest = page_keep(page, json_array()),
+           *writers = page_keep(page, json_array()), *shown = page_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(entries); i++) {
-        if (wf_flag_in(json_array_get(entries, i), "can_go"))
+        json_t *entry = json_array_get(entries, i);
+        bool is_plain = is_undone ? wf_flag_in(entry, "is_undone") : can_go(entry);
+        (void)json_array_append(is_plain ? rest : sorted, entry);
+    }
+    (void)json_array_extend(sorted, rest);
+    size_t from = staff_offset(page);
+    for (size_t i = from; i < MIN(from + STAFF_PAGE_ROWS, json_array_size(sorted)); i++) {
+        json_t *entry = json_array_get(sorted, i);
+        (void)json_array_append(shown, entry);
+        if (!wf_flag_in(entry, "is_score") && can_go(entry))
+            (void)json_array_append(writers, json_object_get(entry, "examinee"));
+    }
+    sitting_add_marks(page, writers);
+    return shown;
+}
+
+/* Puts it into the model's list "refused", "staying", "undone", or "current". */
+static void list_entry(struct page *page, json_t *model, json_t *entry, bool is_undone)
+{
+    const char *why = obstacle_to(entry), *refusal = wf_text_in(entry, "refusal");
+    if (refusal[0])
+        why = page_say(page, TEXT_SITTING_UNDO_REFUSED, {"why", refusal});
+    else if (!why && is_undone)
+        why = TEXT_SITTING_TRY_AGAIN;
+    const char *list = wf_flag_in(entry, "is_refused")  ? "refused"
+                       : wf_flag_in(entry, "is_undone") ? "undone"
+                       : why                            ? "staying"
+                                                        : "current";
+    wf_put_optional(entry, "why", why);
+    if (!json_object_get(model, list))
+        wf_put(model, list, json_pack("{s:[]}", "entries"));
+    (void)json_array_append(json_object_get(json_object_get(model, list), "entries"), entry);
+}
+
+/* `undone` is the last bulk act that took it back, or NULL. */
+static void show_result(struct page *page, const struct sitting_roster *roster, const json_t *bulk,
+                        const json_t *undone, const json_t *entries)
+{
+    const json_t *shown = slice_of(page, entries, undone != NULL);
+    json_t *model = sitting_roster_model(page, roster);
+    int64_t refused = wf_number_in(bulk, "refused"), unanswered = wf_number_in(bulk, "unanswered"),
+            went = wf_number_in(bulk, "items") - refused, taken = 0;
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        taken += wf_flag_in(json_array_get(entries, i), "is_undone");
+        if (can_go(json_array_get(entries, i)))
             wf_put_flag(model, "can_undo", true);
     }
-    wf_put_text(model, "went", wf_number(wf_number_in(bulk, "items") - refused));
+    for (size_t i = 0; i < json_array_size(shown); i++)
+        list_entry(page, model, json_array_get(shown, i), undone != NULL);
+    if (undone)
+        wf_put(model, "undo",
+               json_pack("{s:s s:s s:s}", "taken", wf_number(taken), "date",
+                         staff_day(page, staff_date_of(page, wf_number_in(undone, "begunAt"))),
+                         "by", staff_actor_name(page, wf_text_in(undone, "actor"))));
+    wf_put_text(model, "went", wf_number(went));
     wf_put_text(model, "all", wf_number(wf_number_in(bulk, "items")));
-    wf_put_flag(model, "has_refused", refused > 0);
-    wf_put_text(model, "unanswered", unanswered ? wf_number(unanswered) : "");
-    wf_put(model, "entries", json_incref(entries));
+    wf_put_flag(model, "is_partial", undone ? taken < went : refused > 0);
+    wf_put_text(model, "unanswered", unanswered && !undone ? wf_number(unanswered) : "");
+    wf_put_text(model, "pages", staff_pages(page, json_array_size(entries)));
     page_show(page, "sitting_result.html", TEXT_SITTING_RESULT, model);
 }
 
@@ -160,14 +279,18 @@ void sitting_import_result(struct page *page)
     struct sitting_roster roster;
     const json_t *bulk = page_ask(page, WF_MESSAGE_BULKS_READ, "intake",
                                   json_pack("{s:s s:s}", "view", "one", "bulk", page->second_id));
+    const json_t *undos = sitting_undos_of(page, staff_bulks(page), page->second_id),
+                 *undone = json_array_get(undos, json_array_size(undos) - 1),
+                 *last = undone ? undone : bulk;
     if (strcmp(wf_text_in(bulk, "kind"), page_format(page, STAFF_EXAM_IMPORT "%s", page->id)) !=
-        0) {
+            0 ||
+        wf_text_in(bulk, "import")[0]) {
         page_not_found(page);
-    } else if (!wf_flag_in(bulk, "isDone")) {
-        page_done(page, staff_progress_url(page, page->second_id), NULL);
-    } else if (sitting_roster_read(page, true, &roster)) {
-        json_t *entries = entries_of(page, &roster);
-        if (!page->web.is_post || !take_back(page, entries, roster.on))
-            show_result(page, &roster, bulk, entries);
+    } else if (!wf_flag_in(last, "isDone")) {
+        page_done(page, staff_progress_url(page, wf_text_in(last, "id")), NULL);
+    } else {
+        const json_t *entries = entries_of(page, undos, &roster);
+        if (entries && (!page->web.is_post || !take_back(page, entries, roster.on)))
+            show_result(page, &roster, bulk, undone, entries);
     }
 }

@@ -5,7 +5,7 @@
 
 enum { MARKS_AT_ONCE = 50 };
 
-static void add_marks(struct page *page, const json_t *examinees)
+void sitting_add_marks(struct page *page, const json_t *examinees)
 {
     for (size_t from = 0; from < json_array_size(examinees); from += MARKS_AT_ONCE) {
         size_t to = MIN(from + MARKS_AT_ONCE, json_array_size(examinees));
@@ -14,14 +14,14 @@ static void add_marks(struct page *page, const json_t *examinees)
             if (wf_flag_in(json_array_get(examinees, i), "hasEssays"))
                 (void)json_array_append(ids, json_object_get(json_array_get(examinees, i), "id"));
         }
-        const json_t *marks =
-            json_array_size(ids)
-                ? page_ask(page, WF_MESSAGE_ESSAYS_ASKED, "intake",
-                           json_pack("{s:s s:O}", "view", "marks", "applications", ids))
-                : NULL;
+        const json_t *marks = json_array_size(ids)
+                                  ? page_ask(page, WF_MESSAGE_ESSAYS_ASKED, "intake",
+                                             json_pack("{s:s s:s s:O}", "view", "marks", "on",
+                                                       page->id, "applications", ids))
+                                  : NULL;
         for (size_t i = from; marks && i < to; i++) {
             json_t *row = json_array_get(examinees, i);
-            wf_put_text(row, "essaysMark", wf_text_in(marks, wf_text_in(row, "id")));
+            (void)json_object_update(row, json_object_get(marks, wf_text_in(row, "id")));
         }
     }
 }
@@ -45,6 +45,7 @@ bool sitting_roster_read(struct page *page, bool with_marks, struct sitting_rost
         const struct wf_association *policy =
             wf_policy_association(page->book, wf_text_in(row, "association"));
         const struct wf_edition *edition = policy ? wf_policy_edition(policy, roster->on) : NULL;
+        wf_put_flag(row, "isEndorsed", wf_flag_in(row, "canCorrect") && !wf_flag_in(row, "isOpen"));
         wf_put_number(row, "questions", edition ? edition->exam_part1_items : 0);
         wf_put_number(row, "passMark", edition ? edition->exam_part1_pass : 0);
         wf_put_text(row, "categoryName",
@@ -52,7 +53,7 @@ bool sitting_roster_read(struct page *page, bool with_marks, struct sitting_rost
                                       wf_age_line_find(wf_text_in(row, "ageLine"))));
     }
     if (with_marks)
-        add_marks(page, roster->examinees);
+        sitting_add_marks(page, roster->examinees);
     return !page_is_waiting(page) && !page->web.run.failure;
 }
 

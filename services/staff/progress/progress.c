@@ -93,10 +93,14 @@ static void show_progress(struct page *page)
     bool is_done = wf_flag_in(bulk, "isDone");
     const char *kind = wf_text_in(bulk, "kind");
     bool is_of_sitting = g_str_has_prefix(kind, STAFF_EXAM_IMPORT);
-    if (is_done && is_of_sitting && staff_roles_here(page) & STAFF_REGISTRAR) {
+    /* An import's page also shows how it was taken back, for as long as it is kept. */
+    const char *import = wf_text_in(bulk, "import")[0] ? wf_text_in(bulk, "import") : page->id;
+    if (is_done && is_of_sitting && staff_roles_here(page) & STAFF_REGISTRAR &&
+        json_object_size(page_ask(page, WF_MESSAGE_BULKS_READ, "intake",
+                                  json_pack("{s:s s:s}", "view", "one", "bulk", import)))) {
         page_done(
             page,
-            staff_url(page, "/sittings/%s/import/%s", kind + strlen(STAFF_EXAM_IMPORT), page->id),
+            staff_url(page, "/sittings/%s/import/%s", kind + strlen(STAFF_EXAM_IMPORT), import),
             NULL);
         return;
     }
@@ -123,11 +127,11 @@ static void show_progress(struct page *page)
                 unanswered && !is_of_sitting ? wf_counted(unanswered, TEXT_ROW_HAS, TEXT_ROWS_HAVE)
                                              : "");
     wf_put_flag(model, "is_slow", !is_done && page->web.now - begun > stalls_after);
-    wf_put_flag(model, "is_of_import", wf_text_in(bulk, "import")[0]);
+    wf_put_flag(model, "is_of_import", !is_of_sitting && wf_text_in(bulk, "import")[0]);
     wf_put_flag(model, "is_reminding", strcmp(wf_text_in(bulk, "title"), TEXT_RECORD_REMIND) == 0);
     if (is_done)
         add_noted(page, model);
-    if (is_done && (is_import(bulk) || wf_flag_in(model, "is_undo")))
+    if (is_done && !is_of_sitting && (is_import(bulk) || wf_flag_in(model, "is_undo")))
         wf_put(model, "import", people_import_offers(page, wf_text_in(bulk, "import")));
     page_show(page, "progress.html", wf_text_in(bulk, "title"), model);
     if (refreshes && page->web.run.response.status == 200)

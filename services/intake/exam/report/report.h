@@ -10,9 +10,9 @@
 /* report_essays.c: answers ESSAYS_ASKED. */
 read_answer_f report_essays_answer;
 
-/* report_groups.c: within an application's plan, gives a paper its place in a group when it is first scored. */
+/* report_groups.c: within an application's plan, notes when a paper is first scored, and when it is taken back. */
 void report_note_result(const struct intake *intake, struct wf_plan *plan,
-                        const struct application_state *before,
+                        enum application_event_id event, const struct application_state *before,
                         const struct application_state *after);
 /* Turns the {from, until} of EXAM_AGREEMENT_ASKED into the groups of papers that exam is to count. */
 int report_pass_on(struct intake *intake, struct wf_staff_request *request,

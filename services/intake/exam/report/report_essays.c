@@ -4,7 +4,7 @@
 #include "paper_gather.h"
 #include "paper_key.h"
 #include "wf_arena.h"
-#include "wf_exam_form.h"
+#include "wf_exam_answer_mark.h"
 #include "wf_seal.h"
 #include "wf_staff.h"
 #include "wf_views.h"
@@ -43,8 +43,22 @@ static json_t *view_forms(void *context, const json_t *asked, struct wf_error *e
     return json_pack("{s:o}", "rows", rows);
 }
 
+static void add_marks(const Endorse__V1__EssaySubmitted *essay, json_t *marks)
+{
+    char mark[WF_EXAM_MARK + 1];
+    json_t *each = json_array();
+    wf_exam_essays_mark(essay->form, essay->language, (const char *const *)essay->answers,
+                        essay->n_answers, mark);
+    wf_put_text(marks, "essaysMark", mark);
+    for (size_t i = 0; i < essay->n_answers; i++) {
+        wf_exam_answer_mark(essay->answers[i], mark);
+        (void)json_array_append_new(each, json_string(mark));
+    }
+    wf_put(marks, "answerMarks", each);
+}
+
 static void mark_answers(const uint8_t key[static PAPER_KEY], const char *handle,
-                         struct wf_bytes sealed, char mark[static WF_EXAM_MARK + 1])
+                         struct wf_bytes sealed, json_t *marks)
 {
     char place[PAPER_PLACE];
     struct wf_buffer open = {0};
@@ -57,8 +71,7 @@ static void mark_answers(const uint8_t key[static PAPER_KEY], const char *handle
                                       wf_buffer_bytes(&open), &arena)
             : NULL;
     if (essay)
-        wf_exam_essays_mark(essay->form, essay->language, (const char *const *)essay->answers,
-                            essay->n_answers, mark);
+        add_marks(essay, marks);
     if (open.data)
         explicit_bzero(open.data, open.length);
     wf_buffer_fini(&open);
@@ -66,9 +79,9 @@ static void mark_answers(const uint8_t key[static PAPER_KEY], const char *handle
     wf_arena_fini(&arena);
 }
 
-/* The mark stays empty if the essays are destroyed, or are still on their way to the paper. */
-static int mark_of(const struct intake *intake, const char *handle,
-                   char mark[static WF_EXAM_MARK + 1], struct wf_error *error)
+/* Adds nothing if the essays are destroyed, or are still on their way to the paper. */
+static int mark_of(const struct intake *intake, const char *handle, json_t *marks,
+                   struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
@@ -77,22 +90,39 @@ static int mark_of(const struct intake *intake, const char *handle,
                  paper_key(store, intake->essay_key, handle, NULL, key, error) < 0;
     if (!fails)
         mark_answers(key, handle, (struct wf_bytes){paper->answers.bytes, paper->answers.length},
-                     mark);
+                     marks);
     explicit_bzero(key, sizeof key);
     return fails && error->code != WF_NOT_FOUND && error->code != WF_BROKEN ? -1 : 0;
 }
 
-static void note_handle(void *handles, const char *id, const struct read_brief *brief)
+struct finding {
+    wf_date on;
+    json_t *handles; /* by application */
+};
+
+/* An earlier attempt has no handle of its own if the next one carries its paper on. */
+static void note_handle(void *context, const char *id, const struct read_brief *brief)
 {
-    if (read_exam_of(brief) && json_object_get(handles, id))
-        wf_put_text(handles, id, read_exam_of(brief)->exam.paper);
+    const struct finding *finding = context;
+    const struct read_exam *kept = read_exam_of(brief);
+    if (!kept || !json_object_get(finding->handles, id))
+        return;
+    const char *handle = kept->exam.paper;
+    for (int32_t i = 0; i < kept->attempts.count; i++) {
+        if (kept->attempts.list[i].sitting_on == finding->on && kept->attempts.list[i].paper[0])
+            handle = kept->attempts.list[i].paper;
+    }
+    wf_put_text(finding->handles, id, handle);
 }
 
-/* "marks" {applications}: {application: wf_exam_essays_mark()} for the first 50 */
+/* "marks" {on, applications}: {application: {essaysMark, answerMarks}} for the first 50 */
 static json_t *view_marks(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     json_auto_t *handles = json_object(), *marks = json_object();
+    struct finding finding = {.handles = handles};
+    if (!wf_date_parse(wf_text_in(asked, "on"), &finding.on))
+        return json_object();
     const char *id = NULL;
     const json_t *handle = NULL;
     for (size_t i = 0;
@@ -100,16 +130,16 @@ static json_t *view_marks(void *context, const json_t *asked, struct wf_error *e
          (id = json_string_value(json_array_get(json_object_get(asked, "applications"), i)));
          i++)
         wf_put_text(handles, id, "");
-    if (read_files_each(viewing->intake, viewing->question->association, note_handle, handles,
+    if (read_files_each(viewing->intake, viewing->question->association, note_handle, &finding,
                         error))
         return NULL;
     json_object_foreach(handles, id, handle)
     {
-        char mark[WF_EXAM_MARK + 1] = "";
+        json_t *own = json_pack("{s:s}", "essaysMark", "");
+        wf_put(marks, id, own);
         if (json_string_length(handle) &&
-            mark_of(viewing->intake, json_string_value(handle), mark, error))
+            mark_of(viewing->intake, json_string_value(handle), own, error))
             return NULL;
-        wf_put_optional(marks, id, mark);
     }
     return json_incref(marks);
 }

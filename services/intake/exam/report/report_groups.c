@@ -1,5 +1,5 @@
 /* Papers of one rule pack form groups in the order in which they were first scored.  The index is only added to, so no
- * retake, erasure, or replaced essay changes a group, and two reports differ by whole groups or not at all. */
+ * retake, erasure, or replaced essay changes a full group, and two reports differ by whole groups or not at all. */
 #include "report.h"
 
 #include "wf_arena.h"
@@ -11,32 +11,70 @@
 #include <glib.h>
 
 #define SCORED "scored-papers"
+/* In place of the association, and before the handle, of a second entry for a paper that was taken back. */
+#define TAKEN_BACK "~"
 enum { GROUPS_MOST = 150 }; /* fit one question */
 /* The words of an entry.  The handle is its member in the index. */
 enum { PACK, TIME, ASSOCIATION, SITTING, HANDLE, WORDS };
 
-void report_note_result(const struct intake *intake, struct wf_plan *plan,
-                        const struct application_state *before,
-                        const struct application_state *after)
+struct held_paper {
+    const char *handle, *form;
+    wf_date sitting_on;
+    bool is_scored;
+};
+
+/* Those of earlier attempts, and then that of the current one. */
+static struct held_paper paper_at(const struct application_state *state, int32_t index)
 {
-    const struct application_exam *exam = &after->exam;
+    const struct application_exam *exam = &state->exam;
+    if (index == state->attempts.count)
+        return (struct held_paper){exam->paper, exam->form, exam->sitting_on, exam->resolution > 0};
+    const struct application_attempt *attempt = &state->attempts.list[index];
+    return (struct held_paper){attempt->paper, attempt->form, attempt->sitting_on,
+                               attempt->resolution > 0};
+}
+
+/* A paper moves between attempts, as when an appeal passes it after a retake was scheduled. */
+static bool has_scored(const struct application_state *state, const char *handle)
+{
+    for (int32_t i = 0; i <= state->attempts.count; i++) {
+        if (paper_at(state, i).is_scored && strcmp(paper_at(state, i).handle, handle) == 0)
+            return true;
+    }
+    return false;
+}
+
+static void note(const struct intake *intake, struct wf_plan *plan, const struct held_paper *paper,
+                 const char *association, const char *prefix)
+{
     char sitting[WF_DATE_TEXT];
-    if (before->exam.resolution || !exam->resolution || !exam->paper[0] || !intake->forms)
-        return;
-    /* The paper of an earlier attempt comes back when a retake is called off, and keeps its place. */
-    if (strcmp(before->exam.paper, exam->paper) != 0)
-        return;
-    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, exam->form);
+    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, paper->form);
     if (!form || strcmp(form->name, REPORT_CANARY_FORM) == 0)
         return;
-    wf_date_format(exam->sitting_on, sitting);
-    g_autofree char *entry =
-        g_strdup_printf("%s %016" G_GINT64_FORMAT " %s %s", form->rule_pack, wf_plan_now(plan),
-                        after->registration.association, sitting);
+    wf_date_format(paper->sitting_on, sitting);
+    g_autofree char *member = g_strconcat(prefix, paper->handle, NULL);
+    g_autofree char *entry = g_strdup_printf("%s %016" G_GINT64_FORMAT " %s %s", form->rule_pack,
+                                             wf_plan_now(plan), association, sitting);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
                                            .name = wf_bytes_of(SCORED),
-                                           .member = wf_bytes_of(exam->paper),
+                                           .member = wf_bytes_of(member),
                                            .value = wf_bytes_of(entry)});
+}
+
+void report_note_result(const struct intake *intake, struct wf_plan *plan,
+                        enum application_event_id event, const struct application_state *before,
+                        const struct application_state *after)
+{
+    for (int32_t i = 0; intake->forms && i <= before->attempts.count; i++) {
+        struct held_paper paper = paper_at(before, i);
+        bool was = has_scored(before, paper.handle), is = has_scored(after, paper.handle);
+        if (!paper.handle[0] || was == is)
+            continue;
+        if (is)
+            note(intake, plan, &paper, after->registration.association, "");
+        else if (event == APPLICATION_EVENT_PART_WITHDRAWN)
+            note(intake, plan, &paper, TAKEN_BACK, TAKEN_BACK);
+    }
 }
 
 static void take_entry(void *entries, struct wf_bytes handle, struct wf_bytes value)
@@ -51,17 +89,42 @@ static int by_text(const void *one, const void *other)
     return strcmp(*(char *const *)one, *(char *const *)other);
 }
 
+static json_t *taken_back_of(const GPtrArray *entries)
+{
+    json_t *handles = json_object();
+    for (guint i = 0; i < entries->len; i++) {
+        const char *mark = strrchr(entries->pdata[i], TAKEN_BACK[0]);
+        if (mark)
+            wf_put_flag(handles, mark + 1, true);
+    }
+    return handles;
+}
+
+/* No report has shown a group that is not full, so a paper can still leave it. */
+static void leave_group(json_t *papers, const char *handle)
+{
+    for (size_t i = json_array_size(papers); i-- > 0;) {
+        if (g_strcmp0(json_string_value(json_array_get(papers, i)), handle) == 0)
+            (void)json_array_remove(papers, i);
+    }
+}
+
 /* {groups: [[handle]], counted, waiting, beyond}.  The numbers say how many of the period's papers are in these
  * groups, in one that is not full yet, and in those that do not fit. */
 static json_t *groups_of(const GPtrArray *entries, const char *place, const json_t *asked)
 {
     json_t *groups = json_array(), *passed = json_pack("{s:o}", "groups", groups);
-    json_auto_t *open = json_object(), *own = json_object();
+    json_auto_t *open = json_object(), *own = json_object(), *taken_back = taken_back_of(entries);
     for (guint i = 0; i < entries->len; i++) {
         g_auto(GStrv) words = g_strsplit(entries->pdata[i], " ", 0);
         if (g_strv_length(words) != WORDS)
             continue;
-        bool is_own = wf_office_serves(place, words[ASSOCIATION]) &&
+        if (strcmp(words[ASSOCIATION], TAKEN_BACK) == 0) {
+            leave_group(json_object_get(open, words[PACK]), words[HANDLE] + 1);
+            continue;
+        }
+        bool is_own = !wf_flag_in(taken_back, words[HANDLE]) &&
+                      wf_office_serves(place, words[ASSOCIATION]) &&
                       strcmp(words[SITTING], wf_text_in(asked, "from")) >= 0 &&
                       strcmp(words[SITTING], wf_text_in(asked, "until")) <= 0;
         if (!json_object_get(open, words[PACK]))
