@@ -130,6 +130,7 @@ def check_taking_back(exams, registrar, done):
     page = says(registrar.get(done.path), "They have gone on to a retake")
     says(page.submit("Take the import back", reason="Another sitting's files"), "22 of 24 taken back", "essays. This was changed")
     says(registrar.get(f"/staff/{ASSOCIATION}/exam-report"), "No result of this period", "once a group of ten")
+    says(trial(registrar, scores(exams.cases[1:], 50), (f"{exams.cases[1].id}.docx", document(79))).submit(IMPORT), "2 of 2 went through")
 
 
 def check_report(exams, registrar, network, stranger):

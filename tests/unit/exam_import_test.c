@@ -220,6 +220,7 @@ static const struct {
     const char *record, *name, *content, *first, *then;
 } records[] = {
     {"{\"stage\":\"absent\"}", SCORE("52/60"), "?*recorded as absent*", "APP-1=52"},
+    {"{\"isEarlier\":true,\"partOne\":\"not-passed\"}", SCORE("52/60"), "?*as absent*", "APP-1=52"},
     {"{\"unsatPart\":1}", SCORE("52/60"), "?*recorded as absent*", "APP-1=52"},
     {"{\"unsatPart\":2}", "APP-1.txt", BOTH, "?*recorded as absent*", ADAS},
     {"{\"unsatPart\":2,\"stage\":\"lapsed\"}", "APP-1.txt", BOTH, ADAS, ADAS},

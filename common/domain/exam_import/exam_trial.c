@@ -5,10 +5,13 @@
 
 enum { ANSWER_MAX = 30000 /* as in fields.def */, ESSAY_WORDS_LEAST = 5, QUESTIONS_MAX = 5000 };
 
-/* A part that only a deadline has failed is no absence. */
+/* From a part that is not in.  One that only a deadline has failed is no absence. */
 static bool was_absent(const json_t *row, bool is_score)
 {
     const char *stage = wf_text_in(row, "stage");
+    if (wf_flag_in(row, "isEarlier"))
+        return strcmp(wf_text_in(row, is_score ? "partOne" : "partTwo"), "open") != 0 &&
+               !wf_flag_in(row, "isLapsed");
     return strcmp(stage, "absent") == 0 ||
            (wf_number_in(row, "unsatPart") == (is_score ? 1 : 2) && strcmp(stage, "lapsed") != 0);
 }

@@ -100,7 +100,6 @@ struct finding {
     json_t *handles; /* by application */
 };
 
-/* An earlier attempt has no handle of its own if the next one carries its paper on. */
 static void note_handle(void *context, const char *id, const struct read_brief *brief)
 {
     const struct finding *finding = context;
@@ -109,8 +108,8 @@ static void note_handle(void *context, const char *id, const struct read_brief *
         return;
     const char *handle = kept->exam.paper;
     for (int32_t i = 0; i < kept->attempts.count; i++) {
-        if (kept->attempts.list[i].sitting_on == finding->on && kept->attempts.list[i].paper[0])
-            handle = kept->attempts.list[i].paper;
+        if (kept->attempts.list[i].sitting_on == finding->on && kept->attempts.list[i].essays[0])
+            handle = kept->attempts.list[i].essays;
     }
     wf_put_text(finding->handles, id, handle);
 }
