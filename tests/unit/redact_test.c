@@ -121,6 +121,10 @@ static const struct {
     {"Invented", "<Invented:also-a-word>"},
     {"May I ask? Not in May, I may say.",
      "<May:used-as-a-word> I ask? Not in <May:also-a-word>, I may say."},
+    {"May is what we wait for. May brings rain.",
+     "<May:used-as-a-word> is what we wait for. <May:used-as-a-word> brings rain."},
+    {"May is what they call me. May here.",
+     "<May:also-a-word> is what they call me. <May:also-a-word> here."},
     {"they call me may.", "they call me <may:lower-case>."},
     {"Ms. May has every example.", "Ms. [NAME] has every example."},
     /* the field's terms */

@@ -163,6 +163,20 @@ static struct hit doubt(struct hit hit, enum redact_rule rule)
     return (struct hit){hit.tokens, hit.kind, (uint8_t)rule, false};
 }
 
+/* Writers call themselves "I", so their own name is seldom the subject of a sentence: "Hope grows slowly." */
+static bool opens_as_word(const struct reading *in, uint32_t at, bool is_writer)
+{
+    if (!reading_goes_on(in, at + 1) || reading_at(in, at + 1)->capital ||
+        IS(in, at + 1, AFTER_PERSON) || reading_is(in, at + 1, "here|aqui"))
+        return false;
+    for (uint32_t next = at + 1; next <= at + 8 && reading_goes_on(in, next); next++) {
+        if (reading_is(in, next, "name|nickname|call|calls|called|nombre|llaman"))
+            return false;
+    }
+    return is_writer ||
+           (reading_is(in, at + 1, "is|was") && reading_is(in, at + 2, "what|something"));
+}
+
 /* A name that is an ordinary word too.  Where it is used as one, a gap would spell it. */
 static struct hit judge_word(const struct search *search, struct hit hit)
 {
@@ -191,6 +205,7 @@ static struct hit judge_word(const struct search *search, struct hit hit)
                     redact_is_allowed(search->allowed, &reading_at(&in, at + 1)->word));
     if (is_word && hit.kind != REDACT_NAME)
         return (struct hit){0};
+    is_word |= is_everyday && !is_introduced && opens_as_word(&in, at, hit.kind == REDACT_NAME);
     return doubt(hit, is_word ? REDACT_BY_AS_WORD : REDACT_BY_ALSO_WORD);
 }
 
