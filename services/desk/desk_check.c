@@ -69,7 +69,8 @@ static void release(struct page *page, struct check_choice *choice)
     struct page_call call = desk_call_intake(page, WF_MESSAGE_CHECK_DONE, page->id, &done.base);
     const struct page_answer *answer = page_act(page, &call);
     if (answer->is_ok)
-        show_words(page, 200, TEXT_CHECK_DONE_HEADING, TEXT_CHECK_DONE);
+        show_words(page, 200, TEXT_CHECK_DONE_HEADING,
+                   choice->paper->text_version > 1 ? TEXT_CHECK_REPLACED : TEXT_CHECK_DONE);
     else if (answer->has_come)
         fail(page, answer->reply);
 }

@@ -263,6 +263,7 @@ static void add_locked(json_t *model, const struct seat_state *seat)
     model_time(model, "locked", seat->locked_at);
     wf_put_flag(model, "ask_known", seat->state == SEAT_LOCKED && !seat->known);
     wf_put_optional(model, "said_known", said[seat->known]);
+    wf_put_flag(model, "may_know", seat->known && seat->known != SEAT_KNOWN_YES);
     wf_put_flag(model, "may_ask", seat->state == SEAT_LOCKED && !seat->correction_asked);
     wf_put_flag(model, "asked", seat->correction_asked && !seat->answer[0]);
     wf_put(model, "answered",

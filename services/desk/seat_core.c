@@ -287,7 +287,10 @@ static struct wf_verdict rule_question(struct turn *turn)
 
 static struct wf_verdict rule_known(struct turn *turn)
 {
-    if (turn->after->known)
+    /* A reader can come to know the writer later, but cannot take that back. */
+    bool knows_now = turn->event->known == SEAT_KNOWN_YES && turn->after->known != SEAT_KNOWN_YES &&
+                     !wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
+    if (turn->after->known && !knows_now)
         return turn->after->known == turn->event->known ? wf_ignored()
                                                         : wf_refused(SEAT_ANSWERED_ALREADY);
     if (turn->event->known < SEAT_KNOWN_NO || turn->event->known > SEAT_KNOWN_YES)

@@ -116,6 +116,7 @@ static void add_corrections(json_t *answer, const struct board_paper *paper)
         const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
         const char *text = !seat->is_final        ? TEXT_ASKED
                            : seat->is_calibration ? TEXT_ASKED_IN_VAIN
+                           : seat->knows_writer   ? TEXT_KNOWS_LATE
                                                   : TEXT_ASKED_LATE;
         if (seat->is_asking)
             wf_put_said(asked, seat->code, text, {"code", seat->code});

@@ -40,7 +40,7 @@ class Seat:
         showing(self.desk, f"/seat/{self.code}", words)
 
     def hears(self, subject):
-        wait_until(subject, lambda: any(subject in letter.subject for letter in self.exams.mails(self.reader)))
+        return wait_until(subject, lambda: [letter for letter in self.exams.mails(self.reader) if subject in letter.subject])[-1]
 
 
 class Office:
@@ -98,7 +98,9 @@ def a_correction_holds_the_result(office, seat):
     office.exams.wait_quiet()
     assert office.exams.word(office.handle) == "review" and f"exam correct {seat.code}" in office.exams.said("exam", "show", office.handle)
     office.press("Allow the correction")
-    seat.hears("You can now correct")
+    due = re.search(r"again by (\w+ \d+, \d+)", seat.hears("You can now correct").text)[1]
+    seat.reads("due " + due)
+    showing(seat.desk, "/", "Due " + due)
     seat.lock(5)
 
 
@@ -122,6 +124,14 @@ def a_committee_decides(office, reader):
     assert office.result(1) == 1200
 
 
+def new_pair(exams, points):
+    pair = [Seat(exams, reader) for reader in (exams.newcomer(), exams.newcomer())]
+    for seat in pair:
+        seat.lock(points)
+        seat.act("known", known="no")
+    return pair
+
+
 def a_late_slip_is_put_right(office, seat):
     exams = office.exams
     seat.act("correct")
@@ -129,13 +139,25 @@ def a_late_slip_is_put_right(office, seat):
     assert "too late" in exams.said("exam", "correct", seat.code, "--as", "ann")
     office.press("Have it scored again")
     seat.reads("went to other readers")
-    for fresh in [Seat(exams, reader) for reader in (exams.newcomer(), exams.newcomer())]:
-        fresh.lock(5)
-        fresh.act("known", known="no")
+    pair = new_pair(exams, 5)
     assert office.result(2) == 2000
     wait_until("the endorsement", lambda: exams.told("application.endorsed"))
     wait_until("the reason", lambda: any("News about your exam essays" in letter.subject
                                          for letter in mailbox_reader.letters(exams.state)))
+    return pair
+
+
+def readers_come_to_know_the_writer(office, pair):
+    """The lower scores pass the release gate only if it still counts the round before them."""
+    for seat, button in zip(pair, ("Let the scores stand", "Have it scored again")):
+        seat.reads("I now know who wrote")
+        assert "the exam office decides" in seat.desk.act(seat.code, "known", known="know").text
+        office.is_told("a reader who knows the writer")
+        showing(office.chief, office.paper, "they know who wrote this paper")
+        office.press(button)
+    new_pair(office.exams, 4)
+    assert office.result(3) == 2000
+    assert not [letter for seat in pair for letter in office.exams.mails(seat.reader) if "correction" in letter.subject]
 
 
 def main():
@@ -157,7 +179,7 @@ def main():
         second = Seat(exams, exams.newcomer())
         a_correction_holds_the_result(office, second)
         a_committee_decides(office, late.reader)
-        a_late_slip_is_put_right(office, second)
+        readers_come_to_know_the_writer(office, a_late_slip_is_put_right(office, second))
         exams.advance("8d")
         wait_until("no condition", lambda: not [name for name in exams.conditions() if name.startswith("paper-")])
     print("exam_papers_test: ok")

@@ -48,14 +48,30 @@ def check_report(exams, registrar):
     wait_until("the report", lambda: "Reported by a reader" in registrar.get(f"{BASE}/redaction").text)
     page = registrar.get(f"{BASE}/redaction").follow(exams.cases[0].name)
     assert "A reader reported" in page.text and code not in page.html
-    page.submit("See what", words="old lighthouse").submit("Send to the readers")
+    assert "from now on" in page.submit("See what", words="old lighthouse").submit("Send to the readers").text
     wait_until("the new text", lambda: "by the [REMOVED]" in desk.get(f"{desk.base}/seat/{code}"))
+    desk.press(code, "recuse", reason="other")
+
+
+def check_without_a_chief(exams, workspace, coordinator, registrar):
+    """The first paper lacks a reader.  A chief reader of another office, or one who wrote it, is no help."""
+    line = "Exam scoring needs a chief reader"
+    workspace.add("chief-reader", "VAIMH", name="Vera Far", email="vera@office.example")
+    workspace.add("chief-reader", ASSOCIATION, name="Wren Author", email="wren@office.example", person=exams.cases[0].person)
+    for member in (registrar, coordinator):
+        wait_until(line, lambda: line in member.get(f"{BASE}/today").text)
+        page = member.get(f"{BASE}/today").follow(line)
+        assert "invite a chief reader" in page.text and not any(handle[:6] in page.html for handle in exams.papers())
+    assert page.follow("invite a chief reader").status == 200
+    workspace.add("chief-reader", "network", name="Nat Wide", email="nat@office.example")
+    assert line not in coordinator.get(f"{BASE}/today").text
 
 
 def check_pages(exams, workspace, registrar):
     handle, = waiting(exams)
     listed = registrar.get(f"{BASE}/today").follow("Check 1 exam paper")
     page = listed.follow(exams.cases[1].name)
+    assert exams.cases[1].id in listed.text and exams.cases[1].id in page.text
     boxes = page.fields("See what")["remove"]
     stale = page.submit("See what", gathering="99", remove=[], do="release")
     assert stale.status == 422 and stale.fields("See what")["remove"] == boxes, stale
@@ -103,6 +119,7 @@ def main():
         registrar = workspace.add("registrar", ASSOCIATION, name="Reggie Template")
         await_conditions(exams)
         check_report(exams, registrar)
+        check_without_a_chief(exams, workspace, coordinator, registrar)
         check_pages(exams, workspace, registrar)
         check_waits(exams, workspace, coordinator, first)
 

@@ -104,12 +104,15 @@ static void step(struct exam_world *world)
 static void check_requests(const struct exam_world *world, int at)
 {
     const struct paper *paper = &world->papers[at];
-    bool is_asked = false;
+    bool is_asked = false, is_doubted = paper->rereading;
     for (const struct seat *seat = world->seats; seat < world->seats + world->seat_count; seat++) {
         ck_assert(seat->state != SEAT_CORRECTING && seat_is_asking(seat) == (seat->asked_at != 0));
         is_asked |= strcmp(seat->handle, world->handles[at]) == 0 && seat_is_asking(seat) &&
                     !seat_is_final(seat) && !seat->calibration;
+        is_doubted |=
+            strcmp(seat->handle, world->handles[at]) == 0 && seat_is_asking(seat) && seat->released;
     }
+    ck_assert_msg(is_doubted || !paper_is_doubted(paper), "a doubt that no one can answer");
     ck_assert_int_eq(is_asked, paper_waits(paper) >> PAPER_WAITS_CORRECTION & 1);
 }
 

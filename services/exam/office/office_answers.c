@@ -6,7 +6,7 @@
 #include "wf_staff.h"
 #include "wf_views.h"
 
-enum { ROWS_MOST = 50, OFFER_LATE_DAYS = 2 };
+enum { ROWS_MOST = 50, OFFER_LATE_DAYS = 2, NEWS_MOST = 251 };
 /* What else a list can be narrowed to, after the waits. */
 enum { KIND_LATE = PAPER_WAIT_COUNT, KIND_SHORT, KIND_MINE, KIND_VOTE, KIND_OPEN, KIND_COUNT };
 
@@ -86,13 +86,14 @@ static bool is_shown(const struct board_paper *paper, const struct board_seat *s
 
 static json_t *seat_json(const struct viewing *viewing, const struct board_seat *seat)
 {
-    return json_pack("{s:s s:s s:s s:i s:b s:b s:b s:b s:b s:b s:b}", "code", seat->code, "reader",
-                     seat->reader, "state", seat->is_live ? seat_state_name(seat->state) : "locked",
-                     "due", (int)wf_time_to_utc_date(seat->until - 1), "isLive", seat->is_live,
-                     "isLate", is_late(viewing, seat), "isAsking", seat->is_asking, "isFinal",
-                     seat->is_final, "isResting", seat->is_resting, "isCalibration",
-                     seat->is_calibration, "isReminded",
-                     seat->reminded_at / WF_DAY == viewing->now / WF_DAY);
+    return json_pack(
+        "{s:s s:s s:s s:i s:b s:b s:b s:b s:b s:b s:b s:b s:b}", "code", seat->code, "reader",
+        seat->reader, "state", seat->is_live ? seat_state_name(seat->state) : "locked", "due",
+        (int)wf_time_to_utc_date(seat->until - 1), "isLive", seat->is_live, "isLate",
+        is_late(viewing, seat), "isAsking", seat->is_asking, "wantsCorrection",
+        seat->wants_correction, "knowsWriter", seat->is_asking && seat->knows_writer, "isFinal",
+        seat->is_final, "isResting", seat->is_resting, "isCalibration", seat->is_calibration,
+        "isReminded", seat->reminded_at / WF_DAY == viewing->now / WF_DAY);
 }
 
 static json_t *paper_json(const struct viewing *viewing, const struct board_paper *paper,
@@ -140,7 +141,7 @@ static uint32_t news_of(const struct viewing *viewing, const struct board_paper 
         const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
         if (kind == KIND_LATE ? is_late(viewing, seat)
                               : kind == PAPER_WAITS_CORRECTION && seat->is_asking)
-            news += g_str_hash(seat->code) + (uint32_t)(seat->until / WF_DAY);
+            news += g_str_hash(seat->code) + (uint32_t)(seat->until / WF_DAY) + seat->knows_writer;
     }
     return news;
 }
@@ -180,6 +181,26 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
     wf_put_number(slice.answer, "members",
                   (int64_t)json_object_size(json_object_get(asked, "members")));
     return slice.answer;
+}
+
+/* {chiefs: [{office, own}]} -> {news}, which is 0 unless a paper waits for a chief reader and none of them sees it.
+ * Its askers know the writers, so it says neither which paper, nor how many, nor why. */
+static json_t *view_unattended(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const json_t *chiefs = json_object_get(asked, "chiefs");
+    uint32_t news = 0;
+    (void)error;
+    for (GTreeNode *at = g_tree_node_first(viewing->papers); at; at = g_tree_node_next(at)) {
+        const struct board_paper *paper = g_tree_node_value(at);
+        bool waits = office_waits(paper) & ~(1u << PAPER_WAITS_REDACTOR | 1u << PAPER_WAITS_HOLD) &&
+                     is_theirs(paper, asked);
+        for (size_t i = 0; waits && i < json_array_size(chiefs); i++)
+            waits = !is_theirs(paper, json_array_get(chiefs, i));
+        if (waits)
+            news = 1 + (news + g_str_hash(paper->handle)) % NEWS_MOST;
+    }
+    return json_pack("{s:i}", "news", (int)news);
 }
 
 /* {handle} */
@@ -242,8 +263,11 @@ int office_answer(void *service, struct wf_worker *worker, const ProtobufCMessag
                   const char *id, const void *state, struct wf_buffer *reply,
                   struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"list", view_list}, {"one", view_one}, {"sheets", view_sheets}, {0}};
+    static const struct wf_view views[] = {{"list", view_list},
+                                           {"one", view_one},
+                                           {"sheets", view_sheets},
+                                           {"unattended", view_unattended},
+                                           {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     struct viewing viewing = {.service = service,
                               .papers = office_board(service, error),

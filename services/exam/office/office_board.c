@@ -80,6 +80,9 @@ static void take_seat(struct office_board *board, const char *code, const struct
     struct board_seat row = {.state = seat->state,
                              .is_live = seat_is_live(seat),
                              .is_asking = seat_is_asking(seat),
+                             .wants_correction = seat->correction_wanted,
+                             .knows_writer =
+                                 seat->known == ENDORSE__V1__WRITER_KNOWN__WRITER_KNOWN_YES,
                              .is_final = seat_is_final(seat),
                              .is_resting = seat->paused_at || seat->notice.waiting,
                              .is_calibration = seat->calibration,

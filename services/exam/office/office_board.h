@@ -11,6 +11,7 @@ struct board_seat {
     char code[EXAM_CODE + 1], reader[EXAM_ID_MAX + 1];
     enum seat_state_id state;
     bool is_live, is_asking, is_final, is_resting, is_calibration;
+    bool wants_correction, knows_writer; /* why it is asking */
     uint32_t round;
     wf_time until, reminded_at;
 };

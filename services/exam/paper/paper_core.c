@@ -429,13 +429,30 @@ static struct wf_verdict rule_unseat(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* Too late to change the result, but the answer counts in the blindness index. */
+static bool is_of_old(const struct paper_turn *turn)
+{
+    return wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
+}
+
+/* It is too late to set the sheet aside.  A committee confirms again without it, and a result that has left is in doubt
+ * until the chief reader answers.  SPEC 6.11. */
 static struct wf_verdict rule_note(const struct paper_turn *turn)
 {
     struct paper_seat *seat = sender_of(turn);
     if (!seat)
         return wf_ignored();
+    struct paper *paper = turn->after;
+    bool is_news = turn->event->known == KNOWN_YES && seat->known != KNOWN_YES;
     seat->known = turn->event->known;
+    if (is_of_old(turn) || !is_news || seat->state != PAPER_SEAT_LOCKED ||
+        seat->round != paper->round || paper->forgotten)
+        return wf_applied();
+    if (paper->state == PAPER_COMMITTEE) {
+        paper->vote_count = 0;
+    } else {
+        seat->told_late = seat->doubts = true;
+        paper_order(turn, seat->code, PAPER_ORDER_LATE, "knows-the-writer");
+    }
     return wf_applied();
 }
 
@@ -445,9 +462,13 @@ static struct wf_verdict rule_know(const struct paper_turn *turn)
     struct paper_seat *seat = sender_of(turn);
     if (!seat)
         return wf_ignored();
+    if (turn->after->recounted && turn->after->result.decided && !is_of_old(turn))
+        return rule_note(turn);
+    /* The answer may have crossed the unlocking of the sheet. */
+    bool has_sheet = seat->state == PAPER_SEAT_LOCKED ||
+                     (seat->state == PAPER_SEAT_OPENED && seat->sheet.version && !is_of_old(turn));
     seat->known = turn->event->known;
-    if (seat->known == KNOWN_YES && seat->state == PAPER_SEAT_LOCKED &&
-        seat->round == turn->after->round) {
+    if (seat->known == KNOWN_YES && has_sheet && seat->round == turn->after->round) {
         set_aside(turn, seat, "knows-the-writer");
         turn->effects->needs = true;
         advance(turn);
@@ -753,8 +774,10 @@ static struct wf_verdict rule_replace_text(const struct paper_turn *turn)
     turn->effects->put_text = true;
     turn->effects->needs = paper->paused; /* empty places may be filled again */
     paper->paused = false;
+    /* Readers of earlier rounds can still read the text, and report it. */
     for (int32_t i = 0; i < paper->seat_count; i++)
-        if (paper->seats[i].state <= PAPER_SEAT_LOCKED && paper->seats[i].round == paper->round)
+        if (paper->seats[i].state <= PAPER_SEAT_LOCKED &&
+            (paper->seats[i].round == paper->round || !is_of_old(turn)))
             paper_order(turn, paper->seats[i].code, PAPER_ORDER_RESUME, "");
     paper_order_lent(turn, PAPER_ORDER_RESUME, "");
     return wf_applied();
@@ -800,6 +823,18 @@ static struct wf_verdict rule_void(const struct paper_turn *turn)
     return wf_applied();
 }
 
+/* A new round answers everyone who doubts this one, and the result stays in doubt until it ends. */
+static void answer_doubts(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    for (struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count; seat++) {
+        if (!seat->doubts || seat->round != paper->round || seat == sender_of(turn))
+            continue;
+        paper->rereading = true;
+        paper_order(turn, seat->code, PAPER_ORDER_RESCORED, "");
+    }
+}
+
 /* A clerical appeal recomputes from the same sheets; a rescore starts a new round. */
 static struct wf_verdict appeal(const struct paper_turn *turn, bool rescore)
 {
@@ -811,6 +846,7 @@ static struct wf_verdict appeal(const struct paper_turn *turn, bool rescore)
     turn->effects->needs = true; /* a result in doubt cannot calibrate */
     paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "appealed");
     if (rescore) {
+        answer_doubts(turn);
         paper->round++;
         paper->result = (struct paper_result){0};
         paper->third = paper->third_lost = paper->certified = paper->has_split = false;

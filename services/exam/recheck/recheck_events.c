@@ -85,8 +85,10 @@ static bool take_paper_event(const json_t *event, bool is_first, struct recheck_
         exam->round_count = 1;
         return true;
     }
-    if (strcmp(type, "appealed") == 0)
+    if (strcmp(type, "appealed") == 0) {
+        exam->rounds[exam->round_count - 1].is_appealed = true;
         return take_appeal(event, exam);
+    }
     if (strcmp(type, "voted") == 0)
         return take_vote(event, exam);
     if (strcmp(type, "voided") == 0)
@@ -157,7 +159,8 @@ static bool take_seat_event(const json_t *event, struct recheck_exam *exam,
     }
     if (strcmp(type, "known") == 0) {
         const char *known = json_string_value(json_object_get(event, "known"));
-        seat->is_out = seat->is_out || (known && strcmp(known, "yes") == 0);
+        if (known && strcmp(known, "yes") == 0 && !exam->rounds[seat->round - 1].is_appealed)
+            seat->is_out = true;
         return true;
     }
     if (is_one_of(type, leaving)) {

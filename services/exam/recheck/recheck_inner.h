@@ -44,7 +44,7 @@ struct recheck_seat {
 };
 
 struct recheck_round {
-    bool has_split;
+    bool has_split, is_appealed;
     struct recheck_points split, proposed;
     const char *voters[RECHECK_VOTERS]; /* for what is proposed; borrowed from the input */
     size_t voter_count;

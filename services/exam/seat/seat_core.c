@@ -42,7 +42,7 @@ bool seat_is_live(const struct seat *seat)
 
 bool seat_is_asking(const struct seat *seat)
 {
-    return seat->correction_wanted && !seat->forgotten &&
+    return (seat->correction_wanted || seat->asked_at) && !seat->forgotten &&
            (seat->state == SEAT_SUBMITTED || seat->state == SEAT_COUNTED);
 }
 
@@ -138,12 +138,23 @@ static void notify(const struct turn *turn, int32_t notice)
     turn->effects->notice = notice;
 }
 
+/* A reader who has work to do, or waits for an answer, hears when their seat ends without their doing. */
+static void notify_of_end(const struct turn *turn)
+{
+    const struct seat *seat = turn->after;
+    if ((seat->state == SEAT_ACCEPTED || seat->state == SEAT_OPENED || seat->correction_wanted) &&
+        !wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE))
+        turn->effects->notice = NOTICE_CLOSED;
+}
+
 /* A reader who never saw the text can be asked again, unless they refused it for more than lack of time. */
 static struct wf_verdict leave(const struct turn *turn, enum seat_state_id state, const char *why)
 {
     bool refuses =
         state == SEAT_RECUSED || (state == SEAT_DECLINED && strcmp(turn->event->why, "time") != 0);
     tell(turn, is_unseen(turn->after) && !refuses ? SEAT_TOLD_IT_UNSEEN : SEAT_TOLD_IT_GONE, why);
+    if (state == SEAT_TAKEN_OVER)
+        notify_of_end(turn);
     turn->after->state = state;
     turn->effects->desk = SEAT_DESK_CLOSED;
     tell_pool(turn, SEAT_CALIBRATION_GONE);
@@ -214,8 +225,7 @@ static struct wf_verdict end(const struct turn *turn, enum seat_state_id state)
 {
     if (is_unseen(turn->after))
         tell(turn, SEAT_TOLD_IT_UNSEEN, "closed");
-    if (turn->after->asked_at)
-        turn->effects->notice = NOTICE_CLOSED;
+    notify_of_end(turn);
     turn->after->asked_at = 0;
     turn->effects->desk = SEAT_DESK_CLOSED;
     return enter(turn, state);
@@ -404,7 +414,8 @@ static struct wf_verdict rule_correct(const struct turn *turn)
     seat->due_until = exam_end_of_day(turn->now, turn->policy->respond_days);
     seat->points_passed = 0;
     seat->notice = (struct seat_notice){0};
-    if (seat->asked_at) {
+    if (!wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE)) {
+        seat->reminders = 0;
         seat->points_passed = 1u << 1; /* this email stands for the first reminder */
         notify(turn, NOTICE_UNLOCKED);
     }
@@ -445,15 +456,17 @@ static struct wf_verdict rule_allow(const struct turn *turn)
     return enter(turn, SEAT_CORRECTING);
 }
 
-/* The sheet stays locked. */
+/* The sheet stays locked.  A reader who only said that they know the writer must not learn what came of it. */
 static struct wf_verdict answer(const struct turn *turn, enum seat_told told, const char *word)
 {
     tell(turn, told, word);
     memcpy(turn->effects->why, word, strlen(word) + 1);
+    if (turn->after->correction_wanted) {
+        turn->effects->desk = SEAT_DESK_ANSWER;
+        turn->effects->notice = NOTICE_ANSWERED;
+    }
     turn->after->correction_wanted = false;
     turn->after->asked_at = 0;
-    turn->effects->desk = SEAT_DESK_ANSWER;
-    turn->effects->notice = NOTICE_ANSWERED;
     return wf_applied();
 }
 
@@ -475,13 +488,18 @@ static struct wf_verdict rule_rescore(const struct turn *turn)
 
 static struct wf_verdict rule_late(const struct turn *turn)
 {
+    if (strcmp(turn->event->why, "knows-the-writer") == 0 && !turn->after->asked_at) {
+        /* An answer, or the seat's end, may have crossed this order, so the paper hears what holds now. */
+        turn->after->asked_at = turn->after->forgotten ? 0 : turn->now;
+        tell(turn, turn->after->forgotten ? SEAT_TOLD_IT_KEPT : SEAT_TOLD_IT_ASKED, "");
+    }
     turn->after->released = true;
     return enter(turn, SEAT_COUNTED);
 }
 
 static struct wf_verdict rule_rescored(const struct turn *turn)
 {
-    if (!turn->after->correction_wanted)
+    if (!turn->after->correction_wanted && !turn->after->asked_at)
         return wf_ignored();
     (void)rule_late(turn);
     return answer(turn, SEAT_TOLD_NOTHING, "rescored");

@@ -52,9 +52,10 @@ struct seat {
     } notice;              /* the latest */
     wf_time reminded_at;   /* by the chief reader */
     bool correction_wanted;
-    wf_time asked_at; /* for that correction; 0 if an earlier release took the request */
-    bool released;    /* the paper has said that its result is out */
-    int32_t known;    /* proto enum WriterKnown */
+    wf_time
+        asked_at;  /* for it, or by knowing the writer; 0 if an earlier release took the request */
+    bool released; /* the paper has said that its result is out */
+    int32_t known; /* proto enum WriterKnown */
     struct exam_sheet sheet;
 };
 
@@ -129,7 +130,7 @@ wf_time seat_next_deadline(const void *policy, const void *state);
 bool seat_holds(const void *state, const char **broken);
 /* Offered, accepted, or opened. */
 bool seat_is_live(const struct seat *seat);
-/* Its reader has asked for a correction, and has no answer.  SPEC 6.11. */
+/* Its reader has asked for a correction, or knows the writer of a released paper, and no one has answered.  SPEC 6.11. */
 bool seat_is_asking(const struct seat *seat);
 /* Its sheet can no longer be unlocked. */
 bool seat_is_final(const struct seat *seat);

@@ -17,6 +17,16 @@ static const char *day_of(struct page *page, wf_time time)
 
 /* ---- what waits ---- */
 
+/* Not 0 if a paper waits for a chief reader and has none.  An office without papers does not depend on exam. */
+static int ask_unattended(struct page *page, const json_t *summary)
+{
+    if (!wf_flag_in(summary, "hasPapers"))
+        return 0;
+    return (int)wf_number_in(page_ask(page, WF_MESSAGE_PAPERS_READ, "exam/office/papers",
+                                      json_pack("{s:s}", "view", "unattended")),
+                             "news");
+}
+
 static json_t *delays_model(struct page *page, const json_t *summary)
 {
     json_t *model = json_object();
@@ -32,9 +42,11 @@ static json_t *delays_model(struct page *page, const json_t *summary)
 static void serve_delays(struct page *page)
 {
     const json_t *summary = ask_summary(page);
-    if (summary)
-        page_show(page, "redaction_delays.html", TEXT_REDACTION_DELAYS,
-                  delays_model(page, summary));
+    if (!summary)
+        return;
+    json_t *model = delays_model(page, summary);
+    wf_put_flag(model, "is_unattended", ask_unattended(page, summary));
+    page_show(page, "redaction_delays.html", TEXT_REDACTION_DELAYS, model);
 }
 
 static void serve_list(struct page *page)
@@ -83,6 +95,7 @@ static void show_paper(struct page *page, const json_t *row, struct check_choice
 {
     json_t *model = check_model(json_object_get(row, "form"), choice);
     wf_put_text(model, "writer", wf_text_in(row, "name"));
+    wf_put_text(model, "application", wf_text_in(row, "application"));
     wf_put_flag(model, "is_preview", choice->step == CHECK_PREVIEW);
     wf_put_flag(model, "narrow", true);
     if (choice->stale)
@@ -106,7 +119,8 @@ static void check(struct page *page, const json_t *row)
     g_autofree struct check_choice *choice = g_new0(struct check_choice, 1);
     check_choose(paper, page->web.is_post ? page->web.fields : NULL, choice);
     if (choice->step == CHECK_RELEASE && release(page, row, choice))
-        page_done(page, staff_url(page, "/redaction"), TEXT_REDACTION_SENT);
+        page_done(page, staff_url(page, "/redaction"),
+                  paper->text_version > 1 ? TEXT_REDACTION_REPLACED : TEXT_REDACTION_SENT);
     else
         show_paper(page, row, choice);
     wf_buffer_fini(&choice->mistake);
@@ -166,6 +180,14 @@ static void today(struct page *page)
                                  .button = TEXT_REDACTION_HELP,
                                  .since = wf_number_in(summary, "heldSince")},
              "/redaction/delays");
+    int news = ask_unattended(page, summary);
+    if (news)
+        staff_todo(page,
+                   &(struct staff_todo){.key = page_format(page, "redaction/unattended/%d", news),
+                                        .title = TEXT_UNATTENDED,
+                                        .detail = TEXT_UNATTENDED_WHY,
+                                        .button = TEXT_REDACTION_HELP,
+                                        .url = staff_url(page, "/redaction/delays")});
 }
 
 static const struct staff_route routes[] = {

@@ -118,6 +118,7 @@ static void order(struct exam_world *world, int at, const struct paper_order *gi
         [PAPER_ORDER_RESCORED] = SEAT_EVENT_RESCORED};
     struct seat_event *event = exam_world_event(WORLD_SEAT);
     event->kind = kinds[given->kind];
+    memcpy(event->why, given->why, sizeof event->why);
     event->text.version = world->papers[at].text_version;
     world->closed += given->kind <= PAPER_ORDER_SET_ASIDE;
     world->withdrawn += given->kind == PAPER_ORDER_WITHDRAW;

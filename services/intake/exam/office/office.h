@@ -15,6 +15,8 @@ int office_pass_on(const struct own *own, struct wf_staff_request *request,
  * member's own, or closed to them.  Exam SPEC 6.12.  This sets "office", "own", and "members". */
 int office_mark_question(const struct own *own, json_t *asked,
                          struct wf_error *error) WF_MUST_CHECK;
+/* For an asker who knows the writers.  This sets "office", and "chiefs": the "office" and "own" of each chief reader. */
+void office_mark_chiefs(const struct own *own, json_t *asked);
 /* office_text.c: answers PAPER_TEXT_READ. */
 account_answer_f office_text_answer;
 

@@ -40,6 +40,23 @@ static void add_as_writer(struct conflict_set *set, const GPtrArray *ids)
     }
 }
 
+static void put_own(json_t *asked, const struct own *member, const GPtrArray *records)
+{
+    struct conflict_set written = {.key = member->intake->conflict_key};
+    g_autoptr(GPtrArray) ties = own_ties(member->intake, member->member);
+    add_as_writer(&written, records);
+    add_as_writer(&written, ties);
+    put_tokens(asked, "own", &written);
+}
+
+static void put_office(json_t *asked, const struct own *own)
+{
+    struct conflict_set office = {.key = own->intake->conflict_key};
+    if (strcmp(own->place, STAFF_NETWORK) != 0)
+        conflict_of_staff(&office, own->place);
+    put_tokens(asked, "office", &office);
+}
+
 /* The persons of the operators who have one, by the operators' IDs. */
 static int list_operators(const struct intake *intake, json_t *persons, struct wf_error *error)
 {
@@ -73,9 +90,8 @@ static int mark_member(struct own *member, json_t *operators, json_t *asked, boo
                        struct wf_error *error)
 {
     struct intake *intake = member->intake;
-    struct conflict_set conflicts = {.key = intake->conflict_key}, written = conflicts;
-    g_autoptr(GPtrArray) records = own_closed_records(member),
-                         ties = own_ties(intake, member->member);
+    struct conflict_set conflicts = {.key = intake->conflict_key};
+    g_autoptr(GPtrArray) records = own_closed_records(member);
     g_autoptr(GString) marks = g_string_new("");
     const char *account = member->member->card.id, *id;
     const json_t *person_id;
@@ -97,21 +113,15 @@ static int mark_member(struct own *member, json_t *operators, json_t *asked, boo
         return -1;
     mark_tokens(marks, &conflicts);
     wf_put_text(json_object_get(asked, "members"), account, marks->str);
-    if (is_asker) {
-        add_as_writer(&written, records);
-        add_as_writer(&written, ties);
-        put_tokens(asked, "own", &written);
-    }
+    if (is_asker)
+        put_own(asked, member, records);
     return 0;
 }
 
 int office_mark_question(const struct own *own, json_t *asked, struct wf_error *error)
 {
-    struct conflict_set office = {.key = own->intake->conflict_key};
     json_auto_t *operators = json_object();
-    if (strcmp(own->place, STAFF_NETWORK) != 0)
-        conflict_of_staff(&office, own->place);
-    put_tokens(asked, "office", &office);
+    put_office(asked, own);
     wf_put(asked, "members", json_object());
     int result = list_operators(own->intake, operators, error);
     g_autoptr(GList) all = g_hash_table_get_values(own->members);
@@ -125,4 +135,34 @@ int office_mark_question(const struct own *own, json_t *asked, struct wf_error *
         own_close(&member);
     }
     return result;
+}
+
+static void add_chiefs(json_t *chiefs, const struct own *own, const char *place)
+{
+    g_autoptr(GList) all = g_hash_table_get_values(own->members);
+    for (const GList *at = all; at; at = at->next) {
+        const struct account_member *account = at->data;
+        struct own chief;
+        if (!(account_roles_at(&account->state, place) & STAFF_CHIEF_READER))
+            continue;
+        own_open_beside(&chief, own, account, place);
+        g_autoptr(GPtrArray) records = own_closed_records(&chief);
+        json_t *row = json_object();
+        put_office(row, &chief);
+        put_own(row, &chief, records);
+        (void)json_array_append_new(chiefs, row);
+        own_close(&chief);
+    }
+}
+
+void office_mark_chiefs(const struct own *own, json_t *asked)
+{
+    const struct wf_policy_book *book = own->intake->policy.book;
+    json_t *chiefs = json_array();
+    add_chiefs(chiefs, own, STAFF_NETWORK);
+    for (int32_t i = 0; i < book->count; i++)
+        if (wf_office_serves(own->place, book->associations[i].id))
+            add_chiefs(chiefs, own, book->associations[i].id);
+    put_office(asked, own);
+    wf_put(asked, "chiefs", chiefs);
 }

@@ -31,9 +31,17 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
     Endorse__V1__StaffQuestion question = *(const Endorse__V1__StaffQuestion *)request->payload;
     json_auto_t *given = json_loads(question.json, 0, NULL), *asked = json_object();
     const char *handle = wf_text_in(given, "handle");
-    (void)json_object_update(asked, given);
-    if ((handle[0] && check_paper(own, handle, error)) || office_mark_question(own, asked, error))
-        return -1;
+    if (question.role & STAFF_BLIND) {
+        (void)json_object_update(asked, given);
+        if ((handle[0] && check_paper(own, handle, error)) ||
+            office_mark_question(own, asked, error))
+            return -1;
+    } else if (strcmp(wf_text_in(given, "view"), "unattended") == 0) {
+        wf_put_text(asked, "view", "unattended");
+        office_mark_chiefs(own, asked);
+    } else {
+        return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NOT_THEIR_ROLE);
+    }
     question.association = (char *)"";
     question.person = (char *)"";
     question.json = json_dumps(asked, JSON_COMPACT);

@@ -40,6 +40,7 @@ static int fill_row(const struct intake *intake, struct paper_queued *row, struc
         return -1;
     wf_hmac(intake->essay_key, wf_bytes_of(label), digest);
     (void)sodium_bin2hex(row->alias, sizeof row->alias, digest, ALIAS_BYTES);
+    (void)g_strlcpy(row->application, paper->application, sizeof row->application);
     memcpy(row->person, paper->person, sizeof row->person);
     memcpy(row->association, paper->association, sizeof row->association);
     memcpy(row->form, paper->form, sizeof row->form);

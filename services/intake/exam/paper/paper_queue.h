@@ -16,6 +16,7 @@
 struct paper_queued {
     char handle[WF_ID_MAX + 1];
     char alias[WF_ID_MAX + 1]; /* for registrars, who know the writer and so never get the handle */
+    char application[WF_ID_MAX + 1];
     char person[WF_ID_MAX + 1];
     char association[32];
     char form[EXAM_FORM + 1];

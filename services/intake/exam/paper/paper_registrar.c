@@ -33,18 +33,19 @@ static json_t *tally_of(const GPtrArray *papers)
                   : json_null();
 }
 
-struct holds {
+/* The first time in an index whose members begin with an association that this place serves. */
+struct earliest {
     const char *place;
     wf_time since;
 };
 
-static void take_hold(void *context, struct wf_bytes member, int64_t score)
+static void take_earliest(void *context, struct wf_bytes member, int64_t score)
 {
-    struct holds *holds = context;
+    struct earliest *first = context;
     g_autofree char *association = g_strndup((const char *)member.data, member.length);
     association[strcspn(association, "/")] = '\0';
-    if (wf_office_serves(holds->place, association) && (!holds->since || score < holds->since))
-        holds->since = score;
+    if (wf_office_serves(first->place, association) && (!first->since || score < first->since))
+        first->since = score;
 }
 
 /* A coordinator hears of papers once they are late, and at once if no one has the role to check them. */
@@ -62,18 +63,21 @@ static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *
     return result;
 }
 
-/* {theirs, others: {count, since} or null, heldSince}.  Whoever placed a hold knows its handle, so no name goes with it. */
+/* {hasPapers, theirs, others: {count, since} or null, heldSince}.  Whoever placed a hold knows its handle, so no name goes with it. */
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    struct holds holds = {.place = viewing->own.place};
+    struct earliest holds = {.place = viewing->own.place}, papers = holds;
     bool stalled = false;
     (void)asked;
     if ((viewing->others->len && is_stalled(viewing, &stalled, error)) ||
         wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_HELD, 0,
-                       HELD_OF_ONE_PARTITION, take_hold, &holds, error))
+                       HELD_OF_ONE_PARTITION, take_earliest, &holds, error) ||
+        wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_EXAMINING, 0,
+                       HELD_OF_ONE_PARTITION, take_earliest, &papers, error))
         return NULL;
-    return json_pack("{s:o,s:o,s:I}", "theirs", tally_of(viewing->theirs), "others",
+    return json_pack("{s:b,s:o,s:o,s:I}", "hasPapers", papers.since != 0, "theirs",
+                     tally_of(viewing->theirs), "others",
                      stalled ? tally_of(viewing->others) : json_null(), "heldSince",
                      (json_int_t)holds.since);
 }
@@ -81,11 +85,11 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
 static json_t *row_of(struct intake *intake, const struct paper_queued *paper)
 {
     const struct wf_exam_form *form = wf_exam_form_named(intake->forms, paper->form);
-    return json_pack("{s:s,s:s,s:s,s:s,s:I,s:b}", "alias", paper->alias, "name",
-                     person_directory_get(intake, own_continued(intake, paper->person))->name,
-                     "association", paper->association, "formTitle",
-                     form ? form->title : paper->form, "since", (json_int_t)paper->since,
-                     "isQuestioned", paper->is_questioned);
+    return json_pack(
+        "{s:s,s:s,s:s,s:s,s:s,s:I,s:b}", "application", paper->application, "alias", paper->alias,
+        "name", person_directory_get(intake, own_continued(intake, paper->person))->name,
+        "association", paper->association, "formTitle", form ? form->title : paper->form, "since",
+        (json_int_t)paper->since, "isQuestioned", paper->is_questioned);
 }
 
 static json_t *view_rows(void *context, const json_t *asked, struct wf_error *error)
