@@ -71,9 +71,21 @@ void exam_pack_plan(struct pool_event *planned, struct wf_buffer *packed)
     wf_pack(&message.base, packed);
 }
 
-static int choose(struct exam_service *service, struct wf_worker *worker,
-                  const struct wf_address *address, bool repair, struct wf_error *error)
+/* Every paper of a burst asks for a plan, and so does every stale plan.  One that was made since serves them all. */
+static bool is_planned(const struct exam_service *service, const struct exam_job *job,
+                       wf_date today)
 {
+    return !job->is_due && job->changes <= service->last_plan.changes &&
+           job->repair == service->last_plan.repair && today == service->last_plan.on;
+}
+
+static int choose(struct exam_service *service, struct wf_worker *worker,
+                  const struct wf_address *address, const struct exam_job *job,
+                  struct wf_error *error)
+{
+    wf_date today = wf_time_to_utc_date(wf_worker_now(worker));
+    if (is_planned(service, job, today))
+        return 0;
     struct pool *pool = calloc(1, sizeof *pool);
     struct pool_event *planned = calloc(1, sizeof *planned);
     struct wf_buffer packed = {0};
@@ -81,7 +93,10 @@ static int choose(struct exam_service *service, struct wf_worker *worker,
     int result = load(service->store, &pool_machine, address->id, pool, error);
     if (result == 0) {
         pool->rules = pool_newest_rules(&service->policy);
-        pool_choose(pool, wf_time_to_utc_date(wf_worker_now(worker)), repair, planned);
+        pool_choose(pool, today, job->repair, planned);
+        service->last_plan.changes = pool->changes;
+        service->last_plan.on = today;
+        service->last_plan.repair = job->repair;
         planned->calibration_percent = service->policy.calibration_percent;
         exam_pack_plan(planned, &packed);
         submit(worker, WF_MESSAGE_POOL_PLANNED, address, &packed);
@@ -153,7 +168,7 @@ void exam_perform(void *service, struct wf_worker *worker, const struct wf_addre
     WF_ASSERT(size == sizeof given);
     memcpy(&given, job, sizeof given);
     if (given.kind == EXAM_JOB_PLAN)
-        result = choose(service, worker, aggregate, given.repair, &error);
+        result = choose(service, worker, aggregate, &given, &error);
     else if (given.kind == EXAM_JOB_GATE)
         result = ask_gate(service, worker, aggregate, &error);
     else

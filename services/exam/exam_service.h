@@ -26,6 +26,11 @@ struct exam_service {
     size_t pack_count;
     struct wf_arena arena;      /* for what is unpacked here */
     struct office_board *board; /* owned; made when first needed */
+    struct {
+        uint64_t changes;
+        wf_date on;
+        bool repair;
+    } last_plan;
     /* The second implementation (SPEC 7.5); NULL: there is none, and nothing is released. */
     char *(*recheck)(const char *json);
 };
@@ -115,6 +120,8 @@ enum exam_job_kind { EXAM_JOB_PLAN = 1, EXAM_JOB_GATE, EXAM_JOB_SEED };
 struct exam_job {
     enum exam_job_kind kind;
     bool repair;             /* plan */
+    bool is_due;             /* plan: a deadline asks, perhaps because the last plan was lost */
+    uint64_t changes;        /* plan: of the pool that asks */
     uint8_t seed_sha256[32]; /* seed */
 };
 void exam_perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,

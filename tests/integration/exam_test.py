@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 """endorse-exam as it runs: from a sealed paper to a released result, with intake and desk played."""
 import os
+import re
+import signal
 
 from exam_house import ExamHouse
 from system import wait_until
@@ -366,6 +368,20 @@ def check_silence(house):
     assert seen() == before
 
 
+def check_burst(house):
+    """Papers that arrive together share their plans, for each of which the whole pool is loaded."""
+    for _ in range(6):
+        house.reader(capacity=100)
+    house.exam_process.send_signal(signal.SIGSTOP)
+    house.redis("CONFIG", "RESETSTAT")
+    for _ in range(60):
+        house.seal(wait=False)
+    house.exam_process.send_signal(signal.SIGCONT)
+    house.wait_seats(120)
+    plans = int(re.search(r"hgetall:calls=(\d+)", house.redis("INFO", "commandstats").stdout)[1]) - 60 - 120
+    assert 0 < plans < 50, plans
+
+
 def check_seed(house):
     """The hash of the seed is published before, the seed after."""
     import hashlib
@@ -410,4 +426,6 @@ with ExamHouse() as house:
     check_kept(house)
     check_seed(house)
     house.plans_repeat()
+with ExamHouse() as house:
+    check_burst(house)
 print("ok")

@@ -132,7 +132,7 @@ class ExamHouse(House):
         assert self.intake.tell("reader.card", f"reader/{name}", "pool/readers", card) == "applied"
         return name
 
-    def seal(self, facts=(), handle=None, category=7, form="mentor-policy-1", text=None):
+    def seal(self, facts=(), handle=None, category=7, form="mentor-policy-1", text=None, wait=True):
         """`text`: the fields that say it; without, no desk can open it."""
         handle = handle or random_name(26)
         plain = secrets.token_bytes(300)
@@ -141,11 +141,11 @@ class ExamHouse(House):
         sealed = self.exam_pb2.PaperSealed(
             category=category, age_line=1, form=form, language="en", rule_pack="endorsement",
             tokens=self.tokens(facts), **text)
-        assert self.of_paper(handle, "paper.sealed", sealed) == "applied"
+        assert self.of_paper(handle, "paper.sealed", sealed, wait) == "applied" or not wait
         return handle
 
-    def of_paper(self, handle, kind, payload):
-        return self.intake.tell(kind, f"paper/{handle}", f"paper/{handle}", payload)
+    def of_paper(self, handle, kind, payload, wait=True):
+        return self.intake.tell(kind, f"paper/{handle}", f"paper/{handle}", payload, wait)
 
     def words(self, handle):
         return [self.exam_pb2.PaperWaiting.FromString(p).state

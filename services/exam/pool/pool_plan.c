@@ -81,7 +81,11 @@ int pool_plan(void *service, const void *before, const void *event, struct wf_ve
     if (done->notice)
         notify(event, plan);
     if (done->plan) {
-        struct exam_job job = {.kind = EXAM_JOB_PLAN, .repair = done->repair};
+        struct exam_job job = {.kind = EXAM_JOB_PLAN,
+                               .repair = done->repair,
+                               .is_due =
+                                   ((const struct pool_event *)event)->kind == POOL_EVENT_TICK,
+                               .changes = pool->changes};
         wf_plan_perform(plan, &job, sizeof job);
     }
     if (done->seeded) {
