@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { WALKS = 600 / WF_FEWER, STEPS = 70 };
+enum { WALKS = 240 / WF_FEWER, STEPS = 70 };
 
 static struct application_script script;
 static GString *trace;

@@ -130,6 +130,7 @@ void application_drop_attempt(struct application_state *state, struct applicatio
     exam->sat_one =
         exam->sat_one == attempt->number ? 0 : exam->sat_one - (exam->sat_one > attempt->number);
     exam->attempt--;
+    memset(&state->exam_here, 0, sizeof state->exam_here); /* its numbers are outdated */
     if (attempt == end && !exam_is_finished(exam))
         exam->retake_from = WF_NO_DATE;
     for (; attempt < end; attempt++) {

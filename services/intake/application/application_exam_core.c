@@ -71,15 +71,16 @@ static void remember_attempt(struct application_work *work, bool with_paper)
         application_remember_attempt(work->after, with_paper);
 }
 
-/* NULL: the ID is no earlier attempt's.  A result from elsewhere hides them, until it is taken back. */
+/* NULL: the ID is no earlier attempt's.  A result from elsewhere hides those that lack nothing. */
 static struct application_attempt *earlier_attempt(struct application_work *work, const char *id)
 {
     struct application_state *after = work->after;
-    if (!id[0] || !after->exam.id[0] || is_current(&after->exam, id))
+    if (!id[0] || is_current(&after->exam, id))
         return NULL;
     for (int32_t i = after->attempts.count - 1; i >= 0; i--) {
-        if (strcmp(after->attempts.list[i].id, id) == 0)
-            return &after->attempts.list[i];
+        struct application_attempt *attempt = &after->attempts.list[i];
+        if (strcmp(attempt->id, id) == 0 && (after->exam.id[0] || attempt_parts_owed(attempt)))
+            return attempt;
     }
     return NULL;
 }
@@ -114,8 +115,8 @@ static enum application_reason_id may_sit(const struct application_work *work,
         wish->on < exam->retake_from)
         return APPLICATION_REASON_RETAKE_EARLY;
     /* A retake has its own first day, and a revoked endorsement has moved the day of the decision. */
-    bool is_retake_here = exam->step == EXAM_FAILED && exam->id[0] && !is_of_old(work);
-    if (wish->on < work->after->decided_on && !is_retake_here)
+    bool is_retake = exam->step == EXAM_FAILED && !is_of_old(work);
+    if (wish->on < work->after->decided_on && !is_retake)
         return APPLICATION_REASON_SITTING_EARLY;
     if (work->after->eligible_until != WF_NO_DATE && wish->on > work->after->eligible_until)
         return APPLICATION_REASON_AFTER_ELIGIBILITY;
@@ -376,7 +377,7 @@ static void follow_earlier(struct application_work *work)
 {
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
-    int32_t carried = EXAM_BOTH & ~exam->parts & ~exam_parts_in(exam);
+    int32_t carried = exam->id[0] ? EXAM_BOTH & ~exam->parts & ~exam_parts_in(exam) : 0;
     int32_t lost = carried & ~application_align_attempts(after);
     if (after->attempts.count)
         lost &= ~exam_parts_to_pass(exam);
@@ -597,7 +598,7 @@ struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
     if (part == EXAM_TWO && is_of_old(work))
         return application_refuse(APPLICATION_REASON_PART_SCORED_HERE);
     struct application_attempt *earlier = earlier_attempt(work, wish->id);
-    if (earlier)
+    if (earlier && exam->id[0])
         return withdraw_earlier(work, earlier, part);
     if (!is_current(exam, wish->id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
