@@ -61,8 +61,9 @@ def stalled(exams, pages, examiner, code):
     spare = reader.second_tab()
     exams.advance("20h")
     assert WORDS in check_old_tabs(reader, code, "Save the draft", spare), "what was entered is not shown back"
+    wait_until("the email about the end", lambda: len(subjects(exams, examiner)) > 4)
     assert subjects(exams, examiner)[1:] == ["Reminder: an exam paper is waiting"] * 2 + \
-        ["Last reminder: we need your exam scores"]
+        ["Last reminder: we need your exam scores", "One of your exam assignments is closed"]
     successor, = exams.asked(1, before=mark)
     return successor
 

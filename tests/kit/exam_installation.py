@@ -158,10 +158,14 @@ class ExamInstallation(System):
         mark, among = before or {}, among or self.readers
         return wait_until(f"{count} readers asked", lambda: (
             lambda found: found if len(found) == count else None)(
-                [reader for reader in among if len(self.links(reader)) > mark.get(reader.key, 0)]))
+                [reader for reader in among if self.times_asked(reader) > mark.get(reader.key, 0)]))
+
+    def times_asked(self, reader):
+        """The email about a closed seat has a link too, but asks for nothing."""
+        return len(self.links(reader)) - sum("is closed" in letter.subject for letter in self.mails(reader))
 
     def mark(self):
-        return {reader.key: len(self.links(reader)) for reader in self.readers}
+        return {reader.key: self.times_asked(reader) for reader in self.readers}
 
     def advance(self, span):
         self.doors.ctl("clock", "advance", span)
