@@ -33,16 +33,17 @@ def approve(exams, cases):
     for stage in "submission", "review":
         exams.publish(*(event for case in cases for event in getattr(case, stage)()))
         exams.wait_quiet(600)
-    exams.publish(*(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": cast.day(0)}) for case in cases))
 
 
-def import_sitting(exams, registrar, cases):
+def import_sitting(exams, registrar, cases, day):
     """Seconds from the upload until the last paper has its readers."""
+    exams.publish(*(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": day}) for case in cases))
+    exams.advance("1d")
     sheet = io.StringIO()
     csv.writer(sheet).writerows([["Candidate ID", "Score", "Essay 1", "Essay 2"], *(
         [case.id, "55/60", *(f"{(text + ' ') * 16}That makes {number} reasons." for text in PLAIN)] for number, case in enumerate(cases))])
     before, began = len(exams.papers()), time.monotonic()
-    page = registrar.get(f"/staff/network/sittings/{cast.day(0)}/import").submit(
+    page = registrar.get(f"/staff/network/sittings/{day}/import").submit(
         "Start the trial run", **{"files[]": [("sitting.csv", sheet.getvalue().encode())]}).submit("Import what is ready")
     assert page.status == 200, page
     wait_until("the papers", lambda: len(exams.papers()) == before + len(cases), 600, pause=0.5)
@@ -56,7 +57,7 @@ def measure(exams, papers, seconds):
     for first in range(0, papers, 100):
         exams.enrol(*(Examiner(2 * first + number + 2) for number in range(200)))
         approve(exams, cases[first:first + 100])
-    imports = [import_sitting(exams, registrar, half) for half in (cases[::2], cases[1::2])]
+    imports = [import_sitting(exams, registrar, cases[half::2], cast.day(half)) for half in range(2)]
     members = {registrar: "network", chief: "network", Workspace(exams).add("chief-reader", ASSOCIATION): ASSOCIATION}
     jobs = [(member, [page.path for page in member.tour(f"/staff/{place}/today") if not re.search("/account|/enter", page.path)], None)
             for member, place in members.items()]

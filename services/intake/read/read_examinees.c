@@ -12,7 +12,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum { ROWS_MOST = 80, SITTINGS_MOST = 200 }; /* fit one frame */
+enum { ROWS_MOST = 80, BRIEF_ROWS_MOST = 170, SITTINGS_MOST = 200 }; /* fit one frame */
 
 /* One attempt, or the wait for the first. */
 struct row {
@@ -224,6 +224,18 @@ static json_t *row_json(const struct listing *listing, const struct row *row)
     return shown;
 }
 
+/* Enough to tell whether what was imported is still on record. */
+static json_t *brief_json(const struct listing *listing, const struct row *row)
+{
+    static const char *const names[] = {"id",        "name",   "correct",   "hasOne",
+                                        "hasEssays", "isOpen", "isEarlier", "canCorrect"};
+    json_auto_t *whole = row_json(listing, row);
+    json_t *brief = json_object();
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
+        (void)json_object_set(brief, names[i], json_object_get(whole, names[i]));
+    return brief;
+}
+
 static int by_name(const void *left, const void *right)
 {
     const struct row *one = left, *other = right;
@@ -235,14 +247,16 @@ static int by_name(const void *left, const void *right)
 static json_t *rows_json(const struct listing *listing)
 {
     GArray *rows = listing->rows;
+    bool is_brief = wf_flag_in(listing->asked.arguments, "isBrief");
     uint32_t mark = 0;
     g_array_sort(rows, by_name);
     for (guint i = 0; i < rows->len; i++)
         mark = wf_slice_mark(mark, g_array_index(rows, struct row, i).id);
-    struct wf_slice slice = wf_slice_of(listing->asked.arguments, rows->len, ROWS_MOST, mark);
+    struct wf_slice slice = wf_slice_of(listing->asked.arguments, rows->len,
+                                        is_brief ? BRIEF_ROWS_MOST : ROWS_MOST, mark);
     for (size_t i = slice.from; i < slice.to; i++)
-        (void)json_array_append_new(slice.rows,
-                                    row_json(listing, &g_array_index(rows, struct row, i)));
+        (void)json_array_append_new(slice.rows, (is_brief ? brief_json : row_json)(
+                                                    listing, &g_array_index(rows, struct row, i)));
     wf_put_number(slice.answer, "total", rows->len);
     return slice.answer;
 }
@@ -317,7 +331,8 @@ static json_t *list(struct listing *listing, struct wf_error *error)
         0) {
         answer = listing->view->picks == picks_sat ? sittings_json(listing) : rows_json(listing);
         wf_put_number(answer, "own", listing->own_count);
-        for (guint i = 0; i < listing->rows->len; i++)
+        bool is_first = !json_object_get(asked->arguments, "after") || wf_flag_in(answer, "isAnew");
+        for (guint i = 0; is_first && i < listing->rows->len; i++)
             count_row(answer, &g_array_index(listing->rows, struct row, i));
     }
     own_close(&listing->own);

@@ -76,7 +76,8 @@ static json_t *entries_of(struct page *page, const json_t *undos, struct sitting
     for (size_t i = 0; i < json_array_size(undos); i++)
         (void)json_array_extend(
             undone, rows_of(page, wf_text_in(json_array_get(undos, i), "id"), "items", false));
-    if (page_is_waiting(page) || !sitting_roster_read(page, page->web.is_post, roster))
+    if (page_is_waiting(page) ||
+        !sitting_roster_read(page, page->web.is_post ? ROSTER_WHOLE : ROSTER_BRIEF, roster))
         return NULL;
     json_t *by_id = page_keep(page, json_object()), *entries = page_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(roster->examinees); i++)

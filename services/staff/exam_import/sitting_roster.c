@@ -26,12 +26,14 @@ void sitting_add_marks(struct page *page, const json_t *examinees)
     }
 }
 
-bool sitting_roster_read(struct page *page, bool with_marks, struct sitting_roster *roster)
+bool sitting_roster_read(struct page *page, enum roster_depth depth, struct sitting_roster *roster)
 {
     const json_t *answer =
         wf_date_parse(page->id, &roster->on)
             ? staff_ask_list(page, WF_MESSAGE_EXAMINEES_ASKED, "intake",
-                             json_pack("{s:s s:s}", "view", "sitting", "on", page->id))
+                             json_pack("{s:s s:s s:b s:o*}", "view", "sitting", "on", page->id,
+                                       "isBrief", depth != ROSTER_WHOLE, "limit",
+                                       depth == ROSTER_FIRST ? json_integer(1) : NULL))
             : NULL;
     roster->examinees = json_object_get(answer, "rows");
     roster->hides_own = wf_number_in(answer, "own") > 0;
@@ -52,7 +54,7 @@ bool sitting_roster_read(struct page *page, bool with_marks, struct sitting_rost
                     wf_category_title(edition, (int)wf_number_in(row, "categoryNumber"),
                                       wf_age_line_find(wf_text_in(row, "ageLine"))));
     }
-    if (with_marks)
+    if (depth == ROSTER_WHOLE)
         sitting_add_marks(page, roster->examinees);
     return !page_is_waiting(page) && !page->web.run.failure;
 }

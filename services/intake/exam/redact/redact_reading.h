@@ -26,9 +26,6 @@ struct passage {
     uint8_t kind, rule;
 };
 
-/* One bit for each list that has the word. */
-uint64_t redact_lists_of(const struct redact_word *word);
-
 /* A place outside the text, such as the one before 0, has an empty word that is on no list. */
 const struct redact_token *reading_at(const struct reading *in, uint32_t place);
 #define IS(in, place, list) ((reading_at(in, place)->lists >> LIST_##list & 1) != 0)

@@ -5,9 +5,8 @@
 static const struct {
     const char *name;
     size_t name_length;
-    const char *words;
 } lists[LIST_COUNT] = {
-#define REDACT_LIST(symbol, words) {#symbol, sizeof #symbol - 1, words},
+#define REDACT_LIST(symbol, words) {#symbol, sizeof #symbol - 1},
 #include "redact_words.def"
 #undef REDACT_LIST
 };
@@ -60,15 +59,6 @@ static bool is_among(const struct redact_token *token, const char *choices)
             return false;
         choices += length + 1;
     }
-}
-
-uint64_t redact_lists_of(const struct redact_word *word)
-{
-    const struct redact_token token = {.word = *word};
-    uint64_t bits = 0;
-    for (unsigned i = 0; i < LIST_COUNT; i++)
-        bits |= (uint64_t)is_among(&token, lists[i].words) << i;
-    return bits;
 }
 
 bool reading_is(const struct reading *in, uint32_t place, const char *step)

@@ -38,6 +38,42 @@ static Hunhandle *speller(int language)
 
 /* ---- one folded word ---- */
 
+/* Each entry of redact_words.def, with a bit for every list that has it. */
+static GHashTable *list_entries(void)
+{
+    static const char *const lists[LIST_COUNT] = {
+#define REDACT_LIST(symbol, words) words,
+#include "redact_words.def"
+#undef REDACT_LIST
+    };
+    static GHashTable *entries;
+    if (entries)
+        return entries;
+    entries = g_hash_table_new(g_str_hash, g_str_equal);
+    for (unsigned i = 0; i < LIST_COUNT; i++) {
+        g_auto(GStrv) words = g_strsplit(lists[i], "|", -1);
+        for (char **word = words; *word; word++) {
+            if (!g_hash_table_contains(entries, *word))
+                (void)g_hash_table_insert(entries, g_strdup(*word), g_new0(uint64_t, 1));
+            *(uint64_t *)g_hash_table_lookup(entries, *word) |= (uint64_t)1 << i;
+        }
+    }
+    return entries;
+}
+
+/* The lists that have the word, or its beginning with a star. */
+static uint64_t lists_of(const char *word)
+{
+    g_autoptr(GString) entry = g_string_new(word);
+    uint64_t bits = 0;
+    for (size_t length = entry->len + 1; length-- > 0;) {
+        const uint64_t *found = g_hash_table_lookup(list_entries(), entry->str);
+        bits |= found ? *found : 0;
+        g_string_append_c(g_string_truncate(entry, length), '*');
+    }
+    return bits;
+}
+
 static bool is_spelled(int language, const char *word)
 {
     return Hunspell_spell(speller(language), word);
@@ -158,7 +194,7 @@ static void look_up_word(struct lookup *lookup, struct redact_token *token)
     g_autofree char *written =
         g_utf8_strdown((const char *)lookup->text.data + token->begin, token->end - token->begin);
     struct redact_knowledge *is = &token->is;
-    token->lists = redact_lists_of(&token->word);
+    token->lists = word ? lists_of(word) : 0;
     is->proper = token->lists >> LIST_SELDOM_WORD & 1;
     if (is->proper || token->kind != REDACT_LETTERS || !word || !word[0])
         return;
