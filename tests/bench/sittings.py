@@ -57,7 +57,7 @@ def measure(exams, papers, seconds):
     for first in range(0, papers, 100):
         exams.enrol(*(Examiner(2 * first + number + 2) for number in range(200)))
         approve(exams, cases[first:first + 100])
-    imports = [import_sitting(exams, registrar, cases[half::2], cast.day(half)) for half in range(2)]
+    imports = [import_sitting(exams, registrar, cases[half::2], cast.day(-half)) for half in range(2)]
     members = {registrar: "network", chief: "network", Workspace(exams).add("chief-reader", ASSOCIATION): ASSOCIATION}
     jobs = [(member, [page.path for page in member.tour(f"/staff/{place}/today") if not re.search("/account|/enter", page.path)], None)
             for member, place in members.items()]
