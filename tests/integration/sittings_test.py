@@ -2,6 +2,7 @@
 """A registrar runs a sitting whose essays come late, by plain HTTP on all programs."""
 import datetime
 import json
+import re
 
 from exam_installation import ASSOCIATION, FORM, PLAIN, ExamInstallation
 from system import wait_until
@@ -54,6 +55,9 @@ def schedules_and_moves(office):
     says(form.submit("Schedule them", sittingOn=day(2)), "Please check at least one examinee.")
     says(form.follow("Check all").submit("Schedule them", sittingOn="2020-01-01"), "Left out", "earliest date for the sitting")
     page = says(form.follow("Check all").submit("Schedule them", sittingOn=day(2)), "Scheduled: 2 examinees.")
+    refused = page.follow("Move examinees").follow("Check all").submit("Move them", sittingOn="2020-01-01")
+    assert not re.search(r"\d{4}-\d\d-\d\d", says(refused, "Moved: 0").text), refused
+    says(refused.follow("Go to the sitting"), office.sitter.name)
     page = page.follow("Move examinees").follow("Check all").submit("Move them", sittingOn=day(3))
     says(page.follow("Hold the results").submit("Hold the results"), "Results on hold: 2.")
     office.mailed("Your exam is on", 2)
@@ -84,8 +88,8 @@ def nothing_held_gets_out(office):
     for _ in range(2):  # a reader who was declined can ask again
         wait_until("the form", lambda: 'value="correct"' in desk.get(f"{desk.base}/seat/{code}"))
         desk.press(code, "correct")
-        wait_until("the doubt", lambda: "Being scored." in office.page_of(office.sitter).text)
-        says(office.page_of(office.sitter), "In, no result yet")
+        wait_until("the doubt", lambda: "In, no result yet" in office.page_of(office.sitter).text)
+        says(office.page_of(office.sitter), "Scoring being checked.")
         exams.said("exam", "correct", code, "--decline", "--as", "ann")
         wait_until("the answer", lambda: "Ready to release" in office.page_of(office.sitter).text)
     office.advance("16d")
@@ -95,6 +99,11 @@ def nothing_held_gets_out(office):
     seen += exams.said("people", "export", office.sitter.person, "--association", ASSOCIATION, "--json")
     assert "sittingOn" in seen and not any(word in seen for word in ('passed"', '"correct"', "Swapped")), seen
     page = office.registrar.get(f"{BASE}/today").follow("Look them over")
+    correction = f"{BASE}/examinees/{office.sitter.id}/do/rescore"
+    office.registrar.get(correction).submit("Correct the score", correct="20", reason="Another's")
+    says(page.submit("Release the results"), "Left out", office.sitter.name, "changed after")
+    office.registrar.get(correction).submit("Correct the score", correct="53", reason="Theirs after all")
+    page = office.registrar.get(f"{office.sitting}/do/release")
     says(says(page, "Passed, 53 of 60", "Not passed").submit("Release the results"), "The hold has ended for 1 examinee.")
     office.mailed("Your exam results")
 
@@ -102,8 +111,8 @@ def nothing_held_gets_out(office):
 def retakes_appeals_and_wrong_essays(office):
     page = office.page_of(office.sitter).follow("Enter a request for a retake").submit("Save the request", sittingOn=day(400))
     page = says(page.follow("Enter an appeal").submit("Save the appeal", kind="APPEAL_RESCORE"), "has no result yet")
-    office.mailed("We have your request for a retake")
-    office.mailed("We have your appeal")
+    office.mailed("We have your request for a retake", 2)
+    office.mailed("We have your appeal", 2)
     says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "appealed, and waits", "asked for a retake on")
     says(page.follow("Correct part one").submit("Correct the score", correct="54", reason="Miscounted"),
          "Passed, 54 of 60", "Appeal being decided.", "They asked for a retake")
@@ -112,7 +121,7 @@ def retakes_appeals_and_wrong_essays(office):
     for score, words in (("20", "Not passed, 20 of 60"), ("54", "Passed at an earlier sitting")):
         says(retake.follow("Correct its part one").submit("Correct the score", correct=score, reason="Swapped"), "Scheduled.", words)
     says(retake.follow("Call off the retake").submit("Call it off", reason="They asked"), "Appeal being decided.", "Passed, 54 of 60")
-    office.mailed("Your retake is called off")
+    office.mailed("Your retake is called off", 2)
     for act, button in (("withdraw", "Withdraw it"), ("reopen", "Reopen")):
         office.coordinator.get(f"{BASE}/applications/{office.sitter.id}/do/{act}").submit(button, reason="A mistake")
         assert ("That stopped their appeal" in office.page_of(office.sitter).text) == (act == "withdraw")
@@ -123,6 +132,23 @@ def retakes_appeals_and_wrong_essays(office):
     office.mailed("Please disregard")
     office.hand_in()
     says(office.page_of(office.sitter), "Being scored.")
+
+
+def an_absence_stays(office):
+    page = office.page_of(office.absent).follow("Schedule the exam").submit("Save the day", sittingOn=day(70))
+    says(page, "Scheduled.", "Absent")
+    says(office.registrar.get(office.sitting), "Absent: 1.", office.absent.name)
+    says(office.registrar.get(f"{BASE}/sittings"), "Absent: 1.")
+    page = page.follow("Move to another day").submit("Save the day", sittingOn=day(3))
+    assert "Absent" not in page.text, page
+
+
+def an_earlier_attempt_is_appealed(office):
+    page = office.page_of(office.sitter).follow("Enter a request for a retake").submit("Save the request", sittingOn=day(400))
+    page = says(page.follow("Schedule the exam").submit("Save the day"), "Enter an appeal of it")
+    says(page.follow("Enter an appeal of it").submit("Save the appeal", kind="APPEAL_CLERICAL"), "They appealed for a recount.")
+    office.mailed("Your exam results", 2)
+    page.follow("Call off the retake").submit("Call it off", reason="They asked")
 
 
 def the_network_sees_all_but_its_own(office):
@@ -144,8 +170,10 @@ def main():
         schedules_and_moves(office)
         a_delay_warns_and_fails_no_one(office)
         nothing_held_gets_out(office)
+        an_earlier_attempt_is_appealed(office)
         retakes_appeals_and_wrong_essays(office)
         the_network_sees_all_but_its_own(office)
+        an_absence_stays(office)
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
  * passed, and the application must agree once the office has done what it is asked.  intake SPEC 2.10. */
 #include "application_exam.h"
 #include "application_script.h"
+#include "application_words.h"
 
 #include <check.h>
 #include <glib.h>
@@ -19,6 +20,7 @@ static const struct application_exam *const exam = &script.state.exam;
 /* The passes that were entered and not taken back, by the number in the exam's ID.  0 is for those from elsewhere. */
 static int32_t ledger[STEPS + 2];
 static int sittings, readings;
+static bool is_result_promised, is_answer_promised;
 
 #define HOLDS(condition, fault)                                                                    \
     do {                                                                                           \
@@ -40,6 +42,71 @@ static bool mailed(enum application_mail_id mail)
     return false;
 }
 
+static bool would_take_appeal(const char *id, const char *offer)
+{
+    static struct application_script trial;
+    trial = script;
+    g_autofree char *text = g_strdup_printf("S: appeal %s %s", id,
+                                            strstr(offer, "new reading") ? "rescore" : "clerical");
+    application_script_play(&trial, text);
+    return trial.verdict.step == WF_APPLIED;
+}
+
+static void read_letter(const struct application_effect *effect)
+{
+    json_auto_t *words =
+        application_letter(&script.policy, "MA-1", state, effect, script.now).arguments;
+    const char *next = json_string_value(json_object_get(words, "next")),
+               *offer = json_string_value(json_object_get(words, "appeal"));
+    enum application_mail_id mail = effect->mail;
+    if (mail == APPLICATION_MAIL_EXAM_COUNTED || (next && strstr(next, "we will email")))
+        is_result_promised = true;
+    else if ((mail == APPLICATION_MAIL_EXAM_FEEDBACK && !effect->attempt) ||
+             mail == APPLICATION_MAIL_EXAM_CANCELED || mail == APPLICATION_MAIL_EXAM_UNCOUNTED ||
+             mail == APPLICATION_MAIL_EXAM_CALLED_OFF)
+        is_result_promised = false;
+    if (mail == APPLICATION_MAIL_EXAM_APPEAL)
+        is_answer_promised = true;
+    else if (offer)
+        HOLDS(would_take_appeal(
+                  effect->attempt ? state->attempts.list[effect->attempt - 1].id : exam->id, offer),
+              "an appeal is offered in vain");
+    HOLDS(!next || !strstr(next, "You can retake") || exam->step == EXAM_FAILED,
+          "a retake is offered in vain");
+}
+
+/* What a letter promised is still being worked on, until another letter brings it or takes it back. */
+static void assert_promises(void)
+{
+    for (int32_t i = 0; i < script.effects.count; i++) {
+        if (script.effects.list[i].kind == APPLICATION_MAIL)
+            read_letter(&script.effects.list[i]);
+    }
+    HOLDS(!is_result_promised || exam_is_under_way(exam), "a promised result never comes");
+    if (exam_has_open_appeal(state))
+        return;
+    HOLDS(!is_answer_promised || state->state == APPLICATION_ENDORSED ||
+              mailed(APPLICATION_MAIL_EXAM_FEEDBACK) || mailed(APPLICATION_MAIL_EXAM_RESCORED) ||
+              mailed(APPLICATION_MAIL_EXAM_CORRECTED) || mailed(APPLICATION_MAIL_EXAM_AMENDED) ||
+              exam_is_under_way(exam),
+          "an appeal ended in silence");
+    is_answer_promised = false;
+}
+
+static void assert_dates(const struct application_exam *was,
+                         const struct application_attempts *were)
+{
+    wf_date today = wf_time_to_utc_date(script.now);
+    HOLDS(exam->step != EXAM_OVER || was->step == EXAM_OVER || exam->result_on == today,
+          "a pass has an old date");
+    for (int32_t i = 0; were->count == state->attempts.count && i < were->count; i++) {
+        const struct application_attempt *attempt = &state->attempts.list[i];
+        if (attempt_parts_open(&were->list[i]))
+            HOLDS(attempt->result_on == (attempt_parts_open(attempt) ? 0 : today),
+                  "a corrected result has an old date");
+    }
+}
+
 G_GNUC_PRINTF(1, 2) static bool play(const char *format, ...)
 {
     va_list arguments;
@@ -47,6 +114,7 @@ G_GNUC_PRINTF(1, 2) static bool play(const char *format, ...)
     g_autofree char *text = g_strdup_vprintf(format, arguments);
     va_end(arguments);
     struct application_exam was = *exam;
+    struct application_attempts were = state->attempts;
     bool was_endorsed = state->state == APPLICATION_ENDORSED;
     application_script_play(&script, text);
     if (script.verdict.step != WF_APPLIED)
@@ -63,6 +131,8 @@ G_GNUC_PRINTF(1, 2) static bool play(const char *format, ...)
               (text[0] == 'S' && mailed(APPLICATION_MAIL_EXAM_CORRECTED)),
           "a revocation without staff, or in silence");
     HOLDS(!exam->hold || !exam_is_finished(exam), "a held result got out");
+    assert_promises();
+    assert_dates(&was, &were);
     return true;
 }
 
@@ -180,6 +250,8 @@ static bool do_chore(void)
         const struct application_attempt *attempt = &state->attempts.list[i];
         if (attempt_parts_owed(attempt))
             return play("S: miss %s", attempt->id);
+        if (attempt_lacks_essays(attempt))
+            return play("S: essay %s", attempt->id);
         if (attempt_parts_open(attempt) || attempt->is_appealed) {
             read_essays(attempt->paper + 1, false);
             return true;
@@ -219,9 +291,11 @@ START_TEST(no_act_leads_to_a_dead_end)
         g_string_printf(trace, "seed %u: ", seed);
         memset(ledger, 0, sizeof ledger);
         sittings = 1, readings = 0;
+        is_result_promised = is_answer_promised = false;
         application_script_reset(&script);
         application_script_play(&script, "in exam-eligible; sit");
         for (int step = 0; step < STEPS; step++) {
+            script.now += WF_DAY;
             act();
             assert_passes();
         }

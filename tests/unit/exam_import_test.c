@@ -222,6 +222,8 @@ static const struct {
     {"{\"stage\":\"absent\"}", SCORE("52/60"), "?*recorded as absent*", "APP-1=52"},
     {"{\"isEarlier\":true,\"partOne\":\"not-passed\"}", SCORE("52/60"), "?*as absent*", "APP-1=52"},
     {"{\"unsatPart\":1}", SCORE("52/60"), "?*recorded as absent*", "APP-1=52"},
+    {"{\"unsatPart\":1,\"resultOn\":\"2026-03-09\"}", SCORE("52/60"),
+     "?*withdraws the result*email*", "APP-1=52"},
     {"{\"unsatPart\":2}", "APP-1.txt", BOTH, "?*recorded as absent*", ADAS},
     {"{\"unsatPart\":2,\"stage\":\"lapsed\"}", "APP-1.txt", BOTH, ADAS, ADAS},
     {"{\"hasOne\":true,\"isEndorsed\":true}", SCORE("40/60"), "?Ada Sample is endorsed*", "?*"},

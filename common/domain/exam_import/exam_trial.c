@@ -16,6 +16,11 @@ static bool was_absent(const json_t *row, bool is_score)
            (wf_number_in(row, "unsatPart") == (is_score ? 1 : 2) && strcmp(stage, "lapsed") != 0);
 }
 
+static const char *absence_question(const json_t *row)
+{
+    return wf_text_in(row, "resultOn")[0] ? TEXT_EXAM_FAILED_ABSENT : TEXT_EXAM_WAS_ABSENT;
+}
+
 /* The question, with what else is at stake. */
 static const char *with_stakes(struct exam_reading *reading, const struct examinee *examinee,
                                const char *question)
@@ -50,8 +55,9 @@ static bool is_wanted(struct exam_reading *reading, const struct examinee *exami
     }
     if (!was_absent(row, is_score))
         return true;
-    const char *question = exam_say(reading, TEXT_EXAM_WAS_ABSENT, {"name", examinee->name},
-                                    {"part", is_score ? TEXT_EXAM_PART_ONE : TEXT_EXAM_ESSAYS});
+    const char *question =
+        exam_say(reading, absence_question(examinee->row), {"name", examinee->name},
+                 {"part", is_score ? TEXT_EXAM_PART_ONE : TEXT_EXAM_ESSAYS});
     return exam_confirm(reading, NULL, where, with_stakes(reading, examinee, question));
 }
 

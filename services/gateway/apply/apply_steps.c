@@ -273,8 +273,10 @@ void apply_exam(struct page *page)
         apply_done(&visit, "", NULL);
     else if (page->web.is_post && appeal[0] &&
              apply_send(&visit, APPEAL_REQUESTED,
-                        json_pack("{s:s s:s s:s}", "examId", wf_text_in(exam, "examId"), "kind",
-                                  appeal, "requestedOn", apply_iso(&visit, visit.today))))
+                        json_pack("{s:s s:s s:s}", "examId",
+                                  wf_text_in(exam, json_object_get(exam, "appealId") ? "appealId"
+                                                                                     : "examId"),
+                                  "kind", appeal, "requestedOn", apply_iso(&visit, visit.today))))
         apply_done(&visit, "/exam", TEXT_APPEAL_SENT);
     else if (page->web.is_post && !appeal[0] &&
              (page_field(page, "retake")[0]

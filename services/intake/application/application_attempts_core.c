@@ -34,6 +34,7 @@ int32_t application_align_attempts(struct application_state *state)
         if (exam->resolution && exam->paper[0] && strcmp(attempt->essays, exam->paper) == 0) {
             attempt->part_two = exam->part_two;
             attempt->score_hundredths = exam->score_hundredths;
+            attempt->appeals = exam->appeals;
         }
         passed |= attempt_passes(attempt);
         if (!(attempt->parts & EXAM_ONE))
@@ -66,17 +67,27 @@ void application_remember_attempt(struct application_state *state, bool with_pap
     if (!with_paper || !exam->resolution || exam->is_paper_gone)
         return;
     memcpy(attempt->paper, exam->paper, sizeof attempt->paper);
+    memcpy(state->feedback.paper, exam->paper, sizeof exam->paper);
+    EXAM_COPY_FEEDBACK(&state->feedback, exam);
     attempt->is_doubted = exam->is_doubted;
     attempt->is_appealed = exam_is_appealed(exam);
     attempt->appealed_on = exam->appealed_on;
 }
 
-static void restore_essays(struct application_exam *exam, const struct application_attempt *last)
+void application_recall_feedback(const struct application_state *state,
+                                 struct application_exam *exam)
+{
+    if (exam->resolution && strcmp(state->feedback.paper, exam->paper) == 0)
+        EXAM_COPY_FEEDBACK(exam, &state->feedback);
+}
+
+static void restore_essays(const struct application_state *state, struct application_exam *exam,
+                           const struct application_attempt *last)
 {
     memcpy(exam->paper, last->paper[0] ? last->paper : last->essays, sizeof exam->paper);
     memcpy(exam->form, last->form, sizeof exam->form);
     exam->part_two = last->part_two;
-    exam->are_essays_lost = false;
+    exam->are_essays_lost = attempt_lacks_essays(last);
     if (!exam->paper[0])
         return;
     exam->is_paper_gone = !last->paper[0];
@@ -89,6 +100,84 @@ static void restore_essays(struct application_exam *exam, const struct applicati
     exam->appeals = last->appeals;
     exam->appealed_on = last->is_appealed ? last->appealed_on : 0;
     exam->is_doubted = last->is_doubted;
+    application_recall_feedback(state, exam);
+}
+
+int32_t application_essays_holder(const struct application_exam *exam,
+                                  const struct application_attempts *attempts, int32_t earlier)
+{
+    if (!earlier || !attempts->list[earlier - 1].essays[0])
+        return earlier;
+    const char *essays = attempts->list[earlier - 1].essays;
+    for (int32_t i = 0; i < attempts->count; i++) {
+        if (strcmp(attempts->list[i].paper, essays) == 0)
+            return i + 1;
+    }
+    return exam->resolution && strcmp(exam->paper, essays) == 0 ? 0 : earlier;
+}
+
+bool application_has_failed_reading(const struct application_exam *exam,
+                                    const struct application_attempts *attempts, int32_t earlier)
+{
+    /* The answer must not give away a result that has not gone out. */
+    bool is_told = exam_is_finished(exam) || !(exam_parts_in(exam) & EXAM_TWO);
+    if (!earlier)
+        return is_told && exam->part_two == EXAM_NOT_PASSED && exam->resolution;
+    const struct application_attempt *attempt = &attempts->list[earlier - 1];
+    return !(is_told && exam->part_two == EXAM_PASSED) && attempt->id[0] &&
+           attempt->part_two == EXAM_NOT_PASSED && !(attempt_parts_open(attempt) & EXAM_TWO) &&
+           (attempt->paper[0] || attempt->essays[0]) &&
+           application_essays_holder(exam, attempts, earlier) == earlier;
+}
+
+int32_t application_last_failed_reading(const struct application_state *state)
+{
+    int32_t earlier = application_has_failed_reading(&state->exam, &state->attempts, 0)
+                          ? 0
+                          : state->attempts.count;
+    while (earlier && !application_has_failed_reading(&state->exam, &state->attempts, earlier))
+        earlier--;
+    return earlier;
+}
+
+struct application_exam application_exam_at(const struct application_state *state, int32_t earlier)
+{
+    if (!earlier)
+        return state->exam;
+    const struct application_attempt *attempt = &state->attempts.list[earlier - 1];
+    struct application_exam exam = {
+        .step = EXAM_FAILED,
+        .attempt = attempt->number,
+        .sitting_on = attempt->sitting_on,
+        .part_one = attempt->part_one,
+        .sat_one = attempt->parts & EXAM_ONE ? attempt->number : 0,
+        .correct = attempt->correct,
+        .items = attempt->items,
+        .missed = attempt->is_lapsed ? 0 : attempt->parts & ~attempt_parts_in(attempt),
+        .retake_from = state->exam.retake_from,
+        .resolved_on = WF_NO_DATE,
+        .result_on = attempt->result_on};
+    memcpy(exam.id, attempt->id, sizeof exam.id);
+    restore_essays(state, &exam, attempt);
+    if (!application_essays_holder(&state->exam, &state->attempts, earlier))
+        EXAM_COPY_FEEDBACK(&exam, &state->exam);
+    return exam;
+}
+
+void application_note_absence(struct application_attempts *attempts, wf_date on, bool is_absent)
+{
+    struct application_absence *list = attempts->absences;
+    int32_t at = 0;
+    while (at < attempts->absence_count && list[at].on != on)
+        at++;
+    if (is_absent == (at < attempts->absence_count))
+        return;
+    if (at == EXAM_EARLIER)
+        at = 0; /* the oldest makes room */
+    if (at < attempts->absence_count)
+        memmove(list + at, list + at + 1, (size_t)(--attempts->absence_count - at) * sizeof *list);
+    list[attempts->absence_count].on = is_absent ? on : 0;
+    attempts->absence_count += is_absent;
 }
 
 void application_restore_attempt(struct application_state *state)
@@ -105,7 +194,7 @@ void application_restore_attempt(struct application_state *state)
         exam->items = last->items;
     }
     if (exam->part_two != EXAM_PASSED && !exam->paper[0])
-        restore_essays(exam, last);
+        restore_essays(state, exam, last);
     bool has_two = exam->paper[0] && strcmp(last->essays, exam->paper) == 0;
     if (exam->part_two == EXAM_PASSED && !has_two)
         spared |= last->parts & EXAM_TWO;

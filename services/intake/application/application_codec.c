@@ -178,6 +178,12 @@ static const struct record_member attempt[] = {
     RECORD(25, INT, application_attempt, resolved_on),
     RECORD(26, INT, application_attempt, appealed_on),
 };
+static const struct record_member absence[] = {
+    RECORD(1, INT, application_absence, on),
+};
+static const struct record_member feedback[] = {
+    RECORD(1, TEXT, application_feedback, paper),
+};
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),
     RECORD(2, INT, application_criterion, hundredths),
@@ -349,6 +355,12 @@ static const struct record_collection collections[] = {
                       WF_REMOVED_MAX, removed, NULL),
     RECORD_COLLECTION("attempt", application_state, attempts.count, attempts.list, EXAM_EARLIER,
                       attempt, NULL),
+    RECORD_COLLECTION("absence", application_state, attempts.absence_count, attempts.absences,
+                      EXAM_EARLIER, absence, NULL),
+    RECORD_COLLECTION("feedback-criterion", application_state, feedback.criterion_count,
+                      feedback.criteria, EXAM_CRITERIA, criterion, NULL),
+    RECORD_COLLECTION("feedback-comment", application_state, feedback.comment_count,
+                      feedback.comments, EXAM_COMMENTS, comment, NULL),
     RECORD_COLLECTION("here-criterion", application_state, exam_here.criterion_count,
                       exam_here.criteria, EXAM_CRITERIA, criterion, NULL),
     RECORD_COLLECTION("here-comment", application_state, exam_here.comment_count,
@@ -376,6 +388,8 @@ void application_write(const void *state, struct wf_fields *fields)
         record_write_field(RECORD_TABLE(ruling), "pending", &application->pending.ruling, fields);
     if (sitting->attempt > 0 || sitting->sitting_on != WF_NO_DATE)
         record_write_field(RECORD_TABLE(exam), "exam", sitting, fields);
+    if (application->feedback.paper[0])
+        record_write_field(RECORD_TABLE(feedback), "feedback", &application->feedback, fields);
     if (application->exam_here.attempt > 0)
         record_write_field(RECORD_TABLE(exam), "exam-here", &application->exam_here, fields);
     (application_is_folded(state) ? record_fold_collections : record_write_collections)(
@@ -394,6 +408,7 @@ int application_read(const struct wf_fields *fields, void *state, struct wf_erro
 {
     const struct wf_field *head_field = wf_fields_find(fields, "head");
     const struct wf_field *exam_field = wf_fields_find(fields, "exam");
+    const struct wf_field *read = wf_fields_find(fields, "feedback");
     const struct wf_field *here = wf_fields_find(fields, "exam-here");
     struct application_state *application = state;
     if (fields->count == 0)
@@ -403,6 +418,8 @@ int application_read(const struct wf_fields *fields, void *state, struct wf_erro
     if (record_read(RECORD_TABLE(head), head_field->value, state, error) < 0 ||
         record_read(RECORD_TABLE(exam), exam_field ? exam_field->value : (struct wf_bytes){0},
                     &application->exam, error) < 0 ||
+        (read &&
+         record_read(RECORD_TABLE(feedback), read->value, &application->feedback, error) < 0) ||
         (here && record_read(RECORD_TABLE(exam), here->value, &application->exam_here, error) < 0))
         return -1;
     if (read_ruling(fields, "ruling", &application->ruling, error) < 0 ||

@@ -170,7 +170,7 @@ struct application_exam {
     /* These four are 0 where they do not apply. */
     wf_date owed_on;     /* since when a part is missing */
     wf_date ready_on;    /* since when a whole result is held */
-    wf_date result_on;   /* when the result first went out */
+    wf_date result_on;   /* when the result that stands went out */
     wf_date appealed_on; /* of the appeal that has no answer yet */
 };
 /* Bits for what a letter says of a later reading.  Stored: never change a number. */
@@ -192,9 +192,22 @@ struct application_attempt {
     int32_t spared;
     wf_date resolved_on, appealed_on;
 };
+struct application_absence {
+    wf_date on;
+};
 struct application_attempts {
     int32_t count;
     struct application_attempt list[EXAM_EARLIER];
+    int32_t absence_count;
+    struct application_absence
+        absences[EXAM_EARLIER]; /* from whole sittings, which are no attempts */
+};
+/* What a letter needs of a reading, beyond what an earlier attempt keeps. */
+struct application_feedback {
+    char paper[EXAM_HANDLE + 1];
+    int32_t criterion_count, comment_count;
+    struct application_criterion criteria[EXAM_CRITERIA];
+    struct application_comment comments[EXAM_COMMENTS];
 };
 
 /* Its results come from an exam that was taken elsewhere, which has no ID and no scores. */
@@ -590,6 +603,7 @@ struct application_state {
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
     wf_date ratings_removed_on, removed_on;  /* SPEC 2.23; 0: they are kept */
     struct application_exam exam;
+    struct application_feedback feedback; /* of the earlier attempt that was read last */
     struct application_exam exam_here; /* as it was before a result from elsewhere was recorded */
     struct application_attempts attempts; /* those before the current one */
     wf_date registered_under; /* first day of the edition at registration; 0: before format 4 */
@@ -693,13 +707,14 @@ struct application_effect {
     enum intake_outcome outcome;
     enum application_reason_id reason;
     enum application_event_id
-        about; /* TELL of an event that was held, refused or changed nothing */
+        about; /* TELL of an event that was held, refused or changed nothing; MAIL of a corrected exam */
     enum application_mail_id mail;
     enum application_cancel cause;
     enum application_state_id from; /* TELL of an end: the state it was in */
     int32_t role;
     int32_t index;
-    uint8_t entry; /* TELL about an entry: its kind */
+    int32_t attempt; /* the earlier one that it is about, counted from 1; 0: the current one */
+    uint8_t entry;   /* TELL about an entry: its kind */
     bool ended;
     wf_time until;              /* TELL of a held event */
     wf_date day;                /* MAIL and TELL: the day they name; WF_NO_DATE: none */

@@ -85,6 +85,14 @@ static inline int32_t exam_parts_to_pass(const struct application_exam *exam)
     return EXAM_BOTH & ~exam_parts_with(exam->part_one, exam->part_two, EXAM_PASSED);
 }
 
+/* In `appeals`: one was made while the office was checking the scoring, and so used up neither kind.  Stored. */
+enum { EXAM_APPEAL_FREE = 8 };
+
+static inline bool exam_has_appeal_left(int32_t appeals)
+{
+    return !(appeals >> APPEAL_CLERICAL & 1) || !(appeals >> APPEAL_RESCORE & 1);
+}
+
 /* The last day to ask for a new reading, or WF_NO_DATE.  The time runs from when the examinee got the result. */
 static inline wf_date exam_appeal_until(const struct application_exam *exam, int32_t days)
 {
@@ -110,6 +118,12 @@ static inline int32_t attempt_parts_open(const struct application_attempt *attem
 static inline int32_t attempt_parts_owed(const struct application_attempt *attempt)
 {
     return attempt_parts_open(attempt) & ~attempt_parts_in(attempt);
+}
+
+/* They were destroyed, and an appeal waits for them. */
+static inline bool attempt_lacks_essays(const struct application_attempt *attempt)
+{
+    return attempt->is_appealed && !attempt->paper[0];
 }
 
 /* The passes that later attempts have from this one. */
@@ -155,6 +169,25 @@ static inline bool exam_awaits_reading(const struct application_state *state)
     return exam_is_unsettled(&state->exam) || exam_awaits_correction(state);
 }
 
+/* Between an exam, a paper's result, and the feedback that is kept. */
+#define EXAM_COPY_FEEDBACK(to, from)                                                               \
+    ((to)->criterion_count = (from)->criterion_count, (to)->comment_count = (from)->comment_count, \
+     memcpy((to)->criteria, (from)->criteria, sizeof(to)->criteria),                               \
+     memcpy((to)->comments, (from)->comments, sizeof(to)->comments))
+
+/* In these four, `earlier` counts the earlier attempts from 1, and 0 is the current one. */
+struct application_exam application_exam_at(const struct application_state *state, int32_t earlier);
+/* The attempt that takes the results of this one's essays.  A retake of part one alone carries them on. */
+int32_t application_essays_holder(const struct application_exam *exam,
+                                  const struct application_attempts *attempts, int32_t earlier);
+/* It holds essays whose failure the examinee was told, and that still matter. */
+bool application_has_failed_reading(const struct application_exam *exam,
+                                    const struct application_attempts *attempts, int32_t earlier);
+int32_t application_last_failed_reading(const struct application_state *state);
+
+void application_recall_feedback(const struct application_state *state,
+                                 struct application_exam *exam);
+void application_note_absence(struct application_attempts *attempts, wf_date on, bool is_absent);
 void application_sum_up_attempt(const struct application_exam *exam,
                                 struct application_attempt *attempt);
 void application_remember_attempt(struct application_state *state, bool with_paper);

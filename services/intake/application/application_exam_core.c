@@ -79,10 +79,27 @@ static struct application_attempt *earlier_attempt(struct application_work *work
         return NULL;
     for (int32_t i = after->attempts.count - 1; i >= 0; i--) {
         struct application_attempt *attempt = &after->attempts.list[i];
-        if (strcmp(attempt->id, id) == 0 && (after->exam.id[0] || attempt_parts_owed(attempt)))
+        if (strcmp(attempt->id, id) == 0 &&
+            (after->exam.id[0] || attempt_parts_owed(attempt) || attempt_lacks_essays(attempt)))
             return attempt;
     }
     return NULL;
+}
+
+/* Counts the earlier attempts from 1.  0: none has the ID. */
+static int32_t place_of(const struct application_attempts *attempts, const char *id)
+{
+    int32_t earlier = id[0] ? attempts->count : 0;
+    while (earlier && strcmp(attempts->list[earlier - 1].id, id) != 0)
+        earlier--;
+    return earlier;
+}
+
+/* The effects from `first` on are about that attempt. */
+static void address_effects(struct application_work *work, int32_t first, int32_t earlier)
+{
+    for (int32_t i = first; i < work->effects->count; i++)
+        work->effects->list[i].attempt = earlier;
 }
 
 static void call_off_request(struct application_work *work)
@@ -202,6 +219,12 @@ static void begin_waiting(struct application_work *work)
     work->after->due = application_end_of(work, work->after->eligible_until);
 }
 
+static void date_result(struct application_work *work)
+{
+    if (!is_of_old(work))
+        work->after->exam.result_on = application_today(work);
+}
+
 static void tell_result(struct application_work *work)
 {
     application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
@@ -214,6 +237,7 @@ static void endorse(struct application_work *work)
     wf_date today = application_today(work);
     if (!is_of_old(work))
         call_off_request(work);
+    date_result(work);
     exam->step = EXAM_OVER;
     work->after->due = 0; /* a passed exam does not run out while a sanction holds up the grant */
     tell_result(work);
@@ -228,8 +252,7 @@ static void decide(struct application_work *work)
         exam->is_doubted || exam->appealed_on ||
         (exam->id[0] && exam_awaits_correction(work->after)))
         return;
-    if (!is_of_old(work))
-        exam->result_on = application_today(work);
+    date_result(work);
     if (exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED) {
         endorse(work);
         return;
@@ -291,6 +314,39 @@ static bool is_earlier_part_owed(const struct application_state *state)
     return false;
 }
 
+static bool awaits_answer(const struct application_attempt *attempt)
+{
+    return attempt->is_appealed || attempt->untold & EXAM_NEWS_APPEAL;
+}
+
+/* Whichever rule gave an earlier attempt a new result, it is dated and goes out like any other. */
+static void release_earlier(struct application_work *work, int32_t earlier)
+{
+    const struct application_state *after = work->after;
+    struct application_attempt *attempt = &work->after->attempts.list[earlier - 1];
+    int32_t place = place_of(&work->before->attempts, attempt->id), first = work->effects->count;
+    if (attempt_parts_open(attempt))
+        attempt->result_on = 0;
+    if (!place || attempt_parts_open(attempt))
+        return;
+    const struct application_attempt *was = &work->before->attempts.list[place - 1];
+    bool gains = attempt->parts & attempt_passes(attempt) & ~attempt_passes(was);
+    bool is_answer = awaits_answer(was) && !awaits_answer(attempt);
+    if (gains || attempt_parts_open(was) || attempt_parts_in(attempt) != attempt_parts_in(was))
+        attempt->result_on = application_today(work);
+    else if (!is_answer)
+        return;
+    /* A pass that changed a finished exam has gone out with that exam's result. */
+    if (after->state != APPLICATION_EXAM_ELIGIBLE || after->exam.step == EXAM_OVER ||
+        (gains && after->exam.step == EXAM_FAILED) ||
+        (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED))
+        return;
+    application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
+    application_mail_about(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
+                           is_answer ? EXAM_NEWS_APPEAL : 0);
+    address_effects(work, first, earlier);
+}
+
 void application_mind_exam(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -298,6 +354,11 @@ void application_mind_exam(struct application_work *work)
     if (is_of_old(work))
         return;
     (void)application_align_attempts(work->after);
+    for (int32_t earlier = 1; earlier <= work->after->attempts.count; earlier++)
+        release_earlier(work, earlier);
+    if (exam->id[0])
+        application_note_absence(&work->after->attempts, exam->sitting_on,
+                                 exam->step == EXAM_ELIGIBLE);
     if (waits)
         work->after->due = 0;
     wf_date today = application_today(work), since = work->before->exam.owed_on;
@@ -407,7 +468,7 @@ static void follow_earlier(struct application_work *work)
 static void end_earlier_essays(struct application_work *work, struct application_attempt *attempt)
 {
     struct application_state *after = work->after;
-    application_push(work, APPLICATION_PAPER_END)->index =
+    application_push(work, APPLICATION_PAPER_END)->attempt =
         (int32_t)(attempt - after->attempts.list) + 1;
     if (strcmp(after->exam.paper, attempt->essays) == 0)
         forget_essays(&after->exam);
@@ -421,6 +482,8 @@ static void end_earlier_essays(struct application_work *work, struct application
             holder->essays_on = 0;
         holder->resolution = 0;
     }
+    if (strcmp(after->feedback.paper, attempt->essays) == 0)
+        memset(&after->feedback, 0, sizeof after->feedback);
     memset(attempt->essays, 0, sizeof attempt->essays);
 }
 
@@ -464,6 +527,7 @@ static struct wf_verdict miss_earlier(struct application_work *work,
         tell_amended(work, attempt, owed | EXAM_NOW_NOT_PASSED);
     } else {
         application_mail(work, APPLICATION_MAIL_EXAM_UNCOUNTED, attempt->sitting_on);
+        application_note_absence(&work->after->attempts, attempt->sitting_on, true);
         application_drop_attempt(work->after, attempt);
     }
     application_corrected(work);
@@ -731,16 +795,20 @@ static struct wf_verdict hand_in_earlier(struct application_work *work,
                                          struct application_attempt *attempt)
 {
     const struct application_essay *essay = &work->event->is.essay;
-    enum application_reason_id reason = attempt->parts & ~attempt_parts_in(attempt) & EXAM_TWO
-                                            ? judge_form(work)
-                                            : APPLICATION_REASON_ESSAY_TWICE;
+    enum application_reason_id reason =
+        attempt_lacks_essays(attempt) || attempt->parts & ~attempt_parts_in(attempt) & EXAM_TWO
+            ? judge_form(work)
+            : APPLICATION_REASON_ESSAY_TWICE;
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    reopen_earlier(work, attempt, EXAM_TWO);
+    if (!attempt_lacks_essays(attempt)) {
+        reopen_earlier(work, attempt, EXAM_TWO);
+        attempt->essays_on = application_today(work);
+    }
     memcpy(attempt->essays, essay->handle, sizeof attempt->essays);
     memcpy(attempt->paper, essay->handle, sizeof attempt->paper);
     memcpy(attempt->form, essay->form, sizeof attempt->form);
-    attempt->essays_on = application_today(work);
+    attempt->resolution = 0;
     application_push(work, APPLICATION_PAPER);
     return wf_applied();
 }
@@ -866,6 +934,7 @@ static wf_date carry_essays(struct application_work *work,
     exam->score_hundredths = attempt->score_hundredths;
     exam->most = attempt->most;
     exam->appeals = attempt->appeals;
+    application_recall_feedback(work->after, exam);
     return spare_part(work, EXAM_TWO);
 }
 
@@ -873,8 +942,10 @@ static void tell_carried(struct application_work *work, wf_date called_off)
 {
     if (called_off != WF_NO_DATE)
         application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, called_off);
-    if (work->after->exam.step == EXAM_FAILED)
-        announce_again(work);
+    if (work->after->exam.step != EXAM_FAILED)
+        return;
+    date_result(work);
+    announce_again(work);
 }
 
 static void settle_essays(struct application_work *work, struct application_attempt *attempt)
@@ -940,10 +1011,7 @@ static bool take_result(struct application_work *work, struct application_exam *
         return true;
     exam->score_hundredths = result->score_hundredths;
     exam->most = result->most;
-    exam->criterion_count = result->criterion_count;
-    memcpy(exam->criteria, result->criteria, sizeof exam->criteria);
-    exam->comment_count = result->comment_count;
-    memcpy(exam->comments, result->comments, sizeof exam->comments);
+    EXAM_COPY_FEEDBACK(exam, result);
     return true;
 }
 
@@ -974,8 +1042,11 @@ static const struct application_attempt *take_earlier_result(struct application_
         }
         attempt->is_appealed = false;
         attempt->resolution = result->resolution;
-        if (result->score_hundredths > attempt->score_hundredths)
+        if (result->score_hundredths >= attempt->score_hundredths) {
             attempt->score_hundredths = result->score_hundredths;
+            memcpy(work->after->feedback.paper, attempt->paper, sizeof attempt->paper);
+            EXAM_COPY_FEEDBACK(&work->after->feedback, result);
+        }
         return attempt;
     }
     return NULL;
@@ -995,6 +1066,8 @@ static void tell_later_result(struct application_work *work)
             application_mail_reading(work, news, WF_NO_DATE);
     } else if (news) {
         wf_date called_off = passes && !is_of_old(work) ? drop_request(exam, EXAM_TWO) : WF_NO_DATE;
+        if (passes)
+            date_result(work);
         if (!is_appeal || called_off != WF_NO_DATE)
             application_mail_reading(work, news, called_off);
         announce_again(work);
@@ -1051,8 +1124,11 @@ void application_resume_exam(struct application_work *work)
     exam->are_essays_lost |= was_unscored || exam_is_unsettled(exam);
     for (int32_t i = 0; i < work->after->attempts.count; i++) {
         struct application_attempt *attempt = &work->after->attempts.list[i];
-        if (strcmp(attempt->paper, exam->paper) == 0)
-            attempt->is_doubted = false; /* no answer will come */
+        if (strcmp(attempt->paper, exam->paper) != 0)
+            continue;
+        attempt->is_doubted = false; /* no answer will come */
+        if (attempt->part_two == EXAM_NOT_PASSED)
+            memset(attempt->paper, 0, sizeof attempt->paper);
     }
     settle(work);
 }
@@ -1222,42 +1298,73 @@ struct wf_verdict application_rule_retake_called_off(struct application_work *wo
 }
 
 /* endorse-exam keeps the text a week longer, so an appeal accepted here still finds it. */
-static bool is_text_gone(const struct application_work *work)
+static bool is_text_gone(const struct application_work *work, wf_date resolved_on)
 {
-    wf_date resolved_on = work->after->exam.resolved_on;
     int32_t days = work->policy->keep_text_days;
     return days && resolved_on != WF_NO_DATE && application_today(work) > resolved_on + days;
+}
+
+static enum application_reason_id open_appeal(struct application_work *work,
+                                              struct application_exam *exam, int32_t earlier)
+{
+    int32_t kind = work->event->is.appeal.kind;
+    if (exam->appeals >> kind & 1)
+        return APPLICATION_REASON_APPEAL_TWICE;
+    bool lacks_text =
+        (exam->is_paper_gone || kind == APPEAL_RESCORE) && is_text_gone(work, exam->resolved_on);
+    if (lacks_text &&
+        application_today(work) > exam_appeal_until(exam, work->policy->keep_text_days))
+        return APPLICATION_REASON_APPEAL_LATE;
+    if (exam->appealed_on) /* endorse-exam takes one at a time */
+        return APPLICATION_REASON_APPEAL_OPEN;
+    if (!is_of_old(work))
+        exam->appealed_on = application_today(work);
+    exam->appeals |= exam->is_doubted ? EXAM_APPEAL_FREE : 1 << kind;
+    /* The result went out late, so the appeal is in time, and the essays must come again. */
+    if (lacks_text && !exam->is_paper_gone) {
+        application_push(work, APPLICATION_PAPER_END)->attempt = earlier;
+        exam->is_paper_gone = true;
+    }
+    exam->are_essays_lost = exam->is_paper_gone;
+    int32_t first = work->effects->count;
+    if (!exam->is_paper_gone)
+        application_push(work, APPLICATION_PAPER_APPEAL)->index = kind;
+    application_tell(work, INTAKE_OUTCOME_EXAM_APPEAL, kind);
+    application_mail_about(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work), kind);
+    address_effects(work, first, earlier);
+    return APPLICATION_REASON_NONE;
+}
+
+static enum application_reason_id appeal_earlier(struct application_work *work, int32_t earlier)
+{
+    struct application_attempt *attempt = &work->after->attempts.list[earlier - 1];
+    struct application_exam exam = application_exam_at(work->after, earlier);
+    enum application_reason_id reason = open_appeal(work, &exam, earlier);
+    if (reason != APPLICATION_REASON_NONE)
+        return reason;
+    attempt->is_appealed = true;
+    attempt->appealed_on = exam.appealed_on;
+    attempt->appeals = exam.appeals;
+    if (exam.is_paper_gone)
+        memset(attempt->paper, 0, sizeof attempt->paper);
+    if (strcmp(work->after->exam_here.paper, exam.paper) == 0) /* that copy lacks the appeal */
+        memset(&work->after->exam_here, 0, sizeof work->after->exam_here);
+    return APPLICATION_REASON_NONE;
 }
 
 struct wf_verdict application_rule_exam_appeal(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    const struct application_appeal *appeal = &work->event->is.appeal;
-    if (!is_current(exam, appeal->exam))
+    const struct application_attempts *attempts = &work->after->attempts;
+    const char *id = work->event->is.appeal.exam;
+    int32_t earlier = is_current(exam, id) ? 0 : place_of(attempts, id);
+    if (!earlier && !is_current(exam, id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
-    if (exam->step != EXAM_FAILED || exam->part_two != EXAM_NOT_PASSED || exam->resolution == 0)
+    earlier = application_essays_holder(exam, attempts, earlier);
+    if (!application_has_failed_reading(exam, attempts, earlier) ||
+        (is_of_old(work) && exam->step != EXAM_FAILED))
         return application_refuse(APPLICATION_REASON_NOTHING_FAILED);
-    if (exam->appeals >> appeal->kind & 1)
-        return application_refuse(APPLICATION_REASON_APPEAL_TWICE);
-    bool lacks_text = (exam->is_paper_gone || appeal->kind == APPEAL_RESCORE) && is_text_gone(work);
-    if (lacks_text &&
-        application_today(work) > exam_appeal_until(exam, work->policy->keep_text_days))
-        return application_refuse(APPLICATION_REASON_APPEAL_LATE);
-    if (exam->appealed_on) /* endorse-exam takes one at a time */
-        return application_refuse(APPLICATION_REASON_APPEAL_OPEN);
-    if (!is_of_old(work))
-        exam->appealed_on = application_today(work);
-    exam->appeals |= 1 << appeal->kind;
-    /* The result went out late, so the appeal is in time, and the essays must come again. */
-    if (lacks_text && !exam->is_paper_gone) {
-        application_push(work, APPLICATION_PAPER_END);
-        exam->is_paper_gone = true;
-    }
-    exam->are_essays_lost = exam->is_paper_gone;
-    if (!exam->is_paper_gone)
-        application_push(work, APPLICATION_PAPER_APPEAL)->index = appeal->kind;
-    application_tell(work, INTAKE_OUTCOME_EXAM_APPEAL, appeal->kind);
-    application_mail_about(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work),
-                           appeal->kind);
-    return wf_applied();
+    enum application_reason_id reason =
+        earlier ? appeal_earlier(work, earlier) : open_appeal(work, exam, 0);
+    return reason == APPLICATION_REASON_NONE ? wf_applied() : application_refuse(reason);
 }

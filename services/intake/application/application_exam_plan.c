@@ -1,6 +1,7 @@
 /* An application's exam: messages to its paper and outcomes for the portal.  SPEC 2.10. */
 #include "application_exam_plan.h"
 
+#include "application_exam.h"
 #include "outcome_plan.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -66,12 +67,11 @@ void application_send_paper(struct wf_plan *plan, const struct application_state
     wf_plan_send(plan, WF_MESSAGE_PAPER_RECEIVED, essay->handle, &message.base);
 }
 
-void application_appeal_paper(struct wf_plan *plan, const struct application_state *after,
-                              int32_t kind)
+void application_appeal_paper(struct wf_plan *plan, const char *handle, int32_t kind)
 {
     Endorse__V1__PaperAppealWanted message = ENDORSE__V1__PAPER_APPEAL_WANTED__INIT;
     message.kind = (Endorse__V1__AppealKind)kind;
-    wf_plan_send(plan, WF_MESSAGE_PAPER_APPEAL_WANTED, after->exam.paper, &message.base);
+    wf_plan_send(plan, WF_MESSAGE_PAPER_APPEAL_WANTED, handle, &message.base);
 }
 
 void application_end_paper(struct wf_plan *plan, const char *handle,
@@ -121,9 +121,9 @@ static json_t *comments_json(const struct wf_exam_form *form, const struct appli
     return list;
 }
 
-static json_t *result_json(const struct wf_exam_book *forms, const struct application_state *state)
+static json_t *result_json(const struct wf_exam_book *forms, const struct application_state *state,
+                           const struct application_exam *exam)
 {
-    const struct application_exam *exam = &state->exam;
     const struct wf_exam_form *form = forms ? wf_exam_form_named(forms, exam->form) : NULL;
     json_t *data = json_object();
     wf_put(data, "examId", json_string(exam->id));
@@ -168,9 +168,10 @@ json_t *application_exam_outcome(const struct wf_exam_book *forms,
                                  const struct application_state *state,
                                  const struct application_effect *effect)
 {
-    const struct application_exam *exam = &state->exam;
+    const struct application_exam meant = application_exam_at(state, effect->attempt),
+                                  *exam = &meant;
     if (effect->outcome == INTAKE_OUTCOME_EXAM_RESULT)
-        return result_json(forms, state);
+        return result_json(forms, state, exam);
     if (effect->outcome == INTAKE_OUTCOME_EXAM_RETAKE)
         return retake_json(exam);
     json_t *data = of_exam(exam);

@@ -12,8 +12,7 @@
 /* Turns the event's essays into a paper. */
 void application_send_paper(struct wf_plan *plan, const struct application_state *after,
                             const struct application_event *event);
-void application_appeal_paper(struct wf_plan *plan, const struct application_state *after,
-                              int32_t kind);
+void application_appeal_paper(struct wf_plan *plan, const char *handle, int32_t kind);
 void application_end_paper(struct wf_plan *plan, const char *handle,
                            enum application_state_id state);
 

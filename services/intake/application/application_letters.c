@@ -30,6 +30,8 @@ struct draft {
     const struct intake_policy *policy;
     const struct wf_association *association; /* NULL if it has left the policy folder */
     const struct application_state *state;
+    int32_t earlier;              /* as the effect counts attempts */
+    struct application_exam exam; /* that attempt */
     wf_time now;
     wf_date today;
     json_t *arguments;
@@ -302,7 +304,7 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
 static void say_part(struct draft *draft, const char *locale, const char *text, int32_t part,
                      int32_t score, int32_t most, int32_t mark)
 {
-    const struct application_exam *exam = &draft->state->exam;
+    const struct application_exam *exam = &draft->exam;
     struct wf_buffer *out = &draft->text;
     wf_say(out, wf_in(locale, text),
            {"result", wf_in(locale, part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED)},
@@ -315,12 +317,18 @@ static void say_part(struct draft *draft, const char *locale, const char *text, 
 
 static void put_parts(struct draft *draft, const char *name, const char *locale, bool is_appeal)
 {
-    const struct application_exam *exam = &draft->state->exam;
+    const struct application_exam *exam = &draft->exam;
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
     int32_t percent = edition ? edition->exam_part2_pass_percent : 0;
     /* The form's scoring rules decide part two.  The policy's mark is stated only if it explains the result. */
     if ((exam->score_hundredths >= percent * exam->most) != (exam->part_two == EXAM_PASSED))
         percent = 0;
+    if (draft->earlier) {
+        wf_say(&draft->text, wf_in(locale, TEXT_OF_EARLIER),
+               {"date", wf_day(locale ? locale : application_locale(draft->policy, draft->state),
+                               exam->sitting_on)});
+        wf_buffer_text(&draft->text, "\n");
+    }
     if (is_appeal)
         wf_buffer_format(&draft->text, "%s\n", wf_in(locale, TEXT_APPEAL_ANSWERED));
     say_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
@@ -334,12 +342,12 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
 static const struct wf_exam_form *form_of(const struct draft *draft)
 {
     const struct intake_policy *policy = draft->policy;
-    return policy->forms ? wf_exam_form_named(policy->forms, draft->state->exam.form) : NULL;
+    return policy->forms ? wf_exam_form_named(policy->forms, draft->exam.form) : NULL;
 }
 
 static void put_criteria(struct draft *draft, const char *name, const char *locale)
 {
-    const struct application_exam *exam = &draft->state->exam;
+    const struct application_exam *exam = &draft->exam;
     const struct wf_exam_form *form = form_of(draft);
     for (int32_t i = 0; i < exam->criterion_count; i++) {
         const struct application_criterion *criterion = &exam->criteria[i];
@@ -354,7 +362,7 @@ static void put_criteria(struct draft *draft, const char *name, const char *loca
 
 static void put_feedback(struct draft *draft)
 {
-    const struct application_exam *exam = &draft->state->exam;
+    const struct application_exam *exam = &draft->exam;
     const struct wf_exam_form *form = form_of(draft);
     bool is_second = false; /* the comments may take two arguments */
     for (int32_t i = 0; form && i < exam->comment_count; i++) {
@@ -376,7 +384,7 @@ static void put_feedback(struct draft *draft)
 static void put_retake(struct draft *draft, const char *next, const char *notice,
                        const char *locale)
 {
-    const struct application_exam *exam = &draft->state->exam;
+    const struct application_exam *exam = &draft->exam;
     const struct wf_edition *edition = edition_on(draft, draft->today);
     wf_say(&draft->text,
            wf_in(locale, exam->part_one == EXAM_PASSED   ? TEXT_RETAKE_TWO
@@ -393,26 +401,52 @@ static void put_retake(struct draft *draft, const char *next, const char *notice
 /* Offers only the kinds of appeal that would still be accepted. */
 static void put_appeal(struct draft *draft)
 {
-    const struct application_exam *exam = &draft->state->exam;
+    const struct application_state *state = draft->state;
+    int32_t holder = application_essays_holder(&state->exam, &state->attempts, draft->earlier);
+    const struct application_exam held = application_exam_at(state, holder), *exam = &held;
     wf_date last = exam_appeal_until(exam, draft->policy->keep_text_days);
     bool clerical = !(exam->appeals >> APPEAL_CLERICAL & 1);
     bool rescore =
         !(exam->appeals >> APPEAL_RESCORE & 1) && (last == WF_NO_DATE || last >= draft->today);
-    if (exam->part_two != EXAM_NOT_PASSED || exam->resolution == 0)
+    if (exam->appealed_on ||
+        !application_has_failed_reading(&state->exam, &state->attempts, holder))
         return;
     if (rescore) {
         put(draft, "appeal", clerical ? TEXT_APPEAL_BOTH : TEXT_APPEAL_RESCORE);
         wf_date expires = draft->state->eligible_until;
         put_day(draft, "appeal-until",
                 expires != WF_NO_DATE && (last == WF_NO_DATE || expires < last) ? expires : last);
-    } else if (clerical) {
+    } else if (clerical && (!exam->is_paper_gone || last == WF_NO_DATE || last >= draft->today)) {
         put(draft, "appeal", TEXT_APPEAL_CLERICAL);
+    }
+}
+
+static void put_ways_on(struct draft *draft)
+{
+    put_retake(draft, "next", "retake-notice", application_locale(draft->policy, draft->state));
+    put_retake(draft, "next-es", "retake-notice-es", SPANISH);
+    put_day(draft, "retake-until", draft->state->eligible_until);
+    put_appeal(draft);
+}
+
+/* No result follows one from elsewhere that is taken back. */
+static void put_what_stands(struct draft *draft, const struct application_effect *effect)
+{
+    if (draft->exam.step == EXAM_ELIGIBLE) {
+        put(draft, "next", TEXT_STILL_APPROVED);
+        put_day(draft, "retake-until", draft->state->eligible_until);
+    } else if (draft->exam.step == EXAM_FAILED &&
+               effect->about == APPLICATION_EVENT_EXAM_UNRECORDED) {
+        put_day(draft, "stands-on", draft->exam.sitting_on);
+        put_ways_on(draft);
+    } else {
+        put(draft, "next", TEXT_RESULT_FOLLOWS);
     }
 }
 
 static void put_exam(struct draft *draft, bool is_appeal)
 {
-    const struct application_exam *exam = &draft->state->exam;
+    const struct application_exam *exam = &draft->exam;
     bool passed = exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED;
     put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
     put_parts(draft, "parts", NULL, is_appeal);
@@ -424,15 +458,15 @@ static void put_exam(struct draft *draft, bool is_appeal)
         put(draft, "congratulations", TEXT_CONGRATULATIONS);
         put(draft, "next",
             requirements_bar(draft->state) == SANCTION_NONE ? TEXT_EXAM_DONE : TEXT_EXAM_PAUSED);
+    } else if (draft->earlier) {
+        put(draft, "next", TEXT_LATER_STAYS);
+        put_appeal(draft);
     } else if (exam->retake_parts) {
         put(draft, "next", TEXT_REQUEST_STANDS);
         put_day(draft, "retake-on", exam->retake_on);
         put_appeal(draft);
     } else {
-        put_retake(draft, "next", "retake-notice", application_locale(draft->policy, draft->state));
-        put_retake(draft, "next-es", "retake-notice-es", SPANISH);
-        put_day(draft, "retake-until", draft->state->eligible_until);
-        put_appeal(draft);
+        put_ways_on(draft);
     }
 }
 
@@ -554,6 +588,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_EXAM_APPEAL:
         put_day(draft, "appealed-on", effect->day);
+        if (draft->exam.is_doubted)
+            put(draft, "free", TEXT_APPEAL_FREE);
         put(draft, "appeal",
             effect->index == APPEAL_CLERICAL ? TEXT_APPEAL_CLERICAL : TEXT_APPEAL_RESCORE);
         put_day(draft, "retake-on", state->exam.retake_on);
@@ -613,6 +649,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_EXAM_CORRECTED:
     case APPLICATION_MAIL_CORRECTED:
         put_day(draft, "corrected-on", effect->day);
+        if (effect->mail == APPLICATION_MAIL_EXAM_CORRECTED)
+            put_what_stands(draft, effect);
         if (effect->index) /* 2: the endorsement rests on something else */
             put(draft, "revoked",
                 effect->index == 2                     ? TEXT_REVOKED_HELD
@@ -683,6 +721,8 @@ struct application_letter application_letter(const struct intake_policy *policy,
                           .association =
                               wf_policy_association(policy->book, registration->association),
                           .state = state,
+                          .earlier = effect->attempt,
+                          .exam = application_exam_at(state, effect->attempt),
                           .now = now,
                           .today = application_day(policy, state, now),
                           .arguments = json_object()};

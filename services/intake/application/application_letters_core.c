@@ -40,6 +40,8 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
         return; /* the letter that it would correct has not left */
     struct application_effect *effect = application_push(work, APPLICATION_MAIL);
     effect->mail = mail;
+    if (mail == APPLICATION_MAIL_EXAM_CORRECTED)
+        effect->about = work->event->kind;
     effect->day = day;
     effect->index = index;
 }

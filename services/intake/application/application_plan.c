@@ -4,6 +4,7 @@
 #include "account.h"
 #include "application_codec.h"
 #include "application_details.h"
+#include "application_exam.h"
 #include "application_exam_plan.h"
 #include "application_judge.h"
 #include "application_list.h"
@@ -425,14 +426,13 @@ static void carry_out(struct planning *planning, const struct application_effect
         application_send_paper(planning->outcomes.plan, planning->after, planning->event);
         break;
     case APPLICATION_PAPER_APPEAL:
-        application_appeal_paper(planning->outcomes.plan, planning->after, effect->index);
+        application_appeal_paper(planning->outcomes.plan,
+                                 application_exam_at(planning->after, effect->attempt).paper,
+                                 effect->index);
         break;
     case APPLICATION_PAPER_END:
-        /* The index counts the earlier attempts from 1. */
         application_end_paper(planning->outcomes.plan,
-                              effect->index
-                                  ? planning->before->attempts.list[effect->index - 1].essays
-                                  : planning->before->exam.paper,
+                              application_exam_at(planning->before, effect->attempt).paper,
                               planning->after->state);
         break;
     case APPLICATION_EFFECT_NONE:

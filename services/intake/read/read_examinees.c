@@ -14,7 +14,7 @@
 
 enum { ROWS_MOST = 80, BRIEF_ROWS_MOST = 170, SITTINGS_MOST = 200 }; /* fit one frame */
 
-/* One attempt, or the wait for the first. */
+/* One attempt, an absence, or the wait for the first. */
 struct row {
     const char *id, *sort_key, *stage;
     const struct read_brief *brief;
@@ -22,6 +22,7 @@ struct row {
     const struct wf_association *association;
     struct application_attempt attempt;
     bool is_earlier;
+    int32_t place; /* among the earlier attempts, from 1 */
 };
 
 struct listing {
@@ -80,6 +81,8 @@ static const char *earlier_stage(const struct row *row, wf_date today)
                                                                                     : "not-passed";
     if (row->brief->state != APPLICATION_EXAM_ELIGIBLE)
         return "closed";
+    if (attempt_lacks_essays(attempt))
+        return "lost";
     if (attempt_parts_owed(attempt))
         return "missing";
     if (today >= MAX(attempt->appealed_on, attempt->essays_on) + EXAM_SLOW_DAYS)
@@ -87,8 +90,23 @@ static const char *earlier_stage(const struct row *row, wf_date today)
     return attempt->is_appealed ? "appeal" : "scoring";
 }
 
+static bool is_absence(const struct row *row)
+{
+    return row->is_earlier && !row->place;
+}
+
+static bool can_appeal(const struct row *row)
+{
+    return row->brief->state == APPLICATION_EXAM_ELIGIBLE && !is_absence(row) &&
+           exam_has_appeal_left(row->attempt.appeals) &&
+           !(row->is_earlier ? row->attempt.is_appealed : row->kept->exam.appealed_on) &&
+           application_has_failed_reading(&row->kept->exam, &row->kept->attempts, row->place);
+}
+
 static bool can_correct(const struct row *row)
 {
+    if (is_absence(row))
+        return false;
     return row->brief->state == APPLICATION_EXAM_ELIGIBLE ||
            (row->brief->state == APPLICATION_ENDORSED && row->kept->can_reopen);
 }
@@ -103,12 +121,14 @@ static bool is_open(const struct row *row)
 static bool picks_sat(const struct listing *listing, const struct row *row)
 {
     (void)listing;
-    return row->attempt.number > 0 && !row->attempt.is_elsewhere;
+    return is_absence(row) || (row->attempt.number > 0 && !row->attempt.is_elsewhere);
 }
 
 static bool picks_sitting(const struct listing *listing, const struct row *row)
 {
     const char *stage = wf_text_in(listing->asked.arguments, "stage");
+    if (is_absence(row) && !wf_flag_in(listing->asked.arguments, "withAbsences"))
+        return false;
     return picks_sat(listing, row) && row->attempt.sitting_on == listing->on &&
            (!stage[0] || strcmp(stage, row->stage) == 0);
 }
@@ -186,10 +206,18 @@ static void take_file(void *context, const char *id, const struct read_brief *br
     row.is_earlier = true;
     for (int32_t i = 0; i < row.kept->attempts.count; i++) {
         row.attempt = row.kept->attempts.list[i];
+        row.place = i + 1;
         if (attempt_parts_open(&row.attempt) & EXAM_TWO)
             row.attempt.part_two = EXAM_OPEN;
         row.stage = earlier_stage(&row, today);
         offer(listing, &row);
+    }
+    row.place = 0;
+    row.stage = "absent";
+    for (int32_t i = 0; i < row.kept->attempts.absence_count; i++) {
+        row.attempt = (struct application_attempt){.sitting_on = row.kept->attempts.absences[i].on};
+        if (!row.kept->exam.id[0] || row.attempt.sitting_on != row.kept->exam.sitting_on)
+            offer(listing, &row);
     }
 }
 
@@ -241,7 +269,8 @@ static int by_name(const void *left, const void *right)
     const struct row *one = left, *other = right;
     int order = strcmp(one->sort_key, other->sort_key);
     order = order ? order : strcmp(one->id, other->id);
-    return order ? order : other->attempt.number - one->attempt.number;
+    order = order ? order : one->is_earlier - other->is_earlier;
+    return order ? order : other->attempt.sitting_on - one->attempt.sitting_on;
 }
 
 static json_t *rows_json(const struct listing *listing)

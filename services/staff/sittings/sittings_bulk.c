@@ -16,11 +16,30 @@ static bool starts_checked(const struct staff_form *form, const json_t *row)
     return wf_flag_in(form->facts, "is_hold");
 }
 
+/* It stands for what the page shows of one examinee's result. */
+static const char *result_mark(struct page *page, const json_t *row)
+{
+    g_autofree char *shown = g_strjoin("|", wf_text_in(row, "id"), wf_text_in(row, "first_part"),
+                                       wf_text_in(row, "second_part"), NULL);
+    g_autofree char *sum = g_compute_checksum_for_string(G_CHECKSUM_SHA256, shown, -1);
+    return page_format(page, "%.10s", sum);
+}
+
+static const char *obstacle_to(const struct staff_form *form, const json_t *row)
+{
+    if (!wf_flag_in(row, form->row->source))
+        return TEXT_MOVED_ON;
+    bool is_stale = wf_flag_in(form->facts, "is_release") &&
+                    !strstr(page_field(form->page, "shown"), result_mark(form->page, row));
+    return is_stale ? TEXT_RESULT_CHANGED : "";
+}
+
 static void offer(const struct staff_form *form, const json_t *rows)
 {
     json_t *offered = json_array();
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
+        wf_put_text(row, "result_mark", result_mark(form->page, row));
         wf_put_flag(row, "is_checked", !form->page->web.is_post && starts_checked(form, row));
         if (wf_flag_in(row, form->row->source))
             (void)json_array_append(offered, row);
@@ -44,8 +63,7 @@ static void choose(struct staff_bulk *bulk, const json_t *rows)
             continue;
         json_t *row = json_object_get(listed, id);
         json_auto_t *gone = json_pack("{s:s s:s}", "id", id, "name", id);
-        staff_bulk_add(bulk, row ? row : gone,
-                       wf_flag_in(row, bulk->form.row->source) ? "" : TEXT_MOVED_ON);
+        staff_bulk_add(bulk, row ? row : gone, obstacle_to(&bulk->form, row));
     }
     if (!bulk->chosen)
         page_problem(bulk->form.page, "examinee", TEXT_CHOOSE_EXAMINEES);
@@ -62,7 +80,8 @@ static bool act(struct staff_bulk *bulk)
         return false;
     for (size_t i = 0; !page->policy && i < count; i++)
         staff_record_also(page, wf_text_in(json_array_get(rows, i), "association"));
-    const char *url = staff_url(page, "/sittings/%s", wf_text_in(form->data, "sittingOn"));
+    const char *on = count ? wf_text_in(form->data, "sittingOn") : wf_text_in(form->facts, "on");
+    const char *url = on[0] ? staff_url(page, "/sittings/%s", on) : "";
     const char *done =
         page_say(page, form->done,
                  {"count", wf_counted((int64_t)count, TEXT_EXAMINEE_ONE, TEXT_EXAMINEE_MANY)});

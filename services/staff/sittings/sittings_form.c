@@ -12,6 +12,11 @@ const char *sittings_refusal(struct page *page, const char *text)
     GString *said = g_string_new(text);
     (void)g_string_replace(said, "`sittingOn`", TEXT_THE_SITTING, 0);
     (void)g_string_replace(said, "`requestedOn`", TEXT_THE_REQUEST, 0);
+    g_auto(GStrv) words = g_strsplit_set(text, " .,;()", 0);
+    for (char **word = words; *word; word++) {
+        if (sittings_date(*word))
+            (void)g_string_replace(said, *word, staff_day(page, sittings_date(*word)), 0);
+    }
     return page_own(page, g_string_free(said, false));
 }
 

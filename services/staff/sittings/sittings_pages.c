@@ -31,6 +31,8 @@ static const char *part_words(struct page *page, const json_t *row, bool is_one)
     int64_t most = wf_number_in(row, is_one ? "items" : "most");
     int64_t score =
         is_one ? 100 * wf_number_in(row, "correct") : wf_number_in(row, "scoreHundredths");
+    if (strcmp(result, "open") == 0 && strcmp(wf_text_in(row, "stage"), "absent") == 0)
+        return wf_label("examinee", "absent", "");
     if (strcmp(result, "open") == 0)
         return !is_one && wf_flag_in(row, "hasEssays") ? TEXT_ESSAYS_IN : TEXT_NOT_IN;
     const char *text = wf_flag_in(row, "isElsewhere")                   ? TEXT_PART_PLAIN
@@ -39,6 +41,18 @@ static const char *part_words(struct page *page, const json_t *row, bool is_one)
                                                                         : TEXT_PART_UNSAT;
     return page_say(page, text, {"result", wf_label("examinee", result, "")},
                     {"score", wf_hundredths(score, "", "")}, {"most", wf_number(most)});
+}
+
+/* It never says who doubts the scoring, or what is done about it. */
+static void add_doubt(struct page *page, json_t *row)
+{
+    const char *stage = wf_text_in(row, "stage");
+    wf_put_text(row, "second_part",
+                page_say(page, TEXT_PART_IN_DOUBT, {"result", wf_text_in(row, "second_part")}));
+    if (strcmp(stage, "scoring") != 0 && strcmp(stage, "not-passed") != 0)
+        return;
+    wf_put_text(row, "stage_name", TEXT_IN_DOUBT);
+    wf_put_text(row, "advice", TEXT_IN_DOUBT_MORE);
 }
 
 static void dress(struct page *page, json_t *row)
@@ -64,7 +78,8 @@ static void dress(struct page *page, json_t *row)
     wf_put_text(row, "belongs_to", page->policy ? "" : wf_text_in(row, "association"));
     wf_put_text(row, "first_part", part_words(page, row, true));
     wf_put_text(row, "second_part", part_words(page, row, false));
-    wf_put_flag(row, "isElsewhere", wf_flag_in(row, "isElsewhere"));
+    if (wf_flag_in(row, "isInDoubt"))
+        add_doubt(page, row);
 }
 
 json_t *sittings_ask(struct page *page, const char *view, json_t *arguments)
@@ -109,6 +124,7 @@ void sittings_one(struct page *page)
     }
     json_t *arguments = staff_this_page(page);
     wf_put_text(arguments, "on", page->id);
+    wf_put_flag(arguments, "withAbsences", true);
     wf_put_text(arguments, "stage",
                 wf_label("examinee", page_field(page, "stage"), NULL) ? page_field(page, "stage")
                                                                       : "");
@@ -148,6 +164,14 @@ json_t *sittings_open_examinee(struct page *page)
         page_not_found(page);
     if (json_array_size(rows) == 0)
         return NULL;
+    /* The page would fill an earlier attempt's gaps from the current one. */
+    static const char *const flags[] = {"isElsewhere",   "satTwo",       "canAppeal",
+                                        "askedClerical", "askedRescore", "askedFree"};
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        for (size_t k = 0; k < G_N_ELEMENTS(flags); k++)
+            wf_put_flag(json_array_get(rows, i), flags[k],
+                        wf_flag_in(json_array_get(rows, i), flags[k]));
+    }
     json_t *examinee = page_keep(page, json_copy(json_array_get(rows, 0))),
            *earlier = json_copy(rows);
     (void)json_array_remove(earlier, 0);
@@ -163,6 +187,8 @@ void sittings_examinee(struct page *page)
         return;
     wf_date on = sittings_date(wf_text_in(examinee, "on"));
     wf_put_flag(examinee, "has_begun", on && on <= page->today);
-    wf_put_text(examinee, "advice", wf_label("examinee-next", wf_text_in(examinee, "stage"), ""));
+    if (!json_object_get(examinee, "advice"))
+        wf_put_text(examinee, "advice",
+                    wf_label("examinee-next", wf_text_in(examinee, "stage"), ""));
     page_show(page, "sittings_examinee.html", wf_text_in(examinee, "name"), json_incref(examinee));
 }

@@ -370,6 +370,9 @@ static void verb_result(const struct words *words, struct application_event *eve
     result->is_doubted = strcmp(word_or(words, 2, ""), "doubted") == 0;
     result->score_hundredths = result->passed ? 1700 : 1450;
     result->most = 20;
+    if (strcmp(word_or(words, 2, ""), "itemized") == 0)
+        result->criteria[result->criterion_count++] =
+            (struct application_criterion){"trait1", 350, 5};
 }
 /* report <request> <state> <not enough> <rater> <valid until> */
 static void verb_report(const struct words *words, struct application_event *event)
