@@ -1,9 +1,15 @@
 /* A reader's own details.  Intake has them, and the desk stores none.  DESK 5.13. */
 #include "desk.h"
 
+#include "wf_names.h"
 #include "wf_reader_form.h"
 
-enum { PEOPLE_MOST = 48, WORKPLACES_MOST = 12, LIST_BYTES = 2000 };
+enum {
+    PEOPLE_MOST = 48,
+    WORKPLACES_MOST = 12,
+    LIST_BYTES = 2000,
+    PAIRS_MOST = 8 /* that intake tries */
+};
 
 static struct page_call call_about_reader(struct page *page, enum wf_message message, json_t *data)
 {
@@ -22,7 +28,8 @@ static const char *read_lines(struct page *page, const char *field, int most, bo
     for (char **line = lines; *line && count <= most; line++) {
         if (!g_strstrip(*line)[0])
             continue;
-        if (are_names && (strpbrk(*line, ",;@(") || !strchr(*line, ' ')))
+        g_auto(GStrv) pairs = wf_name_pairs(strlen(*line) <= LIST_BYTES ? *line : "");
+        if (are_names && (strpbrk(*line, ";@(") || !pairs[0] || g_strv_length(pairs) > PAIRS_MOST))
             page_problem(page, field, page_say(page, TEXT_DETAILS_NAME, {"line", *line}));
         wf_buffer_format(&text, "%s%s", count++ ? "\n" : "", *line);
     }

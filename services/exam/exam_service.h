@@ -135,6 +135,9 @@ void exam_pack_plan(struct pool_event *planned, struct wf_buffer *packed);
 /* Appends the raw events of a paper and its seats as JSON (SPEC 7.1).  WF_NOT_FOUND: no such paper. */
 int exam_gate_input(struct exam_service *service, const char *handle, const struct paper *paper,
                     struct wf_buffer *json, struct wf_error *error) WF_MUST_CHECK;
+json_t *exam_gate_pack(const struct adjudicate_pack *pack); /* the member "pack" of that */
+/* Whether the second implementation's answer (SPEC 7.4) is the paper's result. */
+bool exam_gate_compare(const struct paper *paper, const char *answer, struct wf_buffer *why);
 /* SPEC 6.5, 7.5: true if the second implementation gives the same; *why says what differs. */
 bool exam_gate_agrees(struct exam_service *service, const char *handle, const struct paper *paper,
                       char why[static EXAM_CERTIFICATE_MAX + 1]);

@@ -6,6 +6,7 @@ import types
 
 from desk_house import Reader, sheet
 from exam_installation import ASSOCIATION, ExamInstallation
+from owners import Owners
 from story import wait_until
 from workspace import Workspace
 
@@ -34,7 +35,7 @@ class Seat:
 
     def lock(self, points):
         self.reads('value="review"')
-        self.act("submit", **sheet(points))
+        self.act("submit", **sheet(points, comment="thinking-unknown"))
 
     def reads(self, words):
         showing(self.desk, f"/seat/{self.code}", words)
@@ -119,9 +120,13 @@ def a_committee_decides(office, reader):
     assert "\u00e9" * 100 in stale.text and "2 of 3" in ben.get(office.sheets).submit("Confirm").text
     assert "1 of 3" in ben.get(office.sheets).submit("Propose", reason="It stays general.", **scores(3)).text
     assert "The proposal has changed" in stale.submit("Confirm").text
-    for member in (office.chief, ada):
+    office.chief.post(f"{BASE}/staff/{ben.account}/committee", role="none", reason="Left")
+    assert "0 of 3" in office.chief.get(office.paper).text
+    for member in (office.chief, ada, office.add("committee", "Cy Member")):
         member.get(office.sheets).submit("Confirm")
     assert office.result(1) == 1200
+    wait_until("the readers' feedback", lambda: any("what you do not know yet" in letter.text
+                                                    for letter in mailbox_reader.letters(office.exams.state)))
 
 
 def new_pair(exams, points):
@@ -147,6 +152,30 @@ def a_late_slip_is_put_right(office, seat):
     return pair
 
 
+def only_a_blind_sheet_stands(office):
+    """One reader knows the writer.  Another turns out to be a registrar during the last check."""
+    exams = office.exams
+    knowing, blind = (Seat(exams, reader) for reader in (exams.newcomer(), exams.newcomer()))
+    knowing.lock(4)
+    blind.lock(4)
+    assert "set aside" not in showing(office.chief, office.paper, "This paper is scored").text
+    registrar, owners = office.add("registrar", "Reg Later"), Owners(exams)
+    registrar.association, registrar.role = ASSOCIATION, "registrar"
+    blind.act("known", known="no")
+    assert owners.send(registrar, "ACCOUNT_ACT", f"intake/account/{registrar.account}",
+                       {"kind": "ACCOUNT_ACT_TIE", "person": blind.reader.key}, True).word == "ok"
+    owners.close()
+    office.is_told("are or were registrars: 1")
+    exams.wait_quiet()
+    assert blind.code not in blind.desk.get("/").text and WORDS not in blind.desk.get(f"/seat/{blind.code}").text
+    assert "Cannot read." in showing(office.chief, office.paper, "This paper is scored").follow(blind.reader.name).text
+    knowing.desk.act(knowing.code, "known", known="know")
+    showing(office.chief, office.paper, "were set aside")
+    last = Seat(exams, exams.newcomer())
+    last.lock(4)
+    last.act("known", known="no")
+
+
 def readers_come_to_know_the_writer(office, pair):
     """The lower scores pass the release gate only if it still counts the round before them."""
     for seat, button in zip(pair, ("Let the scores stand", "Have it scored again")):
@@ -155,7 +184,7 @@ def readers_come_to_know_the_writer(office, pair):
         office.is_told("a reader who knows the writer")
         showing(office.chief, office.paper, "they know who wrote this paper")
         office.press(button)
-    new_pair(office.exams, 4)
+    only_a_blind_sheet_stands(office)
     assert office.result(3) == 2000
     assert not [letter for seat in pair for letter in office.exams.mails(seat.reader) if "correction" in letter.subject]
 

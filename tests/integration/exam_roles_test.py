@@ -30,6 +30,10 @@ def check_sides(exams):
     assert "Exams of all associations" in invite(sam, "ops", "lee@example.org", "registrar").text
     assert "lee@example.org" in robin.get(f"/staff/{ASSOCIATION}/staff").text
 
+    assert "is or was an exam reader" in invite(robin, ASSOCIATION, exams.readers[0].address.upper(), "registrar").text
+    exams.enrol(exams.readers[0], active=False)
+    assert "is or was an exam reader" in invite(sam, "ops", exams.readers[0].address, "registrar").text
+
     owners, file = Owners(exams), f"intake/application/{exams.cases[0].id}"
     for member, word in ((registrar, "denied"), (chief, "denied"), (robin, "ok")):
         member.association, member.role = ASSOCIATION, "coordinator"
@@ -40,6 +44,8 @@ def check_sides(exams):
     owners.close()
 
     robin.post(f"/staff/{ASSOCIATION}/staff/{registrar.account}/registrar", role="none", reason="Left")
+    assert "They would get no papers" in chief.get(f"/staff/{ASSOCIATION}/readers/invite").submit(
+        "Send the invitation", name="Kai Template", email=registrar.email, qualified="MHM_P").text
     assert "earlier role" in invite(robin, ASSOCIATION, registrar.email, "chief-reader").text
     assert workspace.add("chief-reader", "network", email=registrar.email).get("/staff/network/today").status == 200
     assert workspace.add("auditor").get("/staff/network/today").status == 404

@@ -50,7 +50,7 @@ def check_invitation(exams, chief, ann):
     page.follow("Correct").submit("Save", email=ann.address)
     shows(chief, page.path, "Invited.")
     desk = at_desk(exams, ann)
-    for wrong in ({"people": "Quill, Odile"}, {"capacity": "many"}, {"from1": "2031-02-02", "until1": "2031-02-01"}):
+    for wrong in ({"people": "Dr. Quill"}, {"capacity": "many"}, {"from1": "2031-02-02", "until1": "2031-02-01"}):
         refused = desk.get("/details").submit("Save my details", workplaces="Kept Clinic", **wrong)
         assert refused.status == 422 and "Kept Clinic" in refused.text, refused
     return desk
@@ -64,7 +64,7 @@ def check_names_tell_nothing(exams, chief, ann, anns):
         invite(chief, reader.name, reader.address)
     bos, owns = at_desk(exams, bo), at_desk(exams, own)
     save(exams, owns)
-    save(exams, anns, people=f"Zenobia Quillwort\r\n{writer.upper()}")
+    save(exams, anns, people=f"Zenobia Quillwort\r\n{writer.split()[-1].upper()}, Dr. {writer.split()[0]} Q.")
     assert "Zenobia Quillwort" in anns.get("/details").text and "Quillwort" not in page_of(chief, ann).html
     exams.sit(exams.cases[0])
     handle = exams.sealed()
@@ -133,7 +133,10 @@ def check_asked_again(exams, chief):
         return sum(row["seats"] for row in exams.doors.ctl("exam", "workload"))
 
     before = offers()
-    exams.advance("7d")
+    exams.advance("4d")
+    chief.sign_in()
+    assert "Late" not in shows(chief, BASE + "/papers", "which ends").text
+    exams.advance("3d")
     wait_until("two new offers", lambda: offers() == before + 2)
 
 

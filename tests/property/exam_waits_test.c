@@ -1,6 +1,7 @@
 /* links: exam_kit */
 /* No paper waits unseen (exam SPEC 6.14).  After a random history everyone falls silent, and each paper must then have
- * ended, or name what it waits for.  Then people do only what those waits ask of them, and every paper must end. */
+ * ended, or name what it waits for.  Then people do only what those waits ask of them, and every paper must end.
+ * The second implementation agrees throughout, whatever comes late. */
 #include "exam_world.h"
 
 #include "rules_file.h"
@@ -9,9 +10,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { HISTORIES = 24, PAPERS = 5, STEPS = 700, SILENT_DAYS = 40, BUSY_DAYS = 30, QUORUM = 3 };
+enum {
+    HISTORIES = 24,
+    PAPERS = 5,
+    STEPS = 700,
+    SILENT_DAYS = 40,
+    BUSY_DAYS = 30,
+    QUORUM = 3,
+    EMPLOYERS = 4
+};
 
-static unsigned waits_met;
+static unsigned waits_met, rereadings;
 
 static void enroll(struct exam_world *world)
 {
@@ -23,6 +32,9 @@ static void enroll(struct exam_world *world)
                                      .window_days = 30,
                                      .qualification_count = 1,
                                      .qualifications = {{.category = 7, .until = WF_NO_DATE}}};
+    event->card.token_count = 1;
+    event->card.tokens[0].kind = ENDORSE__V1__TOKEN_KIND__TOKEN_EMPLOYER;
+    event->card.tokens[0].bytes[0] = (uint8_t)(2 + world->readers % EMPLOYERS);
     (void)exam_world_give(world, WORLD_POOL, 0, event);
 }
 
@@ -35,6 +47,7 @@ static void score(const struct exam_world *world, struct exam_scores *scores, in
     }
 }
 
+/* The first ten readers are milder, so that later rounds often come out lower. */
 static void on_seat(struct exam_world *world, int at, enum seat_event_kind kind)
 {
     const struct seat *seat = &world->seats[at];
@@ -46,7 +59,7 @@ static void on_seat(struct exam_world *world, int at, enum seat_event_kind kind)
     memcpy(event->handle, seat->handle, sizeof event->handle);
     event->sheet =
         (struct exam_sheet){.version = seat->sheet.version + 1, .text_version = seat->text_version};
-    score(world, &event->scores, exam_world_roll(world, 4) ? 4 : 1);
+    score(world, &event->scores, exam_world_roll(world, 4) ? 4 + (seat->reader[1] == '0') : 1);
     (void)exam_world_give(world, WORLD_SEAT, at, event);
 }
 
@@ -55,6 +68,7 @@ static void on_paper(struct exam_world *world, int at, enum paper_event_kind kin
     const struct paper *paper = &world->papers[at];
     struct paper_event *event = exam_world_event(WORLD_PAPER);
     event->kind = kind;
+    exam_world_tokens(event, at, 2 + exam_world_roll(world, EMPLOYERS));
     event->held = !paper->suspended;
     event->rescore = exam_world_roll(world, 2);
     event->text.version = paper->text_version + paper->paused;
@@ -65,7 +79,8 @@ static void on_paper(struct exam_world *world, int at, enum paper_event_kind kin
     event->proposal = paper->proposal.number;
     if (!paper->proposal.stands)
         score(world, &event->scores, 4);
-    (void)exam_world_give(world, WORLD_PAPER, at, event);
+    bool rereads = kind == PAPER_EVENT_CALLED && paper->state == PAPER_HELD;
+    rereadings += exam_world_give(world, WORLD_PAPER, at, event).step == WF_APPLIED && rereads;
 }
 
 #define ANY(kinds) kinds[exam_world_roll(world, sizeof kinds / sizeof kinds[0])]
@@ -79,9 +94,9 @@ static void step(struct exam_world *world)
         SEAT_EVENT_ACCEPTED, SEAT_EVENT_DECLINED, SEAT_EVENT_QUESTIONED, SEAT_EVENT_ASKED,
         SEAT_EVENT_ASKED,    SEAT_EVENT_ALLOW,    SEAT_EVENT_ALLOW,      SEAT_EVENT_RESCORE,
         SEAT_EVENT_REMIND,   SEAT_EVENT_TAKE_BACK};
-    static const enum paper_event_kind acts[] = {PAPER_EVENT_TEXT, PAPER_EVENT_TEXT,
+    static const enum paper_event_kind acts[] = {PAPER_EVENT_TEXT,     PAPER_EVENT_TEXT,
                                                  PAPER_EVENT_APPEALED, PAPER_EVENT_CALLED,
-                                                 PAPER_EVENT_VOTED};
+                                                 PAPER_EVENT_VOTED,    PAPER_EVENT_TOKENS};
     unsigned dice = exam_world_roll(world, 200);
     int paper = (int)exam_world_roll(world, PAPERS),
         seat = (int)exam_world_roll(world, (unsigned)world->seat_count + !world->seat_count);
@@ -123,7 +138,7 @@ static void pass_day(struct exam_world *world)
     ck_assert_msg(exam_world_settle(world), "%s", world->broken ? world->broken : "no rest");
 }
 
-static void do_as_told(struct exam_world *world)
+static void do_as_told(struct exam_world *world, bool rereads)
 {
     static const enum seat_event_kind answers[] = {SEAT_EVENT_ALLOW, SEAT_EVENT_KEEP,
                                                    SEAT_EVENT_RESCORE};
@@ -131,6 +146,9 @@ static void do_as_told(struct exam_world *world)
         unsigned waits = paper_waits(&world->papers[at]);
         if (waits >> PAPER_WAITS_READER & 1)
             enroll(world);
+        if ((rereads && waits >> PAPER_WAITS_GATE & 1) ||
+            world->papers[at].seat_count == PAPER_SEATS_MAX)
+            on_paper(world, at, PAPER_EVENT_CALLED);
         if (waits >> PAPER_WAITS_COMMITTEE & 1)
             on_paper(world, at, PAPER_EVENT_VOTED);
         if (waits >> PAPER_WAITS_REDACTOR & 1)
@@ -160,6 +178,23 @@ static void check_told(const struct exam_world *world, unsigned seed)
     }
 }
 
+static void wander_and_end(struct exam_world *world, unsigned seed)
+{
+    for (int i = 0; i < STEPS && !world->broken; i++)
+        step(world);
+    for (int day = 0; day < SILENT_DAYS; day++)
+        pass_day(world);
+    check_told(world, seed);
+    for (int day = 0; day < BUSY_DAYS; day++) {
+        do_as_told(world, day < BUSY_DAYS / 3);
+        pass_day(world);
+    }
+    ck_assert_msg(!world->disagreements, "seed %u: the second implementation disagrees", seed);
+    for (int at = 0; at < PAPERS; at++)
+        ck_assert_msg(world->papers[at].state == PAPER_RELEASED, "seed %u: paper %d stays %s", seed,
+                      at, paper_state_name(world->papers[at].state));
+}
+
 static void live(unsigned seed)
 {
     struct wf_error error = {0};
@@ -171,18 +206,12 @@ static void live(unsigned seed)
         enroll(world);
     while (world->paper_count < PAPERS)
         (void)exam_world_seal(world, 1);
-    for (int i = 0; i < STEPS && !world->broken; i++)
-        step(world);
-    for (int day = 0; day < SILENT_DAYS; day++)
-        pass_day(world);
-    check_told(world, seed);
-    for (int day = 0; day < BUSY_DAYS; day++) {
-        do_as_told(world);
-        pass_day(world);
+    wander_and_end(world, seed);
+    for (int at = 0; at < PAPERS; at += 2) {
+        on_paper(world, at, PAPER_EVENT_APPEALED);
+        on_paper(world, at, PAPER_EVENT_TOKENS);
     }
-    for (int at = 0; at < PAPERS; at++)
-        ck_assert_msg(world->papers[at].state == PAPER_RELEASED, "seed %u: paper %d stays %s", seed,
-                      at, paper_state_name(world->papers[at].state));
+    wander_and_end(world, seed); /* now each has a result to appeal, correct, or doubt */
     ck_assert(exam_world_replays(world));
     exam_world_close(world);
 }
@@ -192,6 +221,7 @@ START_TEST(every_paper_ends_or_waits_for_someone_who_is_told)
     for (unsigned seed = 1; seed <= HISTORIES; seed++)
         live(seed);
     ck_assert_uint_eq(waits_met, (1u << PAPER_WAIT_COUNT) - 1);
+    ck_assert_uint_gt(rereadings, 0);
 }
 END_TEST
 

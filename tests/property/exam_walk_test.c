@@ -148,7 +148,7 @@ static void pool_and_papers_agree(const struct exam_world *world)
             if (known->calibrates)
                 continue;
             for (int32_t place = 0; place < EXAM_PLACES; place++) {
-                int32_t seat = paper_seat_at(paper, place + 1);
+                int32_t seat = paper_is_in_recount(paper) ? -1 : paper_seat_at(paper, place + 1);
                 int32_t reader = known->slots[place].reader;
                 ck_assert_msg((seat >= 0) == (reader != POOL_NOBODY),
                               "%s place %d: %s, round %u, seat %d, reader %d, seen %d, choice %d",
@@ -233,6 +233,7 @@ static void walk(int number)
     ck_assert_msg(exam_world_settle(world), "walk %d at rest: %s", number,
                   world->broken ? world->broken : "it never comes to rest");
     ck_assert_uint_eq(world->leaks, 0);
+    ck_assert_uint_eq(world->disagreements, 0);
     pool_and_papers_agree(world);
     calibrations_agree(world);
     ck_assert(exam_world_replays(world));

@@ -270,6 +270,31 @@ START_TEST(colleague_supervisor_and_same_domain_meet_strangers_do_not)
 }
 END_TEST
 
+static bool is_known_as(const char *name, const char *line)
+{
+    static const uint8_t key[32];
+    struct conflict_set paper = {.key = key}, reader = {.key = key};
+    (void)snprintf(writer.card.name, sizeof writer.card.name, "%s", name);
+    conflict_of_writer(&paper, &writer);
+    conflict_of_acquaintances(&reader, line, PAPER_TOKENS);
+    return meets(&paper, &reader);
+}
+
+START_TEST(a_known_person_is_found_however_either_side_writes_the_name)
+{
+    static const char *const names[] = {"Hugo Ilvarez",        "Dr. Hugo Ilv\u00e1rez",
+                                        "Hugo M. Ilvarez",     "Prof Hugo Mateo Ilvarez Jr.",
+                                        "ILVAREZ, Hugo M.",    "Hugo Ilvarez, Ph.D., IMH-E",
+                                        "Hugo Ilvarez MPH",    "Ilvarez Soto, Dr. Hugo",
+                                        "Hugo de Ilvarez-Soto"};
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        for (size_t j = 0; j < G_N_ELEMENTS(names); j++)
+            ck_assert_msg(is_known_as(names[i], names[j]), "%s as %s", names[i], names[j]);
+        ck_assert(!is_known_as(names[i], "Dr. Hugo M. de Quill, Ph.D.\nDr. Odile Ilvarez\n\n,"));
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("redaction of whole essays");
@@ -282,6 +307,7 @@ int main(void)
     tcase_add_test(tests, spec_10_3_newer_rules_bring_nothing_back);
     tcase_add_test(tests, spec_10_3_a_span_never_cuts_a_letter);
     tcase_add_test(tests, colleague_supervisor_and_same_domain_meet_strangers_do_not);
+    tcase_add_test(tests, a_known_person_is_found_however_either_side_writes_the_name);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_set_fork_status(runner, CK_NOFORK); /* so that the spellers are loaded once */

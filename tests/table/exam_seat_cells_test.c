@@ -183,12 +183,16 @@ END_TEST
 START_TEST(a_reader_at_work_hears_that_the_seat_has_ended)
 {
     static const enum seat_event_kind ends[] = {SEAT_EVENT_TICK, SEAT_EVENT_CLOSE, SEAT_EVENT_ASIDE,
-                                                SEAT_EVENT_WITHDRAW};
+                                                SEAT_EVENT_WITHDRAW, SEAT_EVENT_CLOSE};
     enum { NOTICE_CLOSED = 6 };
     static struct seat_event ending;
     struct seat seat = {.state = SEAT_OPENED, .due_until = WF_DAY}, ended;
     struct seat_effects told = {0};
     ending.kind = ends[_i];
+    if (_i == 4) {
+        seat.state = SEAT_OFFERED;
+        (void)strcpy(ending.why, "not-needed");
+    }
     ck_assert_int_eq(seat_step(&policy, &seat, &ending, 40 * WF_DAY, &ended, &told).step,
                      WF_APPLIED);
     ck_assert_int_eq(told.notice, NOTICE_CLOSED);
@@ -230,7 +234,7 @@ int main(void)
     tcase_add_test(tests, every_cell);
     tcase_add_test(tests, a_sheet_that_crossed_a_pause_or_a_new_text_is_locked);
     tcase_add_loop_test(tests, a_reader_has_as_many_days_as_without_the_outage, 0, 6);
-    tcase_add_loop_test(tests, a_reader_at_work_hears_that_the_seat_has_ended, 0, 4);
+    tcase_add_loop_test(tests, a_reader_at_work_hears_that_the_seat_has_ended, 0, 5);
     tcase_add_test(tests, a_code_checks_itself);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

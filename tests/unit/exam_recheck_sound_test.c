@@ -58,6 +58,23 @@ START_TEST(SPEC_7_4_a_sound_input_gives_its_result)
 }
 END_TEST
 
+/* Round 2 scores 2.00.  Round 1 gave 6.50, and lost a sheet at 9. */
+START_TEST(SPEC_7_1_a_reread_round_counts_only_as_it_was_released)
+{
+    char events[800];
+    (void)snprintf(events, sizeof events,
+                   "'sealed'},%s{'type':'reread'},{'type':'split','scores':{'one':1,'two':1}}],'"
+                   "seats':[{'code':'A','events':["
+                   "{'type':'wanted','place':1,'round':1,'reader':'Ra'},%s",
+                   _i ? "{'at':5,'type':'appealed','kind':'clerical'}," : "",
+                   _i ? "{'at':9,'type':'set-aside'}," : "");
+    json_auto_t *said = said_of("'sealed'}],'seats':[{'code':'A','events':[{'at':1,'type':'wanted',"
+                                "'place':1,'round':1,'reader':'Ra'},",
+                                events);
+    ck_assert_int_eq(json_integer_value(json_object_get(said, "score")), _i ? 650 : 200);
+}
+END_TEST
+
 #define VOTE(member) ",{'type':'voted','quorum':2,'member':'" member "'}"
 #define PROPOSAL(member)                                                                           \
     ",{'type':'voted','quorum':2,'member':'" member "','scores':{'one':5,'two':5}}"
@@ -195,6 +212,7 @@ int main(void)
                         (int)(sizeof out / sizeof *out));
     tcase_add_test(tests, SPEC_7_2_a_sheet_under_correction_does_not_count);
     tcase_add_test(tests, SPEC_7_3_a_split_decides_where_the_sheets_do_not);
+    tcase_add_loop_test(tests, SPEC_7_1_a_reread_round_counts_only_as_it_was_released, 0, 2);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

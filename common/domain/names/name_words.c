@@ -158,6 +158,49 @@ char *wf_name_last_first(const char *name)
     return g_string_free(key, FALSE);
 }
 
+static GPtrArray *bare_words(const char *part, bool begins_name)
+{
+    static const char before[] =
+        "dr dra doctor mr mrs ms miss mx prof professor rev sr sra srta lic";
+    g_autofree struct name_words *words = name_words_read(part);
+    GPtrArray *bare = g_ptr_array_new_with_free_func(g_free);
+    for (unsigned i = 0; i < words->count; i++) {
+        struct name_span word = name_run(words, i, i);
+        bool is_letters =
+            is_among(word, titles) || is_among(word, endorsements) || is_among(word, "ph psy");
+        bool is_extra =
+            bare->len ? is_letters : is_among(word, before) || (is_letters && !begins_name);
+        if (word.length > 1 && !is_extra)
+            g_ptr_array_add(bare, g_strndup(word.text, word.length));
+    }
+    return bare;
+}
+
+static void add_pairs(GPtrArray *pairs, const GPtrArray *first, const GPtrArray *later)
+{
+    for (guint i = later->len; first->len && i > (first == later ? 1u : 0u); i--) {
+        const char *word = later->pdata[i - 1];
+        if (i == later->len || !is_among((struct name_span){word, strlen(word)}, particles))
+            g_ptr_array_add(pairs, g_strconcat(first->pdata[0], " ", word, NULL));
+    }
+}
+
+char **wf_name_pairs(const char *name)
+{
+    g_auto(GStrv) parts = g_strsplit(name, ",", 0);
+    g_autoptr(GPtrArray) head = bare_words(parts[0] ? parts[0] : "", true);
+    GPtrArray *pairs = g_ptr_array_new();
+    add_pairs(pairs, head, head);
+    for (guint i = 1; parts[0] && parts[i]; i++) {
+        g_autoptr(GPtrArray) part = bare_words(parts[i], false);
+        add_pairs(pairs, part, head);
+        if (head->len > 1)
+            add_pairs(pairs, part, part);
+    }
+    g_ptr_array_add(pairs, NULL);
+    return (char **)g_ptr_array_free(pairs, FALSE);
+}
+
 static bool is_latin(struct name_span word)
 {
     for (size_t i = 0; i < word.length; i++) {

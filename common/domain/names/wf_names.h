@@ -28,6 +28,10 @@ char *wf_name_folded(const char *name);
 /* A name is one text, so its last name is a guess: the last word before any comma, with its particles
  * ("Van der Berg" is under V) and without "Jr.", "IMH-E", or a remark in parentheses. */
 char *wf_name_last_first(const char *name);
+/* For matching by equality: the first name with each later one, the likeliest first, folded, and without titles, letters,
+ * or initials.  "Dr. Ana M. Ruiz Soto" gives "ana soto" and "ana ruiz".  A comma is read both as in "Ruiz, Ana" and as the
+ * end of a name.  Release them with g_strfreev(). */
+char **wf_name_pairs(const char *name);
 
 /* An index gives the answers of wf_name_compare, but reads only names that resemble the search.  A search
  * without two letters or digits in a row reads them all. */

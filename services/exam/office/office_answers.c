@@ -1,12 +1,12 @@
 /* What the chief reader and the committee see.  Intake has added to each question: "office" (absent for the network),
- * "own", and the marks of all "members".  SPEC 6.13. */
+ * "own", the "seated" accounts, and the marks of all "members".  SPEC 6.13. */
 #include "office_board.h"
 
 #include "wf_slice.h"
 #include "wf_staff.h"
 #include "wf_views.h"
 
-enum { ROWS_MOST = 50, OFFER_LATE_DAYS = 2, NEWS_MOST = 251 };
+enum { ROWS_MOST = 50, NEWS_MOST = 251 };
 /* What else a list can be narrowed to, after the waits. */
 enum { KIND_LATE = PAPER_WAIT_COUNT, KIND_SHORT, KIND_MINE, KIND_VOTE, KIND_OPEN, KIND_COUNT };
 
@@ -32,16 +32,24 @@ static bool is_theirs(const struct board_paper *paper, const json_t *asked)
            !paper_token_is_marked(&paper->author, wf_text_in(asked, "own"));
 }
 
-/* An offer expires on its day, so it counts as late shortly before. */
 static bool is_late(const struct viewing *viewing, const struct board_seat *seat)
 {
-    wf_time early = seat->state == SEAT_OFFERED ? OFFER_LATE_DAYS * WF_DAY : 0;
-    return seat->is_live && !seat->is_resting && viewing->now >= seat->until - early;
+    return seat->is_live && !seat->is_resting && viewing->now >= seat->until;
 }
 
-static unsigned committee_kinds(const struct viewing *viewing, const struct paper *paper,
+/* A copy with the confirmations that still count; NULL unless a committee has the paper. */
+static struct paper *as_it_stands(const struct board_paper *entry, const json_t *asked)
+{
+    struct paper *paper = g_memdup2(entry->whole, sizeof *paper);
+    if (entry->whole)
+        paper_drop_former_votes(paper, wf_text_in(asked, "seated"));
+    return paper;
+}
+
+static unsigned committee_kinds(const struct viewing *viewing, const struct board_paper *entry,
                                 const json_t *asked)
 {
+    g_autofree struct paper *paper = as_it_stands(entry, asked);
     json_t *members = json_object_get(asked, "members"), *marks;
     const char *account;
     int32_t able = paper->vote_count, quorum = viewing->service->policy.committee_members;
@@ -71,7 +79,7 @@ static unsigned kinds_of(const struct viewing *viewing, const struct board_paper
     if (!kinds || !is_theirs(paper, asked))
         return 0;
     if (kinds >> PAPER_WAITS_COMMITTEE & 1)
-        kinds |= committee_kinds(viewing, paper->whole, asked);
+        kinds |= committee_kinds(viewing, paper, asked);
     if (viewing->is_chief)
         return kinds;
     return kinds >> KIND_MINE & 1 ? kinds & (1u << KIND_MINE | 1u << KIND_VOTE | 1u << KIND_SHORT)
@@ -102,6 +110,7 @@ static json_t *paper_json(const struct viewing *viewing, const struct board_pape
     unsigned kinds = kinds_of(viewing, paper, asked);
     const ProtobufCEnumValue *category =
         protobuf_c_enum_descriptor_get_value(&endorse__v1__category__descriptor, paper->category);
+    g_autofree struct paper *whole = as_it_stands(paper, asked);
     json_t *is = json_object(), *seats = json_array();
     for (int kind = 0; kind < KIND_COUNT; kind++)
         if (kinds >> kind & 1)
@@ -111,13 +120,13 @@ static json_t *paper_json(const struct viewing *viewing, const struct board_pape
         if (is_shown(paper, seat))
             (void)json_array_append_new(seats, seat_json(viewing, seat));
     }
-    return json_pack("{s:s s:s s:s s:s s:o s:o s:b s:b s:b s:b s:b s:i s:i}", "handle",
+    return json_pack("{s:s s:s s:s s:s s:o s:o s:b s:b s:b s:b s:b s:b s:i s:i}", "handle",
                      paper->handle, "examForm", paper->form, "language", paper->language,
                      "category", category ? category->name : "", "is", is, "seats", seats,
                      "isScored", paper->state == PAPER_RESOLVED, "isReleased",
                      paper->state == PAPER_RELEASED, "mayCall", paper->may_call, "isSpent",
-                     paper->is_spent, "hasHalfPin", paper->has_half_pin, "votes",
-                     paper->whole ? paper->whole->vote_count : 0, "quorum",
+                     paper->is_spent, "hasHalfPin", paper->has_half_pin, "hasLostSheet",
+                     paper->has_lost_sheet, "votes", whole ? whole->vote_count : 0, "quorum",
                      viewing->service->policy.committee_members);
 }
 
@@ -252,7 +261,8 @@ static json_t *view_sheets(void *context, const json_t *asked, struct wf_error *
     const struct board_paper *paper = g_tree_lookup(viewing->papers, wf_text_in(asked, "handle"));
     json_auto_t *answer = view_one(context, asked, error);
     if (wf_flag_in(json_object_get(answer, "is"), kind_word(KIND_MINE))) {
-        add_sheets(answer, paper->whole);
+        g_autofree struct paper *whole = as_it_stands(paper, asked);
+        add_sheets(answer, whole);
         if (exam_open_to_committee(viewing->service, paper->handle, paper->whole, answer, error))
             return NULL;
     }

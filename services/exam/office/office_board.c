@@ -49,7 +49,11 @@ static void take_paper(struct office_board *board, const char *handle, const str
     entry->waits = paper_waits(paper);
     entry->may_call = paper_may_call(paper);
     entry->is_spent = paper->seat_count == PAPER_SEATS_MAX;
-    entry->has_half_pin = false;
+    entry->has_half_pin = entry->has_lost_sheet = false;
+    for (const struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count;
+         seat++)
+        entry->has_lost_sheet |=
+            seat->round == paper->round && seat->state == PAPER_SEAT_ASIDE && seat->sheet.version;
     for (int32_t i = 0; i < paper->pin_count; i++)
         entry->has_half_pin |= !paper->pins[i].settled;
     entry->office = paper->tokens[OFFICE_TOKEN];

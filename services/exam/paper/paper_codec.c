@@ -118,6 +118,7 @@ static void decode_voted(struct wf_payload_reader *reader, const Endorse__V1__Co
     event->quorum = from->checked ? from->checked->quorum : 0;
     PAYLOAD_TEXT(reader, event->reason, from, reason);
     PAYLOAD_FIELD(reader, event->marks, committee_voted, from, marks);
+    PAYLOAD_FIELD(reader, event->seated, committee_voted, from, seated);
     exam_take_by(reader, from->seal, from->checked, &event->by);
     exam_take_scores(reader, from->scores, from->n_scores, &event->scores);
 }
@@ -126,6 +127,7 @@ static void decode_called(struct wf_payload_reader *reader,
                           const Endorse__V1__CommitteeCalled *from, struct paper_event *event)
 {
     event->kind = PAPER_EVENT_CALLED;
+    event->rescore = from->rereads;
     exam_take_by(reader, from->seal, from->checked, &event->by);
 }
 

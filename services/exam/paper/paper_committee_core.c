@@ -41,6 +41,15 @@ bool paper_has_vote(const struct paper *paper, const char *member)
     return false;
 }
 
+void paper_drop_former_votes(struct paper *paper, const char *seated)
+{
+    int32_t kept = 0;
+    for (int32_t i = 0; i < paper->vote_count; i++)
+        if (!seated[0] || is_marked(paper->votes[i].id, seated))
+            paper->votes[kept++] = paper->votes[i];
+    paper->vote_count = kept;
+}
+
 enum paper_reason paper_take_points(const struct paper *paper, const struct exam_scores *scores,
                                     int32_t points[static ADJUDICATE_CRITERIA_MAX])
 {
@@ -70,6 +79,7 @@ struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *even
         proposal->stands = true;
         paper->vote_count = 0;
     }
+    paper_drop_former_votes(paper, event->seated);
     /* A second confirmation matters only if the quorum was lowered since the first. */
     if (paper_has_vote(paper, event->by.id) || paper->vote_count == PAPER_MEMBERS_MAX)
         return (uint32_t)paper->vote_count < event->quorum ? wf_ignored() : wf_applied();

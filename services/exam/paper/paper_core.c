@@ -123,6 +123,16 @@ bool paper_is_reading(const struct paper *paper)
     return paper->state >= PAPER_ASSIGNING && paper->state <= PAPER_IN_THIRD;
 }
 
+bool paper_is_in_recount(const struct paper *paper)
+{
+    return paper->recounted && paper->result.decided;
+}
+
+static bool is_of_old(const struct paper_turn *turn)
+{
+    return wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
+}
+
 static void paper_order(const struct paper_turn *turn, const char *code, enum paper_order_kind kind,
                         const char *why)
 {
@@ -272,6 +282,8 @@ static bool take_slot(const struct paper_turn *turn, const struct paper_slot *sl
     if (!slot->reader[0])
         return true;
     bool wanted = slot->place < 3 || (paper->third && !paper->third_lost);
+    if (slot->place == 3 && !is_of_old(turn))
+        wanted &= paper_is_reading(paper); /* the choice may have crossed the result */
     if (held >= 0 || !wanted || paper->paused || paper->seat_count == PAPER_SEATS_MAX ||
         paper_ever_held(paper, slot->reader))
         return false;
@@ -289,6 +301,10 @@ static struct wf_verdict rule_choose(const struct paper_turn *turn)
     if (event->round != paper->round || event->choice <= paper->seen)
         return wf_ignored();
     paper->seen = event->choice;
+    if (paper_is_in_recount(paper) && !is_of_old(turn)) {
+        turn->effects->needs = true;
+        return wf_applied();
+    }
     int32_t before = turn->effects->order_count;
     for (int32_t i = 0; i < event->slot_count; i++)
         taken = take_slot(turn, &event->slots[i]) && !event->slots[i].why[0] && taken;
@@ -429,11 +445,6 @@ static struct wf_verdict rule_unseat(const struct paper_turn *turn)
     return wf_applied();
 }
 
-static bool is_of_old(const struct paper_turn *turn)
-{
-    return wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
-}
-
 /* It is too late to set the sheet aside.  A committee confirms again without it, and a result that has left is in doubt
  * until the chief reader answers.  SPEC 6.11. */
 static struct wf_verdict rule_note(const struct paper_turn *turn)
@@ -462,7 +473,7 @@ static struct wf_verdict rule_know(const struct paper_turn *turn)
     struct paper_seat *seat = sender_of(turn);
     if (!seat)
         return wf_ignored();
-    if (turn->after->recounted && turn->after->result.decided && !is_of_old(turn))
+    if (paper_is_in_recount(turn->after) && !is_of_old(turn))
         return rule_note(turn);
     /* The answer may have crossed the unlocking of the sheet. */
     bool has_sheet = seat->state == PAPER_SEAT_LOCKED ||
@@ -642,7 +653,7 @@ static struct wf_verdict rule_call(const struct paper_turn *turn)
     struct paper *paper = turn->after;
     if (!(turn->event->by.roles & EXAM_CHIEF_READER))
         return wf_refused(PAPER_BECAUSE_BARRED);
-    if (!paper_may_call(paper))
+    if (!paper_may_call(paper) || turn->event->rescore)
         return wf_refused(PAPER_BECAUSE_NO_CALL);
     paper->third_lost = true;
     paper->certified = false;
@@ -835,6 +846,36 @@ static void answer_doubts(const struct paper_turn *turn)
     }
 }
 
+static struct wf_verdict begin_round(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    answer_doubts(turn);
+    paper->round++;
+    paper->result = (struct paper_result){0};
+    paper->third = paper->third_lost = paper->certified = paper->has_split = false;
+    paper->recounted = false;
+    paper->state = PAPER_ASSIGNING;
+    if (!is_of_old(turn))
+        enter_reading(paper); /* it may have no seat left */
+    turn->effects->needs = true;
+    return wf_applied();
+}
+
+/* A result that the gate could not confirm is dropped.  One that was released before still counts as the earlier. */
+static struct wf_verdict rule_reread(const struct paper_turn *turn)
+{
+    if (!turn->event->rescore)
+        return wf_refused(PAPER_BECAUSE_NO_CALL);
+    if (!(turn->event->by.roles & EXAM_CHIEF_READER))
+        return wf_refused(PAPER_BECAUSE_BARRED);
+    if (turn->after->forgotten)
+        return wf_refused(PAPER_BECAUSE_FORGOTTEN);
+    if (paper_is_asked(turn->after))
+        return wf_refused(PAPER_BECAUSE_RESTING);
+    memset(turn->after->gate_why, 0, sizeof turn->after->gate_why);
+    return begin_round(turn);
+}
+
 /* A clerical appeal recomputes from the same sheets; a rescore starts a new round. */
 static struct wf_verdict appeal(const struct paper_turn *turn, bool rescore)
 {
@@ -845,14 +886,8 @@ static struct wf_verdict appeal(const struct paper_turn *turn, bool rescore)
     paper->recounted = !rescore;
     turn->effects->needs = true; /* a result in doubt cannot calibrate */
     paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "appealed");
-    if (rescore) {
-        answer_doubts(turn);
-        paper->round++;
-        paper->result = (struct paper_result){0};
-        paper->third = paper->third_lost = paper->certified = paper->has_split = false;
-        paper->state = PAPER_ASSIGNING;
-        return wf_applied();
-    }
+    if (rescore)
+        return begin_round(turn);
     struct adjudicate_result result;
     if (paper->result.by_committee)
         paper_split(paper);

@@ -162,7 +162,7 @@ struct paper_event {
     int32_t token_count; /* and tokens */
     struct exam_token tokens[EXAM_TOKENS_MAX];
     bool held;
-    bool rescore; /* appealed */
+    bool rescore; /* appealed, called */
     /* chosen */
     uint64_t choice;
     uint32_t round;
@@ -184,7 +184,7 @@ struct paper_event {
     char operator_id[WF_ID_MAX + 1]; /* excluded */
     /* voted */
     uint32_t proposal, quorum;
-    char reason[PAPER_REASON_MAX + 1], marks[PAPER_MARKS_MAX + 1];
+    char reason[PAPER_REASON_MAX + 1], marks[PAPER_MARKS_MAX + 1], seated[PAPER_MARKS_MAX + 1];
     /* gated */
     uint32_t resolution;
     bool agrees;
@@ -245,6 +245,8 @@ bool paper_lacks(const struct paper *paper);
 
 /* Whether its round has neither a result nor a committee. */
 bool paper_is_reading(const struct paper *paper);
+/* A recount rests on the sheets of record, so the pool has no places in it. */
+bool paper_is_in_recount(const struct paper *paper);
 /* Whether a committee may decide in place of a reader who cannot be found.  SPEC 6.12. */
 bool paper_may_call(const struct paper *paper);
 
@@ -262,6 +264,8 @@ bool paper_token_is_marked(const struct exam_token *token, const char *marks);
 /* Whether someone with these marks may neither see nor decide it. */
 bool paper_bars(const struct paper *paper, const char *marks);
 bool paper_has_vote(const struct paper *paper, const char *member);
+/* Drops the confirmations of everyone who is not among the seated members; "": these are not known. */
+void paper_drop_former_votes(struct paper *paper, const char *seated);
 /* Takes a proposal or a confirmation. */
 struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *event);
 enum paper_reason paper_take_points(const struct paper *paper, const struct exam_scores *scores,

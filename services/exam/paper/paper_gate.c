@@ -34,7 +34,7 @@ static const char *const unaskeds[] = {
 #undef WF_X
 };
 
-static json_t *pack_json(const struct adjudicate_pack *pack)
+json_t *exam_gate_pack(const struct adjudicate_pack *pack)
 {
     json_t *criteria = json_array();
     for (int32_t i = 0; i < pack->criteria_count; i++) {
@@ -157,6 +157,8 @@ static json_t *event_json(enum wf_message message, const ProtobufCMessage *paylo
         return from->kind == ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_RESCORE ? appealed_json(true)
                                                                             : NULL;
     }
+    case WF_MESSAGE_COMMITTEE_CALLED:
+        return ((const Endorse__V1__CommitteeCalled *)payload)->rereads ? plain("reread") : NULL;
     case WF_MESSAGE_COMMITTEE_VOTED:
         return voted_json((const void *)payload);
     case WF_MESSAGE_SPLIT_DECIDED:
@@ -261,7 +263,7 @@ int exam_gate_input(struct exam_service *service, const char *handle, const stru
         return -1;
     }
     json_t *whole = json_pack("{s:s s:o s:o s:o}", "handle", handle, "pack",
-                              pack_json(&paper->pack), "paper", events, "seats", seats);
+                              exam_gate_pack(&paper->pack), "paper", events, "seats", seats);
     char *text = json_dumps(whole, JSON_COMPACT);
     json_decref(whole);
     if (!text)
@@ -296,7 +298,7 @@ static json_t *own_result(const struct paper *paper)
                      paper->result.passed);
 }
 
-static bool compare(const struct paper *paper, const char *answer, struct wf_buffer *why)
+bool exam_gate_compare(const struct paper *paper, const char *answer, struct wf_buffer *why)
 {
     json_t *theirs = json_loads(answer, 0, NULL);
     json_t *ours = own_result(paper);
@@ -331,7 +333,7 @@ bool exam_gate_agrees(struct exam_service *service, const char *handle, const st
         wf_say(&said, TEXT_GATE_UNREADABLE, {"reason", error.text});
     else {
         char *answer = service->recheck((const char *)json.data);
-        agrees = answer && compare(paper, answer, &said);
+        agrees = answer && exam_gate_compare(paper, answer, &said);
         free(answer);
     }
     (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "%s", wf_buffer_string(&said));

@@ -163,7 +163,7 @@ static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slot
                          Endorse__V1__PaperSlot **rows)
 {
     size_t count = 0;
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+    for (int32_t place = 1; place <= EXAM_PLACES && !paper_is_in_recount(paper); place++) {
         int32_t seat = paper_seat_at(paper, place);
         bool wanted = paper_is_reading(paper) && !paper->paused &&
                       paper->seat_count < PAPER_SEATS_MAX &&
@@ -250,13 +250,15 @@ static void prove(const struct outgoing *out, uint8_t digest[static 32])
     wf_buffer_fini(&bytes);
 }
 
-/* Collects the comments of the counted sheets, without duplicates. */
+/* Collects the comments of the counted sheets, or of those that the committee saw, without duplicates. */
 static size_t fill_comments(const struct paper *paper, char **codes, size_t most)
 {
     size_t count = 0;
     for (int32_t i = 0; i < paper->seat_count; i++) {
         const struct paper_seat *seat = &paper->seats[i];
-        for (int32_t j = 0; seat->counted && j < seat->sheet.comment_count; j++) {
+        bool was_seen = paper->result.by_committee && seat->state == PAPER_SEAT_LOCKED &&
+                        seat->known != ENDORSE__V1__WRITER_KNOWN__WRITER_KNOWN_YES;
+        for (int32_t j = 0; (seat->counted || was_seen) && j < seat->sheet.comment_count; j++) {
             bool again = seat->round != paper->round || count == most;
             for (size_t k = 0; k < count && !again; k++)
                 again = strcmp(codes[k], seat->sheet.comments[j].code) == 0;

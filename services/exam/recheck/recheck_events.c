@@ -40,6 +40,19 @@ static bool is_one_of(const char *type, const char *const *types)
 
 /* ---- the paper ---- */
 
+static json_int_t time_of(const json_t *event)
+{
+    return json_integer_value(json_object_get(event, "at"));
+}
+
+static bool begin_round(struct recheck_exam *exam)
+{
+    if (exam->round_count == RECHECK_ROUNDS)
+        return recheck_unsound(exam, "more than %d rounds", RECHECK_ROUNDS);
+    exam->round_count++;
+    return true;
+}
+
 static bool take_appeal(const json_t *event, struct recheck_exam *exam)
 {
     const char *kind = json_string_value(json_object_get(event, "kind"));
@@ -47,10 +60,7 @@ static bool take_appeal(const json_t *event, struct recheck_exam *exam)
         return true;
     if (!kind || strcmp(kind, "rescore") != 0)
         return recheck_unsound(exam, "an appeal is neither clerical nor rescore");
-    if (exam->round_count == RECHECK_ROUNDS)
-        return recheck_unsound(exam, "more than %d rounds", RECHECK_ROUNDS);
-    exam->round_count++;
-    return true;
+    return begin_round(exam);
 }
 
 static bool take_vote(const json_t *event, struct recheck_exam *exam)
@@ -85,8 +95,15 @@ static bool take_paper_event(const json_t *event, bool is_first, struct recheck_
         exam->round_count = 1;
         return true;
     }
+    struct recheck_round *round = &exam->rounds[exam->round_count - 1];
+    if (strcmp(type, "reread") == 0) {
+        round->is_reread = true;
+        round->has_split &= round->is_appealed;
+        return begin_round(exam);
+    }
     if (strcmp(type, "appealed") == 0) {
-        exam->rounds[exam->round_count - 1].is_appealed = true;
+        round->is_appealed = true;
+        round->appealed_at = time_of(event);
         return take_appeal(event, exam);
     }
     if (strcmp(type, "voted") == 0)
@@ -95,7 +112,6 @@ static bool take_paper_event(const json_t *event, bool is_first, struct recheck_
         return recheck_unsound(exam, "the paper is voided");
     if (strcmp(type, "split") != 0)
         return recheck_unsound(exam, "the paper has an event of unknown type");
-    struct recheck_round *round = &exam->rounds[exam->round_count - 1];
     round->has_split = true;
     return recheck_read_points(json_object_get(event, "scores"), exam, &round->split);
 }
@@ -149,6 +165,9 @@ static bool take_seat_event(const json_t *event, struct recheck_exam *exam,
                                           "counted",
                                           NULL};
     const char *type = type_of(event);
+    const struct recheck_round *round = &exam->rounds[seat->round - 1];
+    if (round->is_reread && (!round->is_appealed || time_of(event) > round->appealed_at))
+        return true;
     if (strcmp(type, "submitted") == 0) {
         seat->has_sheet = true;
         return recheck_read_points(json_object_get(event, "scores"), exam, &seat->sheet);
@@ -159,7 +178,7 @@ static bool take_seat_event(const json_t *event, struct recheck_exam *exam,
     }
     if (strcmp(type, "known") == 0) {
         const char *known = json_string_value(json_object_get(event, "known"));
-        if (known && strcmp(known, "yes") == 0 && !exam->rounds[seat->round - 1].is_appealed)
+        if (known && strcmp(known, "yes") == 0 && !round->is_appealed)
             seat->is_out = true;
         return true;
     }

@@ -142,7 +142,9 @@ static void notify(const struct turn *turn, int32_t notice)
 static void notify_of_end(const struct turn *turn)
 {
     const struct seat *seat = turn->after;
-    if ((seat->state == SEAT_ACCEPTED || seat->state == SEAT_OPENED || seat->correction_wanted) &&
+    bool is_needless = seat->state == SEAT_OFFERED && strcmp(turn->event->why, "not-needed") == 0;
+    if ((is_needless || seat->state == SEAT_ACCEPTED || seat->state == SEAT_OPENED ||
+         seat->correction_wanted) &&
         !wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE))
         turn->effects->notice = NOTICE_CLOSED;
 }

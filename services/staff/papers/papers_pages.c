@@ -57,9 +57,10 @@ void papers_direct(struct page *page)
 void papers_call(struct page *page)
 {
     Endorse__V1__CommitteeCalled called = ENDORSE__V1__COMMITTEE_CALLED__INIT;
+    called.rereads = strcmp(page_field(page, "do"), "reread") == 0;
     act(page,
         &(struct page_call){.message = WF_MESSAGE_COMMITTEE_CALLED,
                             .to = page_format(page, "exam/paper/%s", page->id),
                             .payload = &called.base},
-        TEXT_CALLED);
+        called.rereads ? TEXT_RESCORED : TEXT_CALLED);
 }

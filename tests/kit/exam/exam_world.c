@@ -144,7 +144,7 @@ static void need(struct exam_world *world, int at)
     event->token_count = paper->token_count;
     for (int32_t i = 0; i < paper->token_count; i++)
         event->tokens[i] = pool_token_of(&paper->tokens[i]);
-    for (int32_t place = 1; place <= EXAM_PLACES && !over; place++) {
+    for (int32_t place = 1; place <= EXAM_PLACES && !over && !paper_is_in_recount(paper); place++) {
         int32_t seat = paper_seat_at(paper, place);
         bool wanted = reading && !paper->paused && paper->seat_count < PAPER_SEATS_MAX &&
                       (place < 3 || (paper->third && !paper->third_lost));
@@ -202,7 +202,8 @@ static void after_paper(struct exam_world *world, int at, const struct paper_eve
         struct paper_event *gated = exam_world_event(WORLD_PAPER);
         gated->kind = PAPER_EVENT_GATED;
         gated->resolution = paper->resolution + 1;
-        gated->agrees = exam_world_roll(world, 5) != 0;
+        gated->agrees = exam_world_roll(world, 5) != 0; /* the journal cannot always be read */
+        gated->agrees &= exam_world_recheck(world, at);
         send(world, WORLD_PAPER, at, WORLD_PAPER, at, gated);
     }
 }

@@ -41,6 +41,8 @@ struct exam_world {
     unsigned recalibrating;           /* steps of the pool after which a reader was */
     bool calm;                        /* of the walk */
     bool redelivers;                  /* whatever comes, comes twice */
+    unsigned
+        disagreements; /* of the second implementation, with nothing under way between the paper and its seats */
     const char *broken;
 };
 
@@ -63,6 +65,8 @@ bool exam_world_deliver(struct exam_world *world);
 void exam_world_plan(struct exam_world *world);
 /* Every aggregate whose deadline has come. */
 void exam_world_tick(struct exam_world *world);
+/* Whether the second implementation gets the paper's result. */
+bool exam_world_recheck(struct exam_world *world, int at);
 /* Replays everything, and reads back what is stored; false: something differs. */
 bool exam_world_replays(struct exam_world *world);
 /* SPEC 6.3: every plan in the pool's journal is made again from the state and seed before it; false: one differs. */

@@ -11,8 +11,26 @@
 
 #include "office_texts.def"
 
+/* The committee's present members for the papers of a place: its own and the network's. */
+static void put_seated(const struct own *own, const char *place, json_t *asked)
+{
+    g_autoptr(GList) all = g_hash_table_get_values(own->members);
+    g_autoptr(GString) seated = g_string_new("");
+    for (const GList *at = all; at; at = at->next) {
+        const struct account_member *member = at->data;
+        uint32_t roles = strcmp(place, STAFF_NETWORK) == 0
+                             ? account_roles(&member->state)
+                             : account_roles_at(&member->state, place) |
+                                   account_roles_at(&member->state, STAFF_NETWORK);
+        if (roles & STAFF_BLIND)
+            g_string_append_printf(seated, "%s%s", seated->len ? " " : "", member->card.id);
+    }
+    wf_put_text(asked, "seated", seated->str);
+}
+
 /* One's own paper is refused like an unknown one, since another answer would say who wrote it. */
-static int check_paper(const struct own *own, const char *handle, struct wf_error *error)
+static int check_paper(const struct own *own, const char *handle, json_t *asked,
+                       struct wf_error *error)
 {
     if (!wf_id_is_valid(handle))
         return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
@@ -22,6 +40,7 @@ static int check_paper(const struct own *own, const char *handle, struct wf_erro
     if (!wf_office_serves(own->place, paper->association) ||
         own_relation(own, paper->person) != OWN_OTHER)
         return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
+    put_seated(own, paper->association, asked);
     return 0;
 }
 
@@ -33,7 +52,8 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
     const char *handle = wf_text_in(given, "handle");
     if (question.role & STAFF_BLIND) {
         (void)json_object_update(asked, given);
-        if ((handle[0] && check_paper(own, handle, error)) ||
+        put_seated(own, own->place, asked);
+        if ((handle[0] && check_paper(own, handle, asked, error)) ||
             office_mark_question(own, asked, error))
             return -1;
     } else if (strcmp(wf_text_in(given, "view"), "unattended") == 0) {
@@ -50,16 +70,16 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
     return 0;
 }
 
-static int pass_vote(const struct own *own, const struct wf_staff_request *request,
+static int pass_vote(const struct own *own, const struct wf_staff_request *request, json_t *marks,
                      struct wf_error *error)
 {
     Endorse__V1__CommitteeVoted vote = *(const Endorse__V1__CommitteeVoted *)request->payload;
     struct wf_staff_request marked = *request;
-    json_auto_t *marks = json_object();
     if (office_mark_question(own, marks, error))
         return -1;
     vote.marks =
         (char *)wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));
+    vote.seated = (char *)wf_text_in(marks, "seated");
     marked.payload = &vote.base;
     office_sign(own->intake, &marked, request->passed);
     return 0;
@@ -74,12 +94,13 @@ int office_pass_on(const struct own *own, struct wf_staff_request *request, stru
     if (!protobuf_c_message_descriptor_get_field_by_name(request->payload->descriptor, "seal"))
         return 0;
     const Endorse__V1__SeatDirected *directed = (const void *)request->payload;
+    json_auto_t *marks = json_object();
     if (check_paper(
             own, request->message == WF_MESSAGE_SEAT_DIRECTED ? directed->handle : request->to.id,
-            error))
+            marks, error))
         return -1;
     if (request->message == WF_MESSAGE_COMMITTEE_VOTED)
-        return pass_vote(own, request, error);
+        return pass_vote(own, request, marks, error);
     office_sign(own->intake, request, request->passed);
     return 0;
 }

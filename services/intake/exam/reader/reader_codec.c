@@ -44,6 +44,7 @@ static const struct record_member head[] = {
     RECORD(26, INT, reader_state, revision),
     RECORD(27, TEXT, reader_state, knows.people),
     RECORD(28, TEXT, reader_state, knows.workplaces),
+    RECORD(29, BOOL, reader_state, is_registrar),
 };
 static const struct record_member qualification[] = {
     RECORD(1, INT, reader_qualification, category),
@@ -199,6 +200,7 @@ static void decode_gathered(struct wf_payload_reader *reader, const ProtobufCMes
     event->is.gathered.gathering = from->gathering;
     event->is.gathered.is_unconfirmed = from->is_unconfirmed;
     event->is.gathered.is_double = from->is_double;
+    event->is.gathered.is_registrar = from->is_registrar;
     event->is.gathered.token_count =
         take_tokens(reader, from->tokens, from->n_tokens, event->is.gathered.tokens, PAPER_TOKENS);
     event->is.gathered.avoid_count =

@@ -14,7 +14,7 @@ const struct wf_reason reader_reasons[READER_REASON_COUNT] = {
 bool reader_gets_papers(const struct reader_state *state)
 {
     return state->enrolment.active && !state->invited_at && !state->is_paused &&
-           !state->has_ended && !state->is_double;
+           !state->has_ended && !state->is_double && !state->is_registrar;
 }
 
 const char *reader_state_name(enum reader_state_id state)
@@ -60,7 +60,7 @@ static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, w
     wf_date today = wf_time_to_utc_date(work->now);
     if (after->links_on != today)
         after->links_today = 0;
-    if (after->erased || after->links_today >= READER_LINKS_A_DAY)
+    if (after->erased || after->is_registrar || after->links_today >= READER_LINKS_A_DAY)
         return wf_ignored();
     after->links_on = today;
     after->links_today++;
@@ -248,6 +248,11 @@ static struct wf_verdict rule_gathered(struct work *work)
     after->due = 0;
     after->is_unconfirmed = work->event->is.gathered.is_unconfirmed;
     after->is_double = work->event->is.gathered.is_double;
+    if (work->event->is.gathered.is_registrar && !after->is_registrar && after->link > 0) {
+        after->former_link = after->link;
+        push(work, READER_END_LINKS);
+    }
+    after->is_registrar = work->event->is.gathered.is_registrar;
     /* What a chief reader has only typed must take no paper away, or typing would find its writer. */
     if (!after->invited_at || after->erased) {
         after->token_count = work->event->is.gathered.token_count;

@@ -115,6 +115,7 @@ struct reader_state {
     wf_time invited_at;  /* no one has answered from their address since; 0: someone has */
     wf_time answered_at; /* they last saved their details; 0: never */
     bool is_paused, has_ended, is_double, has_bounced;
+    bool is_registrar;    /* now or formerly, so their desk is closed.  SPEC 12.1 */
     uint32_t former_link; /* the last that went to a former address */
     uint32_t own_parts;   /* set here, so no longer by a portal */
     uint32_t revision;    /* counts the changes of those */
@@ -152,7 +153,7 @@ struct reader_event {
             bool is_unconfirmed;
             int32_t token_count;
             struct paper_token tokens[PAPER_TOKENS];
-            bool is_double;
+            bool is_double, is_registrar;
             int32_t avoid_count;
             struct paper_token avoids[READER_AVOIDS];
         } gathered;

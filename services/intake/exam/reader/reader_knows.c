@@ -60,12 +60,11 @@ int reader_knows_open(const struct intake *intake, const struct reader_knows *kn
     return put_opened(intake, object, "workplaces", knows->workplaces, error);
 }
 
-static void add_lines(struct conflict_set *set, const char *text,
-                      void (*add)(struct conflict_set *, const char *))
+static void add_workplaces(struct conflict_set *set, const char *text)
 {
     g_auto(GStrv) lines = g_strsplit(text, "\n", 0);
     for (char **line = lines; *line && set->count < READER_AVOIDS; line++)
-        add(set, *line);
+        conflict_of_employer(set, *line);
 }
 
 int reader_knows_tokens(const struct intake *intake, const struct reader_knows *knows,
@@ -74,7 +73,7 @@ int reader_knows_tokens(const struct intake *intake, const struct reader_knows *
     json_auto_t *opened = json_object();
     if (reader_knows_open(intake, knows, opened, error))
         return -1;
-    add_lines(set, wf_text_in(opened, "workplaces"), conflict_of_employer);
-    add_lines(set, wf_text_in(opened, "knownPeople"), conflict_of_acquaintance);
+    add_workplaces(set, wf_text_in(opened, "workplaces"));
+    conflict_of_acquaintances(set, wf_text_in(opened, "knownPeople"), READER_AVOIDS);
     return 0;
 }

@@ -5,6 +5,7 @@
 #include "reader_knows.h"
 #include "reader_people.h"
 #include "reader_roll.h"
+#include "reader_staff.h"
 #include "wf_category_names.h"
 #include "wf_slice.h"
 #include "wf_views.h"
@@ -72,6 +73,8 @@ static const char *status_of(const struct intake *intake, const struct reader_st
         is_qualified |= today <= terms->qualifications[i].until;
     for (int32_t i = 0; i < terms->span_count; i++)
         is_away |= terms->spans[i].from <= today && today <= terms->spans[i].until;
+    if (state->is_registrar && !state->has_ended)
+        return "registrar";
     if (state->has_ended || !terms->active)
         return state->has_ended ? "ended" : "inactive";
     if (state->is_paused || state->is_double)
@@ -239,6 +242,8 @@ static const char *why_not_invited(const struct viewing *viewing, const struct r
         return TEXT_READER_NOT_THEIRS;
     if (reader && reader->state.answered_at && strcmp(reader->card.name, invited->name) != 0)
         return TEXT_READER_NAME_FIXED;
+    if (reader_address_is_registrars(account_members_read(viewing->intake), invited->email))
+        return TEXT_READER_IS_REGISTRAR;
     for (guint i = 0; i < viewing->roll->len; i++) {
         const struct reader_entry *other = viewing->roll->pdata[i];
         if (other != reader && reader_has_address(other, invited->email))

@@ -76,7 +76,7 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     say_enrolment(&card, &after->enrolment);
     paper_pack_tokens(after->tokens, after->token_count, card.tokens, card.token_list);
     card.message.reader = (char *)reader;
-    card.message.has_left = after->erased || after->has_ended;
+    card.message.has_left = after->erased || after->has_ended || after->is_registrar;
     card.message.active = reader_gets_papers(after);
     paper_pack_tokens(after->avoids, after->avoid_count, card.avoids, card.avoid_list);
     card.message.n_avoids = (size_t)after->avoid_count;
@@ -245,6 +245,7 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
     message.n_avoids = (size_t)bars.avoids.count;
     message.avoids = avoid_list;
     message.is_double = bars.is_double;
+    message.is_registrar = bars.is_registrar;
     message.gathering = job->gathering;
     message.is_unconfirmed = is_unconfirmed;
     message.n_tokens = (size_t)bars.conflicts.count;

@@ -7,11 +7,54 @@
 #include "reader_roll.h"
 #include "wf_arena.h"
 #include "wf_log.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
 #include <string.h>
+
+#include "reader_texts.def"
+
+/* ---- registrars, who see each text under its writer's name ---- */
+
+static bool was_ever_registrar(const struct account_state *account)
+{
+    uint32_t roles = account_roles(account);
+    for (int32_t i = 0; i < account->former_count; i++)
+        roles |= account->former[i].roles;
+    return roles & STAFF_REGISTRAR;
+}
+
+bool reader_address_is_registrars(GHashTable *team, const char *email)
+{
+    g_autoptr(GList) all = g_hash_table_get_values(team);
+    for (const GList *at = all; at; at = at->next) {
+        const struct account_member *member = at->data;
+        if (g_ascii_strcasecmp(member->card.email, email) == 0 &&
+            was_ever_registrar(&member->state))
+            return true;
+    }
+    return false;
+}
+
+int reader_admit_registrar(struct intake *intake, const char *account, const char *email,
+                           const char *person, struct wf_error *error)
+{
+    GHashTable *team = account_members(intake, error);
+    const GPtrArray *roll = team ? reader_roll(intake, error) : NULL;
+    if (!roll)
+        return -1;
+    const struct account_member *member = g_hash_table_lookup(team, account);
+    for (guint i = 0; i < roll->len; i++) {
+        const struct reader_entry *entry = roll->pdata[i];
+        if (entry->state.state == READER_KNOWN && !entry->state.redacts &&
+            (reader_has_address(entry, email) || strcmp(entry->state.person, person) == 0 ||
+             (member && reader_is_account_of(member, &entry->card))))
+            return wf_fail(error, WF_INVALID, "%s", TEXT_READER_NO_REGISTRAR);
+    }
+    return 0;
+}
 
 /* ---- who is staff ---- */
 
@@ -22,16 +65,18 @@ static void add_place(struct conflict_set *set, const char *place)
 
 /* No one forgets a portfolio when their role ends.  Applications know a reviewer or an advisor by the account's ID, or
  * by one that is tied to it. */
-static void add_account(struct conflict_set *set, const struct account_member *member)
+static void add_account(struct reader_bars *bars, const struct account_member *member)
 {
-    enum { READ_PORTFOLIOS = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR | STAFF_REGISTRAR };
+    uint32_t naming = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR |
+                      (bars->is_for_committee ? STAFF_REGISTRAR : 0);
+    struct conflict_set *set = &bars->conflicts;
     const struct account_state *account = &member->state;
     for (int32_t i = 0; i < account->grant_count; i++) {
-        if (account->grants[i].role & (READ_PORTFOLIOS | STAFF_OPERATIONS))
+        if (account->grants[i].role & (naming | STAFF_OPERATIONS))
             add_place(set, account->grants[i].association);
     }
     for (int32_t i = 0; i < account->former_count; i++) {
-        if (account->former[i].roles & READ_PORTFOLIOS)
+        if (account->former[i].roles & naming)
             add_place(set, account->former[i].association);
     }
     conflict_of_id(set, member->card.id);
@@ -64,7 +109,8 @@ static int add_tokens(struct intake *intake, GHashTable *team, const char *perso
         const struct account_member *member = g_hash_table_lookup(team, id->data);
         if (!reader_is_account_of(member, &record.card))
             continue;
-        add_account(&bars->conflicts, member);
+        add_account(bars, member);
+        bars->is_registrar |= was_ever_registrar(&member->state);
         add_offices(&bars->avoids, &member->state);
     }
     conflict_of_reader(&bars->conflicts, &record);
@@ -75,7 +121,7 @@ static int add_tokens(struct intake *intake, GHashTable *team, const char *perso
 int reader_tokens_among(struct intake *intake, GHashTable *team, const char *person,
                         struct conflict_set *set, struct wf_error *error)
 {
-    struct reader_bars bars = {.conflicts = *set, .avoids.key = set->key};
+    struct reader_bars bars = {.conflicts = *set, .avoids.key = set->key, .is_for_committee = true};
     int result = add_tokens(intake, team, person, &bars, error);
     *set = bars.conflicts;
     return result;
@@ -156,6 +202,7 @@ static int recheck_one(struct intake *intake, GHashTable *team, struct reader_en
         return -1;
     /* A job that is under way may have seen the old roles. */
     if (state->due != 0 || bars.is_double != state->is_double ||
+        bars.is_registrar != state->is_registrar ||
         memcmp(bars.conflicts.tokens, state->tokens, sizeof state->tokens) != 0 ||
         memcmp(bars.avoids.tokens, state->avoids, sizeof state->avoids) != 0)
         reader_touch(intake, reader->id, state->person, false);

@@ -8,7 +8,8 @@
 struct reader_bars {
     struct conflict_set conflicts; /* of their staff roles and their record */
     struct conflict_set avoids;    /* these take no paper away.  SPEC 12.5 */
-    bool is_double;
+    bool is_double, is_registrar;
+    bool is_for_committee; /* a registrar's role is then a conflict, since no desk can close */
 };
 int reader_find_bars(struct intake *intake, const char *reader, struct reader_bars *bars,
                      struct wf_error *error) WF_MUST_CHECK;
@@ -16,6 +17,12 @@ int reader_find_bars(struct intake *intake, const char *reader, struct reader_ba
 /* Adds the conflicts that a person or an account has as a reader.  `team` is from account_members(). */
 int reader_tokens_among(struct intake *intake, GHashTable *team, const char *person,
                         struct conflict_set *set, struct wf_error *error) WF_MUST_CHECK;
+
+/* Whether someone with this address is or was a registrar.  `team` is from account_members(). */
+bool reader_address_is_registrars(GHashTable *team, const char *email);
+/* Fails if the account, the address, or the person is or was a reader's. */
+int reader_admit_registrar(struct intake *intake, const char *account, const char *email,
+                           const char *person, struct wf_error *error) WF_MUST_CHECK;
 
 /* Tells an account that its person has changed, or was erased.  Nothing retries this. */
 void reader_touch(const struct intake *intake, const char *reader, char *person, bool erased);

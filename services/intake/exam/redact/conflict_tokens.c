@@ -1,6 +1,7 @@
 #include "conflict_tokens.h"
 
 #include "redact_fold.h"
+#include "wf_names.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/exam.pb-c.h"
@@ -16,7 +17,8 @@ enum {
     PHONE = ENDORSE__V1__TOKEN_KIND__TOKEN_PHONE,
     MAIL_DOMAIN = ENDORSE__V1__TOKEN_KIND__TOKEN_MAIL_DOMAIN,
     AUTHOR = ENDORSE__V1__TOKEN_KIND__TOKEN_AUTHOR,
-    PHONE_DIGITS = 10
+    PHONE_DIGITS = 10,
+    NAME_PAIRS = 4
 };
 
 static bool knows(const struct conflict_set *set, const struct paper_token *token)
@@ -158,6 +160,14 @@ static void as_supervisor(struct conflict_set *set, const char *name)
     add_normal(set, PERSON, "supervised-by\n", name);
 }
 
+/* A reader seldom knows a name as the application has it. */
+static void as_acquaintance(struct conflict_set *set, const char *name)
+{
+    g_auto(GStrv) pairs = wf_name_pairs(name);
+    for (int i = 0; i < NAME_PAIRS && pairs[i]; i++)
+        as_supervisor(set, pairs[i]);
+}
+
 static void each_name(struct conflict_set *set, const struct paper_record *record, name_f *add)
 {
     add(set, record->card.name);
@@ -204,6 +214,7 @@ void conflict_of_writer(struct conflict_set *set, const struct paper_record *wri
     for (size_t i = 0; i < writer->profile->n_supervisors; i++)
         as_person(set, writer->profile->supervisors[i]);
     add_surroundings(set, writer);
+    each_name(set, writer, as_acquaintance);
 }
 
 void conflict_of_supervisor(struct conflict_set *set, const char *name)
@@ -224,9 +235,20 @@ void conflict_of_reader(struct conflict_set *set, const struct paper_record *rea
     add_surroundings(set, reader);
 }
 
-void conflict_of_acquaintance(struct conflict_set *set, const char *name)
+void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t most)
 {
-    as_supervisor(set, name);
+    g_auto(GStrv) names = g_strsplit(lines, "\n", 0);
+    bool has_more = true;
+    /* Every name gets a token before any gets a second.  Its last is the name as written, which older papers have alone. */
+    for (guint rank = 0; has_more; rank++) {
+        has_more = false;
+        for (char **name = names; *name && set->count < most; name++) {
+            g_auto(GStrv) pairs = wf_name_pairs(*name);
+            if (rank <= g_strv_length(pairs))
+                as_supervisor(set, pairs[rank] ? pairs[rank] : *name);
+            has_more |= rank < MIN(g_strv_length(pairs), 2 * NAME_PAIRS);
+        }
+    }
 }
 
 void conflict_of_staff(struct conflict_set *set, const char *place)

@@ -20,8 +20,9 @@ void conflict_of_email(struct conflict_set *set, const char *email); /* without 
 void conflict_of_supervisor(struct conflict_set *set, const char *name);
 void conflict_of_employer(struct conflict_set *set, const char *name);
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
-/* Someone whom a reader knows.  It matches their own papers, and not those that they only had a part in. */
-void conflict_of_acquaintance(struct conflict_set *set, const char *name);
+/* People whom a reader knows, one on each line, until the set has `most` tokens.
+ * That matches their own papers, and not those that they only had a part in. */
+void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t most);
 /* What the staff of an association, or of STAFF_OPS, share with the papers they must not read. */
 void conflict_of_staff(struct conflict_set *set, const char *place);
 

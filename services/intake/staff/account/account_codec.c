@@ -3,6 +3,7 @@
 
 #include "own_case.h"
 #include "person_directory.h"
+#include "reader_staff.h"
 #include "record_collection.h"
 #include "wf_arena.h"
 #include "wf_member.h"
@@ -288,7 +289,10 @@ int account_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
     Endorse__V1__AccountAct *act =
         (void *)wf_unpack(&endorse__v1__account_act__descriptor, payload, &arena);
     WF_ASSERT(act); /* the runtime has validated it */
-    if ((act->kind != KIND(GRANT) || !admit_again(service, meta->self.id, error)) &&
+    bool names_registrar = act->kind == KIND(GRANT) && act->role == STAFF_REGISTRAR;
+    if ((!names_registrar ||
+         !reader_admit_registrar(service, meta->self.id, act->email, act->person, error)) &&
+        (act->kind != KIND(GRANT) || !admit_again(service, meta->self.id, error)) &&
         !seal_text(service, meta->self.id, "name", act->name, &name, error) &&
         !seal_text(service, meta->self.id, "email", act->email, &email, error)) {
         act->wall_ms = clock->wall(clock);
