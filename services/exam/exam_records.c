@@ -112,6 +112,7 @@ static const struct record_member seat_rows[] = {
     RECORD(23, LONG, seat, reminded_at),
     RECORD(24, LONG, seat, asked_at),
     RECORD(25, BOOL, seat, released),
+    RECORD(26, BOOL, seat, is_left_out),
 };
 static const struct record_member seat_sheet_rows[] = {SHEET(seat)};
 
@@ -217,17 +218,12 @@ static const struct record_member token_rows[] = {
     RECORD(2, BYTES, exam_token, bytes),
 };
 static const struct record_member paper_seat_rows[] = {
-    RECORD(1, TEXT, paper_seat, code),
-    RECORD(2, TEXT, paper_seat, reader),
-    RECORD(3, INT, paper_seat, place),
-    RECORD(4, INT, paper_seat, round),
-    RECORD(5, INT, paper_seat, state),
-    RECORD(6, BOOL, paper_seat, counted),
-    RECORD(7, INT, paper_seat, known),
-    RECORD(8, BOOL, paper_seat, asking),
-    RECORD(9, BOOL, paper_seat, told_late),
-    RECORD(10, BOOL, paper_seat, doubts),
-    SHEET(paper_seat),
+    RECORD(1, TEXT, paper_seat, code),      RECORD(2, TEXT, paper_seat, reader),
+    RECORD(3, INT, paper_seat, place),      RECORD(4, INT, paper_seat, round),
+    RECORD(5, INT, paper_seat, state),      RECORD(6, BOOL, paper_seat, counted),
+    RECORD(7, INT, paper_seat, known),      RECORD(8, BOOL, paper_seat, asking),
+    RECORD(9, BOOL, paper_seat, told_late), RECORD(10, BOOL, paper_seat, doubts),
+    RECORD(11, BOOL, paper_seat, avoids),   SHEET(paper_seat),
 };
 static const struct record_member lent_rows[] = {
     RECORD(1, TEXT, paper_lent, code),

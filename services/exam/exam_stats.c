@@ -123,7 +123,8 @@ static void add(struct gathering *gathering, const struct paper *paper)
     form->committee += paper->result.by_committee;
     form->passed += paper->result.passed;
     for (int32_t i = 0; i < paper->seat_count; i++)
-        if (paper->seats[i].round == paper->round && paper->seats[i].state == PAPER_SEAT_LOCKED)
+        if (paper->seats[i].round == paper->round && paper->seats[i].state == PAPER_SEAT_LOCKED &&
+            !paper_leaves_out(&paper->seats[i]))
             observe(gathering, form, &paper->seats[i]);
     if (a < 0 || b < 0 || paper->pack.version != form->pack.version)
         return;

@@ -38,6 +38,25 @@ static void enroll(struct exam_world *world)
     (void)exam_world_give(world, WORLD_POOL, 0, event);
 }
 
+/* The seat's reader puts its writer on their list. */
+static void list_writer(struct exam_world *world, int at)
+{
+    struct pool_event *event = exam_world_event(WORLD_POOL);
+    const struct seat *seat = &world->seats[at];
+    event->kind = POOL_EVENT_CARD;
+    memcpy(event->reader, seat->reader, sizeof event->reader);
+    for (int i = 0; i < world->pool->reader_count; i++)
+        if (strcmp(world->pool->readers[i].id, seat->reader) == 0)
+            event->card = world->pool->readers[i].card;
+    for (int i = 0; i < world->paper_count; i++)
+        for (int j = 0; j < world->papers[i].token_count; j++)
+            if (strcmp(world->handles[i], seat->handle) == 0 &&
+                world->papers[i].tokens[j].kind == EXAM_TOKEN_AUTHOR)
+                event->card.avoids[event->card.avoid_count++] =
+                    pool_token_of(&world->papers[i].tokens[j]);
+    (void)exam_world_give(world, WORLD_POOL, 0, event);
+}
+
 static void score(const struct exam_world *world, struct exam_scores *scores, int32_t points)
 {
     scores->count = world->pack.criteria_count;
@@ -100,7 +119,9 @@ static void step(struct exam_world *world)
     unsigned dice = exam_world_roll(world, 200);
     int paper = (int)exam_world_roll(world, PAPERS),
         seat = (int)exam_world_roll(world, (unsigned)world->seat_count + !world->seat_count);
-    if (dice < 70 && world->seat_count)
+    if (dice < 2 && world->seats[seat].state != SEAT_UNKNOWN)
+        list_writer(world, seat);
+    else if (dice < 70 && world->seat_count)
         on_seat(world, seat, dice < 45 ? ANY(often) : ANY(seldom));
     else if (dice < 90)
         on_paper(world, paper, dice == 89 ? PAPER_EVENT_HELD : ANY(acts));
@@ -195,15 +216,21 @@ static void wander_and_end(struct exam_world *world, unsigned seed)
                       at, paper_state_name(world->papers[at].state));
 }
 
-static void live(unsigned seed)
+static struct exam_world *open_world(unsigned seed, unsigned readers)
 {
     struct wf_error error = {0};
     struct exam_world *world = exam_world_open(seed);
     ck_assert_int_eq(
         rules_file_read(WF_SOURCE_DIR "/deploy/exam/rules/endorsement.conf", &world->pack, &error),
         0);
-    while (world->readers < seed % 8)
+    while (world->readers < readers)
         enroll(world);
+    return world;
+}
+
+static void live(unsigned seed)
+{
+    struct exam_world *world = open_world(seed, seed % 8);
     while (world->paper_count < PAPERS)
         (void)exam_world_seal(world, 1);
     wander_and_end(world, seed);
@@ -220,8 +247,86 @@ START_TEST(every_paper_ends_or_waits_for_someone_who_is_told)
 {
     for (unsigned seed = 1; seed <= HISTORIES; seed++)
         live(seed);
+    live(163); /* a reader says "yes" to a committee's paper, which then goes back to readers */
     ck_assert_uint_eq(waits_met, (1u << PAPER_WAIT_COUNT) - 1);
     ck_assert_uint_gt(rereadings, 0);
+}
+END_TEST
+
+static void finish(struct exam_world *world)
+{
+    for (int day = 0; day < BUSY_DAYS; day++) {
+        do_as_told(world, false);
+        pass_day(world);
+    }
+    ck_assert_int_eq(world->papers[0].state, PAPER_RELEASED);
+    ck_assert(!world->disagreements && exam_world_replays(world));
+}
+
+/* The name is listed before the opening, before the lock, after it, or after both locks. */
+START_TEST(a_sheet_on_a_listed_writer_is_left_out_and_its_seat_goes_on)
+{
+    struct exam_world *world = open_world(1, 6);
+    (void)exam_world_seal(world, 1);
+    pass_day(world);
+    for (int turn = 0; turn < 4; turn++) {
+        if (turn == _i)
+            list_writer(world, 0);
+        ck_assert(exam_world_settle(world));
+        on_seat(world, turn / 2, turn ? SEAT_EVENT_SUBMITTED : SEAT_EVENT_OPENED);
+        ck_assert(exam_world_settle(world));
+    }
+    on_seat(world, 0, SEAT_EVENT_ASKED);
+    on_seat(world, 0, SEAT_EVENT_ALLOW);
+    pass_day(world);
+    ck_assert_int_eq(world->seats[0].state, SEAT_OPENED);
+    finish(world);
+    ck_assert_int_ne(paper_seat_at(&world->papers[0], 1), 0);
+    ck_assert(!world->papers[0].seats[0].counted);
+    ck_assert_int_eq(world->seats[0].state, SEAT_COUNTED);
+    exam_world_close(world);
+}
+END_TEST
+
+/* The offer ends by itself, with an appeal, with a hold, or with its paper.  The last one was opened. */
+START_TEST(an_unopened_calibration_bars_nobody)
+{
+    static const enum paper_event_kind ends[] = {PAPER_EVENT_TICK, PAPER_EVENT_APPEALED,
+                                                 PAPER_EVENT_HELD, PAPER_EVENT_VOIDED,
+                                                 PAPER_EVENT_APPEALED};
+    struct exam_world *world = open_world(1, 8);
+    bool opens = _i == 4;
+    (void)exam_world_seal(world, 1);
+    finish(world);
+    enroll(world);
+    int who = world->pool->reader_count - 1, seat = world->seat_count;
+    world->pool->readers[who].recalibrating = true;
+    pass_day(world);
+    ck_assert(world->seats[seat].calibration);
+    if (opens)
+        on_seat(world, seat, SEAT_EVENT_OPENED);
+    pass_day(world);
+    on_paper(world, 0, ends[_i]);
+    for (int day = 0; day < 10; day++)
+        pass_day(world);
+    ck_assert_int_eq(world->pool->readers[who].author_count, opens);
+    if (ends[_i] != PAPER_EVENT_VOIDED)
+        ck_assert_int_eq(paper_ever_held(&world->papers[0], world->seats[seat].reader), opens);
+    exam_world_close(world);
+}
+END_TEST
+
+START_TEST(unopened_offers_of_a_void_paper_bar_nobody_from_its_writer)
+{
+    struct exam_world *world = open_world(1, 2);
+    (void)exam_world_seal(world, 1);
+    pass_day(world);
+    on_seat(world, 0, SEAT_EVENT_OPENED);
+    pass_day(world);
+    on_paper(world, 0, PAPER_EVENT_VOIDED);
+    pass_day(world);
+    ck_assert_int_eq(world->pool->author_count, 1);
+    exam_world_close(world);
 }
 END_TEST
 
@@ -231,6 +336,9 @@ int main(void)
     TCase *tests = tcase_create("histories");
     tcase_set_timeout(tests, 100);
     tcase_add_test(tests, every_paper_ends_or_waits_for_someone_who_is_told);
+    tcase_add_loop_test(tests, a_sheet_on_a_listed_writer_is_left_out_and_its_seat_goes_on, 0, 4);
+    tcase_add_loop_test(tests, an_unopened_calibration_bars_nobody, 0, 5);
+    tcase_add_test(tests, unopened_offers_of_a_void_paper_bar_nobody_from_its_writer);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

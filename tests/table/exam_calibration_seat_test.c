@@ -183,7 +183,7 @@ static const struct {
     {SEAT_EVENT_ACCEPTED, SEAT_EVENT_DECLINED, 0}, {SEAT_EVENT_ACCEPTED, SEAT_EVENT_TICK, 25},
     {SEAT_EVENT_OPENED, SEAT_EVENT_RECUSED, 0},    {SEAT_EVENT_OPENED, SEAT_EVENT_TICK, 25}};
 
-START_TEST(gone_is_told_to_the_pool_and_not_to_the_paper)
+START_TEST(gone_is_told_to_the_pool_and_unseen_to_the_paper)
 {
     offer(true);
     if (ends[_i].before != SEAT_EVENT_COUNT)
@@ -192,7 +192,9 @@ START_TEST(gone_is_told_to_the_pool_and_not_to_the_paper)
     simple(ends[_i].last);
     ck_assert_int_eq(effects.calibration, SEAT_CALIBRATION_GONE);
     ck_assert_int_eq(effects.desk, SEAT_DESK_CLOSED);
-    ck_assert_int_eq(effects.told, SEAT_TOLD_NOTHING);
+    ck_assert_int_eq(effects.told, ends[_i].days && ends[_i].before != SEAT_EVENT_OPENED
+                                       ? SEAT_TOLD_IT_UNSEEN
+                                       : SEAT_TOLD_NOTHING);
 }
 END_TEST
 
@@ -418,7 +420,7 @@ int main(void)
     tcase_add_test(tests, judged_in_time_without_an_answer);
     tcase_add_test(tests, who_knows_the_writer_is_not_judged);
     tcase_add_test(tests, a_corrected_sheet_is_judged_once_as_corrected);
-    tcase_add_loop_test(tests, gone_is_told_to_the_pool_and_not_to_the_paper, 0,
+    tcase_add_loop_test(tests, gone_is_told_to_the_pool_and_unseen_to_the_paper, 0,
                         sizeof ends / sizeof *ends);
     tcase_add_test(tests, withdrawn_while_open_and_not_judged_when_locked);
     tcase_add_test(tests, desk_and_mail_hear_the_same_of_both);

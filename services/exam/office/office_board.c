@@ -52,8 +52,9 @@ static void take_paper(struct office_board *board, const char *handle, const str
     entry->has_half_pin = entry->has_lost_sheet = false;
     for (const struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count;
          seat++)
-        entry->has_lost_sheet |=
-            seat->round == paper->round && seat->state == PAPER_SEAT_ASIDE && seat->sheet.version;
+        entry->has_lost_sheet |= seat->round == paper->round &&
+                                 (seat->state == PAPER_SEAT_ASIDE || paper_leaves_out(seat)) &&
+                                 seat->sheet.version;
     for (int32_t i = 0; i < paper->pin_count; i++)
         entry->has_half_pin |= !paper->pins[i].settled;
     entry->office = paper->tokens[OFFICE_TOKEN];

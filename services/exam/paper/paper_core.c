@@ -91,11 +91,17 @@ wf_time paper_next_deadline(const void *policy, const void *state)
 
 /* ---- seats ---- */
 
+bool paper_leaves_out(const struct paper_seat *seat)
+{
+    return seat->avoids && seat->state == PAPER_SEAT_LOCKED;
+}
+
 int32_t paper_seat_at(const struct paper *paper, int32_t place)
 {
     for (int32_t i = paper->seat_count - 1; i >= 0; i--) {
         const struct paper_seat *seat = &paper->seats[i];
-        if (seat->round == paper->round && seat->place == place && seat->state <= PAPER_SEAT_LOCKED)
+        if (seat->round == paper->round && seat->place == place &&
+            seat->state <= PAPER_SEAT_LOCKED && !paper_leaves_out(seat))
             return i;
     }
     return -1;
@@ -247,12 +253,22 @@ static void set_aside(const struct paper_turn *turn, struct paper_seat *seat, co
 {
     bool unopened = seat->state == PAPER_SEAT_OFFERED;
     paper_order(turn, seat->code, unopened ? PAPER_ORDER_CLOSE : PAPER_ORDER_SET_ASIDE, why);
-    if (seat->place == 3 && seat->state == PAPER_SEAT_LOCKED)
+    if (seat->place == 3 && seat->state == PAPER_SEAT_LOCKED && !seat->avoids)
         turn->after->third_lost = true;
     if (seat->counted)
         turn->after->result = (struct paper_result){0};
     seat->state = unopened ? PAPER_SEAT_GONE : PAPER_SEAT_ASIDE;
     seat->counted = false;
+}
+
+/* The paper goes back to readers, so a "yes" that came while a committee had it takes effect. */
+static void set_knowing_aside(const struct paper_turn *turn)
+{
+    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+        int32_t at = paper_seat_at(turn->after, place);
+        if (at >= 0 && turn->after->seats[at].known == KNOWN_YES)
+            set_aside(turn, &turn->after->seats[at], "knows-the-writer");
+    }
 }
 
 /* A reader who has left cannot finish, but a sheet that they locked still counts. */
@@ -261,6 +277,28 @@ static void let_go(const struct paper_turn *turn, int32_t held, const struct pap
     struct paper_seat *seat = held >= 0 ? &turn->after->seats[held] : NULL;
     if (seat && seat->state != PAPER_SEAT_LOCKED && strcmp(seat->reader, slot->reader) == 0)
         set_aside(turn, seat, slot->why);
+}
+
+/* A reader who saw a paper go after listing a name would have found its writer.  So they finish, and only then does the
+ * place open again. */
+static void leave_out_if_avoided(const struct paper_turn *turn, struct paper_seat *seat)
+{
+    if (!paper_leaves_out(seat))
+        return;
+    paper_order(turn, seat->code, PAPER_ORDER_SET_ASIDE, "avoids");
+    turn->after->result = (struct paper_result){0};
+    seat->counted = false;
+    turn->effects->needs = true;
+}
+
+/* The pool repeats this after each report, so only news gets an answer. */
+static void note_avoiding(const struct paper_turn *turn, const struct paper_slot *slot)
+{
+    int32_t held = paper_seat_at(turn->after, slot->place);
+    if (held < 0 || strcmp(turn->after->seats[held].reader, slot->reader) != 0)
+        return;
+    turn->after->seats[held].avoids = true;
+    leave_out_if_avoided(turn, &turn->after->seats[held]);
 }
 
 /* False: the choice is out of date, and the pool needs the paper's current state. */
@@ -306,13 +344,19 @@ static struct wf_verdict rule_choose(const struct paper_turn *turn)
         return wf_applied();
     }
     int32_t before = turn->effects->order_count;
-    for (int32_t i = 0; i < event->slot_count; i++)
-        taken = take_slot(turn, &event->slots[i]) && !event->slots[i].why[0] && taken;
+    for (int32_t i = 0; i < event->slot_count; i++) {
+        if (strcmp(event->slots[i].why, "avoids") == 0)
+            note_avoiding(turn, &event->slots[i]);
+        else
+            taken = take_slot(turn, &event->slots[i]) && !event->slots[i].why[0] && taken;
+    }
     if (event->lacking[0]) {
         memcpy(paper->certificate, event->lacking, sizeof paper->certificate);
         paper->certified = true;
     }
-    turn->effects->needs = !taken;
+    turn->effects->needs |= !taken;
+    if (over && turn->effects->order_count > before && !is_of_old(turn))
+        set_knowing_aside(turn);
     if (!over || turn->effects->order_count > before)
         advance(turn);
     return wf_applied();
@@ -413,6 +457,7 @@ static struct wf_verdict rule_lock(const struct paper_turn *turn)
     turn->effects->needs = seat->state == PAPER_SEAT_OFFERED;
     seat->sheet = sheet;
     seat->state = PAPER_SEAT_LOCKED;
+    leave_out_if_avoided(turn, seat);
     advance(turn);
     return wf_applied();
 }
@@ -428,12 +473,28 @@ static struct wf_verdict rule_lose(const struct paper_turn *turn)
     return wf_applied();
 }
 
+static struct wf_verdict forget_lent(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    for (int32_t i = 0; i < paper->lent_count; i++) {
+        if (strcmp(paper->lent[i].code, turn->event->meta.from.id) != 0)
+            continue;
+        paper->lent[i] = paper->lent[--paper->lent_count];
+        memset(&paper->lent[paper->lent_count], 0, sizeof paper->lent[0]);
+        turn->effects->needs = true;
+        return wf_applied();
+    }
+    return wf_ignored();
+}
+
 /* The paper forgets a seat whose reader never saw the text, so it bars no one and uses up no row. */
 static struct wf_verdict rule_unseat(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
     struct paper_seat *seat = sender_of(turn);
-    if (!seat || (seat->state != PAPER_SEAT_OFFERED && seat->state != PAPER_SEAT_GONE))
+    if (!seat)
+        return forget_lent(turn);
+    if (seat->state != PAPER_SEAT_OFFERED && seat->state != PAPER_SEAT_GONE)
         return wf_ignored();
     paper->missed += seat->state == PAPER_SEAT_OFFERED;
     for (paper->seat_count--; seat < paper->seats + paper->seat_count; seat++)
@@ -455,7 +516,7 @@ static struct wf_verdict rule_note(const struct paper_turn *turn)
     struct paper *paper = turn->after;
     bool is_news = turn->event->known == KNOWN_YES && seat->known != KNOWN_YES;
     seat->known = turn->event->known;
-    if (is_of_old(turn) || !is_news || seat->state != PAPER_SEAT_LOCKED ||
+    if (is_of_old(turn) || !is_news || seat->avoids || seat->state != PAPER_SEAT_LOCKED ||
         seat->round != paper->round || paper->forgotten)
         return wf_applied();
     if (paper->state == PAPER_COMMITTEE) {
@@ -481,8 +542,11 @@ static struct wf_verdict rule_know(const struct paper_turn *turn)
     seat->known = turn->event->known;
     if (seat->known == KNOWN_YES && has_sheet && seat->round == turn->after->round) {
         set_aside(turn, seat, "knows-the-writer");
+        if (!seat->avoids && !is_of_old(turn))
+            set_knowing_aside(turn);
         turn->effects->needs = true;
-        advance(turn);
+        if (!seat->avoids || paper_is_reading(turn->after))
+            advance(turn);
     }
     return wf_applied();
 }
@@ -498,7 +562,8 @@ static struct wf_verdict rule_pause(const struct paper_turn *turn)
     turn->effects->questioned = true;
     turn->effects->needs = paper->state == PAPER_RELEASED; /* no new calibrations */
     for (int32_t i = 0; i < paper->seat_count; i++)
-        if (paper->seats[i].state < PAPER_SEAT_LOCKED && paper->seats[i].round == paper->round)
+        if ((paper->seats[i].state < PAPER_SEAT_LOCKED && paper->seats[i].round == paper->round) ||
+            paper_leaves_out(&paper->seats[i]))
             paper_order(turn, paper->seats[i].code, PAPER_ORDER_PAUSE, "");
     paper_order_lent(turn, PAPER_ORDER_PAUSE, "");
     return wf_applied();
@@ -553,13 +618,18 @@ static struct wf_verdict rule_reopen(const struct paper_turn *turn)
     (void)rule_unlock(turn);
     if (paper->paused)
         paper_order(turn, seat->code, PAPER_ORDER_PAUSE, "");
+    if (seat->avoids) { /* the next sheet is left out too, so nothing waits for it */
+        seat->state = PAPER_SEAT_LOCKED;
+        if (paper_is_reading(paper))
+            advance(turn);
+        return wf_applied();
+    }
     for (int32_t place = 1; place <= EXAM_PLACES; place++) {
         int32_t at = paper_seat_at(paper, place);
         if (at >= 0)
             paper->seats[at].counted = false;
-        if (at >= 0 && paper->seats[at].known == KNOWN_YES) /* said while a committee had it */
-            set_aside(turn, &paper->seats[at], "knows-the-writer");
     }
+    set_knowing_aside(turn);
     paper->result = (struct paper_result){0};
     paper->has_split = false;
     paper->third = paper->third_lost || paper_seat_at(paper, 3) >= 0;
@@ -1017,7 +1087,8 @@ static const char *broken_seat(const struct paper *paper, int32_t at)
         return "a seat is of a place and a round";
     for (int32_t i = 0; i < at; i++) {
         const struct paper_seat *other = &paper->seats[i];
-        bool both_in = seat->state <= PAPER_SEAT_LOCKED && other->state <= PAPER_SEAT_LOCKED;
+        bool both_in = seat->state <= PAPER_SEAT_LOCKED && other->state <= PAPER_SEAT_LOCKED &&
+                       !paper_leaves_out(other);
         if (strcmp(seat->reader, other->reader) == 0)
             return "E2: nobody holds two seats of a paper";
         if (strcmp(seat->code, other->code) == 0)

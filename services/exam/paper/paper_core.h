@@ -56,6 +56,7 @@ struct paper_seat {
     bool asking;    /* for a correction */
     bool told_late; /* it asked after its result had left */
     bool doubts;    /* and has no answer yet */
+    bool avoids;    /* its reader has listed the writer among the people they know */
     int32_t known;  /* proto enum WriterKnown; 0: not said yet */
     struct exam_sheet sheet;
 };
@@ -230,7 +231,9 @@ wf_time paper_next_deadline(const void *policy, const void *state);
 bool paper_holds(const void *state, const char **broken);
 /* The status reported to intake, from the state and `suspended`. */
 const char *paper_word(const struct paper *paper);
-/* This round's seat at a place, unless it is gone or set aside; -1: none. */
+/* Its sheet holds no place and counts nowhere, but for its reader the seat goes on.  SPEC 6.1. */
+bool paper_leaves_out(const struct paper_seat *seat);
+/* This round's seat at a place, unless it is gone, set aside, or left out; -1: none. */
 int32_t paper_seat_at(const struct paper *paper, int32_t place);
 /* Whether the reader ever held a seat of it, including a calibration. */
 bool paper_ever_held(const struct paper *paper, const char *reader);

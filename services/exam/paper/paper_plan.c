@@ -257,7 +257,7 @@ static size_t fill_comments(const struct paper *paper, char **codes, size_t most
     for (int32_t i = 0; i < paper->seat_count; i++) {
         const struct paper_seat *seat = &paper->seats[i];
         bool was_seen = paper->result.by_committee && seat->state == PAPER_SEAT_LOCKED &&
-                        seat->known != ENDORSE__V1__WRITER_KNOWN__WRITER_KNOWN_YES;
+                        !seat->avoids && seat->known != ENDORSE__V1__WRITER_KNOWN__WRITER_KNOWN_YES;
         for (int32_t j = 0; (seat->counted || was_seen) && j < seat->sheet.comment_count; j++) {
             bool again = seat->round != paper->round || count == most;
             for (size_t k = 0; k < count && !again; k++)

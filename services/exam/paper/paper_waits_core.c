@@ -3,11 +3,16 @@
 
 enum { MISSED_TOLD = 2 };
 
+/* Also a seat that is left out, whose reader must get the same answers as any other. */
+static bool is_current(const struct paper *paper, const struct paper_seat *seat)
+{
+    return seat->round == paper->round && seat->state <= PAPER_SEAT_LOCKED;
+}
+
 bool paper_is_asked(const struct paper *paper)
 {
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
-        int32_t seat = paper_seat_at(paper, place);
-        if (seat >= 0 && paper->seats[seat].asking)
+    for (int32_t i = 0; i < paper->seat_count; i++) {
+        if (is_current(paper, &paper->seats[i]) && paper->seats[i].asking)
             return true;
     }
     return false;
@@ -15,9 +20,8 @@ bool paper_is_asked(const struct paper *paper)
 
 bool paper_is_doubted(const struct paper *paper)
 {
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
-        int32_t seat = paper_seat_at(paper, place);
-        if (seat >= 0 && paper->seats[seat].doubts && !paper->forgotten)
+    for (int32_t i = 0; i < paper->seat_count; i++) {
+        if (is_current(paper, &paper->seats[i]) && paper->seats[i].doubts && !paper->forgotten)
             return true;
     }
     return paper->rereading;

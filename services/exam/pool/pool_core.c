@@ -384,6 +384,7 @@ static bool is_fit(const struct pool_turn *turn, int32_t at, int32_t who)
 {
     const struct pool_paper *paper = &turn->pool->papers[at];
     return paper->calibrates && !paper->resting && paper->lent < EXAM_LENT_MAX &&
+           pool_passed_at(paper, who) < 0 &&
            pool_may_calibrate(turn->pool, paper, who, turn->today) &&
            leaves_readers(turn, paper, who);
 }
@@ -631,7 +632,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
 
 /* ---- cards ---- */
 
-/* Takes places away from readers who may no longer read the paper. */
+/* Takes places away from readers who may no longer read the paper, and tells it who avoids its writer. */
 static void vacate(const struct pool_turn *turn, int32_t at)
 {
     struct pool_paper *paper = &turn->pool->papers[at];
@@ -640,11 +641,15 @@ static void vacate(const struct pool_turn *turn, int32_t at)
         if (slot->reader == POOL_NOBODY)
             continue;
         enum pool_why why = pool_why_not(turn->pool, paper, slot->reader, turn->today);
-        if (why == POOL_WHY_NONE || (why == POOL_WHY_UNQUALIFIED && slot->opened))
+        if (why == POOL_WHY_CONFLICT || (why == POOL_WHY_UNQUALIFIED && !slot->opened)) {
+            pool_take(turn->pool, slot);
+            slot->choice = paper->choice + 1;
+            paper->lacking = false;
+        } else if (pool_avoids(turn->pool, paper, slot->reader)) {
+            why = POOL_WHY_AVOIDS;
+        } else {
             continue;
-        pool_take(turn->pool, slot);
-        slot->choice = paper->choice + 1;
-        paper->lacking = false;
+        }
         turn->effects->chosen[at] = turn->effects->changed[at][place] = true;
         turn->effects->why[at][place] = (uint8_t)why;
     }
@@ -795,8 +800,24 @@ static void empty_places(const struct pool_turn *turn, struct pool_paper *paper)
     }
 }
 
+/* A paper that leaves the pool reports no more, so its unopened offers stop barring their readers now. */
+static void free_offered(struct pool *pool, int32_t at)
+{
+    const struct pool_paper *paper = &pool->papers[at];
+    for (int32_t i = 0; pool->rules.version >= POOL_RULES_FREEING && i < paper->held_count; i++) {
+        int32_t who = paper->held[i].reader;
+        bool is_offered =
+            pool->readers[who].lent.paper == at + 1 && !pool->readers[who].lent.opened;
+        for (int32_t place = 0; place < EXAM_PLACES; place++)
+            is_offered |= paper->slots[place].reader == who && !paper->slots[place].opened;
+        if (is_offered)
+            each_author(pool, paper, who, drop_author);
+    }
+}
+
 static void end_paper(const struct pool_turn *turn, int32_t at)
 {
+    free_offered(turn->pool, at);
     empty_places(turn, &turn->pool->papers[at]);
     pool_unshelve(turn->pool, at);
     turn->pool->papers[at] = (struct pool_paper){0};
@@ -837,7 +858,10 @@ static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper
         int32_t who = paper->held[i].reader;
         if (is_among_held(turn->event, pool->readers[who].id)) {
             each_author(pool, paper, who, add_author);
-        } else if (!pool_holds_place(paper, who)) {
+        } else if (!pool_holds_place(paper, who) &&
+                   pool->readers[who].lent.paper != paper - pool->papers + 1) {
+            if (paper->calibrates) /* it is not lent to them again */
+                pass_over(paper, who, turn->today);
             each_author(pool, paper, who, drop_author);
             paper->held[i] = paper->held[--paper->held_count];
             paper->held[paper->held_count].reader = 0;
@@ -864,7 +888,9 @@ static void want_nobody(const struct pool_turn *turn, int32_t at)
     }
     empty_places(turn, paper);
     describe_paper(turn, paper);
-    if (!pool_shelve(turn, at))
+    bool is_shelved = pool_shelve(turn, at);
+    free_unopened(turn, paper);
+    if (!is_shelved)
         end_paper(turn, at);
 }
 

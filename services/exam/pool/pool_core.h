@@ -246,7 +246,8 @@ enum pool_why {
     POOL_WHY_CONFLICT,
     POOL_WHY_UNQUALIFIED,
     POOL_WHY_MOVED,
-    POOL_WHY_LEFT /* the paper decides whether the place is lost */
+    POOL_WHY_LEFT, /* for this and the next, the paper decides whether the place is lost */
+    POOL_WHY_AVOIDS
 };
 
 /* A calibration given to a reader, or taken away. */

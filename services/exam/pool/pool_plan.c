@@ -9,7 +9,8 @@ static const char *const whys[] = {[POOL_WHY_NONE] = "",
                                    [POOL_WHY_CONFLICT] = "conflict",
                                    [POOL_WHY_UNQUALIFIED] = "unqualified",
                                    [POOL_WHY_MOVED] = "moved",
-                                   [POOL_WHY_LEFT] = "left"};
+                                   [POOL_WHY_LEFT] = "left",
+                                   [POOL_WHY_AVOIDS] = "avoids"};
 
 static void choose(const struct pool_event *event, const struct pool *pool,
                    const struct pool_effects *effects, int32_t at, struct wf_plan *plan)

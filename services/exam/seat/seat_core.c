@@ -114,10 +114,10 @@ wf_time seat_next_deadline(const void *policy, const void *state)
 
 /* ---- actions ---- */
 
-/* Reports to the paper.  A calibration reports only a text that identifies someone. */
+/* Reports to the paper.  A calibration reports only a text that identifies someone, or one that was never seen. */
 static void tell(const struct turn *turn, enum seat_told told, const char *why)
 {
-    if (turn->after->calibration && told != SEAT_TOLD_IT_QUESTIONED)
+    if (turn->after->calibration && told != SEAT_TOLD_IT_QUESTIONED && told != SEAT_TOLD_IT_UNSEEN)
         return;
     turn->effects->told = told;
     memcpy(turn->effects->why, why, strlen(why) + 1);
@@ -284,7 +284,7 @@ static struct wf_verdict rule_submit(const struct turn *turn)
     tell(turn, SEAT_TOLD_IT_SUBMITTED, "");
     if (seat->state != SEAT_OPENED)
         tell_pool(turn, SEAT_CALIBRATION_OPENED);
-    return enter(turn, SEAT_SUBMITTED);
+    return enter(turn, seat->is_left_out ? SEAT_COUNTED : SEAT_SUBMITTED);
 }
 
 static struct wf_verdict rule_question(const struct turn *turn)
@@ -385,9 +385,13 @@ static struct wf_verdict rule_close(const struct turn *turn)
     return end(turn, SEAT_CLOSED);
 }
 
+/* A reader who has listed the writer hears nothing, and their seat ends as a counted one does.  SPEC 6.1. */
 static struct wf_verdict rule_set_aside(const struct turn *turn)
 {
-    return end(turn, SEAT_SET_ASIDE);
+    if (strcmp(turn->event->why, "avoids") != 0)
+        return end(turn, SEAT_SET_ASIDE);
+    turn->after->is_left_out = true;
+    return turn->after->state == SEAT_SUBMITTED ? enter(turn, SEAT_COUNTED) : wf_applied();
 }
 
 static struct wf_verdict rule_count(const struct turn *turn)

@@ -55,7 +55,8 @@ struct seat {
     wf_time
         asked_at;  /* for it, or by knowing the writer; 0 if an earlier release took the request */
     bool released; /* the paper has said that its result is out */
-    int32_t known; /* proto enum WriterKnown */
+    bool is_left_out; /* no sheet of it counts, which its reader must not notice */
+    int32_t known;    /* proto enum WriterKnown */
     struct exam_sheet sheet;
 };
 

@@ -261,7 +261,7 @@ static void after_seat(struct exam_world *world, int at, const struct seat_event
 static void after_pool(struct exam_world *world, const struct pool_event *event,
                        const struct pool_effects *done)
 {
-    static const char *const whys[] = {"", "conflict", "unqualified", "moved", "left"};
+    static const char *const whys[] = {"", "conflict", "unqualified", "moved", "left", "avoids"};
     const struct pool *pool = world->pool;
     for (int32_t at = 0; at < pool->paper_count; at++) {
         const struct pool_paper *paper = &pool->papers[at];
