@@ -2,6 +2,7 @@
 """Who may work on exams: no account is on both sides of the blind, the office's roles reach nothing else, and a testing
 vendor sends a sitting's events and no more."""
 import datetime
+import time
 import uuid
 
 from exam_installation import ASSOCIATION, FORM, PLAIN, PORTAL, ExamInstallation
@@ -9,6 +10,8 @@ from owners import Owners
 from portals import HttpPortal, cloud_event, registration
 from system import wait_until
 from workspace import Workspace
+
+import mailbox_reader
 
 
 def invite(inviter, place, email, role):
@@ -51,6 +54,31 @@ def check_sides(exams):
     assert workspace.add("auditor").get("/staff/network/today").status == 404
 
 
+def check_mistaken_reader(exams):
+    """An invitation stays unanswered.  Each step of the clock lands at night, when no daily email is due."""
+    workspace = Workspace(exams)
+    chief = workspace.add("chief-reader", "network", email="cleo@office.example")
+    chief.get("/staff/network/readers/invite").submit(
+        "Send the invitation", name="Mo Mistake", email="mo@example.org", qualified="MHM_P")
+    exams.wait_quiet()
+
+    def subjects():
+        return [letter.subject for letter in mailbox_reader.letters(exams.state) if "Your list at" in letter.text and chief.email in letter.to]
+
+    hour = int(time.time() + exams.doors.ctl("clock", "show")["offset_ms"] / 1000) // 3600 % 24
+    exams.advance(f"{9 * 24 + 2 - hour}h")
+    wait_until("the missed email", lambda: subjects() == ["Something new waits for you"])
+    exams.advance("6d")
+    assert len(subjects()) == 1
+    exams.advance("4d")
+    wait_until("the reminder", lambda: "Exam work still waits for you" in subjects())
+
+    sam = workspace.add("operations", email="sol@office.example")
+    assert "end their reading" in invite(sam, "ops", "mo@example.org", "registrar").text
+    chief.get("/staff/network/readers").follow("Mo Mistake").follow("End their reading").submit("End")
+    assert "We are emailing" in invite(sam, "ops", "mo@example.org", "registrar").text
+
+
 def check_vendor(exams):
     case = exams.cases[0]
     for portal, association in (("vendor", ASSOCIATION), ("elsewhere", "VAIMH")):
@@ -83,3 +111,4 @@ def check_vendor(exams):
 with ExamInstallation(readers=1) as installation:
     check_sides(installation)
     check_vendor(installation)
+    check_mistaken_reader(installation)

@@ -30,6 +30,7 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
     wf_put_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
     /* A date is a smaller number than any time, so near deadlines come before the longest wait. */
     wf_put_number(line, "rank", todo->has_ended ? 0 : is_soon ? todo->due : since);
+    wf_put_flag(line, "is_due", !todo->has_ended && (!has_due || todo->due < page->today));
     wf_put_flag(line, "is_late",
                 todo->has_ended || is_soon || page->web.now - since >= LONG_DAYS * WF_DAY);
     if (todo->has_ended)
@@ -169,10 +170,14 @@ struct today_lines today_gather(struct page *page)
     struct today_lines lines = {page_keep(page, json_array()), page_keep(page, json_array()), true};
     for (size_t area = 0; staff_areas[area]; area++) {
         enum staff_role role = page->role;
+        size_t first = json_array_size(visit_of(page)->run.todos);
         page->role = role_for(page, staff_areas[area]);
         if (staff_areas[area]->today && page->role && !read_area(page, area))
             lines.is_whole = false;
         page->role = role;
+        for (json_t *line; (line = json_array_get(visit_of(page)->run.todos, first)); first++)
+            wf_put_flag(line, "reminds",
+                        staff_areas[area]->exam_roles && wf_flag_in(line, "is_due"));
     }
     const json_t *all = staff_sorted(page, visit_of(page)->run.todos, "rank");
     for (size_t i = 0; i < json_array_size(all); i++) {

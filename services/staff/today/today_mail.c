@@ -10,13 +10,21 @@ enum {
     WORKING_DAYS = 5
 };
 
-static bool is_working_time(const struct page *page)
+static wf_time hour_of(const struct page *page, wf_date day, int hour)
 {
-    wf_time midnight = page->policy ? wf_policy_midnight(page->book, page->policy, page->today)
-                                    : wf_time_from_utc_date(page->today);
-    wf_time hour = (page->web.now - midnight) / WF_HOUR;
-    return (page->today + EPOCH_WEEKDAY) % 7 < WORKING_DAYS && hour >= FIRST_HOUR &&
-           hour <= LAST_HOUR;
+    return hour * WF_HOUR + (page->policy ? wf_policy_midnight(page->book, page->policy, day)
+                                          : wf_time_from_utc_date(day));
+}
+
+/* The last working day that has begun; WF_NO_DATE if it is over and its last hour had a round. */
+static wf_date day_to_tell(struct page *page)
+{
+    wf_date day = page->today;
+    while ((day + EPOCH_WEEKDAY) % 7 >= WORKING_DAYS ||
+           page->web.now < hour_of(page, day, FIRST_HOUR))
+        day--;
+    bool was_missed = visit_of(page)->server->told_before < hour_of(page, day, LAST_HOUR);
+    return was_missed || page->web.now < hour_of(page, day, LAST_HOUR + 1) ? day : WF_NO_DATE;
 }
 
 static void tell_member(struct page *page)
@@ -24,11 +32,14 @@ static void tell_member(struct page *page)
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     uint32_t numbers[LINES_MOST];
     char day[WF_DATE_TEXT];
-    if ((!page->policy && strcmp(page->association, STAFF_NETWORK) != 0) || !is_working_time(page))
+    if (!page->policy && strcmp(page->association, STAFF_NETWORK) != 0)
+        return;
+    wf_date due = day_to_tell(page);
+    if (due == WF_NO_DATE)
         return;
     page->role = STAFF_COORDINATOR;
     const json_t *account = page->me = staff_ask_account(page, json_object());
-    if (!account || wf_number_in(account, "toldOn") >= page->today ||
+    if (!account || wf_number_in(account, "toldOn") >= due ||
         wf_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
         return;
     unsigned roles = staff_roles_here(page) & STAFF_WITH_TODAY;
@@ -39,6 +50,8 @@ static void tell_member(struct page *page)
     /* The newest lines are last. */
     for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MOST;)
         numbers[act.n_lines++] = (uint32_t)wf_number_in(json_array_get(lines.open, i), "line");
+    for (size_t i = 0; i < json_array_size(lines.open); i++)
+        act.is_reminder |= wf_flag_in(json_array_get(lines.open, i), "reminds");
     wf_date_format(page->today, day);
     act.kind = ACCOUNT_ACT(TELL_WAITING);
     act.association = (char *)page->association;
@@ -82,15 +95,22 @@ static void begin(struct staff_server *server, page_f *work, const char *associa
 /* One at a time, so that people at work do not notice. */
 void staff_daily_turn(struct staff_server *server)
 {
-    wf_time hour = wf_worker_now(server->site.worker) / WF_HOUR;
+    wf_time now = wf_worker_now(server->site.worker);
     while (json_array_size(server->to_tell) && !is_at_it(server)) {
         const json_t *next = json_array_get(server->to_tell, 0);
         begin(server, tell_member, wf_text_in(next, "association"), wf_text_in(next, "account"));
         json_array_remove(server->to_tell, 0);
     }
-    if (hour == server->told_hour || is_at_it(server))
+    if (!server->told_at) /* at the start, the owners may not be there yet */
+        server->told_at = now;
+    wf_time hours = now / WF_HOUR - server->told_at / WF_HOUR;
+    if ((!hours && (!server->retell_at || now < server->retell_at)) || is_at_it(server))
         return;
-    if (server->told_hour) /* at the start, the owners may not be there yet */
-        begin(server, list_members, STAFF_OPS, "");
-    server->told_hour = hour;
+    if (hours) {
+        server->told_before = server->retell_at ? server->told_before : server->told_at;
+        server->told_at = now;
+    }
+    /* After a gap, the owners' timers may still be catching up. */
+    server->retell_at = hours > 1 ? now + 10 * WF_SECOND : 0;
+    begin(server, list_members, STAFF_OPS, "");
 }

@@ -38,6 +38,14 @@ bool reader_address_is_registrars(GHashTable *team, const char *email)
     return false;
 }
 
+/* An invited reader gets papers only once they have answered.  Of anyone else, even a refusal must not say whether they had any. */
+static const char *why_no_registrar(const struct reader_state *reader)
+{
+    if (!reader->invited_at || reader->answered_at)
+        return TEXT_READER_NO_REGISTRAR;
+    return reader->has_ended ? NULL : TEXT_READER_END_FIRST;
+}
+
 int reader_admit_registrar(struct intake *intake, const char *account, const char *email,
                            const char *person, struct wf_error *error)
 {
@@ -48,10 +56,11 @@ int reader_admit_registrar(struct intake *intake, const char *account, const cha
     const struct account_member *member = g_hash_table_lookup(team, account);
     for (guint i = 0; i < roll->len; i++) {
         const struct reader_entry *entry = roll->pdata[i];
-        if (entry->state.state == READER_KNOWN && !entry->state.redacts &&
+        const char *why = why_no_registrar(&entry->state);
+        if (why && entry->state.state == READER_KNOWN && !entry->state.redacts &&
             (reader_has_address(entry, email) || strcmp(entry->state.person, person) == 0 ||
              (member && reader_is_account_of(member, &entry->card))))
-            return wf_fail(error, WF_INVALID, "%s", TEXT_READER_NO_REGISTRAR);
+            return wf_fail(error, WF_INVALID, "%s", why);
     }
     return 0;
 }

@@ -568,6 +568,8 @@ static bool was_told(const struct work *work, uint32_t line)
     return false;
 }
 
+enum { REMINDER_DAYS = 7 };
+
 static struct wf_verdict rule_tell_waiting(struct work *work)
 {
     const struct account_event *event = work->event;
@@ -576,7 +578,9 @@ static struct wf_verdict rule_tell_waiting(struct work *work)
     int32_t news = 0;
     for (int32_t i = 0; i < event->line_count; i++)
         news += !was_told(work, event->lines[i]);
-    if (!grant || !news || grant->told_on >= event->day || after->mails_off & STAFF_MAIL_WAITING)
+    if (!grant || grant->told_on >= event->day || after->mails_off & STAFF_MAIL_WAITING)
+        return wf_ignored();
+    if (!news && !(event->is_reminder && grant->told_on + REMINDER_DAYS <= event->day))
         return wf_ignored();
     grant->told_on = event->day;
     forget_marks_here(work, after->told, &after->told_count);

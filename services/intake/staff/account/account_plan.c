@@ -72,6 +72,10 @@ static void write_to_account(struct outcome_plan *outcomes, const struct account
                                     .association = after->grants[0].association});
         break;
     case ACCOUNT_MAIL_WAITING:
+        if (!effects->new_lines) {
+            send_letter(outcomes, event, (struct letter){.name = "staff-still-waiting"});
+            break;
+        }
         send_letter(
             outcomes, event,
             (struct letter){
