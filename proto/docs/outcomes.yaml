@@ -75,7 +75,7 @@ groups:
     exam.sitting.recorded: {does: The exam is scheduled.}
     exam.part.recorded: {does: The result of part one is on record.}
     exam.review.started: {does: The essays are being scored.}
-    exam.result.released: {does: An exam or appeal has its result., shape: ExamResult}
+    exam.result.released: {does: An exam or appeal has its result. It comes again if a new reading raises the score., shape: ExamResult}
     exam.retake.accepted: {does: The retake is allowed. Send `exam.scheduled` for that day.}
     exam.appeal.started:
       does: An appeal is under way.

@@ -177,7 +177,7 @@ def only_a_blind_sheet_stands(office):
 
 
 def readers_come_to_know_the_writer(office, pair):
-    """The lower scores pass the release gate only if it still counts the round before them."""
+    """The lower scores pass the release gate as they are, and the examinee keeps the result that they have."""
     for seat, button in zip(pair, ("Let the scores stand", "Have it scored again")):
         seat.reads("I now know who wrote")
         assert "the exam office decides" in seat.desk.act(seat.code, "known", known="know").text
@@ -185,7 +185,9 @@ def readers_come_to_know_the_writer(office, pair):
         showing(office.chief, office.paper, "they know who wrote this paper")
         office.press(button)
     only_a_blind_sheet_stands(office)
-    assert office.result(3) == 2000
+    assert office.result(3) == 1600
+    office.exams.wait_quiet()
+    assert len(office.exams.told("exam.result.released")) == 2
     assert not [letter for seat in pair for letter in office.exams.mails(seat.reader) if "correction" in letter.subject]
 
 

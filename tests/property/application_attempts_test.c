@@ -19,6 +19,8 @@ static const struct application_state *const state = &script.state;
 static const struct application_exam *const exam = &script.state.exam;
 /* The passes that were entered and not taken back, by the number in the exam's ID.  0 is for those from elsewhere. */
 static int32_t ledger[STEPS + 2];
+/* By the same number: the examinee has had a result of its essays. */
+static bool is_out[STEPS + 2];
 static int sittings, readings;
 static bool is_result_promised, is_answer_promised;
 
@@ -31,6 +33,11 @@ static bool is_result_promised, is_answer_promised;
 static int roll(int sides)
 {
     return g_rand_int_range(dice, 0, sides);
+}
+
+static int number_of(const char *id)
+{
+    return atoi(id + strcspn(id, "0123456789"));
 }
 
 static bool mailed(enum application_mail_id mail)
@@ -59,6 +66,8 @@ static void read_letter(const struct application_effect *effect)
     const char *next = json_string_value(json_object_get(words, "next")),
                *offer = json_string_value(json_object_get(words, "appeal"));
     enum application_mail_id mail = effect->mail;
+    if (mail == APPLICATION_MAIL_EXAM_FEEDBACK && !effect->attempt)
+        is_out[number_of(exam->paper)] = true;
     if (mail == APPLICATION_MAIL_EXAM_COUNTED || (next && strstr(next, "we will email")))
         is_result_promised = true;
     else if ((mail == APPLICATION_MAIL_EXAM_FEEDBACK && !effect->attempt) ||
@@ -131,6 +140,10 @@ G_GNUC_PRINTF(1, 2) static bool play(const char *format, ...)
               (text[0] == 'S' && mailed(APPLICATION_MAIL_EXAM_CORRECTED)),
           "a revocation without staff, or in silence");
     HOLDS(!exam->hold || !exam_is_finished(exam), "a held result got out");
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        if (!(attempt_parts_open(&state->attempts.list[i]) & EXAM_TWO))
+            is_out[number_of(state->attempts.list[i].essays)] = true;
+    }
     assert_promises();
     assert_dates(&was, &were);
     return true;
@@ -145,7 +158,7 @@ static const char *day(wf_date date)
 
 static int32_t *line_of(const char *id)
 {
-    return &ledger[atoi(id + strcspn(id, "0123456789"))];
+    return &ledger[number_of(id)];
 }
 
 static void score(const char *id, bool passes)
@@ -155,12 +168,38 @@ static void score(const char *id, bool passes)
         *line |= EXAM_ONE;
 }
 
+/* The registrar's row of that sitting.  Empty: it has no essays of its own. */
+static struct application_attempt row_of(int number)
+{
+    struct application_attempt row = {0};
+    if (number_of(exam->id) == number && exam_parts_in(exam) & EXAM_TWO)
+        application_sum_up_attempt(exam, &row);
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        if (number_of(state->attempts.list[i].essays) == number)
+            row = state->attempts.list[i];
+    }
+    return row;
+}
+
 static void read_essays(const char *id, bool passes)
 {
-    int32_t *line = line_of(id);
-    passes |= (*line & EXAM_TWO) != 0;
-    if (play("result %s %s %d", id, passes ? "pass" : "fail", ++readings) && passes)
-        *line |= EXAM_TWO;
+    int number = number_of(id), points = (passes ? 1600 : 1100) + 100 * roll(5);
+    struct application_attempt was = row_of(number);
+    bool was_out = is_out[number] &= was.part_two != EXAM_OPEN || !was.number;
+    if (!play("result %s %s %d %d", id, passes ? "pass" : "fail", ++readings, points))
+        return;
+    ledger[number] = (ledger[number] & (was_out ? EXAM_BOTH : EXAM_ONE)) | (passes ? EXAM_TWO : 0);
+    struct application_attempt row = row_of(number);
+    if (!row.number || !was.number)
+        return;
+    HOLDS(was_out || row.score_hundredths == points, "an unsent result outlasts a new reading");
+    HOLDS(!was_out || (row.score_hundredths >= was.score_hundredths &&
+                       (row.part_two == EXAM_PASSED || was.part_two != EXAM_PASSED)),
+          "a result that went out is lowered");
+    if (row.result_on && row.score_hundredths != was.score_hundredths)
+        HOLDS(row.result_on == wf_time_to_utc_date(script.now) &&
+                  mailed(APPLICATION_MAIL_EXAM_FEEDBACK),
+              "a changed score is not sent");
 }
 
 static void go_to(wf_date date)
@@ -290,6 +329,7 @@ START_TEST(no_act_leads_to_a_dead_end)
         g_rand_set_seed(dice, seed);
         g_string_printf(trace, "seed %u: ", seed);
         memset(ledger, 0, sizeof ledger);
+        memset(is_out, 0, sizeof is_out);
         sittings = 1, readings = 0;
         is_result_promised = is_answer_promised = false;
         application_script_reset(&script);

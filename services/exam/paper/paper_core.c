@@ -972,13 +972,15 @@ static struct wf_verdict rule_appeal(const struct paper_turn *turn)
     return appeal(turn, turn->event->rescore);
 }
 
-/* A slip in a released result is put right as an appeal would do it. */
+/* Unlike an appeal, this drops the earlier result.  Only intake knows whether it has gone out, and then keeps it. */
 static struct wf_verdict rule_rescore(const struct paper_turn *turn)
 {
     const struct paper_seat *seat = sender_of(turn);
+    if (!seat || !seat->told_late || seat->round != turn->after->round)
+        return wf_ignored();
     turn->after->rereading = true;
-    return seat && seat->told_late && seat->round == turn->after->round ? appeal(turn, true)
-                                                                        : wf_ignored();
+    turn->after->result = (struct paper_result){0};
+    return appeal(turn, true);
 }
 
 /* A reader has at most one seat of a paper (E2).  SPEC 6.10. */

@@ -135,9 +135,10 @@ static json_t *voted_json(const Endorse__V1__CommitteeVoted *from)
                      from->seal->operator_, "quorum", (int)from->checked->quorum);
 }
 
-static json_t *appealed_json(bool rescore)
+static json_t *appealed_json(bool rescore, bool by_office)
 {
-    return json_pack("{s:s s:s}", "type", "appealed", "kind", rescore ? "rescore" : "clerical");
+    return json_pack("{s:s s:s s:b}", "type", "appealed", "kind", rescore ? "rescore" : "clerical",
+                     "by_office", by_office);
 }
 
 /* NULL: nothing that the result depends on. */
@@ -150,12 +151,13 @@ static json_t *event_json(enum wf_message message, const ProtobufCMessage *paylo
         return plain("voided");
     case WF_MESSAGE_PAPER_APPEALED: {
         const Endorse__V1__PaperAppealed *from = (const void *)payload;
-        return appealed_json(from->kind == ENDORSE__V1__APPEAL_KIND__APPEAL_RESCORE);
+        return appealed_json(from->kind == ENDORSE__V1__APPEAL_KIND__APPEAL_RESCORE, false);
     }
     case WF_MESSAGE_SEAT_TOLD: {
         const Endorse__V1__SeatTold *from = (const void *)payload;
-        return from->kind == ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_RESCORE ? appealed_json(true)
-                                                                            : NULL;
+        return from->kind == ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_RESCORE
+                   ? appealed_json(true, true)
+                   : NULL;
     }
     case WF_MESSAGE_COMMITTEE_CALLED:
         return ((const Endorse__V1__CommitteeCalled *)payload)->rereads ? plain("reread") : NULL;

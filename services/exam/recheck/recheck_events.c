@@ -103,6 +103,7 @@ static bool take_paper_event(const json_t *event, bool is_first, struct recheck_
     }
     if (strcmp(type, "appealed") == 0) {
         round->is_appealed = true;
+        round->is_dropped = json_is_true(json_object_get(event, "by_office"));
         round->appealed_at = time_of(event);
         return take_appeal(event, exam);
     }

@@ -45,7 +45,7 @@ struct recheck_seat {
 
 struct recheck_round {
     bool has_split, is_appealed;
-    bool is_reread;
+    bool is_reread, is_dropped;
     json_int_t appealed_at; /* the last time */
     struct recheck_points split, proposed;
     const char *voters[RECHECK_VOTERS]; /* for what is proposed; borrowed from the input */

@@ -235,6 +235,8 @@ struct recheck_result recheck_rules(const struct recheck_exam *exam)
     struct recheck_result standing = {.path = "incomplete"}, last = standing;
     for (size_t i = 0; i < exam->round_count; i++) {
         last = of_round(&exam->pack, &exam->rounds[i]);
+        if (exam->rounds[i].is_dropped)
+            standing.exists = last.exists = false;
         if (!last.exists)
             continue;
         if (standing.exists && exam->pack.never_lower && last.score < standing.score) {

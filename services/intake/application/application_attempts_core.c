@@ -99,6 +99,7 @@ static void restore_essays(const struct application_state *state, struct applica
     exam->most = last->most;
     exam->appeals = last->appeals;
     exam->appealed_on = last->is_appealed ? last->appealed_on : 0;
+    exam->is_two_untold = last->untold & EXAM_NEWS_FIRST;
     exam->is_doubted = last->is_doubted;
     application_recall_feedback(state, exam);
 }

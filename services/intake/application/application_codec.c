@@ -149,6 +149,7 @@ static const struct record_member exam[] = {
     RECORD(32, INT, application_exam, lost_resolutions),
     RECORD(33, INT, application_exam, spared),
     RECORD(34, BOOL, application_exam, was_absent),
+    RECORD(35, BOOL, application_exam, is_two_untold),
 };
 static const struct record_member attempt[] = {
     RECORD(1, INT, application_attempt, number),

@@ -160,6 +160,7 @@ struct application_exam {
     int32_t missed;            /* the parts for which the examinee was absent */
     int32_t hold;              /* enum exam_hold */
     bool is_one_untold;        /* part one came during the hold */
+    bool is_two_untold;        /* no result of these essays has gone out yet */
     bool is_paper_gone;        /* the application was closed for a while, which destroyed it */
     bool are_essays_lost;      /* and they must come again */
     bool is_doubted;           /* a reader's request, or the new reading that it led to, is open */
@@ -174,7 +175,12 @@ struct application_exam {
     wf_date appealed_on; /* of the appeal that has no answer yet */
 };
 /* Bits for what a letter says of a later reading.  Stored: never change a number. */
-enum exam_news { EXAM_NEWS_APPEAL = 1, EXAM_NEWS_PASS = 2, EXAM_NEWS_FIRST = 4 };
+enum exam_news {
+    EXAM_NEWS_APPEAL = 1,
+    EXAM_NEWS_PASS = 2,
+    EXAM_NEWS_FIRST = 4,
+    EXAM_NEWS_SCORE = 8
+};
 /* What lists and reports keep of an attempt. */
 struct application_attempt {
     int32_t number, parts, part_one, part_two, correct, items, score_hundredths, most, appeals;

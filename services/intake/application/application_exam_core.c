@@ -47,7 +47,7 @@ static void forget_scores(struct application_exam *exam)
 {
     exam->appeals = exam->appealed_on = 0;
     exam->resolution = exam->lost_resolutions = 0;
-    exam->is_doubted = exam->are_essays_lost = false;
+    exam->is_doubted = exam->is_two_untold = exam->are_essays_lost = false;
     exam->resolved_on = WF_NO_DATE;
     exam->criterion_count = exam->comment_count = 0;
     memset(exam->criteria, 0, sizeof exam->criteria);
@@ -227,6 +227,7 @@ static void date_result(struct application_work *work)
 
 static void tell_result(struct application_work *work)
 {
+    work->after->exam.is_two_untold = false;
     application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
     application_mail(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work));
 }
@@ -319,6 +320,17 @@ static bool awaits_answer(const struct application_attempt *attempt)
     return attempt->is_appealed || attempt->untold & EXAM_NEWS_APPEAL;
 }
 
+/* Says why a result comes again, unless this step has done so. */
+static void explain_reading(struct application_work *work, int32_t part_two)
+{
+    for (int32_t i = 0; i < work->effects->count; i++) {
+        const struct application_effect *effect = &work->effects->list[i];
+        if (effect->kind == APPLICATION_MAIL && effect->mail == APPLICATION_MAIL_EXAM_RESCORED)
+            return;
+    }
+    application_mail_reading(work, part_two == EXAM_PASSED ? EXAM_NEWS_PASS : 0, WF_NO_DATE);
+}
+
 /* Whichever rule gave an earlier attempt a new result, it is dated and goes out like any other. */
 static void release_earlier(struct application_work *work, int32_t earlier)
 {
@@ -332,15 +344,33 @@ static void release_earlier(struct application_work *work, int32_t earlier)
     const struct application_attempt *was = &work->before->attempts.list[place - 1];
     bool gains = attempt->parts & attempt_passes(attempt) & ~attempt_passes(was);
     bool is_answer = awaits_answer(was) && !awaits_answer(attempt);
-    if (gains || attempt_parts_open(was) || attempt_parts_in(attempt) != attempt_parts_in(was))
+    bool is_rescored =
+        attempt->score_hundredths > was->score_hundredths || was->untold & EXAM_NEWS_SCORE;
+    attempt->untold &= ~EXAM_NEWS_SCORE;
+    if (is_rescored && after->state != APPLICATION_EXAM_ELIGIBLE &&
+        after->state != APPLICATION_ENDORSED) {
+        attempt->untold |= EXAM_NEWS_SCORE; /* it goes out when the application is reopened */
+        attempt->result_on = 0;
+        return;
+    }
+    if (is_rescored || gains || attempt_parts_open(was) ||
+        attempt_parts_in(attempt) != attempt_parts_in(was))
         attempt->result_on = application_today(work);
     else if (!is_answer)
         return;
-    /* A pass that changed a finished exam has gone out with that exam's result. */
-    if (after->state != APPLICATION_EXAM_ELIGIBLE || after->exam.step == EXAM_OVER ||
-        (gains && after->exam.step == EXAM_FAILED) ||
-        (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED))
+    /* What changed a finished exam has gone out with that exam's result. */
+    if (is_rescored) {
+        const char *paper = attempt->paper[0] ? attempt->paper : attempt->essays;
+        if (exam_is_finished(&after->exam) && after->exam.resolution &&
+            strcmp(after->exam.paper, paper) == 0)
+            return;
+        if (!is_answer && !attempt_parts_open(was))
+            explain_reading(work, attempt->part_two);
+    } else if (after->state != APPLICATION_EXAM_ELIGIBLE || after->exam.step == EXAM_OVER ||
+               (gains && after->exam.step == EXAM_FAILED) ||
+               (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED)) {
         return;
+    }
     application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
     application_mail_about(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
                            is_answer ? EXAM_NEWS_APPEAL : 0);
@@ -784,7 +814,7 @@ static enum application_reason_id may_hand_in(const struct application_work *wor
         return APPLICATION_REASON_EXAM_UNKNOWN;
     if (application_is_ahead(work, exam->sitting_on))
         return APPLICATION_REASON_DATE_AHEAD;
-    if (exam->part_two == EXAM_PASSED && !exam->hold)
+    if (exam->part_two == EXAM_PASSED && !exam->hold && !exam->are_essays_lost)
         return APPLICATION_REASON_PART_PASSED;
     if ((exam->part_two != EXAM_OPEN || exam->paper[0]) && !exam->are_essays_lost)
         return APPLICATION_REASON_ESSAY_TWICE;
@@ -951,7 +981,7 @@ static void tell_carried(struct application_work *work, wf_date called_off)
 static void settle_essays(struct application_work *work, struct application_attempt *attempt)
 {
     const struct application_exam *exam = &work->after->exam;
-    int32_t news = attempt->untold;
+    int32_t news = attempt->untold & ~EXAM_NEWS_SCORE;
     bool passed = attempt->paper[0] && attempt->part_two == EXAM_PASSED;
     bool carries = passed && (exam->part_two != EXAM_PASSED || (news && exam_is_under_way(exam)));
     if (news & EXAM_NEWS_FIRST && attempt->is_doubted)
@@ -991,7 +1021,7 @@ static void settle(struct application_work *work)
         leave_time_to_retake(work);
 }
 
-/* Each paper keeps its own results from falling.  Only the application knows those of a destroyed one. */
+/* A result that has gone out never falls.  Any other gives way to the next. */
 static bool take_result(struct application_work *work, struct application_exam *exam)
 {
     const struct application_paper_result *result = &work->event->is.paper_result;
@@ -1003,12 +1033,19 @@ static bool take_result(struct application_work *work, struct application_exam *
         exam->is_doubted = result->is_doubted;
     if (!result->resolution)
         return true;
+    if (!exam->resolution)
+        exam->is_two_untold = !is_of_old(work);
+    bool is_out = exam->resolution && !exam->is_two_untold;
     exam->resolution = exam->lost_resolutions + result->resolution;
     exam->appealed_on = 0;
     exam->resolved_on = application_today(work);
-    exam->part_two = result->passed ? EXAM_PASSED : EXAM_NOT_PASSED;
-    if (exam->lost_resolutions && result->score_hundredths < exam->score_hundredths)
+    if (result->passed || !is_out)
+        exam->part_two = result->passed ? EXAM_PASSED : EXAM_NOT_PASSED;
+    if (is_out && result->score_hundredths < exam->score_hundredths)
         return true;
+    if (exam_is_finished(exam) && result->score_hundredths != exam->score_hundredths &&
+        !is_of_old(work))
+        exam->result_on = application_today(work);
     exam->score_hundredths = result->score_hundredths;
     exam->most = result->most;
     EXAM_COPY_FEEDBACK(exam, result);
@@ -1028,8 +1065,9 @@ static const struct application_attempt *take_earlier_result(struct application_
             attempt->is_doubted = result->is_doubted;
         if (!result->resolution)
             return attempt;
-        if (attempt->part_two == EXAM_OPEN) {
-            attempt->untold |= EXAM_NEWS_FIRST;
+        if (attempt_parts_open(attempt) & EXAM_TWO) {
+            attempt->untold = EXAM_NEWS_FIRST;
+            attempt->score_hundredths = 0;
             attempt->part_two = EXAM_NOT_PASSED;
             attempt->most = result->most;
         }
@@ -1060,19 +1098,20 @@ static void tell_later_result(struct application_work *work)
     bool is_appeal = was->appealed_on || exam_is_appealed(was) || !was->is_doubted;
     bool passes = exam->part_two == EXAM_PASSED && was->part_two != EXAM_PASSED;
     int32_t news = (is_appeal ? EXAM_NEWS_APPEAL : 0) | (passes ? EXAM_NEWS_PASS : 0);
-    if (exam->step != EXAM_FAILED) {
+    if (!exam_is_finished(exam)) {
         bool is_carried = !(exam_parts_in(was) & EXAM_TWO);
         if (news && (is_carried || was->appealed_on) && !is_of_old(work))
             application_mail_reading(work, news, WF_NO_DATE);
-    } else if (news) {
+    } else if (news && exam->step == EXAM_FAILED) {
         wf_date called_off = passes && !is_of_old(work) ? drop_request(exam, EXAM_TWO) : WF_NO_DATE;
         if (passes)
             date_result(work);
         if (!is_appeal || called_off != WF_NO_DATE)
             application_mail_reading(work, news, called_off);
         announce_again(work);
-    } else if (exam->score_hundredths != was->score_hundredths) {
-        application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
+    } else if (exam->score_hundredths != was->score_hundredths && !is_of_old(work)) {
+        explain_reading(work, exam->part_two);
+        tell_result(work);
     }
 }
 
@@ -1093,7 +1132,7 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
     /* Only in a sandbox does a result have an actor: the portal, in place of the readers. */
     if (work->event->meta.actor[0])
         application_push(work, APPLICATION_PAPER_END);
-    if (is_open && exam->step != EXAM_OVER && exam->resolution > work->before->exam.resolution)
+    if (exam->resolution > work->before->exam.resolution)
         tell_later_result(work);
     if (after->state == APPLICATION_EXPIRED && earlier && earlier->untold & EXAM_NEWS_PASS &&
         !after->has_died && !after->ratings_removed_on)
@@ -1119,7 +1158,7 @@ void application_resume_exam(struct application_work *work)
         return;
     if (exam_is_appealed(exam) && !exam->appealed_on)
         exam->appealed_on = application_today(work);
-    exam->is_doubted &= exam->part_two == EXAM_NOT_PASSED;
+    exam->is_doubted &= exam->part_two == EXAM_NOT_PASSED || exam->is_two_untold;
     exam->is_paper_gone = exam->paper[0];
     exam->are_essays_lost |= was_unscored || exam_is_unsettled(exam);
     for (int32_t i = 0; i < work->after->attempts.count; i++) {

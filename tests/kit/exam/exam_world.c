@@ -193,6 +193,8 @@ static void after_paper(struct exam_world *world, int at, const struct paper_eve
         need(world, at);
     world->committees += done->waiting && paper->state == PAPER_COMMITTEE;
     world->certificates += event->lacking[0] != '\0';
+    if (event->kind == PAPER_EVENT_RESCORE && paper->earlier.decided)
+        world->broken = "a result outlasts the office's new reading";
     if (done->released) {
         world->released++;
         world->thirds += paper->result.path == ADJUDICATE_PATH_THIRD;

@@ -25,9 +25,10 @@ static json_t *paper_event_json(const struct paper_event *event)
     bool rescores = event->rescore || event->kind == PAPER_EVENT_RESCORE;
     if (!types[event->kind] || (event->kind == PAPER_EVENT_CALLED && !rescores))
         return NULL;
-    return json_pack("{s:s s:s s:o* s:s s:i}", "type", types[event->kind], "kind",
-                     rescores ? "rescore" : "clerical", "scores", scores_json(&event->scores),
-                     "member", event->by.id, "quorum", (int)event->quorum);
+    return json_pack("{s:s s:b s:s s:o* s:s s:i}", "type", types[event->kind], "by_office",
+                     event->kind == PAPER_EVENT_RESCORE, "kind", rescores ? "rescore" : "clerical",
+                     "scores", scores_json(&event->scores), "member", event->by.id, "quorum",
+                     (int)event->quorum);
 }
 
 static json_t *seat_event_json(const struct seat_event *event)

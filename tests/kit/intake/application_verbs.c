@@ -368,7 +368,7 @@ static void verb_result(const struct words *words, struct application_event *eve
     result->passed = strcmp(word_or(words, 2, "pass"), "pass") == 0;
     result->resolution = (uint32_t)atoi(word_or(words, 3, "1"));
     result->is_doubted = strcmp(word_or(words, 2, ""), "doubted") == 0;
-    result->score_hundredths = result->passed ? 1700 : 1450;
+    result->score_hundredths = atoi(word_or(words, 4, result->passed ? "1700" : "1450"));
     result->most = 20;
     if (strcmp(word_or(words, 2, ""), "itemized") == 0)
         result->criteria[result->criterion_count++] =
