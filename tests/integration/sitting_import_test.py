@@ -147,7 +147,7 @@ def check_report(exams, registrar, network, stranger):
         wait_until("the results", lambda: len(exams.told("exam.result.released")) == numbers.stop)
         return registrar.get(f"/staff/{ASSOCIATION}/exam-report?sitting={DAY}")
 
-    says(score(range(9)), "once a group of ten", "wait for their result: 3")
+    says(score(range(9)), "once a group of ten", "wait for their result, or for that of an appeal: 3")
     agreement = "The relationship at the center 10 90% to 100% 90% to 100% Thinking 10 0% to 10% 90% to 100% Reflection 10 60% 90% to 100%"
     says(score(range(9, 10)), agreement)
     report = says(score(range(10, 12)), agreement)

@@ -113,6 +113,7 @@ def retakes_appeals_and_wrong_essays(office):
     page = says(page.follow("Enter an appeal").submit("Save the appeal", kind="APPEAL_RESCORE"), "has no result yet")
     office.mailed("We have your request for a retake", 2)
     office.mailed("We have your appeal", 2)
+    says(office.registrar.get(f"{BASE}/exam-report?sitting={office.sitting.rsplit('/', 1)[1]}"), "not final")
     says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "appealed, and waits", "asked for a retake on")
     says(page.follow("Correct part one").submit("Correct the score", correct="54", reason="Miscounted"),
          "Passed, 54 of 60", "Appeal being decided.", "They asked for a retake")

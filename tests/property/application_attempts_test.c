@@ -76,6 +76,8 @@ static void read_letter(const struct application_effect *effect)
         is_result_promised = false;
     if (mail == APPLICATION_MAIL_EXAM_APPEAL)
         is_answer_promised = true;
+    else if (json_object_get(words, "appeal-ended-on"))
+        is_answer_promised = exam_has_open_appeal(state);
     else if (offer)
         HOLDS(would_take_appeal(
                   effect->attempt ? state->attempts.list[effect->attempt - 1].id : exam->id, offer),
@@ -96,8 +98,7 @@ static void assert_promises(void)
         return;
     HOLDS(!is_answer_promised || state->state == APPLICATION_ENDORSED ||
               mailed(APPLICATION_MAIL_EXAM_FEEDBACK) || mailed(APPLICATION_MAIL_EXAM_RESCORED) ||
-              mailed(APPLICATION_MAIL_EXAM_CORRECTED) || mailed(APPLICATION_MAIL_EXAM_AMENDED) ||
-              exam_is_under_way(exam),
+              mailed(APPLICATION_MAIL_EXAM_AMENDED) || exam_is_under_way(exam),
           "an appeal ended in silence");
     is_answer_promised = false;
 }
@@ -196,6 +197,9 @@ static void read_essays(const char *id, bool passes)
     HOLDS(!was_out || (row.score_hundredths >= was.score_hundredths &&
                        (row.part_two == EXAM_PASSED || was.part_two != EXAM_PASSED)),
           "a result that went out is lowered");
+    HOLDS(!row.result_on || row.first_result_on, "a result has no first day");
+    HOLDS(!was.first_result_on || row.first_result_on == was.first_result_on,
+          "a later reading moves the first day");
     if (row.result_on && row.score_hundredths != was.score_hundredths)
         HOLDS(row.result_on == wf_time_to_utc_date(script.now) &&
                   mailed(APPLICATION_MAIL_EXAM_FEEDBACK),

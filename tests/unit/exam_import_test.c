@@ -243,6 +243,15 @@ START_TEST(the_record_is_heeded)
 }
 END_TEST
 
+START_TEST(the_absent_are_not_missing_and_namesakes_differ)
+{
+    wf_put_text(json_array_get(examinees, 0), "stage", "absent");
+    exam_files_add(&files, "APP-2.txt", wf_bytes_of(BOTH));
+    (void)try();
+    ck_assert_str_eq(wf_text_in(row_of("missing", 3), "where"), "Sam Twin (p5@example.org, APP-5)");
+}
+END_TEST
+
 START_TEST(a_text_on_record_for_someone_else_is_a_question)
 {
     char mark[WF_EXAM_MARK + 1];
@@ -323,6 +332,7 @@ int main(void)
     tcase_add_checked_fixture(imports, set_up, tear_down);
     tcase_set_timeout(imports, 30);
     tcase_add_loop_test(imports, a_file_is_read_or_asked_about, 0, G_N_ELEMENTS(cases));
+    tcase_add_test(imports, the_absent_are_not_missing_and_namesakes_differ);
     tcase_add_loop_test(imports, the_record_is_heeded, 0, G_N_ELEMENTS(records));
     tcase_add_test(imports, a_text_on_record_for_someone_else_is_a_question);
     tcase_add_test(imports, only_the_visible_body_of_a_document_is_read);

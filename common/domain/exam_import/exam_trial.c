@@ -11,7 +11,7 @@ static bool was_absent(const json_t *row, bool is_score)
     const char *stage = wf_text_in(row, "stage");
     if (wf_flag_in(row, "isEarlier"))
         return strcmp(wf_text_in(row, is_score ? "partOne" : "partTwo"), "open") != 0 &&
-               !wf_flag_in(row, "isLapsed");
+               !wf_flag_in(row, "isLapsed") && (is_score || strcmp(stage, "lost") != 0);
     return strcmp(stage, "absent") == 0 ||
            (wf_number_in(row, "unsatPart") == (is_score ? 1 : 2) && strcmp(stage, "lapsed") != 0);
 }
@@ -303,13 +303,18 @@ static void settle(struct exam_reading *reading, const struct examinee *examinee
     bool gets_essays = text && !examinee->is_asked_about &&
                        is_wanted(reading, examinee, text, false) &&
                        settle_essays(reading, examinee);
-    const char *const parts[] = {
-        wf_flag_in(examinee->row, "wantsOne") && !gets_score ? TEXT_EXAM_PART_ONE : "",
-        wf_flag_in(examinee->row, "wantsEssays") && !gets_essays ? TEXT_EXAM_ESSAYS : ""};
+    const char *const parts[] = {wf_flag_in(examinee->row, "wantsOne") && !gets_score &&
+                                         !was_absent(examinee->row, true)
+                                     ? TEXT_EXAM_PART_ONE
+                                     : "",
+                                 wf_flag_in(examinee->row, "wantsEssays") && !gets_essays &&
+                                         !was_absent(examinee->row, false)
+                                     ? TEXT_EXAM_ESSAYS
+                                     : ""};
     struct wf_buffer list = {0};
     wf_say_list(&list, parts, G_N_ELEMENTS(parts));
     if (list.length)
-        (void)exam_note(reading, "missing", examinee->name, wf_buffer_string(&list));
+        (void)exam_note(reading, "missing", examinee->label, wf_buffer_string(&list));
     wf_buffer_fini(&list);
 }
 

@@ -20,6 +20,7 @@ void application_sum_up_attempt(const struct application_exam *exam,
     attempt->sitting_on = exam->sitting_on;
     attempt->essays_on = exam->essays_on;
     attempt->result_on = exam->result_on;
+    attempt->first_result_on = exam->first_result_on;
     attempt->is_elsewhere = application_exam_is_recorded(exam);
     attempt->is_lapsed = exam_parts_lapsed(exam) != 0;
     memcpy(attempt->form, exam->form, sizeof attempt->form);
@@ -207,6 +208,7 @@ void application_restore_attempt(struct application_state *state)
     exam->missed = exam->parts & ~attempt_parts_in(last) & ~open;
     exam->sitting_on = last->sitting_on;
     exam->result_on = open ? 0 : last->result_on;
+    exam->first_result_on = open ? 0 : last->first_result_on;
     exam->essays_on = has_two ? last->essays_on : 0;
     memcpy(exam->id, last->id, sizeof exam->id);
     exam->step = !open ? EXAM_FAILED : exam_parts_in(exam) ? EXAM_SCORING : EXAM_SCHEDULED;

@@ -150,6 +150,7 @@ static const struct record_member exam[] = {
     RECORD(33, INT, application_exam, spared),
     RECORD(34, BOOL, application_exam, was_absent),
     RECORD(35, BOOL, application_exam, is_two_untold),
+    RECORD(36, INT, application_exam, first_result_on),
 };
 static const struct record_member attempt[] = {
     RECORD(1, INT, application_attempt, number),
@@ -178,6 +179,7 @@ static const struct record_member attempt[] = {
     RECORD(24, INT, application_attempt, spared),
     RECORD(25, INT, application_attempt, resolved_on),
     RECORD(26, INT, application_attempt, appealed_on),
+    RECORD(27, INT, application_attempt, first_result_on),
 };
 static const struct record_member absence[] = {
     RECORD(1, INT, application_absence, on),

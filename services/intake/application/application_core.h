@@ -168,11 +168,12 @@ struct application_exam {
     int32_t
         spared; /* the parts that left this attempt, since an earlier one passed them after all */
     bool was_absent; /* a part that arrived overruled an absence from the whole sitting */
-    /* These four are 0 where they do not apply. */
-    wf_date owed_on;     /* since when a part is missing */
-    wf_date ready_on;    /* since when a whole result is held */
-    wf_date result_on;   /* when the result that stands went out */
-    wf_date appealed_on; /* of the appeal that has no answer yet */
+    /* These five are 0 where they do not apply. */
+    wf_date owed_on;         /* since when a part is missing */
+    wf_date ready_on;        /* since when a whole result is held */
+    wf_date result_on;       /* when the result that stands went out */
+    wf_date first_result_on; /* no later reading moves it, only a part that is replaced or late */
+    wf_date appealed_on;     /* of the appeal that has no answer yet */
 };
 /* Bits for what a letter says of a later reading.  Stored: never change a number. */
 enum exam_news {
@@ -184,7 +185,7 @@ enum exam_news {
 /* What lists and reports keep of an attempt. */
 struct application_attempt {
     int32_t number, parts, part_one, part_two, correct, items, score_hundredths, most, appeals;
-    wf_date sitting_on, essays_on, result_on;
+    wf_date sitting_on, essays_on, result_on, first_result_on;
     bool is_elsewhere, is_lapsed;
     char form[EXAM_FORM + 1];
     char id[WF_ID_MAX + 1];

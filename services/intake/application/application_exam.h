@@ -200,5 +200,7 @@ int32_t application_align_attempts(struct application_state *state);
 
 /* With the bits of the parts, these say what the letter about a corrected earlier attempt tells.  Neither: taken back. */
 enum { EXAM_NOW_PASSED = 8, EXAM_NOW_NOT_PASSED = 16 };
+/* For that letter and the one about the current attempt: the essays that were taken back had an open appeal. */
+enum { EXAM_APPEAL_ENDS = 32 };
 
 #endif

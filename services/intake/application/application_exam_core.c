@@ -156,7 +156,7 @@ static void begin_attempt(struct application_work *work)
     if (exam->part_two == EXAM_OPEN || (!exam->id[0] && exam->paper[0] && !exam->resolution))
         forget_essays(exam);
     exam->parts = is_of_old(work) ? 0 : exam_parts_owed(exam);
-    exam->missed = exam->spared = exam->result_on = 0;
+    exam->missed = exam->spared = exam->result_on = exam->first_result_on = 0;
     exam->attempt++;
     exam->retake_on = WF_NO_DATE;
     exam->retake_parts = 0;
@@ -221,8 +221,13 @@ static void begin_waiting(struct application_work *work)
 
 static void date_result(struct application_work *work)
 {
-    if (!is_of_old(work))
-        work->after->exam.result_on = application_today(work);
+    struct application_exam *exam = &work->after->exam;
+    if (is_of_old(work))
+        return;
+    exam->result_on = application_today(work);
+    /* An attempt that an earlier release finished has no `parts`, and its first day is unknown. */
+    if (!exam->first_result_on && (exam->parts || !exam_is_finished(exam)))
+        exam->first_result_on = exam->result_on;
 }
 
 static void tell_result(struct application_work *work)
@@ -338,12 +343,14 @@ static void release_earlier(struct application_work *work, int32_t earlier)
     struct application_attempt *attempt = &work->after->attempts.list[earlier - 1];
     int32_t place = place_of(&work->before->attempts, attempt->id), first = work->effects->count;
     if (attempt_parts_open(attempt))
-        attempt->result_on = 0;
+        attempt->result_on = attempt->first_result_on = 0;
     if (!place || attempt_parts_open(attempt))
         return;
     const struct application_attempt *was = &work->before->attempts.list[place - 1];
     bool gains = attempt->parts & attempt_passes(attempt) & ~attempt_passes(was);
     bool is_answer = awaits_answer(was) && !awaits_answer(attempt);
+    bool has_new_part =
+        attempt_parts_open(was) || attempt_parts_in(attempt) != attempt_parts_in(was);
     bool is_rescored =
         attempt->score_hundredths > was->score_hundredths || was->untold & EXAM_NEWS_SCORE;
     attempt->untold &= ~EXAM_NEWS_SCORE;
@@ -353,8 +360,7 @@ static void release_earlier(struct application_work *work, int32_t earlier)
         attempt->result_on = 0;
         return;
     }
-    if (is_rescored || gains || attempt_parts_open(was) ||
-        attempt_parts_in(attempt) != attempt_parts_in(was))
+    if (is_rescored || gains || has_new_part)
         attempt->result_on = application_today(work);
     else if (!is_answer)
         return;
@@ -422,6 +428,7 @@ static void reopen_parts(struct application_work *work, int32_t parts)
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
     bool was_out = exam_is_finished(exam);
+    bool ends_appeal = parts & EXAM_TWO && (exam->appealed_on || exam_is_appealed(exam));
     take_endorsement_back(work);
     if (parts & EXAM_ONE) {
         exam->part_one = EXAM_OPEN;
@@ -436,6 +443,8 @@ static void reopen_parts(struct application_work *work, int32_t parts)
     }
     exam->missed &= ~parts;
     exam->retake_parts = exam->result_on = 0;
+    if (parts)
+        exam->first_result_on = 0;
     exam->step = exam_parts_in(exam) || is_of_old(work) ? EXAM_SCORING : EXAM_SCHEDULED;
     if (is_of_old(work))
         exam->retake_on = WF_NO_DATE;
@@ -445,7 +454,10 @@ static void reopen_parts(struct application_work *work, int32_t parts)
         after->due = application_end_of(work, application_today(work) + work->policy->held_days);
     else
         exam->owed_on = application_today(work);
-    if (was_out)
+    if (ends_appeal)
+        application_mail_about(work, APPLICATION_MAIL_EXAM_CORRECTED, application_today(work),
+                               EXAM_APPEAL_ENDS);
+    else if (was_out)
         application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, application_today(work));
 }
 
@@ -457,9 +469,11 @@ static void take_late(struct application_work *work, int32_t part)
 
 /* ---- correcting an earlier attempt ---- */
 
-static void tell_amended(struct application_work *work, const struct application_attempt *attempt,
+static void tell_amended(struct application_work *work, struct application_attempt *attempt,
                          int32_t news)
 {
+    if (news & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED))
+        attempt->first_result_on = application_today(work);
     application_mail_about(work, APPLICATION_MAIL_EXAM_AMENDED, attempt->sitting_on, news);
 }
 
@@ -520,8 +534,13 @@ static void end_earlier_essays(struct application_work *work, struct application
 static void reopen_earlier(struct application_work *work, struct application_attempt *attempt,
                            int32_t part)
 {
+    const struct application_state *after = work->after;
+    int32_t holder = application_essays_holder(&after->exam, &after->attempts,
+                                               (int32_t)(attempt - after->attempts.list) + 1);
+    bool ends_appeal =
+        part == EXAM_TWO && attempt->essays[0] && application_exam_at(after, holder).appealed_on;
     if (!(attempt_parts_open(attempt) & part))
-        tell_amended(work, attempt, part);
+        tell_amended(work, attempt, part | (ends_appeal ? EXAM_APPEAL_ENDS : 0));
     attempt->is_lapsed = false;
     *(part == EXAM_ONE ? &attempt->part_one : &attempt->part_two) = EXAM_OPEN;
     if (part == EXAM_ONE)

@@ -498,6 +498,8 @@ static void put_amended(struct draft *draft, const struct application_effect *ef
     bool has_result = effect->index & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED);
     put_day(draft, "sitting-on", effect->day);
     put_part_names(draft, has_result ? "part" : "taken-back", effect->index & EXAM_BOTH);
+    if (effect->index & EXAM_APPEAL_ENDS)
+        put_day(draft, "appeal-ended-on", draft->today);
     if (has_result)
         put(draft, "result", effect->index & EXAM_NOW_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED);
     if (exam->step == EXAM_SCHEDULED && exam->sitting_on >= draft->today) {
@@ -651,7 +653,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "corrected-on", effect->day);
         if (effect->mail == APPLICATION_MAIL_EXAM_CORRECTED)
             put_what_stands(draft, effect);
-        if (effect->index) /* 2: the endorsement rests on something else */
+        if (effect->index & EXAM_APPEAL_ENDS)
+            put_day(draft, "appeal-ended-on", draft->today);
+        else if (effect->index) /* 2: the endorsement rests on something else */
             put(draft, "revoked",
                 effect->index == 2                     ? TEXT_REVOKED_HELD
                 : state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER

@@ -290,7 +290,24 @@ static json_t *rows_json(const struct listing *listing)
     return slice.answer;
 }
 
-/* Adds the row to {count, holds, canHold, canMove, firstDue, firstReady, stages: {stage: count}}. */
+/* The day since which a slow row waits for its readers. */
+static wf_date waits_since(const struct row *row)
+{
+    const struct application_exam *exam = &row->kept->exam;
+    wf_date asked = row->is_earlier          ? row->attempt.appealed_on
+                    : exam_is_appealed(exam) ? MAX(exam->appealed_on, exam->resolved_on)
+                                             : exam->appealed_on;
+    return MAX(asked, MAX(row->attempt.essays_on, row->attempt.sitting_on));
+}
+
+static void keep_first(json_t *counts, const char *name, wf_date day)
+{
+    int64_t first = wf_number_in(counts, name);
+    if (day > 0 && (!first || day < first))
+        wf_put_number(counts, name, day);
+}
+
+/* Adds the row to {count, holds, canHold, canMove, firstDue, firstReady, firstSlow, stages: {stage: count}}. */
 static void count_row(json_t *counts, const struct row *row)
 {
     const struct application_exam *exam = &row->kept->exam;
@@ -302,13 +319,13 @@ static void count_row(json_t *counts, const struct row *row)
         wf_put_more(counts, exam->hold ? "holds" : "canHold", 1);
     if (is_open(row) && exam->step == EXAM_SCHEDULED)
         wf_put_more(counts, "canMove", 1);
-    int64_t ready = wf_number_in(counts, "firstReady");
-    if (is_open(row) && exam->ready_on && (!ready || exam->ready_on < ready))
-        wf_put_number(counts, "firstReady", exam->ready_on);
-    wf_date due = exam->retake_parts ? exam->retake_on : row->kept->eligible_until;
-    int64_t first = wf_number_in(counts, "firstDue");
-    if (picks_waiting(NULL, row) && due > 0 && (!first || due < first))
-        wf_put_number(counts, "firstDue", due);
+    if (is_open(row))
+        keep_first(counts, "firstReady", exam->ready_on);
+    if (strcmp(row->stage, "slow") == 0)
+        keep_first(counts, "firstSlow", waits_since(row));
+    if (picks_waiting(NULL, row))
+        keep_first(counts, "firstDue",
+                   exam->retake_parts ? exam->retake_on : row->kept->eligible_until);
 }
 
 static int by_day(const void *left, const void *right)

@@ -96,7 +96,7 @@ static const json_t *waits_since(struct page *page, const json_t *attempts, cons
     json_t *waits = page_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(attempts); i++) {
         wf_date from = day_in(json_array_get(attempts, i), since),
-                result = day_in(json_array_get(attempts, i), "resultOn");
+                result = day_in(json_array_get(attempts, i), "firstResultOn");
         if (from && result)
             (void)json_array_append_new(waits, json_pack("{s:i}", "days", MAX(result - from, 0)));
     }
@@ -231,7 +231,7 @@ static bool read_period(struct page *page, const json_t *sittings, struct period
 static void add_sittings(struct page *page, json_t *model, const json_t *sittings,
                          const struct period *period)
 {
-    static const char *const open[] = {"missing", "held", "slow", "scoring"};
+    static const char *const open[] = {"missing", "held", "slow", "scoring", "appeal", "lost"};
     json_t *years = json_array(), *days = json_array();
     int64_t pending = 0, absent = 0;
     for (size_t i = 0; i < json_array_size(sittings); i++) {
@@ -251,7 +251,7 @@ static void add_sittings(struct page *page, json_t *model, const json_t *sitting
     }
     wf_put(model, "years", years);
     wf_put(model, "days", days);
-    wf_put_number(model, "pending", pending);
+    put_count(model, "pending", pending);
     put_count(model, "absent", absent);
 }
 
@@ -259,21 +259,18 @@ static void add_sittings(struct page *page, json_t *model, const json_t *sitting
 static const json_t *counted_of(struct page *page, json_t *model, const json_t *all)
 {
     json_t *counted = page_keep(page, json_array());
-    int64_t elsewhere = 0, lapsed = 0, appealed = 0, pending = wf_number_in(model, "pending");
+    int64_t elsewhere = 0, lapsed = 0, appealed = 0;
     for (size_t i = 0; i < json_array_size(all); i++) {
         json_t *attempt = json_array_get(all, i);
         elsewhere += wf_flag_in(attempt, "isElsewhere");
         lapsed += wf_flag_in(attempt, "isLapsed");
         appealed += wf_number_in(attempt, "appeals") > 0;
-        pending -= strcmp(wf_text_in(attempt, "stage"), "slow") ==
-                   0; /* an appeal, whose first result counts */
         if (!wf_flag_in(attempt, "isElsewhere") && !wf_flag_in(attempt, "isLapsed"))
             (void)json_array_append(counted, attempt);
     }
     put_count(model, "elsewhere", elsewhere);
     put_count(model, "lapsed", lapsed);
     put_count(model, "appealed", appealed);
-    put_count(model, "pending", pending);
     return staff_sorted(page, counted, "on");
 }
 

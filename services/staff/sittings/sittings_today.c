@@ -29,9 +29,10 @@ static void add_sitting(struct page *page, const json_t *sitting)
     for (const struct line *line = lines; line < lines + G_N_ELEMENTS(lines); line++) {
         int64_t count = wf_number_in(stages, line->stage);
         const char *list = page_format(page, "%s?stage=%s", url, line->stage);
-        wf_date since = strcmp(line->stage, "held") == 0
-                            ? (wf_date)wf_number_in(sitting, "firstReady")
-                            : sittings_date(on);
+        wf_date since =
+            strcmp(line->stage, "held") == 0   ? (wf_date)wf_number_in(sitting, "firstReady")
+            : strcmp(line->stage, "slow") == 0 ? (wf_date)wf_number_in(sitting, "firstSlow")
+                                               : sittings_date(on);
         if (count > 0)
             staff_todo(
                 page,
