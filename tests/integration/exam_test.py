@@ -250,7 +250,7 @@ def check_silent_readers(house):
     def notices():
         return [house.exam_pb2.ReaderNotice.FromString(payload).kind
                 for _, payload in house.intake.of("endorse.exam.reader.notice.v1", f"intake/reader/{name}")]
-    wait_until("an offer, two reminders, the last one", lambda: notices() == [1, 2, 2, 3])
+    wait_until("an offer, two reminders, the last one, the closing", lambda: notices() == [1, 2, 2, 3, 6])
     assert house.submit(stalled, [4, 4, 4, 4]) == "refused"
     assert not house.results(handle)
 
