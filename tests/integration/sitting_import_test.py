@@ -10,6 +10,8 @@ from exam_installation import ASSOCIATION, ExamInstallation
 from system import wait_until
 from workspace import Member, Workspace
 
+import mailbox_reader
+
 DAY = datetime.date.today().isoformat()
 IMPORT = "Import what is ready"
 
@@ -34,8 +36,8 @@ def scores(cases, *counts):
     return "scores.csv", ("Candidate ID,Score\n" + "".join(f"{case.id},{count}/60\n" for case, count in zip(cases, counts))).encode()
 
 
-def trial(registrar, *files, place=ASSOCIATION):
-    return registrar.get(f"/staff/{place}/sittings/{DAY}/import").submit("Start the trial run", **{"files[]": list(files)})
+def trial(registrar, *files, place=ASSOCIATION, day=DAY):
+    return registrar.get(f"/staff/{place}/sittings/{day}/import").submit("Start the trial run", **{"files[]": list(files)})
 
 
 def says(page, *texts):
@@ -68,7 +70,7 @@ def check_importing(exams, registrar, stranger):
     files = scores(exams.cases, 47, 47, 47, *[52] * 9), ("all.zip", zipped(essays)), ("late.pdf", b"%PDF-1.7"), ("none.txt", b"")
     page = says(trial(registrar, *files), "12 scores and 12 examinees' essays", "late.pdf: This is a PDF", "none.txt: This file is empty",
                 "Prompt 2: The form with twelve questions I would bring the 5 agencies", "in English", "in Spanish")
-    done = says(page.submit(IMPORT), "24 of 24 went through")
+    done = says(page.submit(IMPORT), "24 of 24 went through", f"({exams.cases[0].id}): essays")
     assert page.submit(IMPORT).path == done.path
     exams.wait_quiet()
     says(trial(registrar, *files), "not imported again: 24", "Nothing new is ready")
@@ -110,12 +112,14 @@ def schedule_retake(exams, case, part):
     exams.publish(case.event("exam.retake.requested", {"part": part, "requestedOn": DAY, "sittingOn": day}),
                   case.event("exam.scheduled", {"examId": "EX-2", "sittingOn": day}))
     exams.wait_quiet()
+    return day
 
 
-def appeal(exams, case):
+def appeal(exams, registrar, case):
     """The new reading passes once a retake has its day, so the paper comes back from an earlier attempt."""
     exams.publish(case.event("exam.appeal.requested", {"examId": "EX-1", "kind": "APPEAL_RESCORE", "requestedOn": DAY}))
-    schedule_retake(exams, case, 2)
+    day = schedule_retake(exams, case, 2)
+    says(trial(registrar, (f"{case.id}.docx", document(9)), day=day), "at an earlier sitting", "Nothing new is ready")
     for reader in [exams.newcomer(capacity=50) for _ in range(2)]:
         desk, seats = open_seats(exams, reader, 1)
         press(desk, seats[9], "submit", **{f"score:trait{n}": 4 for n in range(1, 5)})
@@ -131,6 +135,19 @@ def check_taking_back(exams, registrar, done):
     says(page.submit("Take the import back", reason="Another sitting's files"), "22 of 24 taken back", "essays. This was changed")
     says(registrar.get(f"/staff/{ASSOCIATION}/exam-report"), "No result of this period", "once a group of ten")
     says(trial(registrar, scores(exams.cases[1:], 50), (f"{exams.cases[1].id}.docx", document(79))).submit(IMPORT), "2 of 2 went through")
+
+
+def check_turning_an_earlier_score(exams, registrar):
+    """An import and its undoing each send one correction, and none about a state in between."""
+    def corrections():
+        exams.wait_quiet()
+        return sum("A correction to your exam" in letter.subject for letter in mailbox_reader.letters(exams.state))
+
+    before, page = corrections(), trial(registrar, scores(exams.cases[1:], 40))
+    answers = {each.attributes["name"]: "replace" for each in page.all("select") if "Replace" in each.text}
+    page = says(page.submit("Try again with my answers", **answers).submit(IMPORT), "1 of 1 went through")
+    says(page.submit("Take the import back", reason="The wrong file"), "1 of 1 taken back")
+    wait_until("two corrections", lambda: corrections() == before + 2)
 
 
 def check_report(exams, registrar, network, stranger):
@@ -151,7 +168,7 @@ def check_report(exams, registrar, network, stranger):
     agreement = "The relationship at the center 10 90% to 100% 90% to 100% Thinking 10 0% to 10% 90% to 100% Reflection 10 60% 90% to 100%"
     says(score(range(9, 10)), agreement)
     report = says(score(range(10, 12)), agreement)
-    appeal(exams, exams.cases[9])
+    appeal(exams, registrar, exams.cases[9])
     says(registrar.get(report.path), agreement, "Everyone 9 of 12 (75%) 12 of 12 (100%) 9 of 12 (75%)", "group is full: 2", "12 in 0 to 14 days")
     exams.publish(exams.cases[0].event("exam.part.withdrawn", {"examId": "EX-1", "part": 2, "reason": "The wrong essays"}))
     exams.wait_quiet()
@@ -172,6 +189,7 @@ def main():
         done = check_importing(exams, registrar, stranger)
         check_report(exams, registrar, network, stranger)
         check_taking_back(exams, registrar, done)
+        check_turning_an_earlier_score(exams, registrar)
 
 
 if __name__ == "__main__":

@@ -119,10 +119,13 @@ def retakes_appeals_and_wrong_essays(office):
          "Passed, 54 of 60", "Appeal being decided.", "They asked for a retake")
     retake = says(page.follow("Schedule the exam").submit("Save the day"), "Scheduled.", "has no result yet")
     says(office.registrar.get(office.sitting), "Appeal being decided")
+    stale = office.registrar.get(f"{BASE}/examinees/{office.sitter.id}/do/score?of={day(3)}")
+    says(stale.submit("Save the score", correct="20"), "on record already")
     for score, words in (("20", "Not passed, 20 of 60"), ("54", "Passed at an earlier sitting")):
         says(retake.follow("Correct its part one").submit("Correct the score", correct=score, reason="Swapped"), "Scheduled.", words)
     says(retake.follow("Call off the retake").submit("Call it off", reason="They asked"), "Appeal being decided.", "Passed, 54 of 60")
     office.mailed("Your retake is called off", 2)
+    office.mailed("A correction to your exam", 2)
     for act, button in (("withdraw", "Withdraw it"), ("reopen", "Reopen")):
         office.coordinator.get(f"{BASE}/applications/{office.sitter.id}/do/{act}").submit(button, reason="A mistake")
         assert ("That stopped their appeal" in office.page_of(office.sitter).text) == (act == "withdraw")
@@ -144,12 +147,23 @@ def an_absence_stays(office):
     assert "Absent" not in page.text, page
 
 
+def the_earliest_day_of_a_retake_works(office):
+    page = office.page_of(office.absent).follow("from elsewhere")
+    page = page.submit("Save the result", untilOn=day(-400), requirement="part-one", reason="A letter")
+    form = page.follow("Enter a request for a retake")
+    first = datetime.datetime.strptime(re.search(r"earliest day is (\w+ \d+, \d+)", form.text)[1], "%B %d, %Y").date()
+    refused = says(form.submit("Save the request", sittingOn=str(first - datetime.timedelta(1))), "advance notice")
+    page = says(refused.submit("Save the request", sittingOn=str(first)), "The request is saved.")
+    page.follow("Take back the results").submit("Take them back", reason="A namesake's")
+
+
 def an_earlier_attempt_is_appealed(office):
     page = office.page_of(office.sitter).follow("Enter a request for a retake").submit("Save the request", sittingOn=day(400))
     page = says(page.follow("Schedule the exam").submit("Save the day"), "Enter an appeal of it")
     says(page.follow("Enter an appeal of it").submit("Save the appeal", kind="APPEAL_CLERICAL"), "They appealed for a recount.")
     office.mailed("Your exam results", 2)
     page.follow("Call off the retake").submit("Call it off", reason="They asked")
+    says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "No appeal is open")
 
 
 def the_network_sees_all_but_its_own(office):
@@ -174,6 +188,7 @@ def main():
         an_earlier_attempt_is_appealed(office)
         retakes_appeals_and_wrong_essays(office)
         the_network_sees_all_but_its_own(office)
+        the_earliest_day_of_a_retake_works(office)
         an_absence_stays(office)
 
 

@@ -165,8 +165,8 @@ static int32_t *line_of(const char *id)
 static void score(const char *id, bool passes)
 {
     int32_t *line = line_of(id);
-    if (play("S: part %s %d", id, passes ? 50 : 20) && passes)
-        *line |= EXAM_ONE;
+    if (play("S: part %s %d", id, passes ? 50 : 20))
+        *line = (*line & ~EXAM_ONE) | (passes ? EXAM_ONE : 0);
 }
 
 /* The registrar's row of that sitting.  Empty: it has no essays of its own. */

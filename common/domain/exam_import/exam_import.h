@@ -23,7 +23,7 @@ json_t *exam_files_unpack(struct wf_bytes packed);
 struct exam_terms {
     wf_date on;
     const json_t *
-        examinees; /* intake's rows, with `categoryName`, `passMark`, `essaysMark`, and `answerMarks` */
+        examinees; /* intake's rows, with `categoryName`, `passMark`, `essaysMark`, `answerMarks`, and `earlierMarks` */
     const json_t *forms;   /* {name, title, categories, prompts}; the prompts are titles */
     const json_t *answers; /* by a question's `field`: a list with the `value` of an option */
 };

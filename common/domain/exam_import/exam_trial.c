@@ -135,6 +135,7 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
         return false;
     (void)json_object_update(ready, score);
     wf_put_number(ready, "before", before);
+    wf_put_flag(ready, "isEarlier", wf_flag_in(examinee->row, "isEarlier"));
     wf_put_number(ready, "passMark", wf_number_in(examinee->row, "passMark"));
     wf_put_number(ready, "items", wf_number_in(examinee->row, "questions"));
     wf_put_flag(ready, "passes", correct >= wf_number_in(examinee->row, "passMark"));
@@ -155,13 +156,29 @@ static const char *other_owner(const struct exam_reading *reading, const struct 
                : json_string_value(json_object_iter_value(json_object_iter(owners)));
 }
 
+static bool has_text(const struct examinee *examinee, const char *list, const char *text)
+{
+    const json_t *marks = json_object_get(examinee->row, list);
+    char mark[WF_EXAM_MARK + 1];
+    for (size_t i = 0; i < json_array_size(marks); i++) {
+        if (i == 0)
+            wf_exam_answer_mark(text, mark);
+        if (strcmp(mark, exam_text_at(marks, i)) == 0)
+            return true;
+    }
+    return false;
+}
+
 static bool is_plausible(struct exam_reading *reading, const struct examinee *examinee,
                          const json_t *answer)
 {
     const char *text = wf_text_in(answer, "text"), *owner = other_owner(reading, examinee, text);
     bool is_shared = json_object_size(json_object_get(reading->writers, text)) > 1;
+    bool is_old =
+        has_text(examinee, "earlierMarks", text) && !has_text(examinee, "answerMarks", text);
     const char *const doubts[] = {exam_word_count(text) < ESSAY_WORDS_LEAST ? TEXT_EXAM_TEXT_SHORT
                                   : owner                                   ? TEXT_EXAM_TEXT_OWNED
+                                  : is_old                                  ? TEXT_EXAM_TEXT_OLD
                                   : is_shared                               ? TEXT_EXAM_TEXT_SHARED
                                                                             : NULL,
                                   exam_is_garbled(text) ? TEXT_EXAM_TEXT_GARBLED : NULL,

@@ -349,8 +349,9 @@ static void release_earlier(struct application_work *work, int32_t earlier)
     const struct application_attempt *was = &work->before->attempts.list[place - 1];
     bool gains = attempt->parts & attempt_passes(attempt) & ~attempt_passes(was);
     bool is_answer = awaits_answer(was) && !awaits_answer(attempt);
-    bool has_new_part =
-        attempt_parts_open(was) || attempt_parts_in(attempt) != attempt_parts_in(was);
+    bool has_new_part = attempt_parts_open(was) ||
+                        attempt_parts_in(attempt) != attempt_parts_in(was) ||
+                        (attempt_parts_in(was) & EXAM_ONE && attempt->part_one != was->part_one);
     bool is_rescored =
         attempt->score_hundredths > was->score_hundredths || was->untold & EXAM_NEWS_SCORE;
     attempt->untold &= ~EXAM_NEWS_SCORE;
@@ -598,21 +599,28 @@ static struct wf_verdict score_earlier(struct application_work *work,
     bool amends = attempt->items != 0;
     if (amends && attempt->correct == part->correct)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (amends && (verdict != attempt->part_one || !application_by_staff(work)))
+    /* A verdict turns in one step, so that no letter tells of a state in between. */
+    bool turns = amends && verdict != attempt->part_one;
+    if (amends && (!application_by_staff(work) || (turns && !exam->id[0])))
         return application_refuse(APPLICATION_REASON_PART_DIFFERS);
-    if (!amends && exam->step == EXAM_OVER)
+    if ((!amends || (turns && verdict == EXAM_PASSED)) && exam->step == EXAM_OVER)
         return application_refuse(APPLICATION_REASON_PASSED_SINCE);
     attempt->part_one = verdict;
     attempt->correct = part->correct;
     attempt->items = part->items;
     if (exam->sat_one == attempt->number)
         exam->correct = part->correct;
-    if (amends)
+    if (turns)
+        application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
+    else if (amends)
         return wf_applied();
     attempt->is_lapsed = false;
     tell_amended(work, attempt,
                  EXAM_ONE | (verdict == EXAM_PASSED ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
-    settle(work);
+    if (turns)
+        follow_earlier(work);
+    else
+        settle(work);
     return wf_applied();
 }
 

@@ -514,7 +514,10 @@ static void put_called_off(struct draft *draft, wf_date day)
     put_day(draft, exam->step == EXAM_OVER ? "needless-on" : "retake-on", day);
     if (exam->step != EXAM_FAILED)
         return;
-    put_day(draft, "retake-from", MAX(exam->retake_from, draft->today));
+    const struct wf_edition *edition = edition_on(draft, draft->today);
+    put_day(
+        draft, "retake-from",
+        MAX(exam->retake_from, draft->today + (edition ? edition->exam_retake_notice_days : 0)));
     put_day(draft, "eligible-until", draft->state->eligible_until);
 }
 

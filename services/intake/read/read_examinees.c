@@ -21,6 +21,7 @@ struct row {
     const struct read_exam *kept;
     const struct wf_association *association;
     struct application_attempt attempt;
+    wf_date today; /* at the association */
     bool is_earlier;
     int32_t place; /* among the earlier attempts, from 1 */
 };
@@ -201,6 +202,7 @@ static void take_file(void *context, const char *id, const struct read_brief *br
         row.attempt.score_hundredths = row.attempt.most = 0;
     }
     wf_date today = wf_policy_local_date(book, row.association, listing->asked.now);
+    row.today = today;
     row.stage = stage_of(&row, today);
     offer(listing, &row);
     row.is_earlier = true;

@@ -34,8 +34,8 @@ struct wf_bulk *sitting_bulk_of(const json_t *trial);
 /* `examinee` has the `examId`. */
 void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum sitting_part part,
                             const char *reason);
-/* Whether only one of their score and `other` passes.  If not, one replaces the other without a withdrawal. */
-bool sitting_verdict_turns(const json_t *examinee, int64_t other);
+/* Whether only one of their score and `other` passes, in the current attempt.  Any other score is just replaced. */
+bool sitting_needs_withdrawal(const json_t *examinee, int64_t other);
 void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct);
 
 /* ---- sitting_result.c ---- */

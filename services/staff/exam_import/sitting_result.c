@@ -174,7 +174,7 @@ static void open_undoing(struct page *page, const json_t *entries, wf_date on, c
         wf_bulk_add_item(undoing->bulk, wf_text_in(examinee, "id"),
                          (unsigned)wf_number_in(entry, "row"));
         const char *before = wf_text_in(entry, "before");
-        if (!before[0] || sitting_verdict_turns(examinee, strtol(before, NULL, 10)))
+        if (!before[0] || sitting_needs_withdrawal(examinee, strtol(before, NULL, 10)))
             sitting_add_withdrawal(undoing->bulk, examinee,
                                    wf_text_in(entry, "score")[0] ? SITTING_SCORE : SITTING_ESSAYS,
                                    reason);

@@ -11,7 +11,8 @@ void sitting_add_marks(struct page *page, const json_t *examinees)
         size_t to = MIN(from + MARKS_AT_ONCE, json_array_size(examinees));
         json_t *ids = page_keep(page, json_array());
         for (size_t i = from; i < to; i++) {
-            if (wf_flag_in(json_array_get(examinees, i), "hasEssays"))
+            if (wf_flag_in(json_array_get(examinees, i), "hasEssays") ||
+                wf_number_in(json_array_get(examinees, i), "attempt") > 1)
                 (void)json_array_append(ids, json_object_get(json_array_get(examinees, i), "id"));
         }
         const json_t *marks = json_array_size(ids)

@@ -21,10 +21,11 @@ void sitting_add_withdrawal(struct wf_bulk *bulk, const json_t *examinee, enum s
     add_step(bulk, WF_MESSAGE_EXAM_PART_WITHDRAWN, &withdrawn.base);
 }
 
-bool sitting_verdict_turns(const json_t *examinee, int64_t other)
+bool sitting_needs_withdrawal(const json_t *examinee, int64_t other)
 {
     int64_t mark = wf_number_in(examinee, "passMark");
-    return (wf_number_in(examinee, "correct") >= mark) != (other >= mark);
+    return !wf_flag_in(examinee, "isEarlier") &&
+           (wf_number_in(examinee, "correct") >= mark) != (other >= mark);
 }
 
 void sitting_add_score(struct wf_bulk *bulk, const json_t *examinee, int64_t correct)
@@ -58,7 +59,7 @@ static void add_item(struct wf_bulk *bulk, const json_t *ready, enum sitting_par
     g_autoptr(GString) brought = g_string_new(NULL);
     wf_bulk_add_item(bulk, wf_text_in(ready, "id"), row);
     if (wf_flag_in(ready, "replaces") &&
-        (part == SITTING_ESSAYS || sitting_verdict_turns(ready, wf_number_in(ready, "before"))))
+        (part == SITTING_ESSAYS || sitting_needs_withdrawal(ready, wf_number_in(ready, "before"))))
         sitting_add_withdrawal(bulk, ready, part, TEXT_SITTING_REPLACED);
     if (part == SITTING_ESSAYS) {
         add_essays(bulk, ready);

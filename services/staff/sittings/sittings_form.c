@@ -96,12 +96,27 @@ static const struct staff_field label_field = {read_label, .choices = labels_of}
 
 /* ---- acts that take more than sending ---- */
 
-/* A score with the same verdict must not revoke an endorsement on its way. */
+static bool turns_verdict(const struct staff_form *form)
+{
+    return wf_flag_in(form->facts, "hasOne") &&
+           (wf_number_in(form->facts, "new_score") >= wf_number_in(form->facts, "passMark")) !=
+               (strcmp(wf_text_in(form->facts, "partOne"), "passed") == 0);
+}
+
+/* A form that was left open must not turn a verdict without a warning and a reason. */
+static bool enter_first_score(struct staff_form *form, struct page_call call)
+{
+    if (!turns_verdict(form))
+        return staff_form_act(form, call)->is_ok;
+    json_decref(call.data);
+    page_problem(form->page, NULL, TEXT_HAS_SCORE);
+    return false;
+}
+
+/* A score with the same verdict must not revoke an endorsement on its way.  An earlier attempt needs no withdrawal. */
 static bool withdraw_other_score(struct staff_form *form, struct page_call call)
 {
-    if (wf_flag_in(form->facts, "hasOne") &&
-        (wf_number_in(form->facts, "new_score") >= wf_number_in(form->facts, "passMark")) !=
-            (strcmp(wf_text_in(form->facts, "partOne"), "passed") == 0))
+    if (turns_verdict(form) && !wf_flag_in(form->facts, "isEarlier"))
         return staff_form_act(form, call)->is_ok;
     json_decref(call.data);
     return true;

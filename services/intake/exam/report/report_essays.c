@@ -98,6 +98,7 @@ static int mark_of(const struct intake *intake, const char *handle, json_t *mark
 struct finding {
     wf_date on;
     json_t *handles; /* by application */
+    json_t *earlier; /* likewise, of the last essays before that day */
 };
 
 static void note_handle(void *context, const char *id, const struct read_brief *brief)
@@ -110,16 +111,18 @@ static void note_handle(void *context, const char *id, const struct read_brief *
     for (int32_t i = 0; i < kept->attempts.count; i++) {
         if (kept->attempts.list[i].sitting_on == finding->on && kept->attempts.list[i].essays[0])
             handle = kept->attempts.list[i].essays;
+        if (kept->attempts.list[i].sitting_on < finding->on && kept->attempts.list[i].essays[0])
+            wf_put_text(finding->earlier, id, kept->attempts.list[i].essays);
     }
     wf_put_text(finding->handles, id, handle);
 }
 
-/* "marks" {on, applications}: {application: {essaysMark, answerMarks}} for the first 50 */
+/* "marks" {on, applications}: {application: {essaysMark, answerMarks, earlierMarks}} for the first 50 */
 static json_t *view_marks(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    json_auto_t *handles = json_object(), *marks = json_object();
-    struct finding finding = {.handles = handles};
+    json_auto_t *handles = json_object(), *earlier = json_object(), *marks = json_object();
+    struct finding finding = {.handles = handles, .earlier = earlier};
     if (!wf_date_parse(wf_text_in(asked, "on"), &finding.on))
         return json_object();
     const char *id = NULL;
@@ -139,6 +142,14 @@ static json_t *view_marks(void *context, const json_t *asked, struct wf_error *e
         if (json_string_length(handle) &&
             mark_of(viewing->intake, json_string_value(handle), own, error))
             return NULL;
+    }
+    json_object_foreach(earlier, id, handle)
+    {
+        json_auto_t *old = json_object();
+        if (mark_of(viewing->intake, json_string_value(handle), old, error))
+            return NULL;
+        (void)json_object_set(json_object_get(marks, id), "earlierMarks",
+                              json_object_get(old, "answerMarks"));
     }
     return json_incref(marks);
 }
