@@ -109,7 +109,8 @@ def a_committee_decides(office, reader):
     office.press("Send to the committee")
     ada, barred = office.add("committee", "Ada Member"), office.add("committee", "Rae Reader", email=reader.address)
     office.is_told("1 paper has too few committee members")
-    assert WORDS not in barred.get(office.sheets).text
+    page = barred.get(office.sheets)
+    assert WORDS not in page.text and "We do not say which" in page.text, page
     assert "You cannot decide" in barred.post(office.sheets, proposal="0", reason="Mine.", **scores(5)).text
     ben = office.add("committee", "Ben Member")
     page = ada.get(BASE + "/today").follow("1 paper waits for your decision").follow("Paper " + office.handle[:6])
@@ -191,6 +192,14 @@ def readers_come_to_know_the_writer(office, pair):
     assert not [letter for seat in pair for letter in office.exams.mails(seat.reader) if "correction" in letter.subject]
 
 
+def the_page_says_who_is_missing(office):
+    one, other = office.exams.readers
+    for reader, words in ((one, "Only one active reader"), (other, "None of the active readers")):
+        assert words not in office.chief.get(office.paper).text
+        office.chief.get(BASE + "/readers").follow(reader.name).follow("Change details").submit("Save", language=[], other="pt")
+        showing(office.chief, office.paper, words)
+
+
 def main():
     with ExamInstallation(readers=2) as exams:
         office = Office(exams)
@@ -207,6 +216,7 @@ def main():
         first.hears("An answer to your request")
         Seat(exams, first.reader).reads("has declined your request")
         a_late_reader_loses_it(office, late)
+        the_page_says_who_is_missing(office)
         second = Seat(exams, exams.newcomer())
         a_correction_holds_the_result(office, second)
         a_committee_decides(office, late.reader)

@@ -173,12 +173,13 @@ def check_too_few_readers(house):
     for _ in range(2):
         house.reader(category=8, capacity=2)
     known = set(house.offers())
-    handles = [house.seal(category=8, form="mentor-research-1") for _ in range(3)]
+    handles = [house.seal(category=8, form="mentor-research-1") for _ in range(2)]
     house.wait_seats(4, known)
+    handles.append(house.seal(category=8, form="mentor-research-1"))  # it cannot have the places that are offered
     lacking = wait_until("a certificate", lambda: [h for h in handles if house.words(h)[-1:] == ["unassignable"]])
     shown = house.ctl("exam", "show", lacking[0])
     assert "Readings short: 2." in shown["certificate"], shown
-    assert "2 eligible readers" in shown["certificate"] and "for 3 papers: 6." in shown["certificate"], shown
+    assert "2 eligible readers: 0." in shown["certificate"] and "for 1 paper: 2." in shown["certificate"], shown
     states = {row["handle"]: row["state"] for row in house.ctl("exam", "list")}
     assert shown["category"] == "MHM_RF" and {row["category"] for row in house.ctl("exam", "list")} >= {"MHM_P", "MHM_RF"}
     assert ["MHM_RF"] in [reader["categories"] for reader in house.ctl("exam", "workload")]

@@ -330,6 +330,23 @@ START_TEST(unopened_offers_of_a_void_paper_bar_nobody_from_its_writer)
 }
 END_TEST
 
+/* The second time, exam has dropped the text, and the desk has not yet. */
+START_TEST(a_report_on_a_finished_paper_hides_it_from_the_other_reader)
+{
+    struct exam_world *world = open_world(1, 6);
+    (void)exam_world_seal(world, 1);
+    finish(world);
+    world->papers[0].forgotten = _i;
+    on_seat(world, 0, SEAT_EVENT_QUESTIONED);
+    pass_day(world);
+    ck_assert_int_eq(world->texts[1], WORLD_TEXT_HIDDEN);
+    on_paper(world, 0, PAPER_EVENT_TEXT);
+    pass_day(world);
+    ck_assert_int_eq(world->texts[1], _i ? WORLD_TEXT_HIDDEN : WORLD_TEXT_SHOWN);
+    exam_world_close(world);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("no paper waits unseen");
@@ -339,6 +356,7 @@ int main(void)
     tcase_add_loop_test(tests, a_sheet_on_a_listed_writer_is_left_out_and_its_seat_goes_on, 0, 4);
     tcase_add_loop_test(tests, an_unopened_calibration_bars_nobody, 0, 5);
     tcase_add_test(tests, unopened_offers_of_a_void_paper_bar_nobody_from_its_writer);
+    tcase_add_loop_test(tests, a_report_on_a_finished_paper_hides_it_from_the_other_reader, 0, 2);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

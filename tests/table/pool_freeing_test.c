@@ -196,6 +196,57 @@ START_TEST(more_papers_wait_than_one_plan_holds)
 }
 END_TEST
 
+START_TEST(only_the_first_rules_move_an_offer_for_balance)
+{
+    rules.version = _i;
+    give_card(0);
+    ask(0, "");
+    ask(1, "");
+    give_card(1);
+    pass_days(1);
+    ck_assert_int_eq(reader_of(0) + reader_of(1), _i == POOL_RULES_FIRST);
+}
+END_TEST
+
+START_TEST(a_wrong_plan_moves_no_offer)
+{
+    give_card(0);
+    ask(0, "");
+    give_card(1);
+    pool_choose(&pool, FIRST_DAY, false, &event);
+    event.rows[event.row_count++] = (struct pool_row){"P0", 1, "R1"};
+    settle();
+    ck_assert_int_eq(reader_of(0), 0);
+}
+END_TEST
+
+START_TEST(an_offer_outlasts_a_qualification_that_runs_out)
+{
+    rules.version = _i;
+    card.qualifications[0].until = FIRST_DAY;
+    give_card(0);
+    ask(0, "");
+    pass_days(2);
+    give_card(1);
+    ck_assert_int_eq(reader_of(0), _i == POOL_RULES_FIRST ? POOL_NOBODY : 0);
+}
+END_TEST
+
+START_TEST(missed_offers_are_counted_until_one_is_opened)
+{
+    give_card(0);
+    ask(0, "");
+    for (int missed = 0; missed < 4; missed++) {
+        ask(0, ""); /* the first comes back in time */
+        ck_assert_int_eq(pool.readers[0].missed, missed);
+        pass_days(3 * RESPOND);
+    }
+    event.wishes[0] = (struct pool_wish){.reader = "R0", .opened = true};
+    ask(0, "R0");
+    ck_assert_int_eq(pool.readers[0].missed, 0);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("the pool frees itself");
@@ -211,6 +262,10 @@ int main(void)
                         sizeof languages / sizeof languages[0]);
     tcase_add_loop_test(cases, neither_adding_nor_removing_a_name_moves_a_paper, 0, 2);
     tcase_add_test(cases, more_papers_wait_than_one_plan_holds);
+    tcase_add_loop_test(cases, only_the_first_rules_move_an_offer_for_balance, 0, 2);
+    tcase_add_test(cases, a_wrong_plan_moves_no_offer);
+    tcase_add_loop_test(cases, an_offer_outlasts_a_qualification_that_runs_out, 0, 2);
+    tcase_add_test(cases, missed_offers_are_counted_until_one_is_opened);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -556,14 +556,15 @@ static struct wf_verdict rule_pause(const struct paper_turn *turn)
     struct paper *paper = turn->after;
     if (!sender_of(turn) && !paper_has_lent(paper, turn->event->meta.from.id))
         return wf_ignored();
-    if (paper->paused || paper->forgotten || turn->event->text_version != paper->text_version)
+    if (paper->paused || (paper->forgotten && is_of_old(turn)) ||
+        turn->event->text_version != paper->text_version)
         return wf_ignored();
     paper->paused = true;
-    turn->effects->questioned = true;
+    turn->effects->questioned = !paper->forgotten; /* with no text to replace, it stays hidden */
     turn->effects->needs = paper->state == PAPER_RELEASED; /* no new calibrations */
     for (int32_t i = 0; i < paper->seat_count; i++)
         if ((paper->seats[i].state < PAPER_SEAT_LOCKED && paper->seats[i].round == paper->round) ||
-            paper_leaves_out(&paper->seats[i]))
+            (paper->seats[i].state <= PAPER_SEAT_LOCKED && !is_of_old(turn)))
             paper_order(turn, paper->seats[i].code, PAPER_ORDER_PAUSE, "");
     paper_order_lent(turn, PAPER_ORDER_PAUSE, "");
     return wf_applied();

@@ -39,7 +39,7 @@ unsigned paper_waits(const struct paper *paper)
         [PAPER_WAITS_COMMITTEE] = paper->state == PAPER_COMMITTEE && !paper->paused && !is_asked,
         [PAPER_WAITS_GATE] = paper->state == PAPER_HELD,
         [PAPER_WAITS_CORRECTION] = is_asked,
-        [PAPER_WAITS_REDACTOR] = paper->paused,
+        [PAPER_WAITS_REDACTOR] = paper->paused && !paper->forgotten,
         [PAPER_WAITS_HOLD] = paper->suspended};
     unsigned bits = 0;
     for (int i = 0; i < PAPER_WAIT_COUNT; i++)

@@ -167,11 +167,15 @@ static void pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on
 }
 
 /* The place is about to lose its reader.  One who never opened it can be asked again, once their time to answer is over. */
-static void note_missed(const struct pool *pool, struct pool_paper *paper,
+static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
                         const struct pool_slot *slot)
 {
-    if (pool->rules.version >= POOL_RULES_FREEING && !slot->opened)
-        pass_over(paper, slot->reader, slot->on + pool->rules.respond_days);
+    struct pool *pool = turn->pool;
+    wf_date last_day = slot->on + pool->rules.respond_days;
+    if (pool->rules.version < POOL_RULES_FREEING || slot->opened)
+        return;
+    pass_over(paper, slot->reader, last_day);
+    pool->readers[slot->reader].missed += turn->today > last_day;
 }
 
 static void pool_note_held(struct pool_paper *paper, int32_t reader)
@@ -472,7 +476,8 @@ static void pool_vacate_lent(const struct pool_turn *turn)
         int32_t at = reader->lent.paper - 1;
         if (at < 0)
             continue;
-        enum pool_why why = pool_why_not(turn->pool, &turn->pool->papers[at], i, turn->today);
+        enum pool_why why =
+            pool_why_not(turn->pool, &turn->pool->papers[at], i, reader->lent.on, turn->today);
         if (why == POOL_WHY_NONE || (why == POOL_WHY_UNQUALIFIED && reader->lent.opened))
             continue;
         tell(turn, at, i, why);
@@ -517,6 +522,7 @@ static struct wf_verdict rule_take_told(const struct pool_turn *turn)
         return wf_ignored();
     if (event->told == POOL_TOLD_OPENED) {
         reader->lent.opened = true;
+        reader->missed = 0;
         return wf_applied();
     }
     if (event->told != POOL_TOLD_GONE) {
@@ -539,7 +545,7 @@ static struct pool_slot *slot_of(struct pool *pool, const struct pool_row *row, 
     if (*at < 0 || row->place < 1 || row->place > EXAM_PLACES)
         return NULL;
     struct pool_slot *slot = &pool->papers[*at].slots[row->place - 1];
-    return slot->wanted && !slot->opened ? slot : NULL;
+    return slot->wanted && pool_may_move(pool, slot) ? slot : NULL;
 }
 
 /* Frees all moved places before any is filled.  An invalid row then leaves an empty place, which is
@@ -555,7 +561,6 @@ static void release_moved(const struct pool_turn *turn)
             reader == POOL_NOBODY ||
             !pool_may_read(turn->pool, &turn->pool->papers[at], reader, turn->today))
             continue;
-        note_missed(turn->pool, &turn->pool->papers[at], slot);
         pool_take(turn->pool, slot);
         slot->choice = turn->pool->papers[at].choice + 1;
         turn->effects->chosen[at] = turn->effects->changed[at][row->place - 1] = true;
@@ -640,7 +645,7 @@ static void vacate(const struct pool_turn *turn, int32_t at)
         struct pool_slot *slot = &paper->slots[place];
         if (slot->reader == POOL_NOBODY)
             continue;
-        enum pool_why why = pool_why_not(turn->pool, paper, slot->reader, turn->today);
+        enum pool_why why = pool_why_not(turn->pool, paper, slot->reader, slot->on, turn->today);
         if (why == POOL_WHY_CONFLICT || (why == POOL_WHY_UNQUALIFIED && !slot->opened)) {
             pool_take(turn->pool, slot);
             slot->choice = paper->choice + 1;
@@ -777,7 +782,7 @@ static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
     if (slot->choice > turn->event->seen)
         return;
     if (slot->reader != POOL_NOBODY && slot->reader != reader) {
-        note_missed(turn->pool, &turn->pool->papers[at], slot);
+        note_missed(turn, &turn->pool->papers[at], slot);
         pool_take(turn->pool, slot);
     }
     slot->wanted = wish != NULL;
@@ -785,6 +790,8 @@ static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
         return;
     if (slot->reader == POOL_NOBODY)
         slot->on = turn->today;
+    else if (wish->opened && !slot->opened)
+        turn->pool->readers[reader].missed = 0;
     slot->reader = reader;
     slot->opened = wish->opened;
     slot->choice = turn->event->seen;

@@ -104,7 +104,8 @@ struct pool_reader {
     int32_t author_at, author_count; /* in the pool's authors[] */
     int32_t given_count;             /* days within the window, the oldest first */
     struct pool_given given[POOL_DAYS_MAX];
-    int32_t seats; /* ever */
+    int32_t seats;  /* ever */
+    int32_t missed; /* offers in a row that outlasted the time to answer, and ended unopened */
     struct pool_lent lent;
     bool owed;            /* one was due and could not be given yet */
     int32_t calibrations; /* judged, ever */
@@ -290,9 +291,10 @@ bool pool_may_read(const struct pool *pool, const struct pool_paper *paper, int3
 /* The same, but also true for a reader who is recalibrating. */
 bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                         wf_date today);
+bool pool_may_move(const struct pool *pool, const struct pool_slot *slot);
 /* POOL_WHY_NONE: the reader can keep their place. */
 enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
-                           wf_date today);
+                           wf_date given_on, wf_date today);
 /* Held a seat of it, or of another attempt of its writer (E2). */
 bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 int32_t pool_room(const struct pool_reader *reader, wf_date today);
@@ -304,6 +306,9 @@ bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, 
 bool pool_avoids(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 int32_t pool_passed_at(const struct pool_paper *paper, int32_t reader); /* in passed[], or -1 */
 struct pool_rules pool_newest_rules(const struct exam_policy *policy);
+/* The same as the next, whatever the language. */
+bool pool_may_score(const struct pool_reader *reader, const struct pool_paper *paper,
+                    wf_date today);
 bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
                        const struct pool_paper *paper, wf_date today);
 

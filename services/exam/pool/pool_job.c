@@ -91,7 +91,7 @@ static void add_paper(struct problem *problem, int32_t at)
     for (int32_t i = 0; i < EXAM_PLACES; i++) {
         if (!paper->slots[i].wanted && paper->slots[i].reader == POOL_NOBODY)
             continue;
-        if (paper->slots[i].opened)
+        if (!pool_may_move(pool, &paper->slots[i]))
             assignment_open(problem->plan, exam, place);
         place++;
     }
@@ -348,7 +348,7 @@ void pool_choose(const struct pool *pool, wf_date today, bool repair, struct poo
     planned->made_on = today;
     planned->repaired = repair;
     pose(&problem);
-    if (!complete(&problem) && !repair) /* try moving other papers' readers */
+    if (!complete(&problem) && !repair) /* the first rules can move other papers' readers */
         solve_whole(&problem);
     while (recall(&problem))
         solve_whole(&problem);

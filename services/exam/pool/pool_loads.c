@@ -5,6 +5,10 @@
 
 #include "endorse/v1/staff.pb-c.h"
 
+#include <glib.h>
+
+enum { SILENT_FROM = 3 };
+
 /* A calibration counts like any other paper, or a chief reader who reads could tell theirs apart. */
 static json_t *load_json(const struct pool *pool, int32_t who, wf_date today)
 {
@@ -12,8 +16,30 @@ static json_t *load_json(const struct pool *pool, int32_t who, wf_date today)
     int holds = reader->lent.paper != 0;
     for (int32_t i = 0; i < pool->paper_count; i++)
         holds += pool->papers[i].handle[0] && pool_holds_place(&pool->papers[i], who);
-    return json_pack("{s:i s:i s:b}", "given", pool_load(reader, today), "holds", holds,
-                     "isRecalibrating", reader->recalibrating);
+    return json_pack("{s:i s:i s:b s:b}", "given", pool_load(reader, today), "holds", holds,
+                     "isRecalibrating", reader->recalibrating, "isSilent",
+                     reader->missed >= SILENT_FROM);
+}
+
+/* The question names no paper, so the answer cannot depend on a conflict. */
+static void add_shortage(json_t *answer, const struct pool *pool, const json_t *asked,
+                         wf_date today)
+{
+    const ProtobufCEnumValue *category = protobuf_c_enum_descriptor_get_value_by_name(
+        &endorse__v1__category__descriptor, wf_text_in(asked, "category"));
+    if (!category)
+        return;
+    struct pool_paper paper = {.category = category->value};
+    int scorers = 0, speakers = 0;
+    (void)g_strlcpy(paper.form, wf_text_in(asked, "examForm"), sizeof paper.form);
+    (void)g_strlcpy(paper.language, wf_text_in(asked, "language"), sizeof paper.language);
+    for (int32_t i = 0; pool && i < pool->reader_count; i++) {
+        scorers += pool_may_score(&pool->readers[i], &paper, today);
+        speakers += pool_is_qualified(pool, &pool->readers[i], &paper, today);
+    }
+    wf_put_flag(answer, "lacksCategory", !scorers);
+    wf_put_flag(answer, "lacksLanguage", scorers && !speakers);
+    wf_put_flag(answer, "hasOnlyOne", speakers == 1);
 }
 
 int pool_answer_loads(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -24,14 +50,15 @@ int pool_answer_loads(void *service, struct wf_worker *worker, const ProtobufCMe
     json_auto_t *asked = json_loads(((const Endorse__V1__StaffQuestion *)payload)->json, 0, NULL);
     json_auto_t *loads = json_object();
     const json_t *readers = json_object_get(asked, "readers");
+    wf_date today = wf_time_to_utc_date(wf_worker_now(worker));
     (void)service, (void)id, (void)error;
     for (size_t i = 0; json_is_string(json_array_get(readers, i)); i++)
         wf_put(loads, json_string_value(json_array_get(readers, i)),
                json_pack("{s:i s:i}", "given", 0, "holds", 0));
     for (int32_t i = 0; pool && i < pool->reader_count; i++)
         if (json_object_get(loads, pool->readers[i].id))
-            wf_put(loads, pool->readers[i].id,
-                   load_json(pool, i, wf_time_to_utc_date(wf_worker_now(worker))));
+            wf_put(loads, pool->readers[i].id, load_json(pool, i, today));
+    add_shortage(loads, pool, asked, today);
     wf_json_dump(loads, reply);
     return 0;
 }

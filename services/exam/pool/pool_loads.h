@@ -4,7 +4,8 @@
 
 #include "exam_service.h"
 
-/* Answers {readers: [name]} with {name: {given, holds, isRecalibrating}}. */
+/* Answers {readers: [name]} with {name: {given, holds, isRecalibrating, isSilent}}, and
+ * {category, examForm, language} with {lacksCategory, lacksLanguage, hasOnlyOne}. */
 int pool_answer_loads(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                       const char *id, const void *state, struct wf_buffer *reply,
                       struct wf_error *error);

@@ -53,6 +53,7 @@ static const struct record_member reader_rows[] = {
     RECORD(24, INT, pool_reader, noticed_due),
     RECORD(25, BOOL, pool_reader, noticed_waiting),
     RECORD(26, INT, pool_reader, card.avoid_count),
+    RECORD(27, INT, pool_reader, missed),
 };
 enum { TOKENS = 30, AUTHORS, AVOIDS }; /* numbers of members that are as long as their lists */
 

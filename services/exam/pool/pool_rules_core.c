@@ -41,20 +41,27 @@ static bool is_same_language(const struct pool *pool, const char *one, const cha
     return language_letter(one[at]) == language_letter(other[at]);
 }
 
-bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
-                       const struct pool_paper *paper, wf_date today)
+bool pool_may_score(const struct pool_reader *reader, const struct pool_paper *paper, wf_date today)
 {
     const struct pool_card *card = &reader->card;
-    bool qualified = false, speaks = card->language_count == 0;
+    bool qualified = false;
     for (int32_t i = 0; i < card->qualification_count && !qualified; i++) {
         const struct pool_qualification *row = &card->qualifications[i];
         qualified = row->category == paper->category &&
                     (!row->form[0] || strcmp(row->form, paper->form) == 0) &&
                     (row->until == WF_NO_DATE || today <= row->until);
     }
+    return card->active && qualified;
+}
+
+bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,
+                       const struct pool_paper *paper, wf_date today)
+{
+    const struct pool_card *card = &reader->card;
+    bool speaks = card->language_count == 0;
     for (int32_t i = 0; i < card->language_count && !speaks; i++)
         speaks = is_same_language(pool, card->languages[i].code, paper->language);
-    return card->active && qualified && speaks;
+    return speaks && pool_may_score(reader, paper, today);
 }
 
 static bool is_there(const struct pool_reader *reader, wf_date today)
@@ -150,13 +157,22 @@ bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int3
     return has(paper->held, paper->held_count, reader) || has_read(pool, who, paper);
 }
 
-enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
-                           wf_date today)
+/* An offer is emailed at once, and its reader may be accepting it at this moment.  So only the first rules move one. */
+bool pool_may_move(const struct pool *pool, const struct pool_slot *slot)
 {
+    return !slot->opened &&
+           (slot->reader == POOL_NOBODY || pool->rules.version < POOL_RULES_FREEING);
+}
+
+enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
+                           wf_date given_on, wf_date today)
+{
+    /* A qualification that runs out after the offer takes nothing away. */
+    wf_date on = pool->rules.version < POOL_RULES_FREEING ? today : given_on;
     if (pool_has_conflict(pool, paper, reader))
         return POOL_WHY_CONFLICT;
-    return pool_is_qualified(pool, &pool->readers[reader], paper, today) ? POOL_WHY_NONE
-                                                                         : POOL_WHY_UNQUALIFIED;
+    return pool_is_qualified(pool, &pool->readers[reader], paper, on) ? POOL_WHY_NONE
+                                                                      : POOL_WHY_UNQUALIFIED;
 }
 
 int32_t pool_load(const struct pool_reader *reader, wf_date today)

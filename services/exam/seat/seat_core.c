@@ -293,9 +293,6 @@ static struct wf_verdict rule_question(const struct turn *turn)
     bool is_of_old = wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
     if (is_of_old && seat->state == SEAT_CORRECTING)
         return wf_ignored();
-    /* A calibration is unlocked without its paper, which would stop the clock. */
-    if (!is_of_old && seat->calibration && seat->state == SEAT_SUBMITTED && !seat->paused_at)
-        seat->paused_at = turn->now;
     tell(turn, SEAT_TOLD_IT_QUESTIONED, "");
     return wf_applied();
 }
@@ -325,11 +322,20 @@ static struct wf_verdict rule_pause(const struct turn *turn)
     return wf_applied();
 }
 
+/* A reader who has locked can still read the text. */
+static struct wf_verdict rule_hide(const struct turn *turn)
+{
+    if (turn->after->forgotten || wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE))
+        return wf_ignored();
+    return rule_pause(turn);
+}
+
 /* Extends the deadlines by the pause, rounded up to whole days, so that they still end at midnight. */
 static struct wf_verdict rule_resume(const struct turn *turn)
 {
     struct seat *seat = turn->after;
     bool paused = seat->paused_at != 0; /* then the desk is paused too, even if locked */
+    bool is_of_old = wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
     if (turn->event->text.version <= seat->text_version)
         return wf_ignored();
     if (paused) {
@@ -339,9 +345,7 @@ static struct wf_verdict rule_resume(const struct turn *turn)
         seat->paused_at = 0;
     }
     /* A reader who has locked needs it too: a report pauses their desk, and a correction may follow. */
-    bool keeps_text =
-        seat->forgotten || wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE);
-    if (!seat_is_live(seat) && !paused && keeps_text)
+    if (is_of_old ? !seat_is_live(seat) && !paused : seat->forgotten)
         return wf_ignored();
     seat->text_version = turn->event->text.version;
     turn->effects->desk = SEAT_DESK_TEXT;
@@ -421,6 +425,8 @@ static struct wf_verdict rule_correct(const struct turn *turn)
     seat->points_passed = 0;
     seat->notice = (struct seat_notice){0};
     if (!wf_event_predates(&turn->event->meta, WF_REVISION_EXAM_OFFICE)) {
+        if (seat->paused_at) /* they have lost no time so far */
+            seat->paused_at = turn->now;
         seat->reminders = 0;
         seat->points_passed = 1u << 1; /* this email stands for the first reminder */
         notify(turn, NOTICE_UNLOCKED);

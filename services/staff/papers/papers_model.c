@@ -65,6 +65,19 @@ json_t *papers_ask_list(struct page *page, const char *kind)
     return list;
 }
 
+static void add_shortage(struct page *page, json_t *paper)
+{
+    json_t *asked =
+        json_pack("{s:s s:s s:s}", "category", wf_text_in(paper, "category"), "examForm",
+                  wf_text_in(paper, "examForm"), "language", wf_text_in(paper, "language"));
+    const struct page_answer *answer =
+        page_query(page, &(struct page_call){.message = WF_MESSAGE_READER_LOADS_READ,
+                                             .to = "exam/pool/readers",
+                                             .data = asked,
+                                             .is_optional = true});
+    (void)json_object_update_new(paper, json_deep_copy(answer->json));
+}
+
 json_t *papers_ask_one(struct page *page, const char *view)
 {
     json_t *paper =
@@ -72,6 +85,8 @@ json_t *papers_ask_one(struct page *page, const char *view)
                                 json_pack("{s:s s:s}", "view", view, "handle", page->id)));
     if (!paper)
         return NULL;
+    if (wf_flag_in(json_object_get(paper, "is"), "reader"))
+        add_shortage(page, paper);
     describe(page, paper, ask_names(page, page_keep(page, json_pack("[O]", paper))));
     wf_put_flag(paper, "narrow", true);
     return paper;

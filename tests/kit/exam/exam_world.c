@@ -230,6 +230,27 @@ static void tell_pool(struct exam_world *world, int at, const struct seat_effect
     send(world, WORLD_SEAT, at, WORLD_POOL, 0, told);
 }
 
+static void follow_desk(enum world_text *text, const struct seat_event *event, enum seat_desk told)
+{
+    if (told == SEAT_DESK_CLOSED)
+        *text = WORLD_TEXT_GONE;
+    else if (told == SEAT_DESK_OFFERED || (*text && told == SEAT_DESK_TEXT))
+        *text = WORLD_TEXT_SHOWN;
+    else if (*text && (told == SEAT_DESK_PAUSED || event->kind == SEAT_EVENT_QUESTIONED))
+        *text = WORLD_TEXT_HIDDEN;
+}
+
+/* SPEC 6.3: the only reasons for which a paper ends a seat. */
+static bool is_cause(const char *why)
+{
+    static const char *const causes[] = {
+        "conflict", "knows-the-writer", "avoids", "unqualified", "left", "void", "not-needed"};
+    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++)
+        if (strcmp(why, causes[i]) == 0)
+            return true;
+    return false;
+}
+
 static void after_seat(struct exam_world *world, int at, const struct seat_event *event,
                        const struct seat_effects *done)
 {
@@ -246,6 +267,10 @@ static void after_seat(struct exam_world *world, int at, const struct seat_event
         [SEAT_TOLD_IT_RESCORE] = PAPER_EVENT_RESCORE,
         [SEAT_TOLD_IT_UNSEEN] = PAPER_EVENT_UNSEEN};
     const struct seat *seat = &world->seats[at];
+    follow_desk(&world->texts[at], event, done->desk);
+    if ((event->kind == SEAT_EVENT_CLOSE || event->kind == SEAT_EVENT_ASIDE) &&
+        !is_cause(event->why))
+        world->broken = "a reader lost a paper without cause";
     tell_pool(world, at, done);
     if (done->told == SEAT_TOLD_NOTHING)
         return;
@@ -341,8 +366,9 @@ static struct wf_verdict give_once(struct exam_world *world, enum world_kind to,
         machine->step(&world->policy, state, event, world->now, after, effects);
     if (verdict.step == WF_APPLIED) {
         take_over(to, after, state);
-        if (!machine->holds(state, &world->broken) && !world->broken)
-            world->broken = "an invariant";
+        const char *broken = NULL; /* a good step must not wipe out an earlier finding */
+        if (!machine->holds(state, &broken))
+            world->broken = broken ? broken : "an invariant";
         if (to == WORLD_PAPER)
             after_paper(world, at, event, effects);
         else if (to == WORLD_SEAT)
@@ -437,12 +463,29 @@ void exam_world_plan(struct exam_world *world)
     (void)exam_world_give(world, WORLD_POOL, 0, planned);
 }
 
+/* SPEC 6.4: a reported text is hidden from all of its readers, and comes back once it is checked. */
+static bool reports_hide(struct exam_world *world)
+{
+    enum world_text others[WORLD_PAPERS] = {0};
+    for (int i = 0; i < world->seat_count; i++) {
+        if (!world->texts[i])
+            continue;
+        int at = paper_at(world, world->seats[i].handle);
+        const struct paper *paper = &world->papers[at];
+        if ((others[at] && others[at] != world->texts[i]) ||
+            (!paper->forgotten && paper->paused != (world->texts[i] == WORLD_TEXT_HIDDEN)))
+            world->broken = "a reported text is shown, or a checked one is hidden";
+        others[at] = world->texts[i];
+    }
+    return !world->broken;
+}
+
 bool exam_world_settle(struct exam_world *world)
 {
     for (int i = 0; i < 20000 && !world->broken; i++) {
         bool moved = exam_world_deliver(world);
         if (!moved && !world->plan_wanted)
-            return true;
+            return reports_hide(world);
         exam_world_plan(world);
     }
     return false;

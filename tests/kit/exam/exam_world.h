@@ -8,6 +8,7 @@
 enum { WORLD_PAPERS = 24, WORLD_SEATS = 600, WORLD_MESSAGES = 4000 };
 
 enum world_kind { WORLD_PAPER, WORLD_SEAT, WORLD_POOL };
+enum world_text { WORLD_TEXT_GONE, WORLD_TEXT_SHOWN, WORLD_TEXT_HIDDEN }; /* at the desk */
 struct world_message {
     enum world_kind from, to;
     int from_at, to_at;
@@ -31,6 +32,7 @@ struct exam_world {
     struct seat seats[WORLD_SEATS];
     char handles[WORLD_PAPERS][8];
     char codes[WORLD_SEATS][EXAM_CODE + 1];
+    enum world_text texts[WORLD_SEATS];
     int paper_count, seat_count;
     unsigned readers; /* of the walk: the test gives their cards */
     struct world_message *first, **last;
