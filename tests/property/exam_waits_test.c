@@ -228,6 +228,16 @@ static struct exam_world *open_world(unsigned seed, unsigned readers)
     return world;
 }
 
+static void check_texts_go(struct exam_world *world, unsigned seed)
+{
+    world->policy.keep_text_days = 1;
+    for (int day = 0; day < 3; day++)
+        pass_day(world);
+    for (int i = 0; i < world->seat_count; i++)
+        ck_assert_msg(!world->texts[i], "seed %u: a desk keeps the text of a seat that is %s", seed,
+                      seat_state_name(world->seats[i].state));
+}
+
 static void live(unsigned seed)
 {
     struct exam_world *world = open_world(seed, seed % 8);
@@ -240,6 +250,7 @@ static void live(unsigned seed)
     }
     wander_and_end(world, seed); /* now each has a result to appeal, correct, or doubt */
     ck_assert(exam_world_replays(world));
+    check_texts_go(world, seed);
     exam_world_close(world);
 }
 

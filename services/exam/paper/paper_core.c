@@ -816,6 +816,10 @@ static struct wf_verdict rule_forget(const struct paper_turn *turn)
         return wf_ignored();
     paper->forgotten = true;
     paper->paused = false;
+    /* Only a counted seat drops its text in time, and a committee's result counts none. */
+    for (int32_t i = 0; !is_of_old(turn) && i < paper->seat_count; i++)
+        if (paper->seats[i].state == PAPER_SEAT_LOCKED && !paper->seats[i].counted)
+            paper_order(turn, paper->seats[i].code, PAPER_ORDER_COUNT, "");
     paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "forgotten");
     turn->effects->drop_text = turn->effects->needs = true;
     return wf_applied();
