@@ -11,7 +11,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { COMMITS = 2500 / WF_FEWER, NAMES = 6, ROWS_MOST = 3 };
+enum { COMMITS = 2500, NAMES = 6, ROWS_MOST = 3 };
 
 static struct redis_fixture fixture;
 static struct wf_error error;
