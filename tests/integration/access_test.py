@@ -166,6 +166,10 @@ class House:
             domain = "inkwell" if association == HOME and who != "unassigned" else "office"
             self.staff[who] = Workspace(system).add(role, association, f"{who.title()} Mockup", email=f"{who}@{domain}.example")
             self.staff[who].role, self.staff[who].association = role, association or "ops"
+            # The daily email goes by the clock, so it could fall into a refusal and look like its effect.
+            account = self.staff[who].get("/staff/account")
+            if 'name="waiting"' in account.html:
+                assert account.submit("Save", waiting=[]).status == 200
 
     def close(self):
         self.owners.close()
