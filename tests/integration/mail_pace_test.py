@@ -25,7 +25,9 @@ def the_day_fills_and_stays_full(season):
 
 
 def a_needless_reminder_is_withdrawn(season):
-    person = season.mails()[0]["asker"].split("~")[1]
+    asker = season.mails()[0]["asker"]
+    assert asker in str(season.system.doors.ctl("show", asker))
+    person = asker.split("~")[1]
     today = f"{season.year}-12-01"
     season.publish(
         event(person, "membership.verified", association=ASSOCIATION, untilOn=f"{season.year + 1}-06-30"),

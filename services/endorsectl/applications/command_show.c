@@ -173,24 +173,27 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
 int ctl_show(struct ctl *ctl)
 {
     struct wf_error error = {0};
-    if (!wf_id_is_valid(ctl->words[0]))
+    /* Other commands print a record's whole address, and people paste that. */
+    struct wf_address address;
+    const char *id = wf_address_parse(ctl->words[0], &address) ? address.id : ctl->words[0];
+    if (!wf_id_is_valid(id))
         return ctl_usage(ctl);
     json_t *stories = json_array();
     json_t *lines = json_array();
     int unanswered = 0;
     for (size_t home = 0; home < sizeof homes / sizeof *homes; home++)
-        unanswered += ask_home(ctl, home, ctl->words[0], stories, lines, &error) < 0;
+        unanswered += ask_home(ctl, home, id, stories, lines, &error) < 0;
     ctl_sort(lines, "version");
     ctl_sort(lines, "time_ms");
     int code = CTL_OK;
     if (json_array_size(stories) > 0) {
-        print_story(ctl, ctl->words[0], stories, lines);
+        print_story(ctl, id, stories, lines);
         if (unanswered)
             (void)fprintf(stderr, "%s\n", ctl_fill(TEXT_PARTIAL, {"reason", error.text}));
     } else if (unanswered) {
         code = ctl_complain(&error);
     } else {
-        code = ctl_refuse(CTL_NO, ctl_fill(TEXT_NO_RECORD, {"id", ctl->words[0]}));
+        code = ctl_refuse(CTL_NO, ctl_fill(TEXT_NO_RECORD, {"id", id}));
     }
     json_decref(lines);
     json_decref(stories);
