@@ -132,7 +132,8 @@ build() { # build FOLDER PRESET [TARGET...]
     warn_of_other_system
     # A compiler that we have not tried may warn of new things, which is no reason to stop.
     is_tested_system || options=(-DWF_WERROR=OFF)
-    log=$(mktemp)
+    mkdir -p "$folder"
+    log=$(mktemp "$folder/build-XXXX.log")
     # With $fresh set, configures again: a library that was missing last time may be installed now.
     if [ ! -f "$folder/build.ninja" ] || [ -n "${fresh:-}" ]; then
         cmake -S "$root" -B "$folder" -G Ninja -C "$root/deploy/cmake/preset-$preset.cmake" "${options[@]}" \
