@@ -52,7 +52,7 @@ groups:
     application.rating.changed:
       does: A rating request has a new state. No outcome contains what a rater wrote.
       members: state RatingState The state of the request.
-    application.rater.silent: {does: A rater did not answer in time. Send `application.rater.replaced`.}
+    application.rater.silent: {does: A rater's link expired without a rating. `text` says if no email reached them. Send `application.rater.replaced`.}
     application.rater.declined: {does: A rater declined. Send `application.rater.replaced`.}
     application.rater.unreachable: {does: We cannot email a rater. Correct their address or replace them. `text` says when only replacing them helps.}
   Review:

@@ -70,6 +70,7 @@ static void report(const struct effect_event *event, const struct effect *before
     reported.link_request = sent->link_request;
     reported.link_generation = sent->link_generation;
     reported.days_late = (uint32_t)days;
+    reported.is_retry = effect_is_resent(after);
     if (message == WF_MESSAGE_MAIL_REPORTED_STANDING && after->state == EFFECT_BOUNCED)
         reported.sent_at_ms = after->begun;
     wf_plan_send(plan, message, sent->asker.id, &reported.base);

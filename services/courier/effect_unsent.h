@@ -5,9 +5,12 @@
 #include "effect_core.h"
 #include "wf_worker.h"
 
+/* It has left after a retry, which moves `asked` and leaves the earlier attempts uncounted. */
+bool effect_is_resent(const struct effect *effect);
 void effect_unsent_plan(const char *id, const struct effect *before, const struct effect *after,
                         struct wf_plan *plan);
-/* Writes {"unsent": [{"letter", "request", "asked", "requested"}]} for an asker, given as "<kind>/<id>". */
+/* Writes {"unsent": [{"letter", "request", "asked", "requested"}], "resent": {ID: true}} for an asker,
+ * given as "<kind>/<id>". */
 int effect_unsent_answer(struct wf_store *store, const char *asker, struct wf_buffer *reply,
                          struct wf_error *error) WF_MUST_CHECK;
 

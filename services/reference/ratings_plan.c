@@ -37,6 +37,8 @@ static void report(const struct outgoing *out)
     bool given = request->state == RATINGS_COMPLETED || request->state == RATINGS_NOT_COUNTABLE;
     message.at_ms = given ? request->answered_at : wf_plan_now(out->plan);
     message.marked = request->marked;
+    message.is_retry =
+        out->event->kind == RATINGS_EVENT_AGAIN || out->event->kind == RATINGS_EVENT_RESENT;
     if (answered) {
         message.not_enough_information = request->not_enough;
         message.recommended = request->recommendation == WF_FORM_RECOMMEND;

@@ -163,8 +163,10 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
                     event->fact_portal[0] != '\0' ? event->fact_portal : event->meta.actor);
     if (is_return(at, before))
         wf_put_flag(entry, "isReturn", true);
-    if (event->is_bounced)
+    if (event->is_bounced) {
         wf_put_text(entry, "failed", templates[event->letter]);
+        wf_put_text(entry, "failed_id", event->reference);
+    }
     wf_steps_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, entry);
 }
 

@@ -190,7 +190,7 @@ def an_expiry_is_told_before_and_after(house, robin):
     case = house.draft("Tam Fixture")
     house.system.wait_quiet()
     figures_of(robin, f"/staff/{MASS}/figures")
-    for days, words in ((50, "a rater who is running"), (15, "a rater who never"), (295 - case.registered_ago, "about to expire"),
+    for days, words in ((50, "a rater who is running"), (15, "a rater whose link"), (295 - case.registered_ago, "about to expire"),
                         (7, " expired")):
         house.pass_time(f"{days}d")
         robin.sign_in()

@@ -121,7 +121,7 @@ def check_reminders(office):
     office.advance("31m")
     assert office.link(AVERY, REMINDER) and len(office.letters(AVERY, REMINDER)) == 1
     sees(held.submit("Undo"), "have already left")
-    sees(office.get("/renewals/remind?list=owing"), "reminded within the last seven days")
+    sees(office.get("/renewals/remind?list=owing"), "requested within the last seven days")
     assert "Remind them" not in office.get("/today").text
     office.get("/today").follow("Correct").submit("Correct", email=email_of(NO_EMAIL), reason=WHY)
     sees(office.get("/renewals/remind?list=owing"), "Send 1 reminder")

@@ -48,7 +48,7 @@ def check_invitation(exams, chief, ann):
     assert invite(chief, ann.name, "ann@bounce.example").status == 200
     page = shows(chief, BASE + "/today", "email came back").follow("See who").follow(ann.name)
     page.follow("Correct").submit("Save", email=ann.address)
-    shows(chief, page.path, "Invited.")
+    shows(chief, page.path, "Invitation created.")
     desk = at_desk(exams, ann)
     for wrong in ({"people": "Dr. Quill"}, {"capacity": "many"}, {"from1": "2031-02-02", "until1": "2031-02-01"}):
         refused = desk.get("/details").submit("Save my details", workplaces="Kept Clinic", **wrong)

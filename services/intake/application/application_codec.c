@@ -239,6 +239,8 @@ static const struct record_member rater[] = {
     RECORD(25, INT, application_rater, repeats),
     RECORD(26, INT, application_rater, reminders),
     RECORD(27, LONG, application_rater, reminded_at),
+    RECORD(28, BOOL, application_rater, is_told),
+    RECORD(29, BOOL, application_rater, had_bounced),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

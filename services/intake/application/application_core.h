@@ -264,7 +264,9 @@ struct application_rater {
     wf_time ask_at;   /* the first letter does not leave before; 0: at once */
     wf_time at;
     wf_time valid_until; /* 0: no end */
-    wf_time tell_at; /* when to tell the applicant that no email reached them; 0: never, or done */
+    wf_time tell_at;  /* when to tell the applicant that no email reached them; 0: never, or done */
+    bool is_told;     /* the applicant knows that this address fails */
+    bool had_bounced; /* when the link ran out */
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
     char continues_as[WF_ID_MAX + 1]; /* the record that theirs has ended in; or empty */
     int32_t repeats;                  /* enum application_repeat */
@@ -393,6 +395,7 @@ union application_content {
         int32_t not_enough_information;
         bool recommended;
         bool marked;
+        bool is_retry;
         wf_time at;
         wf_time valid_until;
     } report;
@@ -436,6 +439,7 @@ union application_content {
         char detail[APPLICATION_CODE + 1];
         char letter[WF_ID_MAX + 1]; /* its effect id */
         int32_t days;               /* how late it left */
+        bool is_retry;
     } mail;
     struct application_sitting {
         char exam[WF_ID_MAX + 1];
@@ -768,6 +772,8 @@ wf_date application_removal_day(const struct wf_association *association, wf_dat
 bool application_is_rated(const struct application_state *state);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
+/* Their email failed, whether or not the link has run out since. */
+bool application_rater_is_unreached(const struct application_rater *rater);
 /* By a coordinator, or by a join. */
 bool application_rating_is_set_aside(const struct application_rater *rater);
 /* They answered, did not recommend the applicant, and the coordinator has not set the rating aside. */

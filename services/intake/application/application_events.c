@@ -262,6 +262,7 @@ DECODING(rating_reported, RatingReported)
     is->report.not_enough_information = from->not_enough_information;
     is->report.recommended = from->recommended;
     is->report.marked = from->marked;
+    is->report.is_retry = from->is_retry;
     is->report.at = from->at_ms;
     is->report.valid_until = from->valid_until_ms;
 }
@@ -324,6 +325,7 @@ DECODING(mail_reported, MailReported)
     PAYLOAD_TEXT(reader, is->mail.template_name, from, template_name);
     PAYLOAD_TEXT(reader, is->mail.detail, from, detail);
     PAYLOAD_TEXT(reader, is->mail.letter, from, effect_id);
+    is->mail.is_retry = from->is_retry;
     is->mail.days = from->days_late < INT16_MAX ? (int32_t)from->days_late : INT16_MAX;
 }
 

@@ -295,7 +295,9 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
                                            [RATING_IS_SILENT] = TEXT_RATER_SILENT,
                                            [RATING_IS_EXPIRED] = TEXT_RATER_EXPIRED};
     put(draft, "role", requirements_role_name(rater->role));
-    put(draft, "problem", problems[rater->state]);
+    put(draft, "problem",
+        rater->had_bounced && rater->state == RATING_IS_SILENT ? TEXT_RATER_NEVER_REACHED
+                                                               : problems[rater->state]);
 }
 
 /* ---- exam results: never the number of readers, and never a reader's own words.  SPEC 2.10 ---- */

@@ -87,7 +87,7 @@ void application_mail_about_rater(struct application_work *work, int32_t place)
     if (!application_is_draft(work->after->state))
         return;
     if (rater->state == RATING_IS_BOUNCED)
-        rater->tell_at = work->now + WF_HOUR;
+        rater->tell_at = rater->is_told ? 0 : work->now + WF_HOUR;
     else if (rater->state == RATING_IS_DECLINED || rater->state == RATING_IS_SILENT ||
              rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED ||
              rater->state == RATING_IS_CANCELLED) /* They were erased, or are someone else. */
@@ -106,6 +106,7 @@ static bool mail_about_unreached(struct application_work *work)
             work->event->kind != APPLICATION_EVENT_TICK)
             continue;
         rater->tell_at = 0;
+        rater->is_told = true;
         push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, i);
         any = true;
     }
@@ -203,15 +204,19 @@ static bool is_evidence(const struct application_work *work)
            kind == APPLICATION_EVENT_RATING_RECEIVED || kind == APPLICATION_EVENT_EXCEPTION;
 }
 
+static bool asks_for_answer(const struct application_mail *mail)
+{
+    return strcmp(mail->template_name, "application-more-information") == 0 ||
+           strcmp(mail->template_name, "application-deferred") == 0 ||
+           strcmp(mail->template_name, "application-reminder") == 0;
+}
+
 static bool has_missed_applicant(const struct application_work *work)
 {
-    const struct application_mail *mail = &work->event->is.mail;
     for (int32_t i = 0; i < work->effects->count; i++) {
         if (work->effects->list[i].outcome == INTAKE_OUTCOME_MAIL_FAILED &&
             work->event->kind == APPLICATION_EVENT_MAIL_REPORTED)
-            return strcmp(mail->template_name, "application-more-information") == 0 ||
-                   strcmp(mail->template_name, "application-deferred") == 0 ||
-                   strcmp(mail->template_name, "application-reminder") == 0;
+            return asks_for_answer(&work->event->is.mail);
     }
     return false;
 }
@@ -330,6 +335,11 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     if (state == MAIL_IS_LATE)
         return wait_for_letter(work);
     bool is_settled = letter_is_settled(work);
+    if (work->event->is.mail.is_retry && work->after->unreached_at &&
+        asks_for_answer(&work->event->is.mail)) {
+        work->after->unreached_at = 0;
+        return wf_applied();
+    }
     if (state == MAIL_IS_SENT || state == MAIL_IS_WITHDRAWN)
         return is_settled ? wf_applied() : wf_ignored();
     /* These two always follow another letter to the same person, which reports the missing address. */

@@ -65,10 +65,12 @@ static void put_letters(json_t *entry, const struct application_effects *effects
     json_t *letters = json_array();
     for (int32_t i = 0; i < effects->count; i++) {
         const struct application_effect *effect = &effects->list[i];
-        if (effect->kind == APPLICATION_MAIL)
+        if (effect->kind == APPLICATION_MAIL) {
             (void)json_array_append_new(letters, json_string(application_mail_name(effect->mail)));
-        else if (effect->outcome == INTAKE_OUTCOME_MAIL_FAILED)
+        } else if (effect->outcome == INTAKE_OUTCOME_MAIL_FAILED) {
             put_text(entry, "failed", event->is.mail.template_name);
+            put_text(entry, "failed_id", event->is.mail.letter);
+        }
     }
     if (json_array_size(letters) > 0)
         wf_put(entry, "letters", json_incref(letters));

@@ -98,7 +98,8 @@ static void tell_raters(const struct application_news *news)
                 rater->state == news->before->raters[i].state)
                 continue;
             json_t *data = application_rater_json(rater);
-            wf_put(data, "text", json_string(troubles[t].text));
+            wf_put(data, "text",
+                   json_string(rater->had_bounced ? TEXT_NEWS_UNREACHABLE : troubles[t].text));
             tell(news, troubles[t].outcome, "", data);
         }
     }

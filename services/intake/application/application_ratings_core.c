@@ -51,6 +51,12 @@ bool application_rating_is_open(const struct application_rater *rater)
             rater->state == RATING_IS_OPENED);
 }
 
+bool application_rater_is_unreached(const struct application_rater *rater)
+{
+    return rater->state == RATING_IS_BOUNCED ||
+           (rater->state == RATING_IS_SILENT && rater->had_bounced);
+}
+
 bool application_rating_is_set_aside(const struct application_rater *rater)
 {
     return rater->discounted || rater->repeats != REPEATS_NOBODY;
@@ -383,12 +389,22 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
     return wf_applied();
 }
 
+/* Another failure at the same address is no news to the applicant, but one at a new address is. */
+static bool stays_told(const struct application_rater *rater,
+                       const struct application_rating_report *report)
+{
+    return rater->is_told &&
+           (report->is_retry || report->state == RATING_IS_BOUNCED ||
+            (report->state == RATING_IS_SILENT && application_rater_is_unreached(rater)));
+}
+
 static bool says_nothing_new(const struct application_rater *rater,
                              const struct application_rating_report *report)
 {
     return rater->state == report->state && rater->valid_until == report->valid_until &&
            rater->not_enough_information == report->not_enough_information &&
-           rater->recommended == report->recommended && rater->marked == report->marked;
+           rater->recommended == report->recommended && rater->marked == report->marked &&
+           rater->is_told == stays_told(rater, report);
 }
 
 /* A rating completed while its cancellation was on the way still counts.  Other reports about a canceled
@@ -405,6 +421,8 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
         (rater->replaced && report->state != RATING_IS_COMPLETED))
         return wf_ignored();
     bool has_moved = rater->state != report->state;
+    rater->is_told = stays_told(rater, report);
+    rater->had_bounced = report->state == RATING_IS_SILENT && application_rater_is_unreached(rater);
     rater->replaced = rater->closed = false;
     rater->state = report->state;
     rater->not_enough_information = report->not_enough_information;
@@ -431,7 +449,7 @@ void application_ask_again(struct application_work *work)
         memcpy(rater, &after->raters[i], sizeof *rater);
         after->raters[i].closed = false;
         rater->request = (uint32_t)place + 1;
-        rater->closed = rater->replaced = rater->asked = false;
+        rater->closed = rater->replaced = rater->asked = rater->is_told = false;
         rater->state = RATING_IS_REQUESTED;
         rater->named_at = rater->at = work->now;
         application_link(work, ROLE_RATER, place, false);

@@ -34,7 +34,7 @@ static void add_rater(struct read_brief *brief, const struct application_rater *
         brief->rated_at[brief->ratings++] = rater->kept_by[0] ? MIN(rater->at, named) : rater->at;
     } else if (rater->state == RATING_IS_BOUNCED || rater->state == RATING_IS_SILENT) {
         memcpy(brief->troubled, rater->id, sizeof brief->troubled);
-        brief->trouble = rater->state;
+        brief->trouble = application_rater_is_unreached(rater) ? RATING_IS_BOUNCED : rater->state;
         brief->troubled_since = named;
     } else if (application_rating_is_open(rater) && brief->awaited++ == 0) {
         memcpy(brief->rater, rater->id, sizeof brief->rater);

@@ -128,7 +128,10 @@ static void add_rater_words(struct page *page, json_t *file)
         wf_put_text(rater, "email", email);
         /* In place of an address that is not theirs to see or change, staff get a few words. */
         wf_put_flag(rater, "is_withheld", email[0] && !strchr(email, '@'));
-        wf_put_said(rater, "status", files_name("rating", wf_text_in(rater, "state")),
+        wf_put_said(rater, "status",
+                    files_name("rating", wf_flag_in(rater, "is_unreached")
+                                             ? "RATING_BOUNCED"
+                                             : wf_text_in(rater, "state")),
                     {"date", wf_text_in(rater, "changed_day")});
     }
 }

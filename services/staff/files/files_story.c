@@ -50,9 +50,9 @@ static void add_letters(struct page *page, json_t *emails, const json_t *entry)
                     letter);
     }
     if (json_object_get(entry, "failed"))
-        wf_put_flag(
+        files_mark_failed(
             files_add_line(page, emails, at, files_name("letter", wf_text_in(entry, "failed"))),
-            "failed", true);
+            entry);
 }
 
 static void add_rater(struct page *page, json_t *story, json_t *emails, const json_t *rater)
@@ -65,8 +65,12 @@ static void add_rater(struct page *page, json_t *story, json_t *emails, const js
         return;
     json_t *line = files_add_line(page, emails, wf_number_in(rater, "named_at"),
                                   page_say(page, TEXT_LETTER_RATER, {"person", name}));
-    wf_put_flag(line, "failed", files_is(rater, "state", "RATING_BOUNCED"));
-    wf_put_text(line, "letter", "rating-request");
+    wf_put_flag(line, "failed", wf_flag_in(rater, "is_unreached"));
+    /* A new link withdraws the letter that failed, and this one line stands for both. */
+    bool has_gone_on = wf_number_in(rater, "changed_at") > wf_number_in(rater, "named_at") &&
+                       !wf_flag_in(rater, "is_unreached") && !wf_flag_in(rater, "is_canceled") &&
+                       !files_is(rater, "state", "RATING_SILENT");
+    wf_put_text(line, "letter", has_gone_on ? "" : "rating-request");
     wf_put_number(line, "request", wf_number_in(rater, "request"));
 }
 

@@ -24,6 +24,23 @@ static json_t *line_of(json_t *emails, const json_t *letter)
     return nearest;
 }
 
+void files_mark_failed(json_t *line, const json_t *step)
+{
+    wf_put_flag(line, "failed", true);
+    wf_put_text(line, "failed_id", wf_text_in(step, "failed_id"));
+}
+
+static void mark_resent(json_t *emails, const json_t *resent)
+{
+    for (size_t i = 0; i < json_array_size(emails); i++) {
+        json_t *line = json_array_get(emails, i);
+        if (!json_object_get(resent, wf_text_in(line, "failed_id")))
+            continue;
+        wf_put_flag(line, "failed", false);
+        wf_put_flag(line, "resent", true);
+    }
+}
+
 void files_mark_unsent(struct page *page, json_t *model, json_t *emails, const char *kind,
                        const char *id)
 {
@@ -34,7 +51,9 @@ void files_mark_unsent(struct page *page, json_t *model, json_t *emails, const c
                              .payload = &question.base,
                              .patience = PATIENCE_MS,
                              .is_optional = true};
-    const json_t *letters = json_object_get(page_query(page, &call)->json, "unsent");
+    const json_t *answer = page_query(page, &call)->json;
+    const json_t *letters = json_object_get(answer, "unsent");
+    mark_resent(emails, json_object_get(answer, "resent"));
     if (!letters)
         wf_put_flag(model, "unsent_unknown", true);
     for (size_t i = 0; i < json_array_size(letters); i++) {

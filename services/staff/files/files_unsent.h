@@ -8,5 +8,7 @@
  * Sets "unsent" on those of this asker, or "unsent_unknown" on the model if the courier does not answer. */
 void files_mark_unsent(struct page *page, json_t *model, json_t *emails, const char *kind,
                        const char *id);
+/* For the line of a log's step that has "failed".  files_mark_unsent() turns it to "resent" once a retry has left. */
+void files_mark_failed(json_t *line, const json_t *step);
 
 #endif

@@ -88,9 +88,9 @@ static void add_step(const struct story *story, const json_t *step)
                     letter);
     }
     if (json_object_get(step, "failed"))
-        wf_put_flag(
+        files_mark_failed(
             files_add_line(page, story->emails, at, mail_letter_title(wf_text_in(step, "failed"))),
-            "failed", true);
+            step);
 }
 
 static void add_log(const struct story *story, enum wf_message message, const char *to,

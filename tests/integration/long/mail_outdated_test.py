@@ -64,6 +64,8 @@ def an_overtaken_letter_says_so(season, person):
     send_back(season, person, "5.1.1", -2)
     assert season.system.doors.ctl("mails", "retry", "--failed")["left"] == 1
     assert season.letters(person, "")[-1].text.startswith("This email was delayed"), subjects(season, person)
+    page = sees(season.get(f"/people/{person}"), "Failed at first, then sent")
+    assert page.text.count("Did not arrive") == 1, "the lapse letter was not sent again"
 
 
 def a_late_bounce_blames_no_new_address(season, person):

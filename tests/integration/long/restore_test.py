@@ -118,7 +118,7 @@ def check_access(house):
     assert {row["id"] for row in house.ctl("operators", "list") if row["revoked"]} == {"red"}
     house.chief.sign_in()
     text = house.chief.get("/staff/network/readers").text
-    assert all(row in text for row in ("ends@read.example Ended", "Reader Portal Not active", "stays@read.example Invited")), text
+    assert all(row in text for row in ("ends@read.example Ended", "Reader Portal Not active", "stays@read.example Invitation created")), text
 
 
 def signed_in(house):

@@ -1,0 +1,89 @@
+#!/usr/bin/python3
+"""No page blames someone whom no email reached, or keeps a failure that a retry has ended.  Reference SPEC 6."""
+from applicant import Applicant
+from files_house import MASS, files_house
+from own_pages import switch_on_own_pages
+from renewal_office import sees
+
+TODAY = f"/staff/{MASS}/today"
+NO_MAILBOX = "550 5.1.1 No such user"
+
+
+def retry(house):
+    house.system.doors.run("mails", "retry", "--failed")
+    house.system.wait_quiet()
+
+
+def wait_for_notice(house):
+    house.system.wait_quiet()
+    house.pass_time()
+    house.pass_time("2h")
+
+
+def a_retry_that_leaves_ends_the_marks(house, robin):
+    house.relay.refuse_all(NO_MAILBOX)
+    case = house.draft("Noor Example")
+    house.system.wait_quiet()
+    retry(house)
+    assert "then sent" not in sees(robin.get(case.url), "Did not arrive").text
+    house.relay.mend()
+    retry(house)
+    text = sees(robin.get(case.url), "Failed at first, then sent").text
+    assert "Did not arrive" not in text and "Not sent" not in text, text
+    return case
+
+
+def a_retry_that_leaves_ends_the_task(house, robin):
+    case = house.submitted("Ida Example")
+    house.relay.refuse_all(NO_MAILBOX)
+    sees(robin.get(case.url + "/decision").submit("Continue", decision="more", reason="A page is missing.", words="Please send it.")
+         .submit("Record it"))
+    house.pass_time()
+    sees(robin.get(case.url), "did not reach the applicant")
+    house.relay.mend()
+    retry(house)
+    assert "did not reach the applicant" not in sees(robin.get(case.url)).text
+
+
+def each_address_is_told_once(house, robin):
+    case = house.draft("Uma Example")
+    house.system.wait_quiet()
+    for count, address in enumerate(["gone1@home.example", "gone2@home.example"], 1):
+        sees(robin.get(case.url + "/do/address?item=3").submit("Save", email=address))
+        wait_for_notice(house)
+        retry(house)
+        wait_for_notice(house)
+        sees(robin.post(case.url + "/do/resend", item="3"))
+        wait_for_notice(house)
+        assert len(told := house.letters(case.email, "could not reach them")) == count, told
+    return case
+
+
+def a_bounce_outlasts_the_link(house, robin, case, reached):
+    ada = Applicant(house, "ada@home.example").sign_in()
+    ada.start("Ada Example", "FS-IMH")
+    sees(ada.name_rater("Gil Example", "gone3@home.example"))
+    wait_for_notice(house)
+    house.pass_time("100d")
+    robin.sign_in()
+    house.letter(ada.email, "has now expired")
+    sees(ada.sign_in().get(ada.url + "/raters"), "Email did not arrive", "Correct the address")
+    sees(robin.get(TODAY), "No email reached a rater of Uma Example", "No answer from a rater of Noor Example")
+    sees(robin.get(case.url + "/raters"), "No email reached them", "Correct the address")
+    assert "No email reached" not in sees(robin.get(reached.url + "/raters"), "No answer came in time").text
+    sees(robin.get(case.url + "/do/address?item=3").submit("Save", email="right@home.example"))
+    wait_for_notice(house)
+    house.link_of("right@home.example")
+    assert "No email reached" not in sees(robin.get(case.url)).text
+
+
+def main():
+    with files_house() as house:
+        robin = switch_on_own_pages(house.workspace, MASS)
+        reached = a_retry_that_leaves_ends_the_marks(house, robin)
+        a_retry_that_leaves_ends_the_task(house, robin)
+        a_bounce_outlasts_the_link(house, robin, each_address_is_told_once(house, robin), reached)
+
+
+if __name__ == "__main__":
+    main()
