@@ -29,18 +29,19 @@ static const char *const state_names[] = {
 
 /* ---- messages ---- */
 
-static bool is_announcing(const char *template_name)
+/* The argument that names it; "" if the letter announces none. */
+static const char *first_deadline(const char *template_name)
 {
-    static const char *const names[] = {
-#define EFFECT_DEADLINE(its_template, argument, ends) its_template,
+    static const char *const names[][2] = {
+#define EFFECT_DEADLINE(its_template, argument, ends) {its_template, argument},
 #include "effect_deadlines.def"
 #undef EFFECT_DEADLINE
     };
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (strcmp(names[i], template_name) == 0)
-            return true;
+        if (strcmp(names[i][0], template_name) == 0)
+            return names[i][1];
     }
-    return false;
+    return "";
 }
 
 static const char *find_value(const mail_requested *message, const char *name)
@@ -58,6 +59,16 @@ static bool is_far_off(const mail_requested *message, const struct wf_event_meta
     const char *opened = find_value(message, "opened-on");
     return find_value(message, "next_due_on") &&
            (!opened || !opened[0] || wf_event_predates(meta, WF_REVISION_LOST_DAYS));
+}
+
+/* Most letters about a status offer no late renewal.  Earlier releases held nothing for them, or for a leave's
+ * reminder. */
+static bool holds_nothing(const mail_requested *message, const struct wf_event_meta *meta)
+{
+    bool is_of_old = wf_event_predates(meta, WF_REVISION_LOST_DAYS);
+    if (strcmp(first_deadline(message->template_name), "late-until") == 0)
+        return is_of_old || !find_value(message, "late-until");
+    return is_of_old && strcmp(message->template_name, "leave-ending") == 0;
 }
 
 /* A value may be a list with one item on each line. */
@@ -134,7 +145,8 @@ int effect_decode_requested(void *service, const ProtobufCMessage *payload, void
     event->is_paced = message->is_paced;
     event->is_delayed = message->is_delayed;
     kept->hold = which->hold;
-    kept->announces = is_announcing(which->name) && !is_far_off(message, &event->meta);
+    kept->announces = first_deadline(which->name)[0] && !holds_nothing(message, &event->meta) &&
+                      !is_far_off(message, &event->meta);
     kept->has_no_portal = message->has_no_portal;
     kept->not_before = message->not_before_ms > 0 ? message->not_before_ms : 0;
     kept->asker = event->meta.from;

@@ -200,6 +200,26 @@ static void go_on(struct standing_work *work, wf_date from, unsigned back, bool 
     standing_try(work);
 }
 
+/* No letter leaves while a death is on record, so they may never have heard of a sanction in force. */
+static void tell_sanction_again(struct standing_work *work, unsigned back)
+{
+    const struct standing *after = work->after;
+    if (after->phase != STANDING_SANCTIONED ||
+        wf_event_predates(&work->event->meta, WF_REVISION_LOST_DAYS))
+        return;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (after->designations[i].status == STANDING_IS_SANCTIONED)
+            standing_tell_sanctioned(work, &after->designations[i]);
+    }
+    for (int32_t i = 0; i < after->sanction_count && work->effects->mail_count == 0; i++) {
+        if (after->sanctions[i].lifted_on != 0)
+            continue;
+        struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_SANCTION);
+        mail->designations = (uint16_t)back;
+        mail->due = after->sanctions[i].on;
+    }
+}
+
 struct wf_verdict standing_undo_end(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -231,6 +251,8 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
     standing_rest_again(work);
     if (after->cycle.due == 0 && after->phase != STANDING_SANCTIONED)
         standing_go_on(after, &(struct standing_way_back){after->lifted_on, 0, return_on});
+    if (is_death && !standing_is_unreleased(after))
+        tell_sanction_again(work, back);
     go_on(work, from, back, is_death);
     return wf_applied();
 }

@@ -8,20 +8,28 @@
 static const struct {
     enum standing_end end;
     bool is_announced;
+    bool is_missed; /* it is about the renewal that led to a lapse */
 } letters[STANDING_MAIL_COUNT] = {
-    [STANDING_MAIL_OPENED] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_REMINDER] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_RECEIVED] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_REOPENED] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_EXTENDED] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_OVERDUE] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_LATE] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_REDATED] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_RESTORED] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_REINSTATED] = {STANDING_END_RENEWAL, true},
-    [STANDING_MAIL_AUDIT] = {STANDING_END_AUDIT, true},
-    [STANDING_MAIL_AUDIT_ORDERED] = {STANDING_END_AUDIT, true},
-    [STANDING_MAIL_LEAVE] = {STANDING_END_LEAVE, true},
+    [STANDING_MAIL_OPENED] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_REMINDER] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_RECEIVED] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_REOPENED] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_EXTENDED] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_OVERDUE] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_LATE] = {STANDING_END_RENEWAL, true, true},
+    [STANDING_MAIL_LAPSED] = {STANDING_END_RENEWAL, true, true},
+    [STANDING_MAIL_LIFTED] = {STANDING_END_RENEWAL, true, true},
+    [STANDING_MAIL_UNSANCTIONED] = {STANDING_END_RENEWAL, true, true},
+    [STANDING_MAIL_UNENDED] = {STANDING_END_RENEWAL, true, true},
+    [STANDING_MAIL_UNRETURNED] = {STANDING_END_RENEWAL, true, true},
+    [STANDING_MAIL_UNREQUESTED] = {STANDING_END_RENEWAL, true, true},
+    [STANDING_MAIL_REDATED] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_RESTORED] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_REINSTATED] = {STANDING_END_RENEWAL, true, false},
+    [STANDING_MAIL_AUDIT] = {STANDING_END_AUDIT, true, false},
+    [STANDING_MAIL_AUDIT_ORDERED] = {STANDING_END_AUDIT, true, false},
+    [STANDING_MAIL_LEAVE] = {STANDING_END_LEAVE, true, false},
+    [STANDING_MAIL_LEAVE_ENDING] = {STANDING_END_LEAVE, true, false},
 };
 
 bool standing_waits(const struct standing *standing, enum standing_end end)
@@ -80,6 +88,9 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
         after->audit_until += days;
         work->effects->audit_changed = true;
     } else if (end == STANDING_END_LEAVE && after->leave_until != 0) {
+        if (after->reminded_of == after->leave_until &&
+            work->event->letter == STANDING_MAIL_LEAVE_ENDING)
+            after->reminded_of += days; /* the reminder has named the later day */
         standing_end_leave_on(after, after->leave_until + days);
     }
 }
@@ -98,7 +109,7 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
     const struct standing_event *event = work->event;
     enum standing_end end = letters[event->letter].end;
     struct standing_late *late = &after->late[end];
-    wf_date due = event->letter == STANDING_MAIL_LATE ? after->last.due : after->cycle.due;
+    wf_date due = letters[event->letter].is_missed ? after->last.due : after->cycle.due;
     bool runs = end == STANDING_END_AUDIT   ? after->audit == STANDING_AUDIT_ASKED
                 : end == STANDING_END_LEAVE ? after->leave_until != 0
                                             : due != 0;
@@ -139,8 +150,7 @@ static struct wf_verdict hear_delay(struct standing_work *work)
     if (!is_awaited && (days <= 0 || was.letter[0] != '\0'))
         return wf_ignored();
     if (!is_awaited)
-        was.due =
-            event->letter == STANDING_MAIL_LATE ? work->after->last.due : work->after->cycle.due;
+        was.due = letters[event->letter].is_missed ? work->after->last.due : work->after->cycle.due;
     *late = (struct standing_late){.given_on = days > 0 ? work->today : late->given_on};
     if (days > 0)
         give_days(work, &was, days);
@@ -158,14 +168,24 @@ struct wf_verdict standing_hear_mail(struct standing_work *work)
     return wf_applied();
 }
 
+/* Someone can also renew late while they hold another endorsement, or have asked to return. */
+static bool has_missed(const struct standing_work *work)
+{
+    for (int32_t i = 0; i < work->after->designation_count && !is_of_old(work); i++) {
+        if (work->after->designations[i].overdue)
+            return true;
+    }
+    return work->after->phase == STANDING_LAPSED;
+}
+
 /* Withdraws unsent letters whose deadline no longer applies. */
 void standing_recall(struct standing_work *work)
 {
     struct standing *after = work->after;
     struct standing_late *late = after->late;
     const struct standing_late *renewal = &late[STANDING_END_RENEWAL];
-    bool is_over = renewal->due != after->cycle.due &&
-                   !(after->phase == STANDING_LAPSED && renewal->due == after->last.due);
+    bool is_over =
+        renewal->due != after->cycle.due && !(has_missed(work) && renewal->due == after->last.due);
     const bool ended[STANDING_END_COUNT] = {[STANDING_END_RENEWAL] = is_over,
                                             [STANDING_END_AUDIT] =
                                                 after->audit != STANDING_AUDIT_ASKED,

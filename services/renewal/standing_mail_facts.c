@@ -64,6 +64,8 @@ static struct days days_of(const struct standing_case *at, bool is_last)
     const struct standing *standing = at->standing;
     const struct standing_cycle *cycle = is_last ? &standing->last : &standing->cycle;
     struct days days = {0};
+    if (standing->phase == STANDING_ERASED)
+        return days;
     wf_date given_on = standing->late[STANDING_END_RENEWAL].given_on;
     if (cycle->due != 0 && (given_on != 0 || cycle->extended_until != 0)) {
         g_autofree struct standing *settled = g_memdup2(standing, sizeof *standing);

@@ -165,6 +165,19 @@ START_TEST(a_waiting_letter_names_the_time_that_an_undo_gave)
 }
 END_TEST
 
+START_TEST(a_late_renewal_waits_for_any_letter_that_offers_it)
+{
+    state = (struct standing){0};
+    script_play("at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01; "
+                "2026-03-01 grant FS endorsed 2022-06-01 until 2027-12-31; 2027-01-05 comes");
+    wf_date due = state.last.due, named = standing_needs_by(&policy, &state, due, due + 5).until;
+    script_play("2027-01-05 letter standing-lapsed late");
+    ck_assert_int_eq(standing_needs_by(&policy, &state, due, due + 8).until, named + 3);
+    script_play("2027-02-14 letter standing-lapsed 40");
+    ck_assert_int_eq(standing_needs_by(&policy, &state, due, due + 50).until, named + 40);
+}
+END_TEST
+
 START_TEST(the_longest_list_of_categories_is_whole)
 {
     for (int32_t i = 0; i < STANDING_DESIGNATIONS_MAX; i++) {
@@ -490,6 +503,7 @@ int main(void)
     tcase_add_test(cases, a_page_offers_the_result_of_a_failed_audit_after_a_lapse);
     tcase_add_test(cases, a_waiting_letter_names_the_time_that_an_undo_gave);
     tcase_add_test(cases, the_longest_list_of_categories_is_whole);
+    tcase_add_test(cases, a_late_renewal_waits_for_any_letter_that_offers_it);
     tcase_add_loop_test(cases, a_list_names_what_would_block_and_nothing_else, 0,
                         G_N_ELEMENTS(ways));
     tcase_add_loop_test(cases, a_list_holds_until_its_deadline, 0, G_N_ELEMENTS(lists));

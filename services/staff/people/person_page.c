@@ -296,6 +296,7 @@ void person_page(struct page *page)
     wf_put_text(model, "postal", wf_text_in(person, "postal"));
     wf_put_flag(model, "is_member_elsewhere", wf_flag_in(person, "isMemberElsewhere"));
     wf_put_text(model, "extended", people_day(page, person, "extendedUntil"));
+    wf_put_flag(model, "waits_for_letter", wf_flag_in(person, "waitsForLetter"));
     if (people_int(person, "daysGivenBack"))
         wf_put_text(model, "given_back", wf_number(people_int(person, "daysGivenBack")));
     if (json_object_get(person, "missedLacks"))
