@@ -32,7 +32,6 @@ static int answer_list(void *service, struct wf_worker *worker, const ProtobufCM
 {
     const Endorse__V1__MailList *asked = (const Endorse__V1__MailList *)payload;
     Endorse__V1__MailPage message = ENDORSE__V1__MAIL_PAGE__INIT;
-    (void)service;
     (void)id;
     (void)state;
     if (asked->partition >= WF_PARTITIONS)
@@ -49,6 +48,8 @@ static int answer_list(void *service, struct wf_worker *worker, const ProtobufCM
         if (row)
             g_ptr_array_add(rows, row);
     }
+    for (guint i = 0; i < rows->len; i++)
+        mail_pace_correct_row(service, g_ptr_array_index(rows, i));
     message.more = node != NULL;
     message.n_mails = rows->len;
     message.mails = (Endorse__V1__MailRow **)rows->pdata;

@@ -74,7 +74,8 @@ static int read_facts(struct courier *courier, const char *id, const struct effe
         g_autofree char *key = g_strdup_printf(DAYS_GIVEN, id, attempt);
         struct wf_buffer days = {0};
         result = wf_store_value(store, wf_partition(id), WF_VALUE_INDEX, key, &days, error);
-        facts->days_given += (int32_t)g_ascii_strtoll(wf_buffer_string(&days), NULL, 10);
+        news_facts_add_try(facts, &effect->mail,
+                           (int32_t)g_ascii_strtoll(wf_buffer_string(&days), NULL, 10));
         wf_buffer_fini(&days);
     }
     if (result ||
@@ -138,6 +139,7 @@ static int read_others(struct wf_store *store, struct search *search, const stru
             (void)news_facts_rename(&search->facts, other->written, &stored->mail);
             struct news news = news_of(&stored->mail);
             other->row = news.row;
+            memcpy(other->matter, news.matter, sizeof news.matter);
             other->categories = g_string_chunk_insert(search->texts, news.categories);
             other->may_have_left =
                 may_have_left(stored, other->written < search->letter.written, effect);

@@ -3,6 +3,7 @@
 #include "courier.h"
 #include "effect_codec.h"
 #include "effect_unsent.h"
+#include "mail_pace.h"
 #include "wf_config.h"
 #include "wf_member.h"
 
@@ -163,7 +164,8 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
     if (!rows || (run && count_fates(worker, run, rows, fates, error)))
         return -1;
     for (guint i = 0; i < rows->len; i++) {
-        const Endorse__V1__MailRow *row = g_ptr_array_index(rows, i);
+        Endorse__V1__MailRow *row = g_ptr_array_index(rows, i);
+        mail_pace_correct_row(service, row);
         bool is_own = asked->association[0] && strcmp(asked->association, row->association) == 0;
         if (asked->association[0] && !is_own)
             continue;

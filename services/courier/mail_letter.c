@@ -338,11 +338,21 @@ static void add_how_to_pay(const struct mail_look *look, const struct effect_mai
         wf_buffer_format(list, "\n%s", paying->link);
 }
 
+/* `words` are those of standing_letter_texts.def. */
+static char *start_of_item(const char *locale, const char *words)
+{
+    const char *item = wf_in(locale, words);
+    return g_strdup_printf("- %.*s", (int)strcspn(item, "{"), item);
+}
+
 /* Once a deadline has moved, a form can be later than the due date, and membership must reach the form. */
 static void extend_membership(const char *locale, struct wf_buffer *list)
 {
-    const char *item = wf_in(locale, "membership through {{date}}"); /* as renewal words it */
-    g_autofree char *start = g_strdup_printf("- %.*s", (int)strcspn(item, "{"), item);
+    g_autofree char *start = start_of_item(locale, "membership through {{date}}");
+    g_autofree char *said =
+        start_of_item(locale, "a renewed membership if the form is sent after {{date}}");
+    if (strstr(wf_buffer_string(list), said))
+        return;
     g_auto(GStrv) lines = g_strsplit(wf_buffer_string(list), "\n", -1);
     wf_buffer_clear(list);
     for (char **line = lines; *line; line++) {

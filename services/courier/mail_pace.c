@@ -1,6 +1,7 @@
 #include "mail_pace.h"
 
 #include "courier.h"
+#include "effect_codec.h"
 #include "effect_release.h"
 #include "mail_desk.h"
 #include "mail_provider.h"
@@ -39,6 +40,17 @@ int mail_pace_mark(void *service, const struct wf_event_meta *meta, struct wf_by
     wf_pack(&request->base, kept);
     endorse__v1__mail_requested__free_unpacked(request, NULL);
     return 0;
+}
+
+void mail_pace_correct_row(struct courier *courier, Endorse__V1__MailRow *row)
+{
+    if (strcmp(row->state, effect_state_name(EFFECT_REFUSED)) != 0 ||
+        mail_desk_is_refused(courier->mail_desk) ||
+        !pace_delays(effect_release_pace(courier->release), pace_rank_of(row->template_name), 0))
+        return;
+    (void)g_strlcpy(row->state, effect_state_name(EFFECT_PACED), strlen(row->state) + 1);
+    if (row->detail[0])
+        row->detail[0] = '\0';
 }
 
 static wf_time estimate(struct effect_release *release, enum pace_rank rank, unsigned more)

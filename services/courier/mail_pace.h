@@ -12,4 +12,9 @@ int mail_pace_answer(void *service, struct wf_worker *worker, const ProtobufCMes
                      const char *id, const void *state, struct wf_buffer *reply,
                      struct wf_error *error);
 
+struct courier;
+struct Endorse__V1__MailRow;
+/* Shows a refused letter as paced once only a sending limit holds it.  `row` must be an unpacked one. */
+void mail_pace_correct_row(struct courier *courier, struct Endorse__V1__MailRow *row);
+
 #endif

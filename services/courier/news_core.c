@@ -30,13 +30,16 @@ enum {
     NO_SITTING = 1 << 22,
     RESULT = 1 << 23,
     UPDATE = 1 << 24,
+    /* Of a reviewer: */
+    REVIEW = 1 << 25,
+    NO_REVIEW = 1 << 26,
 
     DATES = DUE | MORE_TIME | REDATED,
     IN = DATES | ACTIVE,
     OUT = LAPSED | LEAVE | ENDED | INACTIVE | RETURNING,
     OPEN = TASK | MORE_TIME | IN_REVIEW | PAUSE | SITTING | NO_SITTING | ACTIVE,
     /* Undoing one of these leaves all as it was, so someone who never heard of it needs no correction. */
-    TRACELESS = SANCTION | ENDED | AUDIT
+    TRACELESS = SANCTION | ENDED | AUDIT | REVIEW
 };
 
 const struct news_row *news_row_of(const char *template_name)
@@ -64,6 +67,8 @@ struct news news_of(const struct effect_mail *mail)
         const struct effect_argument *argument = &mail->arguments[i];
         if (strcmp(argument->name, "categories") == 0)
             news.categories = argument->value;
+        if (strcmp(argument->name, "case") == 0)
+            memcpy(news.matter, argument->value, WF_ID_MAX);
         /* Extra time is undone by an ordinary letter that names the last day. */
         if (strcmp(argument->name, "until") == 0 && argument->value[0])
             news.row.ends |= MORE_TIME;
@@ -72,6 +77,10 @@ struct news news_of(const struct effect_mail *mail)
             news.row.corrects |= MORE_TIME;
         }
     }
+    if (strcmp(mail->template_name, "application-rater") == 0)
+        memcpy(news.matter, mail->about_person, WF_ID_MAX);
+    if ((news.row.tells & (REVIEW | NO_REVIEW)) && !news.matter[0]) /* of an earlier release */
+        news.row = (struct news_row){.tells = LASTING};
     return news;
 }
 
@@ -98,10 +107,16 @@ static bool contains(const char *text, const char *part)
     return *text != '\0';
 }
 
+static bool are_apart(const struct news *one, const struct news *other)
+{
+    return one->matter[0] && other->matter[0] && strcmp(one->matter, other->matter) != 0;
+}
+
 /* News about one endorsement does not end a letter that is also about another. */
 static bool ends(const struct news *newer, const struct news *older)
 {
     return newer->written > older->written && (newer->row.ends & older->row.tells) &&
+           !are_apart(newer, older) &&
            (!newer->categories[0] || contains(newer->categories, older->categories));
 }
 
@@ -119,20 +134,33 @@ static bool is_corrected(const struct news *letter, const struct news *others, s
     return false;
 }
 
+/* Only a letter that the mistake or its correction has ended needs the correction to stand in for it. */
+static bool is_displaced(const struct news *older, const struct news *correction,
+                         const struct news *others, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (ends(correction, &others[i]) && ends(&others[i], older))
+            return true;
+    }
+    return ends(correction, older);
+}
+
 struct news_verdict news_judge(const struct news *letter, const struct news *others, size_t count)
 {
     struct news_verdict verdict = {0};
     bool was_told = false, is_needed = false;
     for (size_t i = 0; i < count; i++) {
         const struct news *other = &others[i];
+        if (are_apart(letter, other))
+            continue;
         if (other->written > letter->written) {
+            verdict.is_extended |= (other->row.tells & MORE_TIME) != 0;
             verdict.is_dropped |= corrects(other, letter) ||
                                   (ends(other, letter) && !is_corrected(other, others, count));
             verdict.is_overtaken |= other->may_have_left;
         } else if (other->may_have_left) {
             was_told |= (letter->row.corrects & other->row.tells) != 0;
-        } else {
-            /* The correction may have to stand in for another letter that did not leave. */
+        } else if ((other->row.tells & IN) || is_displaced(other, letter, others, count)) {
             verdict.lacks_original |= corrects(letter, other);
             is_needed |=
                 !corrects(letter, other) || !(other->row.tells & TRACELESS) ||

@@ -16,13 +16,15 @@ struct news {
     struct news_row row;
     wf_time written; /* by its asker's clock */
     bool may_have_left;
-    const char *categories; /* the endorsements that it is about; "" for all */
+    const char *categories;     /* the endorsements that it is about; "" for all */
+    char matter[WF_ID_MAX + 1]; /* the one rater or review that it is about, or "" */
 };
 
 struct news_verdict {
     bool is_dropped;
     bool is_overtaken;          /* a newer letter may arrive before it */
     bool lacks_original;        /* it corrects a letter that never left */
+    bool is_extended;           /* a newer letter gives more time */
     bool is_old;                /* it was written a day ago or more */
     bool is_changed;            /* a category that it named was corrected, or is gone */
     bool has_moved, has_passed; /* its deadline */

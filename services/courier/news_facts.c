@@ -90,6 +90,15 @@ static void remove_gone(const struct news_facts *facts, wf_time written, struct 
 
 /* ---- deadlines ---- */
 
+/* A seat counts each wait from its notice, so only the longest moves its deadlines.  Exam SPEC 6.10. */
+void news_facts_add_try(struct news_facts *facts, const struct effect_mail *mail, int32_t days)
+{
+    if (strcmp(mail->asker.kind, "reader") == 0)
+        facts->days_given = MAX(facts->days_given, days - facts->days_late);
+    else
+        facts->days_given += days;
+}
+
 /* The standing's name for the deadline in an argument. */
 static const char *deadline_of(struct effect_mail *mail, const char *argument)
 {
@@ -193,5 +202,9 @@ void news_facts_apply(const struct news_facts *facts, wf_time written, struct ef
     remove_gone(facts, written, mail, verdict);
     if (verdict->is_changed)
         clear(mail, "designation"); /* its entry on the registry is gone */
+    if (verdict->is_extended) {     /* the newer letter names the day */
+        clear(mail, "draft-until");
+        clear(mail, "eligible-until");
+    }
     move_days(facts, mail, verdict);
 }

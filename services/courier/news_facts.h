@@ -14,6 +14,8 @@ struct news_facts {
     int32_t days_late;  /* of this try; its dates have them already */
 };
 
+/* Counts the days that an earlier try lost.  `days_late` must be set. */
+void news_facts_add_try(struct news_facts *facts, const struct effect_mail *mail, int32_t days);
 /* Gives corrected categories their new titles, so that letters from before and after can be compared. */
 bool news_facts_rename(const struct news_facts *facts, wf_time written, struct effect_mail *mail);
 /* Adds to the verdict. */

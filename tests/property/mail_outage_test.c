@@ -309,12 +309,10 @@ static enum wf_step file(const struct application_event *event, wf_time now)
     return step;
 }
 
-/* Expires on that day; 0 days: no outage.  The letter leaves, or its address is dead. */
-static wf_date live_draft(const struct wf_association *association, int32_t days, bool is_dead)
+static wf_time start_draft(const struct wf_association *association)
 {
-    static struct application_event event, report;
+    static struct application_event event;
     wf_time now = wf_time_from_utc_date(20500) + 18 * WF_HOUR;
-    event = report = (struct application_event){0};
     memset(&application, 0, sizeof application);
     event.kind = APPLICATION_EVENT_REGISTERED;
     strcpy(event.meta.actor, "portal/p");
@@ -323,6 +321,15 @@ static wf_date live_draft(const struct wf_association *association, int32_t days
     event.is.registration.category = event.is.registration.age_line = 1;
     event.is.registration.on = WF_NO_DATE;
     ck_assert_int_eq(file(&event, now), WF_APPLIED);
+    return now;
+}
+
+/* Expires on that day; 0 days: no outage.  The letter leaves, or its address is dead. */
+static wf_date live_draft(const struct wf_association *association, int32_t days, bool is_dead)
+{
+    static struct application_event event, report;
+    wf_time now = start_draft(association);
+    report = (struct application_event){0};
     report.kind = APPLICATION_EVENT_MAIL_REPORTED;
     report.is.mail.state = MAIL_IS_LATE;
     strcpy(report.is.mail.letter, "m");
@@ -361,6 +368,49 @@ START_TEST(a_draft_has_as_many_days_as_without_the_outage)
 }
 END_TEST
 
+/* 0 days say that the letter is late. */
+static void report_letter(const char *name, wf_time written, int32_t days)
+{
+    static struct application_event report = {.kind = APPLICATION_EVENT_MAIL_REPORTED};
+    report.is.mail.state = days ? MAIL_IS_SENT : MAIL_IS_LATE;
+    report.is.mail.days = days;
+    strcpy(report.is.mail.letter, name);
+    strcpy(report.is.mail.template_name, name);
+    (void)file(&report, written + days * WF_DAY);
+}
+
+START_TEST(an_extension_in_an_outage_ends_on_the_day_that_its_letter_named)
+{
+    static const char *const letters[] = {"application-registered", "application-extended"};
+    static struct application_event extend = {.kind = APPLICATION_EVENT_EXTENDED,
+                                              .meta.actor = "portal/p"};
+    struct wf_association *association = book->associations;
+    for (int32_t i = 0; i < association->edition_count; i++)
+        association->editions[i].draft_expiry_days = 90;
+    wf_time now = start_draft(association);
+    report_letter(letters[0], now, 0);
+    extend.is.correction.on = 20600;
+    strcpy(extend.is.correction.reason, "illness");
+    ck_assert_int_eq(file(&extend, now), WF_APPLIED);
+    report_letter(letters[1], now, 0);
+    report_letter(letters[_i], now, 3);
+    report_letter(letters[!_i], now, 40);
+    ck_assert_int_eq(wf_policy_local_date(book, association, application.due - 1),
+                     _i ? 20603 : 20640);
+}
+END_TEST
+
+START_TEST(a_sitting_in_an_outage_keeps_the_day_that_the_letter_named)
+{
+    wf_time now = start_draft(book->associations);
+    application.state = APPLICATION_EXAM_ELIGIBLE;
+    application.exam.step = EXAM_SCHEDULED;
+    application.eligible_until = 20600;
+    report_letter("application-exam-eligible", now, 40);
+    ck_assert_int_eq(application.eligible_until, 20640);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("mail outage");
@@ -371,6 +421,9 @@ int main(void)
     tcase_add_test(cases, a_draft_has_as_many_days_as_without_the_outage);
     tcase_add_loop_test(cases, no_standing_lapses_before_the_day_that_a_letter_named, 0, 4);
     tcase_add_test(cases, older_journals_keep_their_shorter_time);
+    tcase_add_loop_test(cases, an_extension_in_an_outage_ends_on_the_day_that_its_letter_named, 0,
+                        2);
+    tcase_add_test(cases, a_sitting_in_an_outage_keeps_the_day_that_the_letter_named);
     tcase_set_timeout(cases, 120);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

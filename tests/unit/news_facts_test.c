@@ -30,6 +30,8 @@ static const struct {
     {"renewal-opened", "late-until=1970-01-25;due_on=1970-01-22",
      "day due 0=10 25 1;day late 0=10 25 1", "", 0, 0},
     {"renewal-redated", "next_due_on=1970-01-22", "day due 0=10 25 1", "1970-01-22", 0, 0},
+    {"leave-ending", "until_on=1970-01-22", "day leave 0=0 25 19", "1970-01-26", 0, 0},
+    {"sanction-lifted", "late-until=1970-01-22", "day late 1=10 25 19", "1970-01-26", 0, 0},
 };
 
 START_TEST(a_letter_follows_the_facts)
@@ -63,12 +65,76 @@ START_TEST(the_newest_daily_email_ends_the_older)
 }
 END_TEST
 
+static struct news news_about(const char *name, const char *matter, wf_time written)
+{
+    static struct effect_mail mail = {.argument_count = 1, .arguments = {{"case", ""}}};
+    bool is_review = g_str_has_prefix(name, "staff-");
+    (void)g_strlcpy(mail.template_name, name, sizeof mail.template_name);
+    (void)g_strlcpy(mail.arguments[0].value, is_review ? matter : "", WF_ID_MAX);
+    (void)g_strlcpy(mail.about_person, matter, sizeof mail.about_person);
+    struct news news = news_of(&mail);
+    news.written = written;
+    return news;
+}
+
+START_TEST(only_news_of_the_same_review_or_rater_counts)
+{
+    static const char *const pairs[][2] = {{"a", "a"}, {"a", "b"}, {"", ""}};
+    struct news older = news_about("staff-review", pairs[_i][0], 1);
+    struct news newer = news_about("staff-review-over", pairs[_i][1], 2);
+    ck_assert_int_eq(news_judge(&older, &newer, 1).is_dropped, _i == 0);
+    ck_assert_int_eq(news_judge(&newer, &older, 1).is_dropped, _i == 0);
+    older = news_about("application-rater", pairs[_i][0], 1);
+    newer = news_about("application-rater", pairs[_i][1], 2);
+    newer.may_have_left = true;
+    ck_assert_int_eq(news_judge(&older, &newer, 1).is_overtaken, _i != 1);
+}
+END_TEST
+
+START_TEST(a_waiting_receipt_needs_no_correction_of_an_untold_sanction)
+{
+    struct news others[] = {news_about("renewal-accepted", "", 1),
+                            news_about("standing-inactive", "", 2)};
+    struct news correction = news_about("standing-restored", "", 3);
+    ck_assert(news_judge(&correction, others, 2).is_dropped);
+    others[0] = news_about("renewal-opened", "", 1);
+    ck_assert(!news_judge(&correction, others, 2).is_dropped);
+}
+END_TEST
+
+START_TEST(an_extension_takes_the_day_out_of_the_first_letter)
+{
+    static struct effect_mail mail = {.template_name = "application-registered",
+                                      .argument_count = 1,
+                                      .arguments = {{"draft-until", "1970-01-22"}}};
+    struct news first = news_of(&mail), extended = news_about("application-extended", "", 1);
+    struct news_verdict verdict = news_judge(&first, &extended, 1);
+    g_autoptr(GHashTable) noted = g_hash_table_new(g_str_hash, g_str_equal);
+    news_facts_apply(&(struct news_facts){.noted = noted}, 0, &mail, &verdict);
+    ck_assert_str_eq(mail.arguments[0].value, "");
+}
+END_TEST
+
+START_TEST(a_reader_gets_only_the_longest_wait)
+{
+    static const struct effect_mail mail = {.asker.kind = "reader"};
+    struct news_facts facts = {.days_late = 3};
+    news_facts_add_try(&facts, &mail, 40);
+    news_facts_add_try(&facts, &mail, 2);
+    ck_assert_int_eq(facts.days_given + facts.days_late, 40);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("news facts");
     TCase *cases = tcase_create("news facts");
     tcase_add_loop_test(cases, a_letter_follows_the_facts, 0, G_N_ELEMENTS(rows));
     tcase_add_test(cases, the_newest_daily_email_ends_the_older);
+    tcase_add_loop_test(cases, only_news_of_the_same_review_or_rater_counts, 0, 3);
+    tcase_add_test(cases, a_waiting_receipt_needs_no_correction_of_an_untold_sanction);
+    tcase_add_test(cases, an_extension_takes_the_day_out_of_the_first_letter);
+    tcase_add_test(cases, a_reader_gets_only_the_longest_wait);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -283,9 +283,30 @@ static wf_time announced(const struct application_state *state, const char *temp
     return 0;
 }
 
+static bool is_of_old(const struct application_work *work)
+{
+    return wf_event_predates(&work->event->meta, WF_REVISION_LOST_DAYS);
+}
+
+/* Another letter's hold and an extension know their deadline only by its day, so they move with it. */
+static void move_along(struct application_work *work, wf_time ends, int32_t days)
+{
+    struct application_state *after = work->after;
+    wf_date last = application_day(work->policy, after, ends - 1);
+    if (application_waits_for_letter(after, ends))
+        after->late_ends = application_end_of(work, last + days);
+    if (after->extension.until != last)
+        return;
+    application_put_off(&after->extension.until, days);
+    if (after->extension.was != 0)
+        application_put_off(&after->extension.was, days);
+}
+
 static void give_days(struct application_work *work, wf_time ends, int32_t days)
 {
     struct application_state *after = work->after;
+    if (!is_of_old(work))
+        move_along(work, ends, days);
     if (after->emerging && ends == after->emerging_ends) {
         application_put_off(&after->emerging_until, days);
         after->emerging_ends = application_end_of(work, after->emerging_until);
@@ -309,6 +330,30 @@ static struct wf_verdict wait_for_letter(struct application_work *work)
     return wf_applied();
 }
 
+/* The letter names a later day, although the deadline has changed or stopped since it was written. */
+static bool give_to_changed(struct application_work *work)
+{
+    const struct application_mail *mail = &work->event->is.mail;
+    struct application_state *after = work->after;
+    const char *name = mail->template_name;
+    wf_time ends = announced(after, name);
+    bool is_draft = strcmp(name, "application-registered") == 0;
+    bool is_first = is_draft || strcmp(name, "application-exam-eligible") == 0;
+    wf_date last = ends ? application_day(work->policy, after, ends - 1) : after->eligible_until;
+    /* After an extension, the first letter names no day.  Courier SPEC 2.17. */
+    if (mail->state == MAIL_IS_WITHDRAWN || (is_first && last == after->extension.until))
+        return false;
+    if (ends != 0) {
+        give_days(work, ends, mail->days);
+        return true;
+    }
+    if (after->state != APPLICATION_EXAM_ELIGIBLE || !exam_is_under_way(&after->exam) || is_draft ||
+        strcmp(name, "application-emerging") == 0)
+        return false;
+    application_put_off(&after->eligible_until, mail->days);
+    return true;
+}
+
 /* True if days were given back or a hold was lifted. */
 static bool letter_is_settled(struct application_work *work)
 {
@@ -322,6 +367,8 @@ static bool letter_is_settled(struct application_work *work)
         memset(after->late_letter, 0, sizeof after->late_letter);
         after->late_ends = 0;
     }
+    if (mail->days > 0 && !(is_awaited && runs) && !is_of_old(work))
+        return give_to_changed(work) || is_awaited;
     if (runs && mail->days > 0)
         give_days(work, ends, mail->days);
     return is_awaited || (runs && mail->days > 0);

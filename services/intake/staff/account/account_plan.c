@@ -12,9 +12,11 @@
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
+#include <stdio.h>
+
 #include "account_texts.def"
 
-enum { ARGUMENTS = 2 };
+enum { ARGUMENTS = 3 };
 
 struct letter {
     const char *name;
@@ -31,7 +33,9 @@ static void send_letter(struct outcome_plan *outcomes, const struct account_even
     Endorse__V1__MailArgument rows[ARGUMENTS], *list[ARGUMENTS];
     char id[33];
     mail.arguments = list;
-    for (size_t i = 0; i < ARGUMENTS && letter.values[i].name && letter.values[i].value[0]; i++) {
+    for (size_t i = 0; i < ARGUMENTS && letter.values[i].name; i++) {
+        if (!letter.values[i].value[0])
+            continue;
         endorse__v1__mail_argument__init(&rows[i]);
         rows[i].name = (char *)letter.values[i].name;
         rows[i].value = (char *)letter.values[i].value;
@@ -55,7 +59,9 @@ static void write_to_account(struct outcome_plan *outcomes, const struct account
                              const struct account_state *after,
                              const struct account_effects *effects)
 {
-    char day[WF_DATE_TEXT] = "";
+    char day[WF_DATE_TEXT] = "", review[9] = "";
+    if (event->line)
+        (void)snprintf(review, sizeof review, "%x", event->line);
     switch (effects->mail) {
     case ACCOUNT_MAIL_NONE:
         break;
@@ -90,10 +96,12 @@ static void write_to_account(struct outcome_plan *outcomes, const struct account
                     (struct letter){.name = "staff-review",
                                     .values = {{"news", event->is_reminder ? TEXT_REVIEW_DUE
                                                                            : TEXT_REVIEW_CAME},
-                                               {"due-date", day}}});
+                                               {"due-date", day},
+                                               {"case", review}}});
         break;
     case ACCOUNT_MAIL_REVIEW_OVER:
-        send_letter(outcomes, event, (struct letter){.name = "staff-review-over"});
+        send_letter(outcomes, event,
+                    (struct letter){.name = "staff-review-over", .values = {{"case", review}}});
         break;
     case ACCOUNT_MAIL_PRINTED:
         send_letter(outcomes, event,

@@ -1,0 +1,32 @@
+#!/usr/bin/python3
+"""Pages and lists say what holds a letter, and an erasure ends its facts.  Courier SPEC 2.12, 2.17, 2.18."""
+from mail_outdated_test import PEOPLE, act
+from paced_season import open_season
+from renewal_office import ASSOCIATION, sees
+
+
+def main():
+    with open_season(PEOPLE, 'mails_per_day = 10\nsmtp_connections = 3\n', 100) as season:
+        season.advance("3d")
+        assert "Deadline on hold" not in season.get("/people/p0").text
+        season.relay.refuse_all("550 5.7.1 Not from you")
+        for person in PEOPLE:
+            act(season, person, "Give more time", "Give", until=f"{season.year + 1}-03-15")
+        for _ in range(len(PEOPLE) + 3):  # One letter probes the relay every 5 minutes.
+            season.advance("6m")
+        assert {row["state"] for row in season.mails()} == {"refused-us"}, season.mails()
+        sees(season.get("/people/p0"), "Deadline on hold")
+        season.relay.mend()
+        season.advance("10m")
+        assert {row["state"] for row in season.mails()} == {"paced"}, season.mails()
+        season.advance("3d")
+        texts = [" ".join(season.letters(person, "")[-1].text.split()) for person in PEOPLE]
+        assert all("a renewed membership" in text and "or through the date" not in text for text in texts), texts
+        assert season.system.redis("KEYS", "*:mail-facts:*~p0").split()
+        season.system.doors.ctl("people", "erase", "p0", "--association", ASSOCIATION, "--reason", "Asked by letter", "--yes")
+        season.advance("8d")
+        assert not season.system.redis("KEYS", "*:mail-facts:*~p0").split()
+
+
+if __name__ == "__main__":
+    main()
