@@ -1,11 +1,28 @@
 #!/usr/bin/python3
 """Pages and lists say what holds a letter, and an erasure ends its facts.  Courier SPEC 2.12, 2.17, 2.18."""
+from files_house import MASS, files_house
 from mail_outdated_test import PEOPLE, act
 from paced_season import open_season
 from renewal_office import ASSOCIATION, sees
 
 
+def only_the_review_that_goes_on_is_asked_for(house):
+    robin, lane = house.workspace.add("coordinator", MASS), house.workspace.add("reviewer", MASS, name="Lane Pattern")
+    cases = [house.submitted(f"{name} Mockup") for name in ("Dara", "Emery")]
+    house.relay.refuse_all("550 5.7.1 Not from you")
+    pages = [robin.get(case.url + "/reviewers").submit("Assign", reviewer=lane.person) for case in cases]
+    sees(pages[0].submit("Unassign"), "No one is")
+    house.pass_time()
+    house.relay.mend()
+    for _ in range(3):
+        house.pass_time()
+    letters = house.letters(lane.email, "waits for your review")
+    assert len(letters) == 1 and "no longer" not in letters[0] and "delayed" not in letters[0], letters
+
+
 def main():
+    with files_house() as house:
+        only_the_review_that_goes_on_is_asked_for(house)
     with open_season(PEOPLE, 'mails_per_day = 10\nsmtp_connections = 3\n', 100) as season:
         season.advance("3d")
         assert "Deadline on hold" not in season.get("/people/p0").text
