@@ -111,7 +111,7 @@ def check_others_see_nothing(office):
 def check_reminders(office):
     wait_until("the bounce", lambda: f"{BOUNCES} has no working" in office.get("/today").text)
     check = sees(office.get("/today").follow("Remind them"), "Send 6 reminders", REMINDER,
-                 f"{NO_EMAIL}: We have no email", f"{BOUNCES}: The last email came back")
+                 f"{NO_EMAIL}: We have no email", f"{BOUNCES}: An email came back")
     sees(check.submit("Send 6"), "6 reminders leave at")
     sees(sees(check.submit("Send 6"), "6 reminders leave at").submit("Undo"), "no reminder goes to 6 people")
     office.advance("31m")
