@@ -73,7 +73,7 @@ def a_late_bounce_blames_no_new_address(season, person):
     season.system.wait_quiet()
     send_back(season, person, "5.1.1", next(i for i, subject in enumerate(subjects(season, person)) if "more time" in subject))
     season.system.wait_quiet()
-    assert "last email came back" not in sees(season.get(f"/people/{person}"), "Did not arrive").text
+    assert "An email came back" not in sees(season.get(f"/people/{person}"), "Did not arrive").text
 
 
 def main():
