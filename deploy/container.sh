@@ -57,6 +57,15 @@ refuse_unrestored_volume() { # refuse_unrestored_volume DIR
             "or move them away to start an empty installation"
 }
 
+refuse_fleeting_backups() {
+    local folder
+    folder=$(realpath -m "$(setting backup_dir "$state_dir")")
+    [[ $folder/ != "$state_dir"/* ]] || return 0
+    until [ -e "$folder" ]; do folder=$(dirname "$folder"); done
+    [ "$(stat -c %m "$folder")" != / ] && [ "$(stat -f -c %T "$folder")" != tmpfs ] ||
+        fail 78 "backups in $(setting backup_dir) would be lost with the container. Mount a volume there, or remove ENDORSE_BACKUP_DIR"
+}
+
 # The release's number does not change with every build, so images are told apart by their programs and their Redis.
 image_digest() { cat "$bin"/endorse* "$share/redis/endorse.lua" "$(command -v redis-check-rdb)" | cksum; }
 
@@ -82,6 +91,7 @@ prepare_container() {
     local digest
     digest=$(image_digest)
     use_container_defaults
+    refuse_fleeting_backups
     [ "$digest" != "$(cat "$state_dir/image" 2>/dev/null)" ] || return 0
     [ ! -d "$state_dir/redis/appendonlydir" ] || [ "${ENDORSE_UNCHECKED:-}" = yes ] || check_and_save
     [ -e "$own_dir/backup.recipients" ] || backup make-key

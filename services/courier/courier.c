@@ -114,7 +114,8 @@ static int read_settings(struct courier *courier, const struct wf_config *config
     for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++) {
         if (!is_url(wf_config_text(config, urls[i])))
             return wf_fail(error, WF_CONFIG,
-                           "%s must be http:// or https://, without a slash at its end", urls[i]);
+                           "%s must begin with http:// or https://, and not end in a slash",
+                           urls[i]);
     }
     courier->mail_from = wf_config_text(config, "mail_from");
     if (!mail_header_address(courier->mail_from, courier->mail_address))

@@ -104,6 +104,15 @@ def change_settings(machine):
     machine.run(f"sed -i s/sandbx/sandbox/ {CONFIG}; systemctl restart endorse")
 
 
+def check_paths(machine):
+    machine.run("cp /etc/ssl/certs/ca-certificates.crt /root/ca.pem; install -m 0600 /root/ca.pem /srv/ca.pem")
+    check = "/usr/share/endorse/service check"
+    for setting, complaint in (("MAIL_CA_FILE=/root/ca.pem", "cannot see"), ("MAIL_CA_FILE=/srv/ca.pem", "cannot read"),
+                               ("BACKUP_DIR=/tmp/far", "cannot see"), ("BACKUP_DIR=/mnt/far", "ReadWritePaths=-/mnt/far")):
+        assert complaint in refused(machine, f"ENDORSE_{setting} {check}"), setting
+    machine.run(f"chmod a+r /srv/ca.pem; ENDORSE_MAIL_CA_FILE=/srv/ca.pem ENDORSE_BACKUP_DIR=/var/backups/endorse/near {check}")
+
+
 def stop_and_start(machine):
     """The second time, endorse.service has failed while most programs run."""
     for before in "true", "systemctl mask --runtime --now endorse@renewal; ! systemctl restart endorse; systemctl unmask --runtime endorse@renewal":
@@ -238,8 +247,8 @@ def main(package):
         machine.put(package, "present.deb")
         machine.put(make_later_release(package, machine.folder))
         machine.put(TESTS / "released/snapshot.py")
-        for step in (install, judge_sandboxes, sign_in, change_settings, stop_and_start, play_demo, draw, crash, hang, copy_backups,
-                     repair, upgrade_and_go_back, restore_while_stopping, lose_everything, move_in_first_release, cut_power):
+        for step in (install, judge_sandboxes, sign_in, change_settings, check_paths, stop_and_start, play_demo, draw, crash, hang,
+                     copy_backups, repair, upgrade_and_go_back, restore_while_stopping, lose_everything, move_in_first_release, cut_power):
             began = time.monotonic()
             try:
                 step(machine)

@@ -1,5 +1,6 @@
 """Small files in the state folder, from which `endorsectl status` learns how the backups stand.  SPEC 6."""
 import contextlib
+import errno
 import os
 from pathlib import Path
 from typing import Iterator
@@ -51,6 +52,10 @@ def watched(state: Path, trouble: str) -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        put(state, trouble, str(error).rstrip(".") if isinstance(error, (Refused, OSError)) else repr(error))
+        cause = str(error).rstrip(".") if isinstance(error, (Refused, OSError)) else repr(error)
+        # Root can write there by hand, so without this hint the cause would seem to be gone.
+        if isinstance(error, OSError) and error.errno == errno.EROFS and "INVOCATION_ID" in os.environ:
+            cause = f"read-only, or not in the unit's ReadWritePaths: {error.filename}"
+        put(state, trouble, cause)
         raise
     clear(state, trouble)
