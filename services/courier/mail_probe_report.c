@@ -103,6 +103,20 @@ static const char *fix_of(const struct wf_mail_answer *answer)
     return TEXT_FIX_SLOW;
 }
 
+static const char *fix_of_returned(const char *code)
+{
+    static const struct {
+        const char *code, *text;
+    } rows[] = {{"*5.1.1", TEXT_FIX_ADDRESS},  {"*5.1.2", TEXT_FIX_ADDRESS},
+                {"*5.1.10", TEXT_FIX_ADDRESS}, {"*5.1.90", TEXT_FIX_LIMIT},
+                {"*.4.5", TEXT_FIX_LIMIT},     {"*.7.*", TEXT_FIX_DISTRUSTED}};
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        if (g_pattern_match_simple(rows[i].code, code))
+            return rows[i].text;
+    }
+    return TEXT_FIX_RETURNED;
+}
+
 /* ---- results: each of these fills the report, and returns its "result" ---- */
 
 static const char *tell_failure(json_t *report, const struct wf_mail_answer *answer)
@@ -148,10 +162,7 @@ static const char *tell_answer(json_t *report, const struct mail_probe_facts *fa
     if (facts->has_returned) {
         wf_put_said(report, "summary", TEXT_TEST_RETURNED, {"code", facts->returned});
         explain_code(report, facts->returned);
-        bool is_unknown = g_str_has_suffix(facts->returned, "5.1.1") ||
-                          g_str_has_suffix(facts->returned, "5.1.2") ||
-                          g_str_has_suffix(facts->returned, "5.1.10");
-        advise(report, is_unknown ? TEXT_FIX_ADDRESS : TEXT_FIX_RETURNED);
+        advise(report, fix_of_returned(facts->returned));
         return "returned";
     }
     if (answer->result != WF_MAIL_ACCEPTED)

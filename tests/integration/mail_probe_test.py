@@ -41,7 +41,8 @@ def check_terminal(system, relay):
                                     ("full", "failed", "message", "content filter"), ("drop", "uncertain", "message", "hung up")):
         report = test(system, name + TYPED)
         assert (report["result"], report["failedStep"]) == (result, step) and fix in str(report["advice"]), report
-    for answer, fix in (("550 5.4.5 Limit", "raise it"), ("530 5.7.0 Sign in", "Set `smtp_user`"), ("454 4.7.1 No", "lets this machine")):
+    for answer, fix in (("550 5.4.5 Limit", "raise it"), ("530 5.7.0 Sign in", "Set `smtp_user`"), ("454 4.7.1 No", "lets this machine"),
+                        ("421 4.3.2 Closed", "out of service")):
         relay.refuse_all(answer)
         assert fix in (said := run(system, TYPED, code=1)), said
     relay.mend()
