@@ -152,6 +152,7 @@ struct staff_todo {
     wf_time since;  /* waits since; 0: unknown */
     wf_date due;    /* 0: no deadline */
     bool has_ended; /* it tells of what ended at `since`, and comes first */
+    bool is_outage; /* it holds up other work, and comes even before those */
 };
 void staff_todo(struct page *page, const struct staff_todo *todo);
 enum staff_side { STAFF_CHANGED, STAFF_OTHERS, STAFF_DATES, STAFF_FIRST_STEPS };

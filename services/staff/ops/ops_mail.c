@@ -275,13 +275,14 @@ void ops_mail_today(struct page *page)
         return; /* the look holds up all pages, and this run will be repeated anyway */
     ops_look(page, &health);
     const struct wf_finding *trouble = ops_mail_trouble(&health);
+    if (health.findings[WF_CONDITION_MAILS_FAILED].holds)
+        add_failed_line(page, todo);
     if (trouble) {
+        todo.is_outage = true;
         todo.since = trouble->since +
                      wf_number_in(wf_health_live_row(&health, WF_COURIER, 0), "clock_offset_ms");
         staff_todo(page, &todo);
     }
-    if (health.findings[WF_CONDITION_MAILS_FAILED].holds)
-        add_failed_line(page, todo);
 }
 
 /* ---- sending again ---- */

@@ -39,6 +39,11 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
         wf_put_text(line, "age", time_left(page, todo->due));
     else
         wf_put_text(line, "age", todo->since ? staff_age(page, since) : "");
+    if (todo->is_outage) {
+        wf_put_number(line, "rank", -1);
+        wf_put_flag(line, "is_late", true);
+        wf_put_text(line, "age", TEXT_RIGHT_NOW);
+    }
     json_array_append_new(visit_of(page)->run.todos, line);
 }
 
