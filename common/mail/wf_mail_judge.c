@@ -65,6 +65,48 @@ enum wf_mail_blame wf_mail_blame(const struct wf_mail_reply *reply)
     return blame == WF_MAIL_BLAME_EITHER ? reply->hint : blame;
 }
 
+bool wf_mail_may_be_narrow(const struct wf_mail_reply *reply)
+{
+    static const struct {
+        const char *reply, *enhanced;
+        bool may;
+    } scopes[] = {
+#define WF_MAIL_SCOPE(reply, enhanced, may) {reply, enhanced, may},
+#define WF_MAIL_WIDE(words)
+#include "wf_mail_scope.def"
+#undef WF_MAIL_SCOPE
+#undef WF_MAIL_WIDE
+    };
+    enum wf_mail_blame blame = wf_mail_blame(reply);
+    char code[12];
+    if (reply->is_wide || reply->limit != WF_MAIL_LIMIT_NONE)
+        return false;
+    if (blame != WF_MAIL_BLAME_US)
+        return blame == WF_MAIL_BLAME_EITHER;
+    (void)snprintf(code, sizeof code, "%d", reply->code);
+    for (size_t i = 0; i < sizeof scopes / sizeof scopes[0]; i++) {
+        if (fits(scopes[i].reply, code) && fits(scopes[i].enhanced, reply->enhanced))
+            return scopes[i].may;
+    }
+    return false;
+}
+
+static bool has_wide_words(const char *text)
+{
+    static const char *const wide[] = {
+#define WF_MAIL_SCOPE(reply, enhanced, may)
+#define WF_MAIL_WIDE(words) words,
+#include "wf_mail_scope.def"
+#undef WF_MAIL_SCOPE
+#undef WF_MAIL_WIDE
+    };
+    for (size_t i = 0; i < sizeof wide / sizeof wide[0]; i++) {
+        if (strcasestr(text, wide[i]))
+            return true;
+    }
+    return false;
+}
+
 /* Servers echo addresses, so the "relay" in "relay@mail.example" must not match. */
 static void blank_addresses(char *text)
 {
@@ -135,6 +177,7 @@ void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t le
         return;
     take_enhanced(text + 4, reply);
     blank_addresses(text + 4);
+    reply->is_wide |= has_wide_words(text + 4);
     if (reply->limit == WF_MAIL_LIMIT_NONE)
         reply->limit = limit_of(text + 4);
     if (reply->hint == WF_MAIL_BLAME_EITHER)
@@ -152,9 +195,12 @@ struct wf_mail_answer wf_mail_judge(enum wf_mail_stage stage, const struct wf_ma
     /* No recipient was named yet, so the refusal is about us or the announced size. */
     if (stage == WF_MAIL_BEFORE_RECIPIENT && blame != WF_MAIL_BLAME_LETTER)
         blame = WF_MAIL_BLAME_US;
+    if (blame == WF_MAIL_BLAME_EITHER && reply->is_wide)
+        blame = WF_MAIL_BLAME_US;
     struct wf_mail_answer answer = {.result = results[blame],
                                     .is_unsure = blame == WF_MAIL_BLAME_EITHER,
                                     .is_unfit = blame == WF_MAIL_BLAME_LETTER};
+    answer.may_be_narrow = stage == WF_MAIL_RECIPIENT_NAMED && wf_mail_may_be_narrow(reply);
     if (blame == WF_MAIL_BLAME_US)
         answer.limit = reply->limit;
     (void)snprintf(answer.detail, sizeof answer.detail, "%d%s%s", reply->code,

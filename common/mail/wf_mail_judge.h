@@ -19,6 +19,7 @@ struct wf_mail_reply {
     char enhanced[10];       /* "5.1.1", or "" */
     enum wf_mail_blame hint; /* what its words say */
     enum wf_mail_limit limit;
+    bool is_wide;  /* its words name a cause that many letters share */
     bool is_whole; /* the next line begins another answer */
 };
 void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t length);
@@ -28,6 +29,8 @@ enum wf_mail_stage {
     WF_MAIL_RECIPIENT_NAMED   /* the recipient or the message was refused */
 };
 enum wf_mail_blame wf_mail_blame(const struct wf_mail_reply *reply);
+/* Whether a refusal of us, or an unclear one, may concern only one recipient or message. */
+bool wf_mail_may_be_narrow(const struct wf_mail_reply *reply);
 /* What its codes mean, as a phrase for an operator. */
 const char *wf_mail_why(const struct wf_mail_reply *reply);
 /* `reply` is a refusal: 4xx or 5xx. */

@@ -120,7 +120,8 @@ static void judge(struct wf_mail_reply answer, const char *status, struct wf_mai
         (void)snprintf(result->detail, sizeof result->detail, "%s", answer.enhanced);
     if (strcmp(answer.enhanced, "5.0.0") == 0)
         answer.enhanced[0] = '\0';
-    result->blame = wf_mail_blame(answer.code ? &answer : &stated);
+    const struct wf_mail_reply *reply = answer.code ? &answer : &stated;
+    result->blame = wf_mail_may_be_narrow(reply) ? WF_MAIL_BLAME_EITHER : wf_mail_blame(reply);
 }
 
 /* One block is about the report, then one about each recipient.  Our letters have one recipient unless they were

@@ -67,6 +67,7 @@ struct wf_mail_answer {
     bool is_silence;             /* the relay did not answer: no connection, or a timeout */
     /* With REFUSED_US: the address may be at fault instead.  The results of other letters decide. */
     bool is_unsure;
+    bool may_be_narrow;       /* with REFUSED_US: it may concern only this recipient or message */
     bool is_unfit;            /* with REJECTED: for its size or content, and not for its address */
     enum wf_mail_limit limit; /* with REFUSED_US, if the relay named one */
     enum wf_mail_step step;   /* the one that failed */

@@ -36,6 +36,7 @@ struct effect_release {
     bool
         is_open; /* the relay has accepted a letter, or only named a limit, since it last refused us */
     bool knows_use;
+    guint last_refused;            /* a hash of that letter's ID */
     unsigned expected[PACE_RANKS]; /* new letters whose commit is under way */
     wf_time probe_at, read_at;
 };
@@ -181,7 +182,10 @@ void effect_release_answered(struct effect_release *release, const char *id,
     if (answer->result == WF_MAIL_REFUSED_US) {
         release->is_open = answer->limit != WF_MAIL_LIMIT_NONE;
         release->probe_at = pace->now + PROBE_EVERY;
-        pace_refused(pace, refusals[answer->limit]);
+        /* One letter that is refused again and again is no reason to make the others wait. */
+        if (!answer->may_be_narrow || release->last_refused != g_str_hash(id))
+            pace_refused(pace, refusals[answer->limit]);
+        release->last_refused = g_str_hash(id);
         return;
     }
     pace_count(pace, entry ? entry->rank : PACE_CASE);

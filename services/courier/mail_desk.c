@@ -37,8 +37,8 @@ enum { SLOWDOWNS_MOST = 3 };
 struct job {
     struct mail_desk *desk;
     char id[WF_ID_MAX + 1];
-    char domain[WF_EMAIL_MAX + 1]; /* of the recipient, while it is on the way */
-    wf_time begun, said;           /* monotonic */
+    char address[WF_EMAIL_SMTP]; /* of the recipient, while it is on the way */
+    wf_time begun, said;         /* monotonic */
     bool has_turn, is_link;
     struct effect effect;
     struct news_verdict news;
@@ -182,7 +182,7 @@ static void answered(void *context, const char *id, uint32_t attempt,
     struct job *job = context;
     struct mail_desk *desk = job->desk;
     struct wf_mail_answer answer = *given;
-    answer.result = mail_history_judge(&desk->history, id, job->domain, given);
+    answer.result = mail_history_judge(&desk->history, id, job->address, given);
     effect_release_answered(desk->release, id, &answer);
     note_answer(desk, job, &answer);
     if (answer.result == WF_MAIL_REJECTED && answer.is_unfit) /* as for returned mail */
@@ -347,7 +347,7 @@ static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_pe
     int failed = wf_mailer_send(courier->mailer, &mail, answered, job, &error);
     wf_buffer_fini(&message);
     if (!failed) {
-        (void)snprintf(job->domain, sizeof job->domain, "%s", strchr(address, '@') + 1);
+        (void)g_strlcpy(job->address, address, sizeof job->address);
         return true;
     }
     bool refused = error.code == WF_INVALID;
@@ -432,6 +432,7 @@ static void test_answered(void *context, const char *id, uint32_t attempt,
     struct job *job = context;
     struct mail_desk *desk = job->desk;
     if (answer->result == WF_MAIL_ACCEPTED) {
+        (void)mail_history_judge(&desk->history, id, job->address, answer);
         effect_release_answered(desk->release, "", answer);
         note_answer(desk, job, answer);
     }
@@ -448,6 +449,7 @@ int mail_desk_send_test(struct mail_desk *desk, const struct wf_mail *mail, wf_m
     struct job *job = calloc(1, sizeof *job);
     WF_ASSERT(job);
     job->desk = desk;
+    (void)g_strlcpy(job->address, mail->to, sizeof job->address);
     job->test_done = done;
     job->test = context;
     if (wf_mailer_send(desk->courier->mailer, mail, test_answered, job, error)) {

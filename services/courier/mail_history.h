@@ -5,22 +5,29 @@
 
 #include "wf_mailer.h"
 
-enum { MAIL_HISTORY_DOMAINS = 3, MAIL_HISTORY_DOUBTS = 64 };
+enum { MAIL_HISTORY_DOMAINS = 3, MAIL_HISTORY_DOUBTS = 1024 };
+
+struct mail_domains {
+    uint64_t digests[MAIL_HISTORY_DOMAINS];
+    unsigned count;
+};
 
 /* Starts empty with the program; forgetting costs a letter one extra attempt. */
 struct mail_history {
     uint64_t accepted; /* letters that the relay took */
     char refusal[WF_MAIL_DETAIL];
-    uint64_t domains[MAIL_HISTORY_DOMAINS]; /* that got `refusal` since the last accepted letter */
-    unsigned domain_count;
+    struct mail_domains alike;  /* that got `refusal` since the last accepted letter */
+    uint64_t open_domain;       /* of the last accepted letter */
+    struct mail_domains closed; /* others that were refused while only that one got mail */
     struct mail_doubt {
         uint64_t letter, accepted; /* as it was when the letter was refused */
+        uint64_t blocked;          /* its address, once the refusal has proved to be narrow */
     } doubts[MAIL_HISTORY_DOUBTS]; /* the oldest is forgotten first */
     unsigned next_doubt;
 };
 
-/* An unclear refusal counts as a dead address only after the relay has accepted another letter, and never
- * while everyone gets the same refusal. */
+/* A refusal that may be narrow counts as a failed attempt only after the relay has accepted another letter, and never
+ * while everyone is refused.  `to` is the recipient's address. */
 enum wf_mail_result mail_history_judge(struct mail_history *history, const char *id, const char *to,
                                        const struct wf_mail_answer *answer);
 /* Whether this refusal is reason enough to say that no mail leaves. */

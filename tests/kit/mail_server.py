@@ -10,6 +10,7 @@ for each recipient that was named, accepted or not.  FOLDER/maildir, if it is th
   full...    554 5.6.0 after DATA       slow...    never answers RCPT
   once...    as drop, the first time    slowonce... as slow, the first time
   silent...  accepts the message and never says so
+  blocked... 550 5.7.1 at RCPT
 A sender at closed.example is refused at MAIL (550 5.7.1); one at worn.example may send one letter on each connection.
 
 Files in FOLDER change it: `refuse` holds what every recipient is answered for as long as it is there.  At the start: with
@@ -63,6 +64,8 @@ class Handler:
         if os.path.exists(os.path.join(self.folder, "refuse")):
             with open(os.path.join(self.folder, "refuse"), encoding="utf-8") as file:
                 return file.read().strip()
+        if address.startswith("blocked"):
+            return "550 5.7.1 blocked by recipient policy"
         if address.startswith("gone"):
             return f"550 5.1.1 <{address}>: no such person"
         if address.startswith("later") and self.is_first(address):

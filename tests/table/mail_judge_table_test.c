@@ -88,7 +88,7 @@ START_TEST(spec_5_1_a_doubtful_refusal_is_believed_when_others_have_left_since)
     ck_assert_int_eq(judge("e1", "x@b.example", "550 no"), US);
     ck_assert_int_eq(judge("e2", "x@c.example", "250 ok"), WF_MAIL_ACCEPTED);
     ck_assert_int_eq(judge("e3", "x@d.example", "550 no"), US);
-    ck_assert_int_eq(judge("e1", "x@b.example", "550 no"), DEAD);
+    ck_assert_int_eq(judge("e1", "x@b.example", "550 no"), LATER);
 }
 END_TEST
 
@@ -122,6 +122,51 @@ START_TEST(spec_5_1_one_doubtful_refusal_is_no_alarm)
 }
 END_TEST
 
+static const char blocked[] = "550 5.7.1 blocked by recipient policy";
+
+START_TEST(spec_5_1_a_blocked_address_fails_alone_until_it_gets_mail)
+{
+    ck_assert_int_eq(judge("e1", "x@a", blocked), US);
+    (void)judge("e2", "x@b", "250 ok");
+    ck_assert_int_eq(judge("e1", "x@a", blocked), LATER);
+    ck_assert_int_eq(judge("e3", "x@a", blocked), LATER);
+    (void)judge("e3", "x@a", "250 ok");
+    ck_assert_int_eq(judge("e4", "x@a", blocked), US);
+    ck_assert_int_eq(judge("e1", "x@a", blocked), LATER);
+}
+END_TEST
+
+START_TEST(spec_5_1_our_own_trouble_never_uses_up_a_letter)
+{
+    static const char *const ours[] = {"550 5.4.5 no",
+                                       "550 5.1.90 no",
+                                       "421 4.7.0 no",
+                                       "530 5.7.0 no",
+                                       "554 5.2.0 no",
+                                       "550 5.7.26 no",
+                                       "554 5.7.1 Relay access denied",
+                                       "550 Hourly quota exceeded"};
+    (void)judge("e1", "x@a", blocked);
+    (void)judge("e2", "x@b", "250 ok");
+    for (size_t i = 0; i < G_N_ELEMENTS(ours); i++)
+        ck_assert_msg(judge("e1", "x@a", ours[i]) == US, "%s", ours[i]);
+}
+END_TEST
+
+START_TEST(spec_5_1_mail_to_one_domain_does_not_hide_denied_relaying)
+{
+    static const char *const to[] = {"x@a", "x@b", "x@c"};
+    for (size_t i = 0; i < G_N_ELEMENTS(to); i++) {
+        (void)judge(to[i], to[i], blocked);
+        (void)judge("e1", "x@own", "250 ok");
+    }
+    ck_assert_int_eq(judge(to[0], to[0], blocked), US);
+    (void)judge("e2", "x@d", "250 ok");
+    for (size_t i = 0; i < G_N_ELEMENTS(to); i++)
+        ck_assert_int_eq(judge(to[i], to[i], blocked), LATER);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("mail_judge");
@@ -133,6 +178,9 @@ int main(void)
     tcase_add_test(cases, spec_5_1_a_doubtful_refusal_is_believed_when_others_have_left_since);
     tcase_add_test(cases, spec_5_1_the_same_refusal_for_everybody_is_about_us);
     tcase_add_test(cases, spec_5_1_one_doubtful_refusal_is_no_alarm);
+    tcase_add_test(cases, spec_5_1_a_blocked_address_fails_alone_until_it_gets_mail);
+    tcase_add_test(cases, spec_5_1_our_own_trouble_never_uses_up_a_letter);
+    tcase_add_test(cases, spec_5_1_mail_to_one_domain_does_not_hide_denied_relaying);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -56,6 +56,8 @@ END_TEST
 START_TEST(spec_5_3_reports_are_judged_as_replies_are)
 {
     static const char *const rows[][3] = {
+        {"5.7.1", "smtp; 550 5.7.1 Blocked by recipient policy", "came back 550 5.7.1"},
+        {"5.7.1", "smtp; 554 5.7.1 Relay access denied", "sender refused 554 5.7.1"},
         {"5.7.26", "smtp; 550-5.7.26 Unauthenticated", "sender refused 550 5.7.26"},
         {"5.0.0", "smtp;550 5.4.5 No more today", "sender refused 550 5.4.5"},
         {"5.0.0", "smtp; 550 Unknown\n    user", "550 5.0.0"},
