@@ -102,6 +102,16 @@ static void give_days_so_far(struct standing_work *work, struct standing_late *l
     give_days(work, late, days);
 }
 
+int32_t standing_restart_wait(struct standing_work *work, enum standing_end end)
+{
+    struct standing_late *late = &work->after->late[end];
+    if (is_of_old(work) || !standing_waits(work->after, end) || work->today <= late->since)
+        return 0;
+    int32_t days = work->today - late->since;
+    late->since = late->given_on = work->today;
+    return days;
+}
+
 /* The newest letter takes over the wait, because the courier may drop the older one as outdated. */
 static struct wf_verdict wait_for_letter(struct standing_work *work)
 {

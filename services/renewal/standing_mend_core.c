@@ -625,6 +625,9 @@ static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
         *verdict = standing_refuse(STANDING_BECAUSE_EXTENSION_SHORT);
         return true;
     }
+    wf_date earned =
+        *end + standing_restart_wait(work, is_audit ? STANDING_END_AUDIT : STANDING_END_LEAVE);
+    until = earned > until ? earned : until;
     *end = until;
     *verdict = wf_applied();
     if (is_audit)
@@ -709,7 +712,8 @@ struct wf_verdict standing_extend(struct standing_work *work)
     after->cycle.undo.is_possible = true;
     after->cycle.undo.extended_until = after->cycle.extended_until;
     after->cycle.undo.extended_late = after->cycle.extended_late;
-    after->cycle.undo.given = after->cycle.given;
+    after->cycle.undo.given =
+        after->cycle.given + standing_restart_wait(work, STANDING_END_RENEWAL);
     after->cycle.extended_until = until;
     after->cycle.given = 0;
     after->cycle.extended_late = is_late;
