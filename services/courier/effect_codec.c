@@ -61,13 +61,14 @@ static bool is_far_off(const mail_requested *message, const struct wf_event_meta
            (!opened || !opened[0] || wf_event_predates(meta, WF_REVISION_LOST_DAYS));
 }
 
-/* Most letters about a status offer no late renewal.  Earlier releases held nothing for them, or for a leave's
- * reminder. */
+/* Most letters about a status offer no late renewal, and a request may set no day for the answer.  Earlier releases
+ * held nothing for them, or for a leave's reminder. */
 static bool holds_nothing(const mail_requested *message, const struct wf_event_meta *meta)
 {
     bool is_of_old = wf_event_predates(meta, WF_REVISION_LOST_DAYS);
-    if (strcmp(first_deadline(message->template_name), "late-until") == 0)
-        return is_of_old || !find_value(message, "late-until");
+    const char *deadline = first_deadline(message->template_name);
+    if (strcmp(deadline, "late-until") == 0 || strcmp(deadline, "answer-by") == 0)
+        return is_of_old || !find_value(message, deadline);
     return is_of_old && strcmp(message->template_name, "leave-ending") == 0;
 }
 

@@ -1,6 +1,7 @@
 #include "effect_news.h"
 
 #include "effect_codec.h"
+#include "news_dates.h"
 #include "news_facts.h"
 #include "wf_mail_facts.h"
 
@@ -56,17 +57,21 @@ static void take_fact(void *noted, struct wf_bytes member, struct wf_bytes value
                               g_strndup((const char *)value.data, value.length));
 }
 
+static wf_date day_of(const struct courier *courier, const struct effect *effect, wf_time time)
+{
+    const struct wf_association *association =
+        courier->policies ? wf_policy_association(courier->policies, effect->mail.association)
+                          : NULL;
+    return association ? wf_policy_local_date(courier->policies, association, time)
+                       : wf_time_to_utc_date(time);
+}
+
 static int read_facts(struct courier *courier, const char *id, const struct effect *effect,
                       struct news_facts *facts, struct wf_error *error)
 {
     const struct wf_address *asker = &effect->mail.asker;
-    const struct wf_association *association =
-        courier->policies ? wf_policy_association(courier->policies, effect->mail.association)
-                          : NULL;
     struct wf_store *store = wf_worker_store(courier->worker);
-    wf_time now = wf_worker_now(courier->worker);
-    facts->today = association ? wf_policy_local_date(courier->policies, association, now)
-                               : wf_time_to_utc_date(now);
+    facts->today = day_of(courier, effect, wf_worker_now(courier->worker));
     facts->days_late = effect_days_late(effect);
     int result = 0;
     for (uint32_t attempt = 1; !result && effect->mail.announces && attempt < effect->attempt;
@@ -156,10 +161,12 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     struct wf_worker *worker = courier->worker;
     struct news letter = news_of(&effect->mail);
     bool is_fresh = !has_waited(effect) && wf_worker_now(worker) - effect->asked < WF_MINUTE;
-    bool is_old =
-        wf_worker_now(worker) - MIN(effect->asked ? effect->asked : WF_NEVER, effect->requested) >=
-        WF_DAY;
-    *verdict = (struct news_verdict){.is_old = is_old};
+    wf_time written = MIN(effect->asked ? effect->asked : WF_NEVER, effect->requested);
+    wf_date written_on = day_of(courier, effect, written);
+    wf_date today = day_of(courier, effect, wf_worker_now(worker));
+    bool is_old = wf_worker_now(worker) - written >= WF_DAY;
+    *verdict = (struct news_verdict){
+        .is_old = is_old, .missed_on = news_date_missed(&effect->mail, written_on, today)};
     if (!letter.row.tells || (is_fresh && !letter.row.corrects))
         return 0;
     g_autofree char *name = index_of(&effect->mail);
@@ -184,5 +191,6 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     verdict->is_old = is_old;
     verdict->is_changed = is_renamed;
     news_facts_apply(&search.facts, search.letter.written, &effect->mail, verdict);
+    verdict->missed_on = news_date_missed(&effect->mail, written_on, today);
     return 0;
 }

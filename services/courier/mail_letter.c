@@ -393,7 +393,7 @@ static const struct mail_template *template_of(const struct mail_look *look)
 }
 
 static void write_notes(const struct courier *courier, const struct mail_letter *letter,
-                        struct wf_buffer *body)
+                        const char *contact, struct wf_buffer *body)
 {
     const struct mail_look *look = letter->look;
     const struct effect *effect = letter->effect;
@@ -409,8 +409,13 @@ static void write_notes(const struct courier *courier, const struct mail_letter 
         wf_say(body, wf_in(look->locale, TEXT_WRITTEN_ON), {"date", wf_day(look->locale, day)});
         wf_buffer_text(body, "\n");
     }
-    if (letter->news.has_passed)
+    if (letter->news.has_passed) {
         wf_buffer_format(body, "%s\n", wf_in(look->locale, TEXT_DAY_PASSED));
+    } else if (letter->news.missed_on) {
+        wf_say(body, wf_in(look->locale, TEXT_DAY_MISSED),
+               {"date", wf_day(look->locale, letter->news.missed_on)}, {"contact", contact});
+        wf_buffer_text(body, "\n");
+    }
 }
 
 struct mail_filled *mail_letter_fill(const struct courier *courier,
@@ -431,7 +436,7 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
     add_arguments(letter, filled);
     for (size_t i = 0; i < filled->count; i++)
         filled->values[i].value = wf_buffer_string(&filled->texts[i]);
-    write_notes(courier, letter, &filled->body);
+    write_notes(courier, letter, filled->values[VALUE_CONTACT].value, &filled->body);
     mail_template_render(template_of(look), filled->values, filled->count, &filled->subject,
                          &filled->body);
     return filled;

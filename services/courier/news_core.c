@@ -33,6 +33,7 @@ enum {
     /* Of a reviewer: */
     REVIEW = 1 << 25,
     NO_REVIEW = 1 << 26,
+    OPENED = 1 << 27, /* the first letter of a renewal, which a reminder repeats */
 
     DATES = DUE | MORE_TIME | REDATED,
     IN = DATES | ACTIVE,

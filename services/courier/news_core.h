@@ -28,6 +28,7 @@ struct news_verdict {
     bool is_old;                /* it was written a day ago or more */
     bool is_changed;            /* a category that it named was corrected, or is gone */
     bool has_moved, has_passed; /* its deadline */
+    wf_date missed_on;          /* a day that it names passed while it waited; 0: none did */
 };
 
 /* NULL if news.def lacks the template. */

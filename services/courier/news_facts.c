@@ -205,6 +205,8 @@ void news_facts_apply(const struct news_facts *facts, wf_time written, struct ef
     if (verdict->is_extended) {     /* the newer letter names the day */
         clear(mail, "draft-until");
         clear(mail, "eligible-until");
+        clear(mail, "retake-until");
+        clear(mail, "emerging-until");
     }
     move_days(facts, mail, verdict);
 }

@@ -411,6 +411,26 @@ START_TEST(a_sitting_in_an_outage_keeps_the_day_that_the_letter_named)
 }
 END_TEST
 
+START_TEST(more_time_keeps_the_earned_day_and_gains_only_the_later_wait)
+{
+    static struct application_event extend = {.kind = APPLICATION_EVENT_EXTENDED,
+                                              .meta.actor = "portal/p"};
+    wf_time now = start_draft(book->associations), later = now + 8 * WF_DAY;
+    application.state = APPLICATION_EXAM_ELIGIBLE;
+    application.exam.step = EXAM_FAILED;
+    application.eligible_until = 20600;
+    application.due = wf_policy_midnight(book, book->associations, 20601);
+    report_letter("exam-feedback", now, 0);
+    extend.is.correction.on = _i ? 20603 : 20650;
+    strcpy(extend.is.correction.reason, "illness");
+    ck_assert_int_eq(file(&extend, later), WF_APPLIED);
+    report_letter("application-extended", later, 0);
+    report_letter("exam-feedback", now, 10);
+    report_letter("application-extended", later, 2);
+    ck_assert_int_eq(application.eligible_until, _i ? 20610 : 20652);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("mail outage");
@@ -424,6 +444,7 @@ int main(void)
     tcase_add_loop_test(cases, an_extension_in_an_outage_ends_on_the_day_that_its_letter_named, 0,
                         2);
     tcase_add_test(cases, a_sitting_in_an_outage_keeps_the_day_that_the_letter_named);
+    tcase_add_loop_test(cases, more_time_keeps_the_earned_day_and_gains_only_the_later_wait, 0, 2);
     tcase_set_timeout(cases, 120);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

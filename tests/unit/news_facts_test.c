@@ -1,5 +1,6 @@
 /* links: wf_courier PkgConfig::GLIB */
 /* services/courier/SPEC-mail.md 2.17: what an asker's facts make of a delayed letter. */
+#include "news_dates.h"
 #include "news_facts.h"
 
 #include <check.h>
@@ -125,6 +126,59 @@ START_TEST(a_reader_gets_only_the_longest_wait)
 }
 END_TEST
 
+static const char not_dates[] =
+    " "
+    "advisor age-line all appeal application by-application by-hand case categories category "
+    "cause change congratulations consequence covers criteria criteria-es designation entry "
+    "feedback feedback-more free late-fee missed-items missed-items-es missing missing-es "
+    "missing-items missing-items-es needs new new-association new-contact new-coordinator news "
+    "next next-es not-covered number other-association other-contact owes-fee paid paid-in-all "
+    "part parts parts-es portal privacy privacy-es problem ratings reads-draft reasons result "
+    "retake-notice retake-notice-es revoked role sealed-address sealed-competencies "
+    "sealed-documents sealed-education sealed-overall sealed-rsc sealed-training sealed-words "
+    "sealed-words-2 sealed-words-3 sealed-words-4 sealed-work state still-held taken-back task "
+    "waiver way-back why words ";
+
+START_TEST(every_date_of_every_template_has_a_class)
+{
+    static const char *const templates[][2] = {
+#define TEMPLATE(name, unknown, has_link, arguments) {name, arguments},
+#include "templates.def"
+#undef TEMPLATE
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(templates); i++) {
+        g_auto(GStrv) names = g_strsplit_set(templates[i][1], "? ", -1);
+        for (char **name = names; *name; name++) {
+            g_autofree char *word = g_strdup_printf(" %s ", *name);
+            ck_assert_msg(!**name || strstr(not_dates, word) ||
+                              news_date_of(templates[i][0], *name) != NEWS_DATE_NONE,
+                          "%s: add %s to effect_deadlines.def, news_dates.def, or not_dates",
+                          templates[i][0], *name);
+        }
+    }
+}
+END_TEST
+
+START_TEST(only_a_day_that_passed_during_the_wait_is_missed)
+{
+    static const struct effect_mail mail = {
+        .template_name = "exam-corrected",
+        .argument_count = 2,
+        .arguments = {{"corrected-on", "1970-01-06"}, {"appeal-until", "1970-01-11"}}};
+    ck_assert_int_eq(news_date_missed(&mail, 5, 10), 0);
+    ck_assert_int_eq(news_date_missed(&mail, 5, 11), 10);
+    ck_assert_int_eq(news_date_missed(&mail, 11, 20), 0);
+}
+END_TEST
+
+START_TEST(a_reminder_ends_the_first_letter_of_a_renewal)
+{
+    struct news first = news_about("renewal-opened", "", 1),
+                reminder = news_about("renewal-reminder", "", 2);
+    ck_assert(news_judge(&first, &reminder, 1).is_dropped);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("news facts");
@@ -135,6 +189,9 @@ int main(void)
     tcase_add_test(cases, a_waiting_receipt_needs_no_correction_of_an_untold_sanction);
     tcase_add_test(cases, an_extension_takes_the_day_out_of_the_first_letter);
     tcase_add_test(cases, a_reader_gets_only_the_longest_wait);
+    tcase_add_test(cases, every_date_of_every_template_has_a_class);
+    tcase_add_test(cases, only_a_day_that_passed_during_the_wait_is_missed);
+    tcase_add_test(cases, a_reminder_ends_the_first_letter_of_a_renewal);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -113,6 +113,8 @@ static const struct record_member head[] = {
     RECORD(144, LONG, application_state, noticed_at[NOTICE_SUPERVISION]),
     RECORD(145, LONG, application_state, noticed_at[NOTICE_RATERS]),
     RECORD(146, LONG, application_state, noticed_at[NOTICE_EXAM]),
+    RECORD(147, LONG, application_state, late_since),
+    RECORD(148, LONG, application_state, extended_at),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_exam, step),
@@ -267,9 +269,13 @@ static const struct record_member advice[] = {
     RECORD(5, TEXT, application_advice, words),
 };
 static const struct record_member ruling[] = {
-    RECORD(1, INT, application_ruling, decision),  RECORD(2, INT, application_ruling, on),
-    RECORD(3, INT, application_ruling, answer_by), RECORD(4, TEXT, application_ruling, actor),
-    RECORD(5, TEXT, application_ruling, words),    REASONS(RECORD, 6, application_ruling, reasons),
+    RECORD(1, INT, application_ruling, decision),
+    RECORD(2, INT, application_ruling, on),
+    RECORD(3, INT, application_ruling, answer_by),
+    RECORD(4, TEXT, application_ruling, actor),
+    RECORD(5, TEXT, application_ruling, words),
+    REASONS(RECORD, 6, application_ruling, reasons),
+    RECORD(40, TEXT, application_ruling, late_letter),
 };
 
 static const struct record_member early[] = {

@@ -303,8 +303,9 @@ struct application_advice {
 
 /* A decision recorded in the workspace.  SPEC 2.18 */
 struct application_ruling {
-    int32_t decision;      /* DECIDES_... */
-    wf_date on, answer_by; /* 0: none */
+    int32_t decision;                /* DECIDES_... */
+    wf_date on, answer_by;           /* 0: none */
+    char late_letter[WF_ID_MAX + 1]; /* it names `answer_by` and has not left; "": none */
     char actor[WF_ID_MAX + 1];
     char reasons[APPLICATION_REASONS][APPLICATION_CODE + 1];
     char words[APPLICATION_WORDS + 1]; /* for the applicant's letter */
@@ -605,6 +606,8 @@ struct application_state {
     struct application_extension extension;
     char late_letter[WF_ID_MAX + 1];    /* it announces a deadline and has not left; "": none */
     wf_time late_ends;                  /* that deadline, which is on hold */
+    wf_time late_since;                 /* 0: not known */
+    wf_time extended_at;                /* 0: not known */
     struct application_ruling ruling;   /* the coordinator's, of this round */
     struct application_pending pending; /* not in effect yet; only staff may learn of it */
     wf_time overtaken_at;               /* when events made a pending decision void; 0: never */

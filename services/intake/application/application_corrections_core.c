@@ -4,6 +4,7 @@
 #include "wf_bulk_key.h"
 
 #include "application_judge.h"
+#include "wf_days.h"
 
 #include <string.h>
 
@@ -356,19 +357,34 @@ static void move_last_day(struct application_work *work, wf_date from, wf_date t
     }
 }
 
+/* More time never ends before the day that a waiting letter has already earned.  SPEC 2.16. */
+static wf_date new_last_day(const struct application_work *work, wf_date last)
+{
+    const struct application_state *state = work->after;
+    wf_date wished = work->event->is.correction.on;
+    if (state->late_since == 0 || last == WF_NO_DATE ||
+        !application_waits_for_letter(state, application_end_of(work, last)))
+        return wished;
+    application_put_off(&last, wf_days_lost(state->late_since, work->now));
+    return last > wished ? last : wished;
+}
+
 static void extend(struct application_work *work, wf_date last)
 {
     struct application_state *after = work->after;
     const struct application_correction *wish = &work->event->is.correction;
-    move_last_day(work, last, wish->on);
+    wf_date until = new_last_day(work, last);
+    move_last_day(work, last, until);
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_LOST_DAYS))
+        after->extended_at = work->now;
     memset(&after->extension, 0, sizeof after->extension);
-    after->extension.until = wish->on;
+    after->extension.until = until;
     after->extension.was =
         last != WF_NO_DATE && work->before->state != APPLICATION_EXPIRED ? last : 0;
     memcpy(after->extension.reason, wish->reason, sizeof wish->reason);
     memcpy(after->extension.by, wish->by, sizeof wish->by);
     application_corrected(work);
-    application_mail(work, APPLICATION_MAIL_EXTENDED, wish->on);
+    application_mail(work, APPLICATION_MAIL_EXTENDED, until);
 }
 
 struct wf_verdict application_rule_extension(struct application_work *work)

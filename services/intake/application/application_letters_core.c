@@ -3,6 +3,7 @@
 
 #include "application_exam.h"
 #include "application_judge.h"
+#include "wf_days.h"
 
 #include <string.h>
 
@@ -318,15 +319,41 @@ static void give_days(struct application_work *work, wf_time ends, int32_t days)
         application_put_off(&after->eligible_until, days);
 }
 
+/* Nothing expires on the day for an answer, so its hold is kept apart from that of an emerging status. */
+static bool names_answer_day(const struct application_work *work)
+{
+    return strcmp(work->event->is.mail.template_name, "application-more-information") == 0 &&
+           work->after->ruling.answer_by != 0 && !is_of_old(work);
+}
+
+static bool settle_answer_day(struct application_work *work)
+{
+    const struct application_mail *mail = &work->event->is.mail;
+    struct application_ruling *ruling = &work->after->ruling;
+    bool is_awaited = ruling->late_letter[0] && strcmp(ruling->late_letter, mail->letter) == 0;
+    bool is_of_earlier_request = ruling->late_letter[0] || mail->state == MAIL_IS_WITHDRAWN ||
+                                 mail->days > wf_days_lost(work->after->since, work->now);
+    if (!is_awaited && (mail->days <= 0 || is_of_earlier_request))
+        return false;
+    memset(ruling->late_letter, 0, sizeof ruling->late_letter);
+    application_put_off(&ruling->answer_by, mail->days);
+    return true;
+}
+
 static struct wf_verdict wait_for_letter(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
     struct application_state *after = work->after;
+    if (names_answer_day(work)) {
+        memcpy(after->ruling.late_letter, mail->letter, sizeof after->ruling.late_letter);
+        return wf_applied();
+    }
     wf_time ends = announced(after, mail->template_name);
     if (ends == 0 || application_waits_for_letter(after, ends))
         return wf_ignored();
     memcpy(after->late_letter, mail->letter, sizeof after->late_letter);
     after->late_ends = ends;
+    after->late_since = is_of_old(work) ? 0 : work->now;
     return wf_applied();
 }
 
@@ -340,8 +367,11 @@ static bool give_to_changed(struct application_work *work)
     bool is_draft = strcmp(name, "application-registered") == 0;
     bool is_first = is_draft || strcmp(name, "application-exam-eligible") == 0;
     wf_date last = ends ? application_day(work->policy, after, ends - 1) : after->eligible_until;
-    /* After an extension, the first letter names no day.  Courier SPEC 2.17. */
-    if (mail->state == MAIL_IS_WITHDRAWN || (is_first && last == after->extension.until))
+    bool is_older =
+        is_first || (after->extended_at != 0 && strcmp(name, "application-extended") != 0 &&
+                     mail->days >= wf_days_lost(after->extended_at, work->now));
+    /* After an extension, an older letter names no day.  Courier SPEC 2.17. */
+    if (mail->state == MAIL_IS_WITHDRAWN || (is_older && last == after->extension.until))
         return false;
     if (ends != 0) {
         give_days(work, ends, mail->days);
@@ -365,7 +395,7 @@ static bool letter_is_settled(struct application_work *work)
         ends != 0 && (ends == after->due || (after->emerging && ends == after->emerging_ends));
     if (is_awaited) {
         memset(after->late_letter, 0, sizeof after->late_letter);
-        after->late_ends = 0;
+        after->late_ends = after->late_since = 0;
     }
     if (mail->days > 0 && !(is_awaited && runs) && !is_of_old(work))
         return give_to_changed(work) || is_awaited;
@@ -381,7 +411,7 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     int32_t state = work->event->is.mail.state;
     if (state == MAIL_IS_LATE)
         return wait_for_letter(work);
-    bool is_settled = letter_is_settled(work);
+    bool is_settled = names_answer_day(work) ? settle_answer_day(work) : letter_is_settled(work);
     if (work->event->is.mail.is_retry && work->after->unreached_at &&
         asks_for_answer(&work->event->is.mail)) {
         work->after->unreached_at = 0;

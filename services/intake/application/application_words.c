@@ -535,7 +535,7 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
                        bar == SANCTION_IN_FORCE ? TEXT_BAR_SANCTION : TEXT_BAR_STATEMENT);
     if (state->emerging && state->emerging_ends != 0)
         wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
-    if (state->late_letter[0])
+    if (state->late_letter[0] || state->ruling.late_letter[0])
         wf_buffer_text(spaced(out), TEXT_LETTER_LATE);
     else if (state->ruling.answer_by && state->state == APPLICATION_MORE_INFORMATION)
         wf_say(spaced(out), TEXT_ANSWER_ASKED, {"date", wf_day(locale, state->ruling.answer_by)});

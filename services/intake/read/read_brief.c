@@ -84,7 +84,9 @@ static void add_dates(struct read_brief *brief, const struct application_state *
         state->state == APPLICATION_ENDORSED || state->emerging ? state->decided_on : 0;
     brief->deferred_on =
         state->state == APPLICATION_DEFERRED ? brief->tally.last : state->deferred_on;
-    brief->answer_by = state->ruling.answer_by;
+    brief->is_answer_held =
+        state->state == APPLICATION_MORE_INFORMATION && state->ruling.late_letter[0];
+    brief->answer_by = brief->is_answer_held ? 0 : state->ruling.answer_by;
     brief->essays_on = state->exam.essays_on;
     brief->added_at = state->added_at;
     brief->unreached_at = state->unreached_at;
@@ -468,7 +470,8 @@ struct read_place read_place_of(const struct read_asked *asked, const struct rea
 {
     struct read_place place = place_by_bar(asked, brief);
     bool is_statement = strcmp(place.wait, "statement") == 0;
-    bool has_deadline = brief->answer_by || (brief->due && brief->due != WF_NEVER);
+    bool has_deadline =
+        brief->answer_by || brief->is_answer_held || (brief->due && brief->due != WF_NEVER);
     wf_time days =
         is_statement || brief->state == APPLICATION_MORE_INFORMATION ? ANSWER_DAYS : DRAFT_DAYS;
     if (strcmp(place.side, "applicant") != 0 || has_deadline ||

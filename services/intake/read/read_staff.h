@@ -98,6 +98,7 @@ struct read_brief {
     uint32_t
         decliners[APPLICATION_RATERS]; /* by request: the mark of who may have declined it, or 0 */
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
+    bool is_answer_held; /* the request has not left, so `answer_by` is not known yet */
     bool is_return;
     wf_time ends[READ_ENDS], ended[READ_ENDS]; /* the next, and the last; 0: none */
     wf_date emerging_ended_on;

@@ -1,5 +1,7 @@
 #!/usr/bin/python3
 """Pages and lists say what holds a letter, and an erasure ends its facts.  Courier SPEC 2.12, 2.17, 2.18."""
+from datetime import date
+
 from files_house import MASS, files_house
 from mail_outdated_test import PEOPLE, act
 from paced_season import open_season
@@ -20,9 +22,33 @@ def only_the_review_that_goes_on_is_asked_for(house):
     assert len(letters) == 1 and "no longer" not in letters[0] and "delayed" not in letters[0], letters
 
 
+def the_day_for_an_answer_moves_and_a_fixed_day_is_explained(house):
+    robin = house.workspace.add("coordinator", MASS, name="Sam Sample")
+    lane = house.workspace.add("reviewer", MASS, name="Kit Pattern")
+    case, other = house.submitted("Noor Mockup"), house.submitted("Ola Mockup")
+    house.relay.refuse_all("550 5.4.5 Daily user sending limit exceeded")
+    robin.get(other.url + "/reviewers").submit("Assign", reviewer=lane.person)
+    day = date.fromisoformat(house.office.day(7 + 26))
+    robin.get(case.url + "/decision").submit(
+        "Continue", decision="more", reason="Unclear.", words="Which course?", about="training-question",
+        until=house.office.day(7)).submit("Record it")
+    for time in ("31m", "1h", "1h", "26d"):
+        house.pass_time(time)
+    assert "has not sent what" not in robin.get(f"/staff/{MASS}/today").text
+    house.relay.mend()
+    for _ in range(4):
+        house.pass_time("1h")
+    assert f"Please answer by {day:%B} {day.day}," in house.letter(case.email, "Which course?")
+    assert house.letters(lane.email, "passed before we could send it"), house.letters(lane.email, "")
+    assert "has not sent what" not in robin.get(f"/staff/{MASS}/today").text
+    house.pass_time("9d")
+    sees(robin.get(f"/staff/{MASS}/today"), "has not sent what")
+
+
 def main():
     with files_house() as house:
         only_the_review_that_goes_on_is_asked_for(house)
+        the_day_for_an_answer_moves_and_a_fixed_day_is_explained(house)
     with open_season(PEOPLE, 'mails_per_day = 10\nsmtp_connections = 3\n', 100) as season:
         season.advance("3d")
         assert "Deadline on hold" not in season.get("/people/p0").text
