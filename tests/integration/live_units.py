@@ -108,7 +108,9 @@ def check_paths(machine):
     machine.run("cp /etc/ssl/certs/ca-certificates.crt /root/ca.pem; install -m 0600 /root/ca.pem /srv/ca.pem")
     check = "/usr/share/endorse/service check"
     for setting, complaint in (("MAIL_CA_FILE=/root/ca.pem", "cannot see"), ("MAIL_CA_FILE=/srv/ca.pem", "cannot read"),
-                               ("BACKUP_DIR=/tmp/far", "cannot see"), ("BACKUP_DIR=/mnt/far", "ReadWritePaths=-/mnt/far")):
+                               ("BACKUP_DIR=/tmp/far", "cannot see"), ("BACKUP_DIR=/mnt/far", "ReadWritePaths=-/mnt/far"),
+                               ("BACKUP_DIR=far", "full path"), ("BOUNCE_MAILDIR=/var/spool/endorse-bounces", "cannot write"),
+                               ("HTTP_PORT=80", "may not listen"), ("STAFF_PORT=8080", "used twice")):
         assert complaint in refused(machine, f"ENDORSE_{setting} {check}"), setting
     machine.run(f"chmod a+r /srv/ca.pem; ENDORSE_MAIL_CA_FILE=/srv/ca.pem ENDORSE_BACKUP_DIR=/var/backups/endorse/near {check}")
 
