@@ -44,12 +44,14 @@ static bool fits(const char *pattern, const char *code)
 /* The last row fits any reply. */
 static const struct code_row *row_of(const struct wf_mail_reply *reply)
 {
+    static const struct code_row sender = {.why = "the sender's address is refused",
+                                           .blame = WF_MAIL_BLAME_US};
     const struct code_row *row = codes, *last = codes + sizeof codes / sizeof codes[0] - 1;
     char code[12];
     (void)snprintf(code, sizeof code, "%d", reply->code);
     while (row < last && !(fits(row->reply, code) && fits(row->enhanced, reply->enhanced)))
         row++;
-    return row;
+    return row->blame == WF_MAIL_BLAME_ADDRESS && reply->names_sender ? &sender : row;
 }
 
 const char *wf_mail_why(const struct wf_mail_reply *reply)
@@ -177,6 +179,7 @@ void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t le
         return;
     take_enhanced(text + 4, reply);
     blank_addresses(text + 4);
+    reply->names_sender |= strcasestr(text, "sender address") || strcasestr(text, "sender verif");
     reply->is_wide |= has_wide_words(text + 4);
     if (reply->limit == WF_MAIL_LIMIT_NONE)
         reply->limit = limit_of(text + 4);

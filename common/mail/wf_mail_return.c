@@ -17,6 +17,8 @@ struct reading {
     bool names_limit;         /* its prose begins by naming our sending limit */
     bool has_letter;          /* it encloses a message that has a Message-ID */
     char hint[WF_ID_MAX + 1]; /* a letter that it answers or quotes */
+    char *to;                 /* of the enclosed message; NULL: there is none */
+    char *failed; /* the recipients that the report names; NULL: it has no block for one */
 };
 
 /* ---- whose letter it is ---- */
@@ -78,6 +80,8 @@ static void take_returned_letter(void *context, const struct wf_mime_part *lette
         return;
     g_autofree char *message_id = wf_mime_header(letter, "Message-ID");
     reading->has_letter |= message_id[0] != '\0';
+    if (!reading->to)
+        reading->to = wf_mime_header(letter, "To");
     take_id(letter, WF_MAIL_ID_HEADER, reading->result->id);
     find_id(message_id, reading->result->id);
 }
@@ -141,6 +145,23 @@ static void take_block(void *context, const struct wf_mime_part *block, unsigned
     result->kind =
         strncasecmp(action, "failed", 6) == 0 ? WF_MAIL_RETURN_FAILED : WF_MAIL_RETURN_NO_NEWS;
     judge(answer_of(block), status, result);
+    g_autofree char *first = wf_mime_header(block, "Original-Recipient");
+    g_autofree char *last = wf_mime_header(block, "Final-Recipient");
+    g_free(reading->failed);
+    reading->failed = g_strconcat(first, " ", last, NULL);
+}
+
+/* A forwarded copy can fail although the letter has arrived.  Servers rewrite domains and encode other letters than
+ * ASCII, so only a plain local part is compared. */
+static bool blames_another(const struct reading *reading)
+{
+    const char *at = reading->to ? strrchr(reading->to, '@') : NULL, *begin = at;
+    if (!at || !reading->failed || !strchr(reading->failed, '@'))
+        return false;
+    while (begin > reading->to && !strchr("< \t", begin[-1]))
+        begin--;
+    g_autofree char *local = g_strndup(begin, strcspn(begin, "+@"));
+    return g_str_is_ascii(local) && !strcasestr(reading->failed, local);
 }
 
 /* ---- the parts around it ---- */
@@ -217,7 +238,7 @@ static void take_part(void *context, const struct wf_mime_part *part, unsigned d
         reading->result->kind = WF_MAIL_RETURN_NO_NEWS; /* a read receipt */
     else if (wf_mime_is(part, "text", "plain"))
         take_quoted_letter(reading, part);
-    else if (!reading->result->id[0] &&
+    else if ((!reading->result->id[0] || !reading->to) &&
              (wf_mime_is(part, "message", "*") || wf_mime_is(part, "text", "rfc822-headers")))
         read_content(reading, part, take_returned_letter);
 }
@@ -239,8 +260,11 @@ void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result)
         result->blame = WF_MAIL_BLAME_US;
         (void)g_strlcpy(result->detail, "over limit", sizeof result->detail);
     }
-    if (!result->id[0])
+    bool is_dead = result->kind == WF_MAIL_RETURN_FAILED && result->blame == WF_MAIL_BLAME_ADDRESS;
+    if (!result->id[0] || (is_dead && blames_another(&reading)))
         result->kind = WF_MAIL_RETURN_NONE;
+    g_free(reading.to);
+    g_free(reading.failed);
 }
 
 /* ---- the judgment, as journals hold it ---- */

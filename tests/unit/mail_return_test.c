@@ -53,6 +53,23 @@ START_TEST(spec_5_3_reports)
 }
 END_TEST
 
+START_TEST(spec_5_3_a_failed_copy_blames_no_one)
+{
+    static const char *const recipients[] = {"WREN@inner.example", "assistant@far.example"};
+    for (size_t i = 0; i < 2; i++) {
+        char text[512];
+        (void)snprintf(
+            text, sizeof text,
+            "To: " ID "@x.example\nContent-Type: multipart/report; boundary=b\n\n"
+            "--b\nContent-Type: message/delivery-status\n\n"
+            "Final-Recipient: rfc822; %s\nAction: failed\nStatus: 5.1.1\n\n"
+            "--b\nContent-Type: text/rfc822-headers\n\nTo: W <wren+a@home.example>\n\n--b--\n",
+            recipients[i]);
+        ck_assert_int_eq(read_text(text).kind, i ? WF_MAIL_RETURN_NONE : WF_MAIL_RETURN_FAILED);
+    }
+}
+END_TEST
+
 START_TEST(spec_5_3_reports_are_judged_as_replies_are)
 {
     static const char *const rows[][3] = {
@@ -182,6 +199,7 @@ int main(void)
     Suite *suite = suite_create("mail_return");
     TCase *cases = tcase_create("SPEC 5.3");
     tcase_add_test(cases, spec_5_3_reports_are_judged_as_replies_are);
+    tcase_add_test(cases, spec_5_3_a_failed_copy_blames_no_one);
     tcase_add_loop_test(cases, spec_5_3_reports, 0, sizeof samples / sizeof samples[0]);
     tcase_add_test(cases, spec_5_3_a_report_may_name_the_letter_by_its_message_id);
     tcase_add_test(cases, spec_5_3_depth_and_size_have_bounds);
