@@ -209,6 +209,9 @@ int effect_decode_attempted(void *service, const ProtobufCMessage *payload, void
         return wf_fail(error, WF_INVALID, "result: not one of the list");
     }
     event->attempt = message->attempt;
+    if (message->named)
+        event->named = (struct wf_named_days){message->named->last, message->named->on_time,
+                                              message->named->listed};
     struct wf_payload_reader reader = {.error = error};
     courier_take_clean(&reader, event->detail, sizeof event->detail, message->detail, "detail");
     return reader.bad ? -1 : 0;

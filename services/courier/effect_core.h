@@ -2,6 +2,7 @@
 #ifndef EFFECT_CORE_H
 #define EFFECT_CORE_H
 
+#include "wf_days.h"
 #include "wf_step.h"
 
 enum {
@@ -89,8 +90,9 @@ struct effect_event {
     bool is_unfit;     /* REJECTED, SENT_BACK: for the letter itself, and not for its address */
     bool is_paced;     /* REQUESTED: it waits for its turn */
     bool is_delayed;   /* ... and this minute has no room for it */
-    enum effect_state state; /* REPLACED: how the other letter ended */
-    struct effect_mail mail; /* requested */
+    enum effect_state state;    /* REPLACED: how the other letter ended */
+    struct wf_named_days named; /* ACCEPTED, UNCERTAIN */
+    struct effect_mail mail;    /* requested */
 };
 
 struct effect_effects {

@@ -51,6 +51,15 @@ void effect_news_keep_days(const char *id, const struct effect *after, struct wf
                                            .score = DAYS_KEPT / WF_SECOND});
 }
 
+Endorse__V1__NamedDays effect_news_named(struct wf_named_days days)
+{
+    Endorse__V1__NamedDays named = ENDORSE__V1__NAMED_DAYS__INIT;
+    named.last = days.last;
+    named.on_time = days.on_time;
+    named.listed = days.listed;
+    return named;
+}
+
 static void take_fact(void *noted, struct wf_bytes member, struct wf_bytes value)
 {
     (void)g_hash_table_insert(noted, g_strndup((const char *)member.data, member.length),

@@ -6,6 +6,8 @@
 #include "news_core.h"
 #include "wf_worker.h"
 
+#include "endorse/v1/internal.pb-c.h"
+
 /* A letter is in the index from its request until its removal. */
 void effect_news_plan(const struct effect_event *event, const struct effect *after, bool is_removed,
                       struct wf_plan *plan);
@@ -14,5 +16,6 @@ void effect_news_keep_days(const char *id, const struct effect *after, struct wf
 /* Updates the letter's arguments.  Reads the store only for a letter that has waited, or that corrects another. */
 int effect_news_judge(struct courier *courier, const char *id, struct effect *effect,
                       struct news_verdict *verdict, struct wf_error *error) WF_MUST_CHECK;
+Endorse__V1__NamedDays effect_news_named(struct wf_named_days days);
 
 #endif

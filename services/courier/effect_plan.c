@@ -54,8 +54,10 @@ static void report(const struct effect_event *event, const struct effect *before
     enum wf_message message = report_to(&sent->asker);
     /* Lost days are reported once, and not again when a sent letter bounces later.  SPEC 2.11. */
     int32_t days = effects->report && !effect_ended(before->state) ? effect_days_late(after) : 0;
-    if (message == WF_MESSAGE_TICK || (message == WF_MESSAGE_MAIL_REPORTED_STANDING &&
-                                       !after->late && !days && after->state != EFFECT_BOUNCED))
+    bool names_day = event->named.last || event->named.on_time;
+    if (message == WF_MESSAGE_TICK ||
+        (message == WF_MESSAGE_MAIL_REPORTED_STANDING && !after->late && !days && !names_day &&
+         after->state != EFFECT_BOUNCED))
         return; /* a standing does nothing with a letter that left in time */
     bool doubtful = after->state == EFFECT_SENT && after->possibly_twice;
     Endorse__V1__MailReported reported = ENDORSE__V1__MAIL_REPORTED__INIT;
@@ -70,6 +72,8 @@ static void report(const struct effect_event *event, const struct effect *before
     reported.link_request = sent->link_request;
     reported.link_generation = sent->link_generation;
     reported.days_late = (uint32_t)days;
+    Endorse__V1__NamedDays named = effect_news_named(event->named);
+    reported.named = names_day ? &named : NULL;
     reported.is_retry = effect_is_resent(after);
     if (message == WF_MESSAGE_MAIL_REPORTED_STANDING && after->state == EFFECT_BOUNCED)
         reported.sent_at_ms = after->begun;

@@ -8,6 +8,7 @@
 #include "mail_letter.h"
 #include "mail_probe.h"
 #include "mail_relay.h"
+#include "news_facts.h"
 #include "wf_clock.h"
 #include "wf_config.h"
 #include "wf_log.h"
@@ -78,12 +79,13 @@ static wf_time monotonic(const struct mail_desk *desk)
 
 /* ---- reports ---- */
 
-static void report(struct mail_desk *desk, const char *id, uint32_t attempt, attempt_result result,
-                   const char *detail)
+static void report_named(struct mail_desk *desk, const char *id, uint32_t attempt,
+                         attempt_result result, const char *detail, Endorse__V1__NamedDays *named)
 {
     Endorse__V1__MailAttempted payload = ENDORSE__V1__MAIL_ATTEMPTED__INIT;
     payload.attempt = attempt;
     payload.result = result;
+    payload.named = named;
     payload.detail = (char *)detail;
     bool accepted = result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_ACCEPTED;
     bool failed = !accepted && result != ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNWANTED &&
@@ -101,6 +103,12 @@ static void report(struct mail_desk *desk, const char *id, uint32_t attempt, att
     effect_release_done(desk->release, id);
     courier_report(desk->courier->worker, WF_MESSAGE_MAIL_ATTEMPTED, "effect", id, attempt,
                    &payload.base);
+}
+
+static void report(struct mail_desk *desk, const char *id, uint32_t attempt, attempt_result result,
+                   const char *detail)
+{
+    report_named(desk, id, attempt, result, detail, NULL);
 }
 
 static void say_underway(struct mail_desk *desk, const struct job *job)
@@ -187,7 +195,11 @@ static void answered(void *context, const char *id, uint32_t attempt,
     note_answer(desk, job, &answer);
     if (answer.result == WF_MAIL_REJECTED && answer.is_unfit) /* as for returned mail */
         (void)snprintf(answer.detail, sizeof answer.detail, "letter refused %.20s", given->detail);
-    report(desk, id, attempt, result_of(job, &answer), answer.detail);
+    Endorse__V1__NamedDays named = effect_news_named(news_facts_named(&job->effect.mail));
+    bool may_arrive = answer.result == WF_MAIL_ACCEPTED || answer.result == WF_MAIL_UNCERTAIN;
+    bool is_delayed = job->effect.late || job->news.has_moved || effect_days_late(&job->effect);
+    report_named(desk, id, attempt, result_of(job, &answer), answer.detail,
+                 may_arrive && is_delayed ? &named : NULL);
     (void)g_queue_remove(&desk->on_the_way, job);
     free(job);
 }

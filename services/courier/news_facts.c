@@ -1,5 +1,6 @@
 #include "news_facts.h"
 
+#include "news_dates.h"
 #include "wf_mail_facts.h"
 
 #include <string.h>
@@ -110,7 +111,28 @@ static const char *deadline_of(struct effect_mail *mail, const char *argument)
         return "listed";
     if (strcmp(argument, "next_due_on") == 0)
         return "due";
-    return strcmp(argument, "due_on") == 0 && value_of(mail, "late-until") ? "due" : "late";
+    const char *late = value_of(mail, "late-until");
+    return strcmp(argument, "due_on") == 0 && late && late[0] ? "due" : "late";
+}
+
+struct wf_named_days news_facts_named(struct effect_mail *mail)
+{
+    struct wf_named_days named = {0};
+    for (int32_t i = 0; mail->announces && i < mail->argument_count; i++) {
+        const struct effect_argument *argument = &mail->arguments[i];
+        wf_date day;
+        if (!wf_date_parse(argument->value, &day) ||
+            news_date_of(mail->template_name, argument->name) != NEWS_DATE_MOVES)
+            continue;
+        const char *deadline = deadline_of(mail, argument->name);
+        if (strcmp(deadline, "due") == 0)
+            named.on_time = day;
+        else if (strcmp(deadline, "listed") == 0)
+            named.listed = day;
+        else
+            named.last = MAX(named.last, day);
+    }
+    return named;
 }
 
 /* Other letters' delays move a deadline too, and days that two letters lost together count once. */

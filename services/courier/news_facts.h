@@ -21,5 +21,7 @@ bool news_facts_rename(const struct news_facts *facts, wf_time written, struct e
 /* Adds to the verdict. */
 void news_facts_apply(const struct news_facts *facts, wf_time written, struct effect_mail *mail,
                       struct news_verdict *verdict);
+/* Reads the deadlines from the arguments as they are printed.  SPEC 2.11. */
+struct wf_named_days news_facts_named(struct effect_mail *mail);
 
 #endif

@@ -120,6 +120,7 @@ static int decode_mail(const Endorse__V1__MailReported *from, struct ratings_eve
     event->request = from->link_request;
     event->generation = from->link_generation;
     event->days = from->days_late < INT16_MAX ? (int32_t)from->days_late : INT16_MAX;
+    event->named = from->named ? from->named->last : 0;
     event->kind = kind_of_report(from->state);
     PAYLOAD_TEXT(&reader, event->letter, from, effect_id);
     if (from->state == ENDORSE__V1__MAIL_STATE__MAIL_UNKNOWN ||

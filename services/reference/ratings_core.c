@@ -2,6 +2,7 @@
  * request.  SPEC 2. */
 #include "ratings_core.h"
 
+#include "wf_days.h"
 #include "wf_grid.h"
 
 #include <string.h>
@@ -427,25 +428,29 @@ static struct wf_verdict rule_wait_for_letter(struct turn *turn)
 }
 
 /* Extends the link by the days a letter was delayed, even if the courier could not report the
- * delay earlier. */
+ * delay earlier, and at least to the day that the letter named. */
 static bool give_days(const struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     const struct ratings_event *event = turn->event;
     bool is_mail = event->kind == RATINGS_EVENT_MAILED || event->kind == RATINGS_EVENT_MAIL_FAILED;
     bool is_awaited = request->late_letter[0] && strcmp(request->late_letter, event->letter) == 0;
-    bool is_ours = is_awaited || (event->days > 0 && request->generation == event->generation);
+    bool was_delayed = event->days > 0 || event->named != 0;
+    bool is_ours = is_awaited || (was_delayed && request->generation == event->generation);
     if (!is_mail || !is_ours || !waits_for_rater(request))
         return false;
     if (is_awaited)
         memset(request->late_letter, 0, sizeof request->late_letter);
-    if (!turn->association || event->days == 0)
+    if (!turn->association || !was_delayed)
         return is_awaited;
     wf_date last =
         wf_policy_local_date(turn->policy->book, turn->association, request->link_until - 1);
-    request->late_days += event->days;
+    int32_t days = event->days + wf_days_short(last + event->days, event->named);
+    if (days == 0)
+        return is_awaited;
+    request->late_days += days;
     request->link_until =
-        wf_policy_midnight(turn->policy->book, turn->association, last + event->days + 1);
+        wf_policy_midnight(turn->policy->book, turn->association, last + days + 1);
     return true;
 }
 

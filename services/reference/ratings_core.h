@@ -102,6 +102,7 @@ struct ratings_event {
     uint32_t generation;        /* mail and links */
     char letter[WF_ID_MAX + 1]; /* mail, late, again: its effect id */
     int32_t days;               /* mail: days of delay */
+    wf_date named;              /* mail: the last day that a delayed letter named, or 0 */
     /* asked */
     char rater_id[WF_ID_MAX + 1]; /* and address */
     char applicant_id[WF_ID_MAX + 1];

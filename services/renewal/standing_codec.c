@@ -516,7 +516,11 @@ static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailR
     event->is_late = from->state == ENDORSE__V1__MAIL_STATE__MAIL_LATE;
     event->is_bounced = from->state == ENDORSE__V1__MAIL_STATE__MAIL_BOUNCED;
     event->is_dropped = from->state == ENDORSE__V1__MAIL_STATE__MAIL_WITHDRAWN;
+    event->is_sent = from->state == ENDORSE__V1__MAIL_STATE__MAIL_SENT;
     event->sent_at = from->sent_at_ms;
+    if (from->named)
+        event->named =
+            (struct wf_named_days){from->named->last, from->named->on_time, from->named->listed};
     event->days = from->days_late < INT16_MAX ? (int32_t)from->days_late : INT16_MAX;
     PAYLOAD_TEXT(reader, event->reference, from, effect_id);
     while (event->letter < STANDING_MAIL_COUNT &&

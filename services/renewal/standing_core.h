@@ -4,6 +4,7 @@
 #ifndef STANDING_CORE_H
 #define STANDING_CORE_H
 
+#include "wf_days.h"
 #include "wf_policy.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
@@ -348,16 +349,17 @@ struct standing {
     wf_date lifted_on; /* a sanction was lifted and the person is not back yet; else 0 */
     bool gives_rsc;    /* as the last form said */
     enum standing_audit audit;
-    wf_date audit_until; /* ASKED: the last day of its answer */
-    wf_date audit_from;  /* the last audit is about the hours since this day; 0: not kept */
-    uint64_t audit_seed; /* of the last draw; 0: none was made */
-    wf_date audited_due; /* of the last renewal that was audited; 0: none, or not known */
-    bool is_audit_short; /* that audit opened because the hours entered fall short */
-    bool recounts;       /* the hours of an attested renewal changed; look again at asks_at */
-    bool is_indexed;     /* the registry knows which designations are inactive; SPEC 5.1 */
-    wf_time asks_at;     /* when to send the letter about missing items; 0: none */
-    wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
-    wf_time bounced_at;  /* when the last letter left, if it came back; or else 0 */
+    wf_date audit_until;    /* ASKED: the last day of its answer */
+    wf_date audit_from;     /* the last audit is about the hours since this day; 0: not kept */
+    uint64_t audit_seed;    /* of the last draw; 0: none was made */
+    wf_date audited_due;    /* of the last renewal that was audited; 0: none, or not known */
+    bool is_audit_short;    /* that audit opened because the hours entered fall short */
+    bool recounts;          /* the hours of an attested renewal changed; look again at asks_at */
+    bool is_indexed;        /* the registry knows which designations are inactive; SPEC 5.1 */
+    wf_time asks_at;        /* when to send the letter about missing items; 0: none */
+    wf_time reminds_at;     /* when a coordinator's reminder leaves; 0: none is held */
+    wf_time bounced_at;     /* when the last letter left, if it came back; or else 0 */
+    wf_time had_bounced_at; /* the same, before the newest letter was asked for */
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
     wf_date
         asked_on; /* the last letter that asked for the renewal, other than a scheduled reminder */
@@ -420,27 +422,29 @@ struct standing_event {
     bool satisfied;  /* AUDIT, SIGNATURE_DECIDED */
     bool is_checked; /* staff entered it.  ETHICS: any version counts; ARCHIVED: it can be undone */
     bool is_return;  /* GRANTED: a reinstatement */
-    bool is_sure_return;    /* GRANTED: even if no earlier endorsement is on record */
-    bool needs_statement;   /* GRANTED: if one is owed, it stops an asked grant */
-    bool minds_held;        /* GRANTED: false in facts of earlier releases, and in a transfer */
-    wf_date extended_until; /* GRANTED: the time that the other standing had given */
-    wf_date moved_on;       /* GRANTED: the date of the transfer; 0 in earlier releases */
-    wf_date since;          /* GRANTED: a transfer's first day without a break; the same */
-    bool began_earlier;     /* GRANTED: as the designation that a transfer took */
-    bool is_transfer;       /* GRANTED: by the standing at another association */
-    uint32_t asked;         /* GRANTED: not 0 if the application waits for an answer */
-    int32_t letter;         /* MAIL: enum standing_template */
-    int32_t days;           /* MAIL: days of delay */
-    wf_time sent_at;        /* MAIL: of one that bounced; 0 in earlier releases */
-    bool is_late;           /* MAIL: still unsent */
-    bool is_bounced;        /* MAIL */
-    bool is_dropped;        /* MAIL: it will never leave */
-    bool spares_changed;    /* IMPORT_WITHDRAWN, and an IMPORTED that allows for it */
-    bool gives_back;        /* false in facts of earlier releases, whose undo gave less back */
-    bool replaces;          /* ACTIVITY: its figures were edited */
-    bool corrects_date;     /* MEMBER_ENDED: the date on record was wrong */
-    bool undoes_import;     /* what is withdrawn came with an import that is undone */
-    bool is_audited;        /* GRANTED: the transfer left an open or failed audit behind */
+    bool is_sure_return;        /* GRANTED: even if no earlier endorsement is on record */
+    bool needs_statement;       /* GRANTED: if one is owed, it stops an asked grant */
+    bool minds_held;            /* GRANTED: false in facts of earlier releases, and in a transfer */
+    wf_date extended_until;     /* GRANTED: the time that the other standing had given */
+    wf_date moved_on;           /* GRANTED: the date of the transfer; 0 in earlier releases */
+    wf_date since;              /* GRANTED: a transfer's first day without a break; the same */
+    bool began_earlier;         /* GRANTED: as the designation that a transfer took */
+    bool is_transfer;           /* GRANTED: by the standing at another association */
+    uint32_t asked;             /* GRANTED: not 0 if the application waits for an answer */
+    int32_t letter;             /* MAIL: enum standing_template */
+    int32_t days;               /* MAIL: days of delay */
+    wf_time sent_at;            /* MAIL: of one that bounced; 0 in earlier releases */
+    struct wf_named_days named; /* MAIL */
+    bool is_sent;               /* MAIL */
+    bool is_late;               /* MAIL: still unsent */
+    bool is_bounced;            /* MAIL */
+    bool is_dropped;            /* MAIL: it will never leave */
+    bool spares_changed;        /* IMPORT_WITHDRAWN, and an IMPORTED that allows for it */
+    bool gives_back;            /* false in facts of earlier releases, whose undo gave less back */
+    bool replaces;              /* ACTIVITY: its figures were edited */
+    bool corrects_date;         /* MEMBER_ENDED: the date on record was wrong */
+    bool undoes_import;         /* what is withdrawn came with an import that is undone */
+    bool is_audited;            /* GRANTED: the transfer left an open or failed audit behind */
     char mover[WF_ID_MAX +
                1]; /* TRANSFERRED, GRANTED: who asked for the transfer; "" in earlier releases */
     enum standing_status imported_as;                    /* IMPORTED */

@@ -394,16 +394,30 @@ static wf_time opening(const struct standing_work *work)
     return at < end ? at : end;
 }
 
+/* A coordinator's reminder can come before the opening letter, and says the same.  One from the day of the last
+ * renewal may have been about that. */
+static bool has_heard_of_opening(const struct standing_work *work)
+{
+    const struct standing *after = work->after;
+    wf_date opens = standing_opens(work, after->cycle.due);
+    return opens != 0 && after->reminded_by_hand_on >= opens &&
+           after->reminded_by_hand_on >= after->phase_since + (after->last.due != 0) &&
+           !wf_event_predates(&work->event->meta, WF_REVISION_LOST_DAYS);
+}
+
 static struct wf_verdict time_current(struct standing_work *work)
 {
     wf_date due = work->after->cycle.due;
     if (work->now < opening(work))
         return wf_ignored();
+    bool has_heard = has_heard_of_opening(work);
     standing_cycle_open(work);
     if (renews_now(work))
         return wf_applied();
     if (work->now >= midnight(work, in_time_until(work) + 1))
         return time_due(work);
+    if (has_heard)
+        return wf_applied();
     (void)standing_cycle_mail(
         work, standing_opens(work, due) != 0 ? STANDING_MAIL_OPENED : STANDING_MAIL_REMINDER, due);
     return wf_applied();

@@ -167,17 +167,6 @@ static struct wf_verdict hear_delay(struct standing_work *work)
     return wf_applied();
 }
 
-struct wf_verdict standing_hear_mail(struct standing_work *work)
-{
-    struct wf_verdict verdict = hear_delay(work);
-    if (!work->event->is_bounced)
-        return verdict;
-    wf_time sent_at = work->event->sent_at;
-    if (sent_at == 0 || sent_at > work->after->bounced_at)
-        work->after->bounced_at = sent_at != 0 ? sent_at : work->now;
-    return wf_applied();
-}
-
 /* Someone can also renew late while they hold another endorsement, or have asked to return. */
 static bool has_missed(const struct standing_work *work)
 {
@@ -186,6 +175,77 @@ static bool has_missed(const struct standing_work *work)
             return true;
     }
     return work->after->phase == STANDING_LAPSED;
+}
+
+static int32_t days_short(const struct standing_work *work, enum standing_end end, wf_date due)
+{
+    const struct standing *after = work->after;
+    struct wf_named_days named = work->event->named;
+    if (end == STANDING_END_AUDIT)
+        return wf_days_short(after->audit_until, named.last);
+    if (end == STANDING_END_LEAVE)
+        return wf_days_short(after->leave_until, named.last);
+    /* Where staff have undone extra time, the next letter corrects the day. */
+    if (due == 0 || after->withdrawn_until != 0)
+        return 0;
+    int32_t last = wf_days_short(standing_last_day(work, due), named.last);
+    int32_t on_time = wf_days_short(standing_in_time_until(work, due), named.on_time);
+    int32_t listed = wf_days_short(standing_listed_until(work, due), named.listed);
+    int32_t most = last > on_time ? last : on_time;
+    return most > listed ? most : listed;
+}
+
+/* However the lost days were counted, no deadline is earlier than the letter said. */
+static bool keep_named_days(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    const struct standing_event *event = work->event;
+    wf_date named = event->named.last != 0 ? event->named.last : event->named.on_time;
+    if (named == 0 || work->association == NULL || !letters[event->letter].is_announced)
+        return false;
+    enum standing_end end = letters[event->letter].end;
+    struct standing_late *late = &after->late[end];
+    /* The named day must not rest on a running wait, whose own report may count fewer days. */
+    bool waits = late->letter[0] != '\0' && work->today > late->since;
+    if (waits)
+        give_days_so_far(work, late, work->today - late->since);
+    wf_date due = after->cycle.due;
+    if (letters[event->letter].is_missed || due == 0 || named < due)
+        due = has_missed(work) ? after->last.due : 0;
+    int32_t days = days_short(work, end, due);
+    if (days == 0)
+        return waits;
+    late->given_on = work->today;
+    give_days(work, &(struct standing_late){.due = due}, days);
+    return true;
+}
+
+/* A letter that has not left has not tried the address, so the bounce before it holds until then. */
+static bool mind_old_bounce(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    if (after->had_bounced_at == 0 || after->bounced_at > after->had_bounced_at ||
+        !(work->event->is_late || work->event->is_sent))
+        return false;
+    if (work->event->is_sent)
+        after->had_bounced_at = 0;
+    after->bounced_at = after->had_bounced_at;
+    return true;
+}
+
+struct wf_verdict standing_hear_mail(struct standing_work *work)
+{
+    struct wf_verdict verdict = hear_delay(work);
+    if (keep_named_days(work))
+        verdict = wf_applied();
+    if (mind_old_bounce(work))
+        verdict = wf_applied();
+    if (!work->event->is_bounced)
+        return verdict;
+    wf_time sent_at = work->event->sent_at;
+    if (sent_at == 0 || sent_at > work->after->bounced_at)
+        work->after->bounced_at = sent_at != 0 ? sent_at : work->now;
+    return wf_applied();
 }
 
 /* Withdraws unsent letters whose deadline no longer applies. */

@@ -91,7 +91,7 @@ struct wf_verdict standing_tell_former(struct standing_work *work)
 {
     if (work->event->former[0] != '\0' && work->after->bounced_at == 0)
         (void)standing_mail_add(work, STANDING_MAIL_FORMER);
-    work->after->bounced_at = 0;
+    work->after->bounced_at = work->after->had_bounced_at = 0;
     return wf_applied();
 }
 
@@ -110,9 +110,12 @@ static void note_deadline(struct standing *after, struct standing_mail *mail)
     after->withdrawn_until = 0;
 }
 
-/* A new letter tries the address again, so an old bounce no longer says anything. */
+/* A new letter tries the address again, so an old bounce says nothing unless that letter is delayed. */
 void standing_note_letters(struct standing_work *work)
 {
+    if (work->effects->mail_count > 0 &&
+        !wf_event_predates(&work->event->meta, WF_REVISION_LOST_DAYS))
+        work->after->had_bounced_at = work->after->bounced_at;
     for (int32_t i = 0; i < work->effects->mail_count; i++) {
         enum standing_template letter = work->effects->mails[i].template;
         work->after->bounced_at = 0;

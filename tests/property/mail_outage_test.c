@@ -431,6 +431,121 @@ START_TEST(more_time_keeps_the_earned_day_and_gains_only_the_later_wait)
 }
 END_TEST
 
+/* ---- the day that a letter named holds, whatever days its report counts ---- */
+
+static void grant_on(const struct wf_association *association)
+{
+    struct standing_event grant = {.kind = STANDING_ON_GRANTED,
+                                   .category = 1,
+                                   .age_line = 1,
+                                   .on = 20500,
+                                   .applied_on = 20400,
+                                   .reference = "app",
+                                   .person = "p"};
+    memset(&standing, 0, sizeof standing);
+    strcpy(grant.association, association->id);
+    (void)stand(&grant, wf_time_from_utc_date(20500) + 18 * WF_HOUR);
+}
+
+START_TEST(overlapping_letters_keep_every_named_day)
+{
+    for (unsigned run = 0; run < 200; run++) {
+        unsigned seed = run;
+        grant_on(&book->associations[run % (unsigned)book->count]);
+        wf_date due = standing.cycle.due, today = due - 20, promised = due, asked[3] = {0};
+        tick_until(noon(today));
+        for (int step = 0; step < 12; step++) {
+            int which = rand_r(&seed) % 3;
+            today += rand_r(&seed) % 3;
+            struct standing_event report = {.kind = STANDING_ON_MAIL,
+                                            .letter = STANDING_MAIL_REMINDER,
+                                            .reference = {(char)('a' + which)},
+                                            .is_late = asked[which] == 0};
+            if (!report.is_late) {
+                report.days = today > asked[which] ? today - asked[which] - rand_r(&seed) % 2 : 0;
+                promised = standing_needs_by(standing_policy(), &standing, due, today).due +
+                           rand_r(&seed) % 2;
+                report.named.on_time = promised;
+            }
+            asked[which] = report.is_late ? today : 0;
+            struct standing after = {0};
+            struct standing_effects effects = {0};
+            if (standing_step(standing_policy(), &standing, &report, noon(today), &after, &effects)
+                    .step == WF_APPLIED)
+                standing = after;
+            ck_assert_msg(standing_needs_by(standing_policy(), &standing, due, today).due >=
+                              promised,
+                          "seed %u, step %d", run, step);
+        }
+        tick_until(noon(promised));
+        ck_assert_msg(standing.phase == STANDING_OPEN, "seed %u", run);
+    }
+}
+END_TEST
+
+START_TEST(a_draft_keeps_the_named_day)
+{
+    static const struct application_event report = {
+        .kind = APPLICATION_EVENT_MAIL_REPORTED,
+        .is.mail = {.state = MAIL_IS_SENT,
+                    .template_name = "application-registered",
+                    .days = 1,
+                    .named = 20600}};
+    for (int32_t i = 0; i < book->associations->edition_count; i++)
+        book->associations->editions[i].draft_expiry_days = 90;
+    (void)file(&report, start_draft(book->associations) + WF_DAY);
+    ck_assert_int_eq(wf_policy_local_date(book, book->associations, application.due - 1), 20600);
+}
+END_TEST
+
+START_TEST(a_link_keeps_the_named_day)
+{
+    struct ratings_event event = {.kind = RATINGS_EVENT_ASKED,
+                                  .request = 1,
+                                  .rater_id = "r",
+                                  .applicant_id = "a",
+                                  .category = 2,
+                                  .age_line = 1};
+    memset(&ratings, 0, sizeof ratings);
+    strcpy(event.association, book->associations->id);
+    (void)rate(&event, wf_time_from_utc_date(20500));
+    event = (struct ratings_event){
+        .kind = RATINGS_EVENT_MAILED, .request = 1, .generation = 1, .named = 20900};
+    (void)rate(&event, wf_time_from_utc_date(20501));
+    ck_assert(ratings.requests[0].link_until ==
+              wf_policy_midnight(book, book->associations, 20901));
+}
+END_TEST
+
+START_TEST(a_bounce_holds_until_the_next_letter_leaves)
+{
+    grant_on(book->associations);
+    standing.bounced_at = noon(20501);
+    wf_time now = standing_next_deadline(standing_policy(), &standing);
+    ck_assert_int_eq(stand(&(struct standing_event){.kind = STANDING_ON_TICK}, now).mail_count, 1);
+    struct standing_event report = {.kind = STANDING_ON_MAIL,
+                                    .letter = STANDING_MAIL_OPENED,
+                                    .reference = "m",
+                                    .is_late = true};
+    (void)stand(&report, now);
+    ck_assert(standing.bounced_at == noon(20501));
+    report.is_late = false;
+    report.is_sent = true;
+    (void)stand(&report, now);
+    ck_assert(standing.bounced_at == 0);
+}
+END_TEST
+
+START_TEST(no_opening_letter_follows_a_reminder)
+{
+    grant_on(wf_policy_association(book, "MI-AIMH"));
+    standing.phase_since = standing.reminded_by_hand_on = standing.cycle.due - 5;
+    const struct standing_event tick = {.kind = STANDING_ON_TICK};
+    ck_assert_int_eq(stand(&tick, noon(standing.cycle.due - 4)).mail_count, 0);
+    ck_assert_int_eq(standing.phase, STANDING_OPEN);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("mail outage");
@@ -445,6 +560,11 @@ int main(void)
                         2);
     tcase_add_test(cases, a_sitting_in_an_outage_keeps_the_day_that_the_letter_named);
     tcase_add_loop_test(cases, more_time_keeps_the_earned_day_and_gains_only_the_later_wait, 0, 2);
+    tcase_add_test(cases, overlapping_letters_keep_every_named_day);
+    tcase_add_test(cases, a_draft_keeps_the_named_day);
+    tcase_add_test(cases, a_link_keeps_the_named_day);
+    tcase_add_test(cases, a_bounce_holds_until_the_next_letter_leaves);
+    tcase_add_test(cases, no_opening_letter_follows_a_reminder);
     tcase_set_timeout(cases, 120);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

@@ -440,6 +440,7 @@ union application_content {
         char detail[APPLICATION_CODE + 1];
         char letter[WF_ID_MAX + 1]; /* its effect id */
         int32_t days;               /* how late it left */
+        wf_date named;              /* the last day that it named, if it was delayed */
         bool is_retry;
     } mail;
     struct application_sitting {

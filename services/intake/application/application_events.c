@@ -325,6 +325,7 @@ DECODING(mail_reported, MailReported)
     PAYLOAD_TEXT(reader, is->mail.template_name, from, template_name);
     PAYLOAD_TEXT(reader, is->mail.detail, from, detail);
     PAYLOAD_TEXT(reader, is->mail.letter, from, effect_id);
+    is->mail.named = from->named ? from->named->last : 0;
     is->mail.is_retry = from->is_retry;
     is->mail.days = from->days_late < INT16_MAX ? (int32_t)from->days_late : INT16_MAX;
 }

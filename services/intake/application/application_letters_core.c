@@ -404,6 +404,38 @@ static bool letter_is_settled(struct application_work *work)
     return is_awaited || (runs && mail->days > 0);
 }
 
+static bool put_off_to(wf_date *day, wf_date named)
+{
+    int32_t days = wf_days_short(*day, named);
+    if (days > 0)
+        application_put_off(day, days);
+    return days > 0;
+}
+
+/* However the lost days were counted, no deadline is earlier than the letter said. */
+static bool keep_named_day(struct application_work *work)
+{
+    const struct application_mail *mail = &work->event->is.mail;
+    struct application_state *after = work->after;
+    const char *name = mail->template_name;
+    if (mail->named == 0)
+        return false;
+    if (names_answer_day(work))
+        return put_off_to(&after->ruling.answer_by, mail->named);
+    wf_time ends = announced(after, name);
+    if (ends == 0) {
+        bool is_of_exam = strcmp(name, "application-exam-eligible") == 0 ||
+                          strcmp(name, "exam-feedback") == 0 ||
+                          strcmp(name, "application-extended") == 0;
+        return is_of_exam && after->state == APPLICATION_EXAM_ELIGIBLE &&
+               put_off_to(&after->eligible_until, mail->named);
+    }
+    int32_t days = wf_days_short(application_day(work->policy, after, ends - 1), mail->named);
+    if (days > 0)
+        give_days(work, ends, days);
+    return days > 0;
+}
+
 /* The portal hears only of letters that failed.  Letters to raters belong to endorse-reference, which sends a
  * rating report instead. */
 struct wf_verdict application_rule_mail_reported(struct application_work *work)
@@ -412,6 +444,7 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     if (state == MAIL_IS_LATE)
         return wait_for_letter(work);
     bool is_settled = names_answer_day(work) ? settle_answer_day(work) : letter_is_settled(work);
+    is_settled |= keep_named_day(work);
     if (work->event->is.mail.is_retry && work->after->unreached_at &&
         asks_for_answer(&work->event->is.mail)) {
         work->after->unreached_at = 0;
