@@ -13,13 +13,19 @@ hang_busy=610  # ... if it is still using the processor
 
 declare -A pulse=() life=() turned=() quiet=() hangs_since=() cpu=() told_misconfigured=()
 
-watch_until_stopped() {
+prepare_watch() {
     local name pipe
+    erasures_file=$(setting audit_dir "$state_dir/audit")/erasures
     for name in $(program_names); do
         exec {pipe}<>"$services_dir/$name/pulse"
         pulse[$name]=$pipe turned[$name]=yes # it reported ready
         is_member || read -r life["$name"] <"$services_dir/$name/pid"
     done
+}
+
+# An ordinary round has no command substitution, because bash 5.2 can lose an INT during one, or fail to run its trap.
+watch_until_stopped() {
+    local name
     while kill -0 "$svscan_pid" 2>/dev/null; do
         starting="" conditions=""
         if ! is_member || [ -e "$run_dir/active" ]; then
@@ -38,7 +44,6 @@ watch_until_stopped() {
 
 # What endorse-erasures.path does under systemd.  Before the first backup, no list is needed.
 keep_erasures() {
-    erasures_file=${erasures_file:-$(setting audit_dir "$state_dir/audit")/erasures}
     [ "$erasures_file" -nt "$run_dir/erasures-kept" ] && ! kill -0 "${keeper:-}" 2>/dev/null || return 0
     write_run_file erasures-kept </dev/null || return 0
     local lists=("$(setting backup_dir "$state_dir/backups")"/endorse-*-erasures.txt)
