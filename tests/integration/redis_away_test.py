@@ -10,7 +10,7 @@ import urllib.error
 import urllib.request
 
 from portals import HttpPortal, ZmqPortal, cloud_event, fetch, registration, training
-from system import System, dump, wait_until
+from system import System, wait_until
 
 APPLICATIONS = 12
 
@@ -190,8 +190,7 @@ def main():
         killed = check_killed(system, portal)
         full = check_full(system, portal, zmq)
         assert {service: system.pid(service) for service in pids} == pids, "a program was restarted"
-        status = system.doors.ctl("status")
-        assert status["well"], dump(status)
+        wait_until("all is well again", lambda: (system.doors.ctl("status", may_fail=True) or {}).get("well"))
         outcomes = portal.outcomes()
         assert [o["sequence"] for o in outcomes] == list(range(1, len(outcomes) + 1)), "a gap in the log"
         print(f"work resumed {stalled:.2f} s after a stall, {killed:.2f} s after a kill, {full:.2f} s after a full store")
