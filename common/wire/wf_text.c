@@ -64,6 +64,8 @@ static bool is_no_prose(gunichar c)
 
 uint32_t wf_text_unseen(const char *text)
 {
+    while (*text && (unsigned char)*text < 0x80) /* Most texts are all ASCII. */
+        text++;
     for (; *text; text = g_utf8_next_char(text)) {
         gunichar c = g_utf8_get_char(text);
         if (is_hidden(c) || is_direction_mark(c) || is_no_prose(c))

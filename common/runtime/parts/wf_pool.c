@@ -64,11 +64,14 @@ const char *wf_pool_text(struct wf_pool *pool, const char *text)
 const char *wf_pool_format(struct wf_pool *pool, const char *format, ...)
 {
     va_list arguments;
+    char usual[256];
     va_start(arguments, format);
-    int length = vsnprintf(NULL, 0, format, arguments);
+    int length = vsnprintf(usual, sizeof usual, format, arguments);
     va_end(arguments);
     WF_ASSERT(length >= 0);
     char *text = wf_pool_take(pool, (size_t)length + 1);
+    if ((size_t)length < sizeof usual)
+        return memcpy(text, usual, (size_t)length + 1);
     va_start(arguments, format);
     (void)vsnprintf(text, (size_t)length + 1, format, arguments);
     va_end(arguments);
