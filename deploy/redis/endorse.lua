@@ -1,18 +1,22 @@
 #!lua name=endorse
 -- The commit of proto/SPEC.md section 4 as a Redis Function library.  The store adapter
--- (common/runtime/adapter/redis_commit.c) is its only caller and lays out what it is given:
+-- (common/runtime/adapter/redis_commit.c) is its only caller and lays out what it is given: the layout's
+-- version, and one MessagePack array with the words of many commits.  The answer has a result for each.
+-- The words of one commit are:
 --
+--   header  how many of each, version before and after, lane and sequence, in one piece because every
+--         word costs
 --   keys  aggregate, then in this order those that are used:
 --         lanes in (lane or end), act, one per index, journal, outbox, timers, dead letters, parked list
---   args  header: layout version, how many of each, version before and after, lane and sequence, in
---         one piece because every argument costs
---         act: answer, seconds to keep
+--   args  act: answer, seconds to keep
 --         indexes: three each: letter, member or log id, value or score; letters k and y have the least
 --         that stays behind a log's id or a score; letter v has the seconds to keep in place of a member
 --         fields to put: name, value   fields to drop: name
 --         journal line   outbox entries: id, envelope   entries to trim: id
 --         timer: member, due time or "" to clear   dead letter: id, letter or "" to drop
 --         frame to park
+--
+-- The keys are not declared to Redis, which checks the caller's right to each when it is used.
 --
 -- Every check comes before the first write, because a write is never rolled back.  Two checks are
 -- writes themselves, which saves a call each: the lane counts on (HINCRBY) and the act's key is set if
@@ -22,26 +26,11 @@
 
 -- The layout's version: raised together with REDIS_FUNCTIONS_VERSION of the adapter.  The library's
 -- own name stays, so that FUNCTION LOAD REPLACE exchanges it in one step.
-local VERSION = 6
-local HEADER = '>BBBBBBBBBBHHHHHBc0Bc0Bc0d'
+local VERSION = 7
+local HEADER = '>I4HBBBBBBBBBHHHHHBc0Bc0Bc0Bc0d'
 
 -- Must agree with enum wf_commit_result (common/runtime/port/wf_store.h).
 local DUPLICATE, GAP, CONFLICT, REPEATED, BROKEN = 2, 3, 4, 5, 7
-
--- Eight hex digits as four ASCII characters, with six bits of each byte.
-local function characters(digest, at)
-  return bit.band(tonumber(string.sub(digest, at, at + 7), 16), 0x3f3f3f3f) + 0x30303030
-end
-
--- A lane is counted under a digest of its name, because names took a tenth of an ended application's room.
--- One that an earlier release began stays under its name.
-local function field_of(call, lanes, name)
-  if call('HGET', lanes, name) then
-    return name
-  end
-  local digest = redis.sha1hex(name)
-  return struct.pack('>I4I4I4', characters(digest, 1), characters(digest, 9), characters(digest, 17))
-end
 
 local function uncount(call, lanes, lane, taken)
   if taken == 1 then
@@ -52,12 +41,12 @@ local function uncount(call, lanes, lane, taken)
 end
 
 -- A log's ids only grow; XADD would fail in the middle of the writes otherwise.
-local function logs_grow(call, keys, key, args, arg, count)
+local function logs_grow(call, key, args, arg, count)
   local last = {}
   for i = 0, count - 1 do
     local letter = args[arg + 3 * i]
     if letter == 'l' or letter == 'k' then
-      local name = keys[key + i]
+      local name = args[key + i]
       if not last[name] then
         local newest = call('XREVRANGE', name, '+', '-', 'COUNT', '1')[1]
         last[name] = newest and tonumber(string.match(newest[1], '^%d+')) or 0
@@ -100,16 +89,20 @@ local function write_index(call, key, letter, member, value)
 end
 
 -- All checks; nil when the commit may be written, else what to answer.  `first` is the number of the
--- lane's message (0: none), `arg` and `key` are the act's.
-local function refused(call, keys, args, lane, first, before, act, indexes, key, arg)
-  local fits = (call('HGET', keys[1], '_v') or '0') == before
-  local grows = indexes == 0 or logs_grow(call, keys, key + act, args, arg + 2 * act, indexes)
-  local taken
+-- lane's message (0: none), `at` is the header's place, and `arg` and `key` are the act's.
+local function refused(call, args, at, name, lane, first, before, act, indexes, key, arg)
+  local fits = (call('HGET', args[at + 1], '_v') or '0') == before
+  local grows = indexes == 0 or logs_grow(call, key + act, args, arg + 2 * act, indexes)
+  local lanes, taken = args[at + 2], nil
   if first > 0 then
-    lane = field_of(call, keys[2], lane)
-    taken = call('HINCRBY', keys[2], lane, '1')
+    taken = call('HINCRBY', lanes, lane, '1')
+    -- A lane that an earlier release began is counted under its name, not under the digest.
+    if taken == 1 and call('HGET', lanes, name) then
+      uncount(call, lanes, lane, taken)
+      lane, taken = name, call('HINCRBY', lanes, name, '1')
+    end
     if taken ~= first then
-      uncount(call, keys[2], lane, taken)
+      uncount(call, lanes, lane, taken)
       return taken > first and DUPLICATE or GAP
     end
   end
@@ -118,14 +111,14 @@ local function refused(call, keys, args, lane, first, before, act, indexes, key,
     -- A repetition is known whatever else is wrong, or a run of them would take one round each.
     local prior
     if verdict then
-      prior = call('GET', keys[key])
+      prior = call('GET', args[key])
     else
-      prior = call('SET', keys[key], args[arg], 'NX', 'GET', 'EX', args[arg + 1])
+      prior = call('SET', args[key], args[arg], 'NX', 'GET', 'EX', args[arg + 1])
     end
     verdict = prior and { REPEATED, prior } or verdict
   end
   if verdict and taken then
-    uncount(call, keys[2], lane, taken)
+    uncount(call, lanes, lane, taken)
   end
   return verdict
 end
@@ -175,63 +168,59 @@ local function write_dead(call, key, id, letter)
   end
 end
 
-local function commit(keys, args)
-  local call = redis.call
-  local aggregate = keys[1]
-  local version, laned, act, over, journal, timer, dead, park, unpark, unmark, indexes, puts, drops,
-    outgoing, trims, before, after, lane, first = struct.unpack(HEADER, args[1])
-  if version ~= VERSION then
-    return redis.error_reply('LAYOUT of another version')
-  end
-  local key = (laned == 1 or over == 1) and 3 or 2
-  local arg = 2
+-- `at` is the place of its header, whose values follow.
+local function commit(call, args, at, keys, laned, act, over, journal, timer, dead, park, unpark, unmark,
+  indexes, puts, drops, outgoing, trims, before, after, name, lane, first)
+  local aggregate = args[at + 1]
+  local key = at + ((laned == 1 or over == 1) and 3 or 2)
+  local arg = at + 1 + keys
 
-  local verdict = refused(call, keys, args, lane, first, before, act, indexes, key, arg)
+  local verdict = refused(call, args, at, name, lane, first, before, act, indexes, key, arg)
   if verdict then
     return verdict
   end
   key, arg = key + act, arg + 2 * act
 
   for _ = 1, indexes do
-    write_index(call, keys[key], args[arg], args[arg + 1], args[arg + 2])
+    write_index(call, args[key], args[arg], args[arg + 1], args[arg + 2])
     key, arg = key + 1, arg + 3
   end
   if over == 1 then
-    call('UNLINK', aggregate, keys[2])
+    call('UNLINK', aggregate, args[at + 2])
   else
     write_state(call, aggregate, args, before, after, puts, drops, arg)
     arg = arg + 2 * puts + drops
   end
   local id = ''
   if journal == 1 then
-    id = call('XADD', keys[key], '*', 'm', args[arg])
+    id = call('XADD', args[key], '*', 'm', args[arg])
     key, arg = key + 1, arg + 1
   end
   if outgoing > 0 then
-    in_pieces(call, 'HSET', keys[key], args, arg, 2 * outgoing)
+    in_pieces(call, 'HSET', args[key], args, arg, 2 * outgoing)
   end
   arg = arg + 2 * outgoing
   if trims > 0 then
-    in_pieces(call, 'HDEL', keys[key], args, arg, trims)
+    in_pieces(call, 'HDEL', args[key], args, arg, trims)
   end
   arg = arg + trims
   if outgoing + trims > 0 then
     key = key + 1
   end
   if timer == 1 then
-    write_timer(call, keys[key], args[arg], args[arg + 1])
+    write_timer(call, args[key], args[arg], args[arg + 1])
     key, arg = key + 1, arg + 2
   end
   if dead == 1 then
-    write_dead(call, keys[key], args[arg], args[arg + 1])
+    write_dead(call, args[key], args[arg], args[arg + 1])
     key, arg = key + 1, arg + 2
   end
   if park == 1 then
-    call('RPUSH', keys[key], args[arg])
+    call('RPUSH', args[key], args[arg])
     call('HSET', aggregate, '_p', '1')
   end
   if unpark == 1 then
-    call('LPOP', keys[key])
+    call('LPOP', args[key])
   end
   if unmark == 1 then
     call('HDEL', aggregate, '_p')
@@ -239,10 +228,28 @@ local function commit(keys, args)
   return id
 end
 
+-- A commit that fails must not hold up the others of its call.  Returns the next one's place and the result.
+local function attempt(call, args, at, words, ...)
+  local done, result = pcall(commit, call, args, at, ...)
+  return at + words, done and result or redis.error_reply(result)
+end
+
+local function commit_all(_, given)
+  if tonumber(given[1]) ~= VERSION then
+    return redis.error_reply('LAYOUT of another version')
+  end
+  local call, read = redis.call, struct.unpack
+  local args, results, at = cmsgpack.unpack(given[2]), {}, 1
+  while args[at] do
+    at, results[#results + 1] = attempt(call, args, at, read(HEADER, args[at]))
+  end
+  return results
+end
+
 -- Accepted work always drains, however short memory is; new work is refused by Redis itself (OOM)
 -- before the function begins.
-redis.register_function({ function_name = 'endorse_commit', callback = commit, flags = { 'allow-oom' } })
-redis.register_function({ function_name = 'endorse_accept', callback = commit })
+redis.register_function({ function_name = 'endorse_commit', callback = commit_all, flags = { 'allow-oom' } })
+redis.register_function({ function_name = 'endorse_accept', callback = commit_all })
 -- Stores a key that came with accepted work, unless there is one; returns the one that was there.
 redis.register_function({
   function_name = 'endorse_secret',

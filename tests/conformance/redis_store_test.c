@@ -243,6 +243,11 @@ START_TEST(when_memory_is_short_doors_are_full_and_accepted_work_drains)
         one.version_before = version;
         one.version_after = ++version;
     }
+    struct wf_commit mixed[] = {one, one, one, one};
+    mixed[0].must_fit = mixed[1].must_fit = mixed[3].must_fit = true;
+    ck_assert_msg(!wf_store_commit(store, mixed, 4, &error), "%s", error.text);
+    for (size_t i = 0; i < 4; i++)
+        ck_assert_int_eq(mixed[i].result, mixed[i].must_fit ? WF_COMMIT_FULL : WF_COMMIT_OK);
     struct wf_buffer value = {0};
     ck_assert_int_eq(wf_store_secret(store, 1, "person:P-1", text("key"), &value, &error), -1);
     ck_assert_int_eq(error.code, WF_LIMIT);
@@ -459,20 +464,6 @@ START_TEST(commits_sent_in_many_pieces_keep_their_order)
 }
 END_TEST
 
-/* Connections that have sent a commit. */
-static unsigned connections_used(void)
-{
-    unsigned used = 0;
-    redisContext *context = redisConnectUnix(fixture.socket);
-    redisReply *list = redisCommand(context, "CLIENT LIST");
-    ck_assert(list && list->type == REDIS_REPLY_STRING);
-    for (const char *at = list->str; (at = strstr(at, "cmd=fcall")) != NULL; at++)
-        used++;
-    freeReplyObject(list);
-    redisFree(context);
-    return used;
-}
-
 static void send_to_many(size_t first, size_t count)
 {
     enum { MOST = 200 };
@@ -491,17 +482,14 @@ static void send_to_many(size_t first, size_t count)
         ck_assert_int_eq(batch[i].result, WF_COMMIT_OK);
 }
 
-/* Each connection costs Redis and us two system calls; many let one flush cover more. */
-START_TEST(few_commits_take_one_connection_and_many_take_all)
+START_TEST(the_commits_of_a_turn_share_their_calls)
 {
     start(NULL);
+    run((const char *const[]){"CONFIG", "RESETSTAT"}, 2);
     send_to_many(0, 12);
-    ck_assert_uint_eq(connections_used(), 1);
-    send_to_many(12, 24);
-    ck_assert_uint_ge(connections_used(), 2);
-    ck_assert_uint_le(connections_used(), 3);
-    send_to_many(36, 160);
-    ck_assert_uint_eq(connections_used(), 8);
+    send_to_many(12, 160);
+    run((const char *const[]){"INFO", "commandstats"}, 2);
+    ck_assert_ptr_nonnull(strstr((const char *)reply.data, "cmdstat_fcall:calls=3,"));
     stop();
 }
 END_TEST
@@ -526,12 +514,14 @@ END_TEST
 
 START_TEST(a_lane_that_an_earlier_release_began_counts_on)
 {
+    /* Its name, and from format 4 on the digest of that. */
+    static const char *const fields[] = {"reference/request/R-1 1", "icP\\^8Sm_P`C"};
     char lanes[64];
     start(NULL);
     (void)snprintf(lanes, sizeof lanes, "{intake:%u}:l:application:A-1", wf_partition("A-1"));
     ck_assert_int_eq(commit_whole(1), WF_COMMIT_OK);
     run((const char *const[]){"DEL", lanes}, 2);
-    run((const char *const[]){"HSET", lanes, "reference/request/R-1 1", "1"}, 4);
+    run((const char *const[]){"HSET", lanes, fields[_i], "1"}, 4);
     ck_assert_int_eq(commit_whole(1), WF_COMMIT_DUPLICATE);
     ck_assert_int_eq(commit_whole(3), WF_COMMIT_GAP);
     ck_assert_int_eq(commit_whole(2), WF_COMMIT_OK);
@@ -556,9 +546,9 @@ int main(void)
     tcase_add_test(server, what_was_under_way_when_the_server_died_is_unknown);
     tcase_add_test(server, results_announce_themselves_and_come_in_order);
     tcase_add_test(server, commits_sent_in_many_pieces_keep_their_order);
-    tcase_add_test(server, few_commits_take_one_connection_and_many_take_all);
+    tcase_add_test(server, the_commits_of_a_turn_share_their_calls);
     tcase_add_test(server, a_batch_longer_than_a_pipeline_is_whole);
-    tcase_add_test(server, a_lane_that_an_earlier_release_began_counts_on);
+    tcase_add_loop_test(server, a_lane_that_an_earlier_release_began_counts_on, 0, 2);
     tcase_set_timeout(server, 60);
     suite_add_tcase(suite, server);
     SRunner *runner = srunner_create(suite);

@@ -5,10 +5,14 @@
 #include <stdlib.h>
 #include <sys/epoll.h>
 
-/* Commands in flight before their replies are read: bounds both sides' buffers. */
-enum { BATCH_COMMANDS = 512, BATCH_BYTES = 4 * 1024 * 1024, TRIM_WORDS = 1000 };
+/* While Redis runs one call, the program can go on with the results of the call before. */
+enum { CALL_COMMITS = 128, CALL_BYTES = 256 * 1024 };
+/* What is queued before its replies are read.  This bounds the buffers of both sides. */
+enum { BATCH_BYTES = 4 * 1024 * 1024 };
+enum { LANE_DIGEST = 12, TRIM_WORDS = 1000 };
+enum { MSGPACK_FIXSTR = 0xa0, MSGPACK_STR32 = 0xdb, MSGPACK_ARRAY32 = 0xdd };
 
-/* The size of one commit, counted first because RESP starts with the number of arguments. */
+/* The size of one commit, which its header tells. */
 struct layout {
     bool lane, act, end, journal, timer, dead, park;
     size_t puts, drops; /* none when it ends */
@@ -31,7 +35,7 @@ static struct layout layout_of(const struct wf_commit *commit)
     layout.keys = 1u + (layout.lane || layout.end) + layout.act + commit->index_count +
                   layout.journal + (commit->outgoing_count + commit->trim_count > 0) +
                   layout.timer + layout.dead + (layout.park || commit->unpark);
-    layout.args = 1 + 2u * layout.act + 3 * commit->index_count + 2 * layout.puts + layout.drops +
+    layout.args = 2u * layout.act + 3 * commit->index_count + 2 * layout.puts + layout.drops +
                   layout.journal + 2 * commit->outgoing_count + commit->trim_count +
                   2u * layout.timer + 2u * layout.dead + layout.park;
     return layout;
@@ -48,69 +52,7 @@ static const char *index_type(enum wf_index_op op)
     return types[op];
 }
 
-static struct redis_link *link_of(struct redis_store *redis, const struct wf_commit *commit)
-{
-    return &redis->links[redis->link_of[wf_partition(commit->id)]];
-}
-
-/* Picks the first connection with room, or else the least loaded one. */
-static unsigned least_busy(const struct redis_store *redis)
-{
-    unsigned best = 0;
-    for (unsigned i = 0; i < REDIS_LINKS; i++) {
-        if (redis->links[i].pending < REDIS_PER_LINK)
-            return i;
-        if (redis->links[i].pending < redis->links[best].pending)
-            best = i;
-    }
-    return best;
-}
-
-static void put_bare_key(struct redis_link *link, const struct redis_prefix *prefix,
-                         const char *letter)
-{
-    redis_put_pair(link, redis_prefix_bytes(prefix), wf_bytes_of(letter));
-}
-
-static void put_keys(struct redis_store *redis, const struct wf_commit *commit,
-                     const struct layout *layout, struct wf_bytes member)
-{
-    unsigned partition = wf_partition(commit->id);
-    struct redis_link *link = link_of(redis, commit);
-    struct redis_prefix prefix = redis_prefix_make(redis->base.service, partition, "");
-    struct redis_prefix aggregate = prefix;
-    memcpy(aggregate.text + aggregate.length, "a:", 2);
-    aggregate.length += 2;
-    redis_put_pair(link, redis_prefix_bytes(&aggregate), member);
-    if (layout->lane || layout->end) {
-        aggregate.text[aggregate.length - 2] = 'l';
-        redis_put_pair(link, redis_prefix_bytes(&aggregate), member);
-    }
-    if (layout->act) {
-        aggregate.text[aggregate.length - 2] = 'y';
-        redis_put_pair(link, redis_prefix_bytes(&aggregate), commit->act_key);
-    }
-    for (size_t i = 0; i < commit->index_count; i++) {
-        const struct wf_index *index = &commit->indexes[i];
-        struct redis_prefix typed =
-            redis_prefix_make(redis->base.service, partition, index_type(index->op));
-        redis_put_pair(link, redis_prefix_bytes(&typed), index->name);
-    }
-    if (layout->journal)
-        put_bare_key(link, &prefix, "j");
-    if (commit->outgoing_count + commit->trim_count > 0)
-        put_bare_key(link, &prefix, "o");
-    if (layout->timer)
-        put_bare_key(link, &prefix, "t");
-    if (layout->dead)
-        put_bare_key(link, &prefix, "d");
-    if (layout->park || commit->unpark) {
-        aggregate.text[aggregate.length - 2] = 'k';
-        redis_put_pair(link, redis_prefix_bytes(&aggregate), member);
-    }
-}
-
-/* ---- the header, in one piece ---- */
+/* ---- words, as MessagePack strings ---- */
 
 static uint8_t *store_u16(uint8_t *at, size_t number)
 {
@@ -118,6 +60,77 @@ static uint8_t *store_u16(uint8_t *at, size_t number)
     *at++ = (uint8_t)number;
     return at;
 }
+
+static uint8_t *store_u32(uint8_t *at, size_t number)
+{
+    return store_u16(store_u16(at, number >> 16), number);
+}
+
+static void put_pair(struct wf_buffer *call, struct wf_bytes first, struct wf_bytes second)
+{
+    size_t length = first.length + second.length;
+    uint8_t head[5] = {length < 32 ? (uint8_t)(MSGPACK_FIXSTR | length) : MSGPACK_STR32};
+    (void)store_u32(head + 1, length);
+    wf_buffer_append(call, head, length < 32 ? 1 : sizeof head);
+    wf_buffer_append(call, first.data, first.length);
+    wf_buffer_append(call, second.data, second.length);
+}
+
+static void put(struct wf_buffer *call, struct wf_bytes bytes)
+{
+    put_pair(call, bytes, (struct wf_bytes){0});
+}
+
+static void put_bytes(struct wf_buffer *call, const void *data, size_t length)
+{
+    put(call, (struct wf_bytes){data, length});
+}
+
+static void put_bare_key(struct wf_buffer *call, const struct redis_prefix *prefix,
+                         const char *letter)
+{
+    put_pair(call, redis_prefix_bytes(prefix), wf_bytes_of(letter));
+}
+
+static void put_keys(struct redis_store *redis, const struct wf_commit *commit,
+                     const struct layout *layout, struct wf_bytes member)
+{
+    unsigned partition = wf_partition(commit->id);
+    struct wf_buffer *call = &redis->call;
+    struct redis_prefix prefix = redis_prefix_make(redis->base.service, partition, "");
+    struct redis_prefix aggregate = prefix;
+    memcpy(aggregate.text + aggregate.length, "a:", 2);
+    aggregate.length += 2;
+    put_pair(call, redis_prefix_bytes(&aggregate), member);
+    if (layout->lane || layout->end) {
+        aggregate.text[aggregate.length - 2] = 'l';
+        put_pair(call, redis_prefix_bytes(&aggregate), member);
+    }
+    if (layout->act) {
+        aggregate.text[aggregate.length - 2] = 'y';
+        put_pair(call, redis_prefix_bytes(&aggregate), commit->act_key);
+    }
+    for (size_t i = 0; i < commit->index_count; i++) {
+        const struct wf_index *index = &commit->indexes[i];
+        struct redis_prefix typed =
+            redis_prefix_make(redis->base.service, partition, index_type(index->op));
+        put_pair(call, redis_prefix_bytes(&typed), index->name);
+    }
+    if (layout->journal)
+        put_bare_key(call, &prefix, "j");
+    if (commit->outgoing_count + commit->trim_count > 0)
+        put_bare_key(call, &prefix, "o");
+    if (layout->timer)
+        put_bare_key(call, &prefix, "t");
+    if (layout->dead)
+        put_bare_key(call, &prefix, "d");
+    if (layout->park || commit->unpark) {
+        aggregate.text[aggregate.length - 2] = 'k';
+        put_pair(call, redis_prefix_bytes(&aggregate), member);
+    }
+}
+
+/* ---- the header, in one piece ---- */
 
 /* Writes a length byte and up to 255 bytes. */
 static uint8_t *store_text(uint8_t *at, const char *text, size_t length)
@@ -135,7 +148,23 @@ static uint8_t *store_digits(uint8_t *at, uint64_t number)
     return store_text(at, first, (size_t)(digits + 20 - first));
 }
 
-/* The lane's field, "<from> <incarnation>", and the message's number as a big-endian double. */
+/* A lane is counted under a digest of its name, because names took a tenth of an ended application's room.  It is the
+ * beginning of the SHA-1, with six bits of each byte as an ASCII character. */
+static uint8_t *store_lane_digest(uint8_t *at, const char *name, size_t length)
+{
+    uint8_t digest[20];
+    gsize size = sizeof digest;
+    if (!length)
+        return store_text(at, "", 0);
+    g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA1);
+    g_checksum_update(sum, (const guchar *)name, (gssize)length);
+    g_checksum_get_digest(sum, digest, &size);
+    for (size_t i = 0; i < LANE_DIGEST; i++)
+        digest[i] = (uint8_t)('0' + (digest[i] & 0x3f));
+    return store_text(at, (const char *)digest, LANE_DIGEST);
+}
+
+/* The lane's name, "<from> <incarnation>", its digest, and the message's number as a big-endian double. */
 static uint8_t *store_lane(uint8_t *at, const struct wf_commit *commit)
 {
     char field[WF_ADDRESS_MAX + 24] = "";
@@ -151,18 +180,20 @@ static uint8_t *store_lane(uint8_t *at, const struct wf_commit *commit)
         sequence = (double)commit->lane_sequence;
     }
     at = store_text(at, field, length);
+    at = store_lane_digest(at, field, length);
     memcpy(&bits, &sequence, sizeof bits);
     for (int shift = 56; shift >= 0; shift -= 8)
         *at++ = (uint8_t)(bits >> shift);
     return at;
 }
 
-static void put_header(struct redis_link *link, const struct wf_commit *commit,
+static void put_header(struct wf_buffer *call, const struct wf_commit *commit,
                        const struct layout *layout)
 {
-    uint8_t header[20 + 2 * 21 + WF_ADDRESS_MAX + 25 + 8];
+    uint8_t header[25 + 2 * 21 + 1 + LANE_DIGEST + WF_ADDRESS_MAX + 25 + 8];
     uint8_t *at = header;
-    *at++ = REDIS_FUNCTIONS_VERSION;
+    at = store_u32(at, 1 + layout->keys + layout->args);
+    at = store_u16(at, layout->keys);
     *at++ = layout->lane;
     *at++ = layout->act;
     *at++ = layout->end;
@@ -180,20 +211,20 @@ static void put_header(struct redis_link *link, const struct wf_commit *commit,
     at = store_digits(at, commit->version_before);
     at = store_digits(at, commit->version_after);
     at = store_lane(at, commit);
-    redis_put_bytes(link, header, (size_t)(at - header));
+    put_bytes(call, header, (size_t)(at - header));
 }
 
 /* "<score>", or "<score> <least that stays>" */
-static void put_score(struct redis_link *link, int64_t score, struct wf_bytes least)
+static void put_score(struct wf_buffer *call, int64_t score, struct wf_bytes least)
 {
     char text[48];
     int length = snprintf(text, sizeof text, least.length ? "%lld %.*s" : "%lld", (long long)score,
                           (int)least.length, (const char *)least.data);
     WF_ASSERT(length > 0 && (size_t)length < sizeof text);
-    redis_put_bytes(link, text, (size_t)length);
+    put_bytes(call, text, (size_t)length);
 }
 
-static void put_index(struct redis_link *link, const struct wf_index *index)
+static void put_index(struct wf_buffer *call, const struct wf_index *index)
 {
     static const char letters[] = {
         [WF_INDEX_HASH_PUT] = 'h',    [WF_INDEX_HASH_DROP] = 'H',  [WF_INDEX_ZSET_PUT] = 'z',
@@ -204,64 +235,58 @@ static void put_index(struct redis_link *link, const struct wf_index *index)
     const char *cutting = is_log && index->member.length     ? "k"
                           : is_scored && index->value.length ? "y"
                                                              : &letters[index->op];
-    redis_put_bytes(link, cutting, 1);
+    put_bytes(call, cutting, 1);
     if (is_log || index->op == WF_INDEX_VALUE_PUT)
-        put_score(link, index->score, index->member);
+        put_score(call, index->score, index->member);
     else
-        redis_put(link, index->member);
+        put(call, index->member);
     if (is_scored)
-        put_score(link, index->score, index->value);
+        put_score(call, index->score, index->value);
     else
-        redis_put(link, index->value);
+        put(call, index->value);
 }
 
-static void put_args(struct redis_link *link, const struct wf_commit *commit,
+static void put_args(struct wf_buffer *call, const struct wf_commit *commit,
                      const struct layout *layout, struct wf_bytes member)
 {
-    put_header(link, commit, layout);
     if (layout->act) {
-        redis_put(link, commit->act_answer);
-        redis_put_number(link, commit->act_ttl_s);
+        put(call, commit->act_answer);
+        put_score(call, commit->act_ttl_s, (struct wf_bytes){0});
     }
     for (size_t i = 0; i < commit->index_count; i++)
-        put_index(link, &commit->indexes[i]);
+        put_index(call, &commit->indexes[i]);
     for (size_t i = 0; i < layout->puts; i++) {
-        redis_put(link, commit->puts[i].name);
-        redis_put(link, commit->puts[i].value);
+        put(call, commit->puts[i].name);
+        put(call, commit->puts[i].value);
     }
     for (size_t i = 0; i < layout->drops; i++)
-        redis_put(link, commit->drops[i]);
+        put(call, commit->drops[i]);
     if (layout->journal)
-        redis_put(link, commit->journal);
+        put(call, commit->journal);
     for (size_t i = 0; i < commit->outgoing_count; i++) {
-        redis_put_bytes(link, commit->outgoing[i].entry.bytes,
-                        sizeof commit->outgoing[i].entry.bytes);
-        redis_put(link, commit->outgoing[i].envelope);
+        put_bytes(call, commit->outgoing[i].entry.bytes, sizeof commit->outgoing[i].entry.bytes);
+        put(call, commit->outgoing[i].envelope);
     }
     for (size_t i = 0; i < commit->trim_count; i++)
-        redis_put_bytes(link, commit->trims[i].bytes, sizeof commit->trims[i].bytes);
+        put_bytes(call, commit->trims[i].bytes, sizeof commit->trims[i].bytes);
     if (layout->timer) {
-        redis_put(link, member);
+        put(call, member);
         if (commit->timer == WF_TIMER_SET && !commit->end)
-            redis_put_number(link, commit->due);
+            put_score(call, commit->due, (struct wf_bytes){0});
         else
-            redis_put_text(link, "");
+            put(call, wf_bytes_of(""));
     }
     if (layout->dead) {
-        redis_put_text(link, commit->dead_id);
-        redis_put(link, commit->dead_letter);
+        put(call, wf_bytes_of(commit->dead_id));
+        put(call, commit->dead_letter);
     }
     if (layout->park)
-        redis_put(link, commit->park);
+        put(call, commit->park);
 }
 
-/* Gives how many bytes it is. */
+/* Returns the number of its words. */
 static size_t put_commit(struct redis_store *redis, const struct wf_commit *commit)
 {
-    unsigned partition = wf_partition(commit->id);
-    if (!redis->commits[partition]++)
-        redis->link_of[partition] = (uint8_t)least_busy(redis);
-    struct redis_link *link = link_of(redis, commit);
     struct layout layout = layout_of(commit);
     char text[WF_KIND_MAX + WF_ID_MAX + 2];
     size_t kind = strlen(commit->kind), id = strlen(commit->id);
@@ -271,14 +296,32 @@ static size_t put_commit(struct redis_store *redis, const struct wf_commit *comm
     memcpy(text + kind + 1, commit->id, id);
     const struct wf_bytes member = {(const uint8_t *)text, kind + 1 + id};
 
-    size_t before = link->out.length;
-    redis_put_head(link, 3 + layout.keys + layout.args);
-    redis_put_bytes(link, "FCALL", 5);
-    redis_put_bytes(link, commit->must_fit ? "endorse_accept" : "endorse_commit", 14);
-    redis_put_number(link, (int64_t)layout.keys);
+    put_header(&redis->call, commit, &layout);
     put_keys(redis, commit, &layout, member);
-    put_args(link, commit, &layout, member);
-    return link->out.length - before;
+    put_args(&redis->call, commit, &layout, member);
+    return 1 + layout.keys + layout.args;
+}
+
+/* Queues one call with as many of the commits as belong together, and returns how many.  They are one argument, because
+ * Redis reads a long argument at once, and many short ones 16 KiB a turn, with a flush after each turn. */
+static size_t put_call(struct redis_store *redis, struct wf_commit *commits, size_t count)
+{
+    struct redis_link *link = &redis->links[0];
+    size_t taken = 0, words = 0;
+    wf_buffer_clear(&redis->call);
+    while (taken < MIN(count, CALL_COMMITS) && redis->call.length < CALL_BYTES &&
+           commits[taken].must_fit == commits->must_fit)
+        words += put_commit(redis, &commits[taken++]);
+    uint8_t head[5] = {MSGPACK_ARRAY32};
+    (void)store_u32(head + 1, words);
+    redis_put_head(link, 5);
+    redis_put_text(link, "FCALL");
+    redis_put_text(link, commits->must_fit ? "endorse_accept" : "endorse_commit");
+    redis_put_text(link, "0");
+    redis_put_number(link, REDIS_FUNCTIONS_VERSION);
+    redis_put_pair(link, (struct wf_bytes){head, sizeof head}, wf_buffer_bytes(&redis->call));
+    redis->sent[redis->sent_count++] = (struct redis_call){commits, taken};
+    return taken;
 }
 
 /* ---- results ---- */
@@ -319,38 +362,35 @@ static int take_verdict(const redisReply *reply, struct wf_commit *commit, struc
     return redis_reply_fails(reply, "carry out a commit", error);
 }
 
-static int take_reply(struct redis_store *redis, redisReply *reply, struct wf_commit *commit,
-                      struct wf_error *error)
+/* A call that is refused as a whole, such as for lack of memory, has one answer for all its commits. */
+static int take_reply(redisReply *reply, struct redis_call call, struct wf_error *error)
 {
-    redis->commits[wf_partition(commit->id)]--;
-    int status = take_verdict(reply, commit, error);
+    bool has_each = reply->type == REDIS_REPLY_ARRAY && reply->elements == call.count;
+    bool is_readable = has_each || reply->type == REDIS_REPLY_ERROR;
+    int status = is_readable ? 0 : redis_reply_fails(reply, "carry out a commit", error);
+    for (size_t i = 0; is_readable && i < call.count; i++) {
+        if (take_verdict(has_each ? reply->element[i] : reply, &call.commits[i], error))
+            status = -1;
+    }
     freeReplyObject(reply);
     return status;
-}
-
-static int take_one(struct redis_store *redis, struct wf_commit *commit, struct wf_error *error)
-{
-    redisReply *reply = redis_link_reply(link_of(redis, commit), error);
-    if (reply)
-        return take_reply(redis, reply, commit, error);
-    redis->commits[wf_partition(commit->id)]--;
-    return -1;
 }
 
 static void drop_sent(struct redis_store *redis, size_t count)
 {
     redis->sent_count -= count;
-    memmove(redis->sent, redis->sent + count, redis->sent_count * sizeof(struct wf_commit *));
+    memmove(redis->sent, redis->sent + count, redis->sent_count * sizeof *redis->sent);
 }
 
-/* Reads the results of the first `count` commits in flight, even after one fails. */
+/* Reads the results of the first `count` calls in flight, even after one fails. */
 static int take_sent(struct redis_store *redis, size_t count, struct wf_error *error)
 {
     int status = redis->sent_status;
     if (status)
         *error = redis->sent_error;
     for (size_t i = 0; i < count; i++) {
-        if (take_one(redis, redis->sent[i], error))
+        redisReply *reply = redis_link_reply(&redis->links[0], error);
+        if (!reply || take_reply(reply, redis->sent[i], error))
             status = -1;
     }
     drop_sent(redis, count);
@@ -382,12 +422,10 @@ struct redis_store *redis_of(struct wf_store *store)
 bool redis_send(struct wf_store *store, struct wf_commit *commits, size_t count)
 {
     struct redis_store *redis = redis_bare(store);
-    if (redis->sent_count + count > REDIS_SENT_MAX)
+    if (redis_under_way(store) + count > REDIS_SENT_MAX)
         return false;
-    for (size_t i = 0; i < count; i++) {
-        redis->sent[redis->sent_count++] = &commits[i];
-        (void)put_commit(redis, &commits[i]);
-    }
+    for (size_t done = 0; done < count;)
+        done += put_call(redis, commits + done, count - done);
     redis_send_all(redis);
     return true;
 }
@@ -409,15 +447,18 @@ static int take_arrived(struct redis_store *redis, size_t *taken, struct wf_erro
 {
     int status = read_links(redis, error);
     while (!status && *taken < redis->sent_count) {
-        struct wf_commit *commit = redis->sent[*taken];
         redisReply *reply;
-        status = redis_link_arrived(link_of(redis, commit), &reply, error);
+        status = redis_link_arrived(&redis->links[0], &reply, error);
         if (!reply)
             break;
-        (*taken)++;
-        status = take_reply(redis, reply, commit, error);
+        status = take_reply(reply, redis->sent[(*taken)++], error);
     }
     return status;
+}
+
+static bool holds(struct redis_call call, const struct wf_commit *commit)
+{
+    return (uintptr_t)commit - (uintptr_t)call.commits < call.count * sizeof *commit;
 }
 
 int redis_collect(struct wf_store *store, const struct wf_commit *until, struct wf_error *error)
@@ -428,38 +469,25 @@ int redis_collect(struct wf_store *store, const struct wf_commit *until, struct 
     if (!status)
         status = take_arrived(redis, &taken, error);
     drop_sent(redis, taken);
-    for (taken = 0; until && taken < redis->sent_count && redis->sent[taken] != until; taken++) {
+    for (taken = 0; until && taken < redis->sent_count && !holds(redis->sent[taken], until);
+         taken++) {
     }
     if (!status && until && taken < redis->sent_count)
         status = take_sent(redis, taken + 1, error);
     if (status) {
         redis_settle(redis);
         drop_sent(redis, redis->sent_count);
-        memset(redis->commits, 0, sizeof redis->commits);
     }
     return status;
 }
 
 size_t redis_under_way(const struct wf_store *store)
 {
-    return ((const struct redis_store *)(const void *)store)->sent_count;
-}
-
-static int commit_batch(struct redis_store *redis, struct wf_commit *commits, size_t count,
-                        size_t *done, struct wf_error *error)
-{
-    size_t first = *done, bytes = 0;
-    while (*done < count && *done - first < BATCH_COMMANDS && bytes < BATCH_BYTES)
-        bytes += put_commit(redis, &commits[(*done)++]);
-    redis_send_all(redis);
-    int status = take_sent(redis, redis->sent_count, error);
-    for (size_t i = first; i < *done; i++) {
-        if (take_one(redis, &commits[i], error))
-            status = -1;
-    }
-    if (status)
-        redis_settle(redis);
-    return status;
+    const struct redis_store *redis = (const void *)store;
+    size_t count = 0;
+    for (size_t i = 0; i < redis->sent_count; i++)
+        count += redis->sent[i].count;
+    return count;
 }
 
 int redis_commit(struct wf_store *store, struct wf_commit *commits, size_t count,
@@ -468,9 +496,14 @@ int redis_commit(struct wf_store *store, struct wf_commit *commits, size_t count
     struct redis_store *redis = redis_bare(store);
     size_t done = 0;
     int status = 0;
-    do
-        status = commit_batch(redis, commits, count, &done, error);
-    while (done < count && !status);
+    do {
+        while (done < count && redis->sent_count < REDIS_SENT_MAX &&
+               redis->links[0].out.length < BATCH_BYTES)
+            done += put_call(redis, commits + done, count - done);
+        status = take_sent(redis, redis->sent_count, error);
+    } while (done < count && !status);
+    if (status)
+        redis_settle(redis);
     return status;
 }
 

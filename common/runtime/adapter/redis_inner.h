@@ -9,21 +9,25 @@
 
 /* The version of deploy/redis/endorse.lua that this adapter speaks: its layout of keys and
  * arguments, and its results.  Raise both together. */
-enum { REDIS_FUNCTIONS_VERSION = 6 };
+enum { REDIS_FUNCTIONS_VERSION = 7 };
 
-/* Redis reads about 20 KiB per connection at a time, then flushes once for everything it read.  Several
- * connections let one flush cover more commits.  A small batch uses one connection, to save system
- * calls.  A partition keeps its connection while it has commits in flight, so they stay in order. */
+/* Redis reads about 20 KiB of short commands per connection in a turn, and a turn may wait for the disk.  So a large batch
+ * of questions uses several connections.  Commits all use the first, which keeps them in order. */
 enum { REDIS_LINKS = 8, REDIS_PER_LINK = 12, REDIS_SENT_MAX = 1024 };
+
+/* The commits of one function call. */
+struct redis_call {
+    struct wf_commit *commits;
+    size_t count;
+};
 
 struct redis_store {
     struct wf_store base;
     struct redis_link links[REDIS_LINKS];
     int ready;                              /* epoll: a link has something to read */
     unsigned spread;                        /* links in use by this batch of questions */
-    uint8_t link_of[WF_PARTITIONS];         /* of a partition with commits in flight ... */
-    uint16_t commits[WF_PARTITIONS];        /* ... how many */
-    struct wf_commit *sent[REDIS_SENT_MAX]; /* commits in flight, in order */
+    struct wf_buffer call;                  /* the words of the call that is being laid out */
+    struct redis_call sent[REDIS_SENT_MAX]; /* in flight, in order */
     size_t sent_count;
     int sent_status; /* from results that were read early */
     struct wf_error sent_error;

@@ -167,6 +167,7 @@ static void redis_destroy(struct wf_store **store)
     for (size_t i = 0; i < REDIS_LINKS; i++)
         redis_link_fini(&redis->links[i]);
     (void)close(redis->ready);
+    wf_buffer_fini(&redis->call);
     free(redis);
     *store = NULL;
 }
