@@ -139,6 +139,23 @@ static void run_path(size_t chains)
     bench_print(line);
 }
 
+/* Each step lasts about as long as the run at saturation. */
+static void run_load(size_t chains)
+{
+    static const double shares[] = {0.1, 0.25, 0.5, 0.75, 0.9};
+    json_t *line = begin_line("load"), *steps = json_array();
+    struct bench_result full = measure_path(chains, 0);
+    bench_report(line, "", &full);
+    for (size_t i = 0; i < sizeof shares / sizeof *shares; i++) {
+        struct bench_result step =
+            measure_path((size_t)((double)chains * shares[i]), full.chains_per_s * shares[i]);
+        (void)json_array_append_new(steps, json_object());
+        bench_report(json_array_get(steps, i), "", &step);
+    }
+    (void)json_object_set_new(line, "steps", steps);
+    bench_print(line);
+}
+
 /* By one core, without any server; `chains` says nothing here. */
 static void run_assign(size_t chains)
 {
@@ -191,6 +208,7 @@ static const struct {
     {"commits", run_store, "three commits of ours a chain, without programs", NULL},
     {"path", run_path, "portal, CURVE door, worker A, worker B: the shipped loop, a trivial core",
      NULL},
+    {"load", run_load, "the latency of that path at five loads", NULL},
     {"assign", run_assign, "1,000 to 100,000 exams to their reviewers, and one more arriving",
      bench_assign_help},
     {"policy", run_policy, "every requirement of a full file of 200 entries, judged by one core",
@@ -213,7 +231,9 @@ static void print_list(FILE *stream)
         "  redaction what is caught in essays with known details, and the false alarms\n"
         "  doors    events a second through each door of the shipped programs\n"
         "  registry how long ten people wait for a search among 20,000 names\n"
-        "  store    an installation that has had 1,000 applications, or as many as you say\n",
+        "  store    an installation that has had 1,000 applications, or as many as you say\n"
+        "deploy/bench --report [NAME...] runs them, and writes the figures of "
+        "tests/bench/README.md.\n",
         stream);
 }
 
