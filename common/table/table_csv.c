@@ -128,6 +128,8 @@ static int read_row(struct csv *csv, struct wf_error *error)
 
 int table_csv(struct wf_bytes text, struct wf_table *table, struct wf_error *error)
 {
+    if (!text.length)
+        return 0;
     struct csv csv = {.table = table, .at = text.data, .end = text.data + text.length, .row = 1};
     int result = 0;
     find_separator(&csv);

@@ -125,6 +125,7 @@ static void begin_in_run(struct document *document, const char *name, const char
 static void begin_body(void *context, const char *name, const char **attributes)
 {
     struct document *document = context;
+    document->in_text = false;
     if (!enter(document, name))
         return;
     if (is(name, "r")) {

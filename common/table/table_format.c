@@ -7,7 +7,8 @@
 enum {
     DAY_OF_1970 = 25569, /* as spreadsheets count, from the last day of 1899 */
     DAYS_TO_1904 = 1462,
-    DAYS_MAX = 2958466 - DAYS_TO_1904 /* the end of 9999 */
+    DAYS_MAX =
+        2958465 - DAYS_TO_1904 /* the last day of 9999, whose last second would round past it */
 };
 
 struct section {

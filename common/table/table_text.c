@@ -69,6 +69,8 @@ static struct wf_bytes behind(struct wf_bytes file, size_t mark)
 int table_text(struct wf_bytes file, struct wf_buffer *text, struct wf_error *error)
 {
     bool is_big = false;
+    if (!file.length)
+        return 0;
     if (file.length >= 2 &&
         (memcmp(file.data, "\xff\xfe", 2) == 0 || memcmp(file.data, "\xfe\xff", 2) == 0)) {
         from_utf16(behind(file, 2), file.data[0] == 0xfe, text);

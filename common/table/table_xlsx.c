@@ -10,6 +10,8 @@
 #include <string.h>
 
 enum { DEPTH_MAX = 32, PIECE = 64 * 1024, SHEETS_MAX = 200 };
+/* Expat reads an unfinished tag anew with each piece, which takes time by the square of its length. */
+enum { ELEMENT_MAX = 1 << 20 };
 
 struct style {
     const char *format;
@@ -24,6 +26,7 @@ struct book {
     XML_Parser parser;
     bool is_bad;
     unsigned depth;
+    size_t since_element; /* bytes that were parsed after the last piece in which one began */
     bool has_1904;
     GPtrArray *sheets;   /* the ID of each one's relation */
     char *folder;        /* that the relations start from */
@@ -33,7 +36,7 @@ struct book {
     GByteArray *fonts;   /* whether each crosses its text out */
     GByteArray *fills;   /* whether each has a color */
     GHashTable *formats; /* the file's own number formats */
-    bool in_styles, in_fonts, in_fills, has_comments;
+    bool in_styles, in_fonts, in_fills, has_comments, has_merges;
     /* The cell, or the shared string, that is being read. */
     GString *text, *shown;
     bool takes_text, is_phonetic, has_string;
@@ -90,6 +93,7 @@ static void refuse_type(void *context, const char *name, const char *system_id,
 
 static bool deeper(struct book *book)
 {
+    book->since_element = 0;
     if (++book->depth > DEPTH_MAX)
         spoil(book, "is nested too deeply");
     return !book->is_bad;
@@ -102,11 +106,14 @@ static int parse_part(struct book *book, zip_file_t *part)
         void *piece = XML_GetBuffer(book->parser, PIECE);
         WF_ASSERT(piece);
         length = zip_fread(part, piece, PIECE);
+        book->since_element += length > 0 ? (size_t)length : 0;
         if (length > 0 && table_spend(book->table, (size_t)length, book->error))
             stop(book);
         else if (length < 0 ||
                  XML_ParseBuffer(book->parser, (int)length, length == 0) != XML_STATUS_OK)
             spoil(book, "is damaged");
+        else if (book->since_element >= ELEMENT_MAX)
+            spoil(book, "has a text without end");
     } while (!book->is_bad && length > 0);
     return book->is_bad ? -1 : 0;
 }
@@ -123,6 +130,7 @@ static int read_part(struct book *book, const char *name, XML_StartElementHandle
         return wf_fail(book->error, WF_INVALID,
                        "the spreadsheet is damaged or has a password: save it again as .xlsx");
     book->depth = 0;
+    book->since_element = 0;
     book->is_bad = book->is_phonetic = book->takes_text = false;
     book->parser = XML_ParserCreate(NULL);
     WF_ASSERT(book->parser);
@@ -292,6 +300,7 @@ static void end_shared(void *context, const char *name)
         return;
     (void)g_string_replace(book->text, "_x000D_", "", 0); /* Excel's carriage return */
     g_ptr_array_add(book->texts, g_strdup(book->text->str));
+    (void)g_string_truncate(book->text, 0);
     if (table_spend(book->table, 32, book->error))
         stop(book);
 }
@@ -317,6 +326,7 @@ static void read_merge(struct book *book, const char *range)
     const char *first = strpbrk(range, "123456789"), *end = strchr(range, ':'),
                *last = end ? strpbrk(end, "123456789") : NULL;
     size_t column = 0;
+    book->has_merges |= book->row > 0;
     book->row = 0;
     if (last && read_place(range, &column) &&
         table_merge(book->table, column, strtoul(first, NULL, 10), strtoul(last, NULL, 10),
@@ -331,7 +341,7 @@ static void begin_sheet(void *context, const char *name, const char **attributes
         return;
     if (is(name, "row")) {
         unsigned long number = strtoul(attribute(attributes, "r"), NULL, 10);
-        if (number && (number <= book->row || number > 1 << 24)) {
+        if (book->has_merges || (number && (number <= book->row || number > 1 << 24))) {
             spoil(book, "has rows out of order");
             return;
         }
@@ -449,7 +459,7 @@ static void read_sheets(struct book *book, bool are_hidden)
         if (wf_table_sheet(book->table, i)->is_hidden != are_hidden)
             continue;
         book->row = 0;
-        book->has_comments = false;
+        book->has_comments = book->has_merges = false;
         table_begin(book->table, i);
         const char *part = target_of(book, book->sheets->pdata[i], "");
         bool fails = read_part(book, part, begin_sheet, end_sheet, take_text) ||

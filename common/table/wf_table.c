@@ -235,11 +235,11 @@ int table_merge(struct wf_table *table, size_t column, size_t first, size_t last
                 struct wf_error *error)
 {
     struct row *top = find_row(table, first);
-    if (!top || column >= top->count || is_quantity(table->cells->pdata[top->first + column]))
+    char *text = top && column < top->count ? table->cells->pdata[top->first + column] : NULL;
+    if (!text || !*text || is_quantity(text))
         return 0;
     for (struct row *row = top + 1; row <= last_row(table) && row->number <= last; row++) {
         size_t start = table->cells->len, width = MAX(row->count, column + 1);
-        char *text = table->cells->pdata[top->first + column];
         if (table_spend(table, sizeof(char *) * width + strlen(text), error))
             return -1;
         for (size_t i = 0; i < width; i++)
