@@ -2,11 +2,14 @@
 
 #include "policy_words.h"
 #include "wf_category_names.h"
+#include "wf_condition.h"
 #include "wf_conf_folder.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 enum { KEY_MAX = 63, TYPING_ERRORS_MOST = 3, STRANGERS_MOST = 500, INFANT_LINE = 1 };
+enum { REPEATS_MOST = 100 };
 
 void wf_policy_mistake(struct wf_policy_source *source, int line, const char *format, ...)
 {
@@ -86,6 +89,16 @@ static bool is_known(const char *key)
 
 /* ---- callbacks of the parser, which know the line ---- */
 
+/* Each section and each item is compared with those before it, so parsing stops long before that takes time. */
+static bool has_too_many(cfg_t *section, cfg_opt_t *option)
+{
+    if (cfg_opt_size(option) <= REPEATS_MOST)
+        return false;
+    cfg_error(section, "%s: more than %d %s; remove the extra ones", option->name, REPEATS_MOST,
+              option->type == CFGT_SEC ? "sections" : "items");
+    return true;
+}
+
 static int check_stranger(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
 {
     struct wf_policy_source *source = wf_conf_context();
@@ -124,6 +137,8 @@ static int check_value(cfg_t *section, cfg_opt_t *option, const char *value, voi
     struct wf_error error = {.code = WF_OK};
     const struct wf_policy_key *key = wf_policy_key_find(keys_of(section), option->name);
     WF_ASSERT(key != NULL);
+    if (has_too_many(section, option))
+        return -1;
     unsigned item = wf_policy_key_is_list(key) ? cfg_opt_size(option) - 1 : 0;
     if (item == 0 && !g_hash_table_insert(source->lines, option, GINT_TO_POINTER(section->line)))
         wf_policy_mistake(source, section->line, "%s: given twice", key->name);
@@ -151,7 +166,7 @@ static int check_edition(cfg_t *file, cfg_opt_t *option)
             wf_conf_context(), file->line,
             "edition \"%s\": its title must be the date it takes effect, such as 2026-01-01",
             last_title(option));
-    return 0;
+    return has_too_many(file, option) ? -1 : 0;
 }
 
 static int check_category(cfg_t *edition, cfg_opt_t *option)
@@ -166,14 +181,14 @@ static int check_category(cfg_t *edition, cfg_opt_t *option)
     wf_policy_mistake(wf_conf_context(), edition->line,
                       "category \"%s\": there is no such category; for both age lines, use %sor %s",
                       title, all->str, WF_POLICY_EVERY);
-    return 0;
+    return has_too_many(edition, option) ? -1 : 0;
 }
 
 static int check_association(cfg_t *file, cfg_opt_t *option)
 {
     if (cfg_opt_size(option) > 1)
         wf_policy_mistake(wf_conf_context(), file->line, "a file describes only one association");
-    return 0;
+    return has_too_many(file, option) ? -1 : 0;
 }
 
 /* ---- libconfuse's tables, made from ours ---- */
@@ -242,6 +257,14 @@ static void find_keys(const char *text, GPtrArray *keys)
     }
 }
 
+/* The digest needs the bytes as they are, which wf_conf_text_load does not give. */
+static bool read_bytes(const char *path, char **text)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && status.st_size < WF_CONF_TEXT_MAX &&
+           g_file_get_contents(path, text, NULL, NULL);
+}
+
 void wf_policy_source_read(const char *folder, const char *name,
                            const struct wf_policy_source *network, struct wf_policy_source *source)
 {
@@ -259,7 +282,7 @@ void wf_policy_source_read(const char *folder, const char *name,
         (void)g_hash_table_add(source->new_keys,
                                g_strdup(cfg_getnstr(network->file, "new_keys", i)));
     bool failed = parse(path, strangers, source, &error) != 0;
-    if (!g_file_get_contents(path, &source->text, NULL, NULL)) {
+    if (!read_bytes(path, &source->text)) {
         if (!failed)
             wf_policy_mistake(source, 0, "it cannot be read");
     } else if (failed) {
@@ -324,6 +347,7 @@ void wf_policy_source_comment(const struct wf_policy_source *source, int line, c
     while (whole[at] != '\0' && whole[at] == blanked[at])
         at++;
     (void)g_strlcpy(comment, g_strstrip(whole + at + strspn(whole + at, "#/*")), size);
+    wf_condition_trim(comment);
     g_free(blanked);
     g_free(whole);
 }

@@ -25,7 +25,7 @@ struct wf_policy_source {
     GPtrArray *mistakes;  /* "<name>:<line>: <reason>" */
 };
 
-/* Reads past unknown keys and bad values, so that one run finds them all; only bad syntax stops it.
+/* Reads past unknown keys and bad values, so that one run finds them all; only bad syntax or a limit stops it.
  * `network` is NULL for network.conf itself.  The caller always frees the source. */
 void wf_policy_source_read(const char *folder, const char *name,
                            const struct wf_policy_source *network, struct wf_policy_source *source);
