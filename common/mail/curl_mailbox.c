@@ -14,7 +14,8 @@
 enum {
     /* A restart reads these days again, so in any time zone they must be fewer than the 30 that keys of acts last. */
     RECENT_DAYS = 28,
-    HEADERS_AT_ONCE = 200
+    HEADERS_AT_ONCE = 200,
+    MESSAGES_MOST = 1000 * 1000
 };
 
 struct message {
@@ -72,13 +73,16 @@ static void take_validity(void *context, const char *line, const struct wf_bytes
 static void take_list(void *context, const char *line, const struct wf_bytes *literal)
 {
     static const char head[] = "* SEARCH";
+    GArray *listed = context;
     struct message message = {0};
     (void)literal;
     if (g_ascii_strncasecmp(line, head, strlen(head)) != 0)
         return;
     line += strlen(head);
-    for (char *end; (message.uid = (uint32_t)strtoul(line, &end, 10)); line = end)
-        g_array_append_val(context, message);
+    for (char *end;
+         listed->len <= MESSAGES_MOST && (message.uid = (uint32_t)strtoul(line, &end, 10));
+         line = end)
+        g_array_append_val(listed, message);
 }
 
 static void take_headers(void *context, const char *line, const struct wf_bytes *literal)
@@ -131,6 +135,8 @@ static bool list_recent(struct curl_mailbox *box, struct wf_mailbox_scan *found)
                    gmtime_r(&since, &day));
     if (!is_ok(curl_imap_ask(box->imap, command, take_list, listed), "search refused", found))
         return false;
+    if (listed->len > MESSAGES_MOST)
+        return is_ok(CURL_IMAP_NO, "over a million recent messages; use another folder", found);
     g_array_sort(listed, by_uid);
     for (unsigned i = 0; i < listed->len; i++) {
         const struct message *known = find(box->messages, message_at(listed, i)->uid);

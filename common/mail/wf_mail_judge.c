@@ -175,6 +175,9 @@ void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t le
     reply->code =
         has_code ? (text[0] - '0') * 100 + (text[1] - '0') * 10 + (text[2] - '0') : reply->code;
     reply->is_whole = !has_code || text[3] != '-';
+    /* If the lines disagree, the last one counts, so that "try later" never blames an address for good. */
+    if (reply->enhanced[0] != reply->code / 100 + '0')
+        reply->enhanced[0] = '\0';
     if (!has_code || length <= 4)
         return;
     take_enhanced(text + 4, reply);
