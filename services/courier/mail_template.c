@@ -23,6 +23,8 @@ static const struct mail_template rows[] = {
 };
 enum { TEMPLATE_COUNT = sizeof rows / sizeof rows[0] };
 
+const char *const mail_template_needed[] = {"{{link}}", "{{privacy}}", "{{words}}", NULL};
+
 struct mail_templates {
     struct mail_template rows[TEMPLATE_COUNT], spanish[TEMPLATE_COUNT];
 };
@@ -267,6 +269,22 @@ static void replace(struct wf_buffer *text, uint8_t old, uint8_t with)
         text->data[i] = text->data[i] == old ? with : text->data[i];
 }
 
+/* An empty placeholder takes its sentence with it, and someone's own wording may have a needed one there too. */
+static void add_needed(const struct mail_template *which, const struct wf_value *values,
+                       size_t count, struct wf_buffer *body)
+{
+    for (const char *const *needed = mail_template_needed; *needed; needed++) {
+        struct wf_buffer value = {0};
+        if (strstr(which->body, *needed))
+            wf_say_values(&value, *needed, values, count);
+        while (value.length && g_ascii_isspace(value.data[value.length - 1]))
+            value.length--;
+        if (value.length && !strstr(wf_buffer_string(body), wf_buffer_string(&value)))
+            wf_buffer_format(body, "%s%s\n", body->length ? "\n" : "", wf_buffer_string(&value));
+        wf_buffer_fini(&value);
+    }
+}
+
 void mail_template_render(const struct mail_template *which, const struct wf_value *values,
                           size_t count, struct wf_buffer *subject, struct wf_buffer *body)
 {
@@ -285,6 +303,7 @@ void mail_template_render(const struct mail_template *which, const struct wf_val
                              (const char *)said.data);
     }
     replace(body, SOFT_BREAK, '\n');
+    add_needed(which, values, count, body);
     wf_buffer_fini(&said);
     g_strfreev(paragraphs);
 }

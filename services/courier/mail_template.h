@@ -21,6 +21,9 @@ struct mail_template {
     const struct mail_template *spanish; /* NULL: there is none */
 };
 
+/* The way in, the promise to a rater, and what a coordinator wrote for this one person.  Ends with NULL. */
+extern const char *const mail_template_needed[];
+
 /* Reads and checks every template of templates.def, and its Spanish in es/.
  * One that the folder lacks keeps its shipped text.
  * WF_CONFIG names the file, the line, and the fix. */

@@ -67,12 +67,11 @@ static void check_placeholders(const struct mail_template *standard, const char 
         check_braces(at, strlen(at), problem);
 }
 
-/* The way in, the promise to a rater, and what a coordinator wrote for this one person. */
 static void check_needed(const struct mail_template *standard, const char *text,
                          struct wf_buffer *problem)
 {
-    static const char *const needed[] = {"{{link}}", "{{privacy}}", "{{words}}"};
-    for (size_t i = 0; i < G_N_ELEMENTS(needed) && !problem->length; i++) {
+    const char *const *needed = mail_template_needed;
+    for (size_t i = 0; needed[i] && !problem->length; i++) {
         if (strstr(standard->body, needed[i]) && !strstr(text, needed[i]))
             wf_say(problem, TEXT_WORDING_NEEDED, {"placeholder", needed[i]});
     }

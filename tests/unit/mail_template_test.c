@@ -64,14 +64,16 @@ static const struct {
     {"One. Needed:\n{{category}}\n\nThanks", "- a\n- b", "One. Needed:\n- a\n- b\n\nThanks\n"},
     {"One. Needed:\n{{category}}\n\nThanks", "", "One.\n\nThanks\n"},
     {"One.\n{{category}}\n\nThanks", "", "One.\n\nThanks\n"},
+    {"One. Open {{link}} for {{category}}.", "A", "One. Open L for A.\n"},
+    {"One. Open {{link}} for {{category}}.", "", "One.\n\nL\n"},
 };
 
 START_TEST(spec_2_8_an_empty_placeholder_takes_its_sentence_with_it)
 {
     struct wf_buffer subject = {0}, body = {0};
-    const struct wf_value value = {"category", sentences[_i].category};
+    const struct wf_value values[] = {{"category", sentences[_i].category}, {"link", "L"}};
     mail_template_render(&(struct mail_template){.subject = "x", .body = sentences[_i].text},
-                         &value, 1, &subject, &body);
+                         values, 2, &subject, &body);
     wf_buffer_append(&body, "", 1);
     ck_assert_str_eq((char *)body.data, sentences[_i].written);
     wf_buffer_fini(&subject);
@@ -132,6 +134,19 @@ START_TEST(spec_2_8_mistakes_are_found_with_file_and_line)
 }
 END_TEST
 
+START_TEST(a_file_past_its_size_is_refused)
+{
+    static char text[16 * 1024 + 2] = "Subject: x\n\n";
+    struct mail_templates *templates = NULL;
+    struct wf_error error = {0};
+    memset(text + strlen(text), 'a', sizeof text - 1 - strlen(text));
+    copy_shipped();
+    put("rating-thanks", text);
+    ck_assert_int_eq(mail_templates_load(&templates, folder, &error), -1);
+    ck_assert_ptr_nonnull(strstr(error.text, "longer than 16384 bytes"));
+}
+END_TEST
+
 START_TEST(spec_2_8_a_missing_file_is_the_shipped_one_and_a_missing_folder_is_named)
 {
     struct mail_templates *templates = NULL;
@@ -167,6 +182,7 @@ int main(void)
                         (int)(sizeof sentences / sizeof sentences[0]));
     tcase_add_loop_test(cases, spec_2_8_mistakes_are_found_with_file_and_line, 0,
                         (int)(sizeof mistakes / sizeof mistakes[0]));
+    tcase_add_test(cases, a_file_past_its_size_is_refused);
     tcase_add_test(cases, spec_2_8_a_missing_file_is_the_shipped_one_and_a_missing_folder_is_named);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
