@@ -221,10 +221,12 @@ START_TEST(the_token_fails)
     fails_at(WF_MAIL_STEP_TOKEN, WF_FAULT_SECRET_REFUSED, "token: AADSTS7000222");
     put("token-down", "");
     fails_at(WF_MAIL_STEP_TOKEN, WF_FAULT_NO_TOKEN, "token: HTTP 503");
+    put("token-huge", "");
+    fails_at(WF_MAIL_STEP_TOKEN, WF_FAULT_NO_TOKEN, "token: failed");
     settings.login.ca_file = NULL;
     settings.tls = CURL_MAILER_TLS_UNCHECKED;
     fails_at(WF_MAIL_STEP_TOKEN, WF_FAULT_NO_TOKEN, "token: tls: certificate refused");
-    ck_assert_uint_eq(lines("token-requests.jsonl"), 3);
+    ck_assert_uint_eq(lines("token-requests.jsonl"), 4);
 }
 END_TEST
 

@@ -6,6 +6,7 @@
 #include "wf_arena.h"
 #include "wf_error.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,6 +33,30 @@ static inline char *fuzz_text(const uint8_t *data, size_t size)
         memcpy(text, data, size);
     text[size] = '\0';
     return text;
+}
+
+static inline bool fuzz_is_text(const char *text)
+{
+    return text && g_utf8_validate(text, -1, NULL);
+}
+
+/* Takes the first line off the input, for what a harness needs beside the file; g_free() it. */
+static inline char *fuzz_line(const uint8_t **data, size_t *size)
+{
+    const uint8_t *end = memchr(*data, '\n', *size);
+    size_t length = end ? (size_t)(end - *data) : *size;
+    char *line = g_utf8_make_valid((const char *)*data, (gssize)length);
+    *data += length + (end != NULL);
+    *size -= length + (end != NULL);
+    return line;
+}
+
+static inline size_t fuzz_count(const char *text, const char *wanted)
+{
+    size_t count = 0;
+    for (; (text = strstr(text, wanted)); text++)
+        count++;
+    return count;
 }
 
 static inline void fuzz_same(const struct wf_buffer *one, const struct wf_buffer *other)

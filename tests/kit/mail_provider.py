@@ -5,7 +5,8 @@ token in that file is valid, so removing the file revokes all.  Files in FOLDER 
   client-secret, refresh-token   the ones that it takes          lifetime   of new tokens, in seconds
   token-down                     it answers 503                  token-silent   it never answers
   mailbox-closed                 every token is rejected         google     a rejection begins with a 334 challenge
-  lenient                        new tokens outlast their lifetime"""
+  lenient                        new tokens outlast their lifetime
+  token-huge                     its answer is larger than 64 KiB"""
 import base64
 import http.server
 import json
@@ -53,6 +54,8 @@ class Provider(http.server.ThreadingHTTPServer):
         is_google = form.get("grant_type") == "refresh_token"
         if self.has("token-silent"):
             threading.Event().wait()
+        if self.has("token-huge"):
+            return 200, {"access_token": "invented", "more": "a" * 65536}
         if self.has("token-down"):
             return 503, {}
         if (form.get("client_id"), form.get("client_secret")) != (CLIENT, self.read("client-secret", SECRET)):
