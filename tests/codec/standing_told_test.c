@@ -268,6 +268,7 @@ static void transfer_to(const char *target, const char *today)
     ticks_until(today);
     struct standing_event event = event_of(STANDING_ON_TRANSFERRED, today);
     strcpy(event.target, target);
+    strcpy(event.mover, "portal/east");
     plan_it(&state, &event, noon(today));
     sender = state;
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
@@ -383,6 +384,39 @@ START_TEST(spec_2_14_extra_time_waits_behind_an_earlier_renewal)
 }
 END_TEST
 
+START_TEST(spec_2_14_an_open_audit_moves_along)
+{
+    begin_with_other(NULL);
+    script_play("at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01; 2026-06-20 order");
+    transfer_to("MassAIMH", "2026-07-01");
+    ck_assert_int_eq(state.audit, STANDING_AUDIT_ASKED);
+}
+END_TEST
+
+START_TEST(spec_2_14_the_last_renewal_comes_back_with_a_transfer)
+{
+    begin_with_other(NULL);
+    script_play("at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 member 2030-06-30; "
+                "2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 ethics; "
+                "2026-11-01 attest; 2026-11-01 submit FA; 2026-11-01 fee renewal 40");
+    transfer_to("MassAIMH", "2026-11-10");
+    transfer_to("VAIMH", _i == 0 ? "2026-11-11" : "2027-02-01");
+    ck_assert_int_eq(state.designations[0].last.due, day("2026-12-31"));
+    ck_assert_int_eq(state.designations[0].last.renewal_on, day("2026-11-01"));
+}
+END_TEST
+
+START_TEST(spec_2_14_a_return_can_be_taken_back_after_moving_back)
+{
+    begin_with_other(NULL);
+    script_play(SINCE_2019 "; 2026-06-15 grant FS back asked");
+    transfer_to("MassAIMH", "2026-07-01");
+    transfer_to("VAIMH", _i == 0 ? "2026-07-02" : "2026-09-01");
+    script_play("2026-09-02 no-grant FS on 2026-06-15");
+    ck_assert_int_eq(state.designations[0].status, STANDING_IS_LAPSED);
+}
+END_TEST
+
 /* Whoever has the journal's random bytes can make the draw again. */
 START_TEST(spec_2_12_the_draw_is_told_with_its_seed)
 {
@@ -459,6 +493,9 @@ int main(void)
     tcase_add_loop_test(cases, spec_2_14_a_break_at_the_other_association_comes_back_too, 0, 2);
     tcase_add_test(cases, spec_2_14_one_that_is_held_there_already_keeps_its_start);
     tcase_add_test(cases, spec_2_14_extra_time_waits_behind_an_earlier_renewal);
+    tcase_add_test(cases, spec_2_14_an_open_audit_moves_along);
+    tcase_add_loop_test(cases, spec_2_14_the_last_renewal_comes_back_with_a_transfer, 0, 2);
+    tcase_add_loop_test(cases, spec_2_14_a_return_can_be_taken_back_after_moving_back, 0, 2);
     tcase_add_test(cases, spec_2_12_the_draw_is_told_with_its_seed);
     tcase_add_test(cases, the_history_has_the_associations_own_names);
     suite_add_tcase(suite, cases);

@@ -258,6 +258,20 @@ START_TEST(any_two_states_can_be_joined)
 }
 END_TEST
 
+START_TEST(a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back)
+{
+    struct standing lapsed = live(LAPSED, "2026-07-01"),
+                    approved = live("2026-06-15 grant FS app app-2", "2026-07-01");
+    (void)join(&lapsed, &approved, "2026-07-01", false);
+    script_play("2026-07-02 no-grant FS app app-2 on 2026-06-15");
+    const struct standing_designation *was = &lapsed.designations[0], *is = &state.designations[0];
+    ck_assert_int_eq(is->status, STANDING_IS_LAPSED);
+    ck_assert_int_eq(is->endorsed_on, was->endorsed_on);
+    ck_assert_int_eq(is->active_since, was->active_since);
+    ck_assert_int_eq(is->term.due, was->term.due);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("joining standings");
@@ -277,6 +291,7 @@ int main(void)
     tcase_add_loop_test(tests, reminders_follow_the_deadline_that_goes_on, 0, 2);
     tcase_add_test(tests, a_letter_about_missing_items_outlasts_a_join);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
+    tcase_add_test(tests, a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

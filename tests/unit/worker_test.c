@@ -281,6 +281,16 @@ START_TEST(a_lasting_overload_is_reported)
 }
 END_TEST
 
+START_TEST(steady_work_is_no_overload)
+{
+    for (unsigned i = 0; i < 150; i++) {
+        ck_assert(toy_pay(intake, "MA-1", "", 100, NULL, NULL));
+        toy_world_turn(&world, 100);
+    }
+    ck_assert(!reports_refusing());
+}
+END_TEST
+
 /* A mistake of operations.  Each decides several acts in one turn, of which the later build on the
  * earlier ones, while the other has written the same numbers. */
 START_TEST(two_programs_of_one_partition_never_both_write)
@@ -390,6 +400,7 @@ int main(void)
     tcase_add_test(tests, what_judges_in_haste_knows_less);
     tcase_add_test(tests, what_judges_waits_two_seconds_for_who_does_not_answer);
     tcase_add_test(tests, a_lasting_overload_is_reported);
+    tcase_add_test(tests, steady_work_is_no_overload);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -1,0 +1,126 @@
+/* links: standing_kit wf_renewal wf_policy wf_base */
+/* The edges of a standing's rules: the last minutes of a day, a full list, and what an Undo must leave behind. */
+#include "standing_history.h"
+#include "standing_payable.h"
+#include "standing_rules.h"
+#include "standing_script.h"
+#include "standing_summary.h"
+
+#include <stdio.h>
+
+static const struct {
+    const char *today;
+    bool ends_something;
+} evenings[] = {{"2026-12-30", false},
+                {"2026-12-31", true},
+                {"2027-01-01", false},
+                {"2027-01-30", false},
+                {"2027-01-31", true}};
+
+START_TEST(a_reminder_is_urgent_only_in_the_last_minutes_before_a_deadline)
+{
+    script_play("2026-03-01 grant FS endorsed 2019-08-01");
+    ticks_until(evenings[_i].today);
+    struct standing_work view = standing_view(&policy, &state, day(evenings[_i].today));
+    view.now = wf_policy_midnight(policy.book, view.association, view.today + 1) -
+               STANDING_HOLD_MINUTES * WF_MINUTE;
+    ck_assert_int_eq(standing_is_urgent(&view), evenings[_i].ends_something);
+    view.now--;
+    ck_assert(!standing_is_urgent(&view));
+}
+END_TEST
+
+START_TEST(a_full_list_of_sanctions_loses_only_its_oldest)
+{
+    script_play("at VAIMH; 2026-01-05 grant FS");
+    for (int year = 2026; year < 2026 + STANDING_SANCTIONS_MAX; year++) {
+        char steps[80];
+        (void)snprintf(steps, sizeof steps, "%d-03-01 sanction; %d-04-01 lift", year, year);
+        script_play(steps);
+    }
+    script_play("2060-03-01 sanction");
+    ck_assert_int_eq(state.phase, STANDING_SANCTIONED);
+    ck_assert_int_eq(state.sanction_count, STANDING_SANCTIONS_MAX);
+    ck_assert_int_eq(state.sanctions[0].on, day("2027-03-01"));
+}
+END_TEST
+
+START_TEST(undo_is_offered_for_an_ordered_audit_but_not_for_a_drawn_one)
+{
+    script_play("at NAIMH; 2022-03-01 grant FS; 2024-10-05 member 2035-12-31; 2024-10-05 ethics; "
+                "2024-10-05 attest");
+    script_play(_i == 0 ? "2024-10-05 order" : "2024-10-05 submit");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2024-10-05"));
+    struct standing_summary summary = standing_summarize(&at);
+    ck_assert(summary.is_audited);
+    ck_assert_int_eq(summary.can_undo_audit, _i == 0);
+}
+END_TEST
+
+START_TEST(a_joined_history_has_both_periods_whichever_record_came_first)
+{
+    const struct standing_point periods[2][2] = {
+        {{.status = STANDING_IS_ACTIVE, .on = 100}, {.status = STANDING_IS_LAPSED, .on = 200}},
+        {{.status = STANDING_IS_ACTIVE, .on = 300}, {.status = STANDING_IS_LAPSED, .on = 400}}};
+    struct standing_point both[4];
+    ck_assert_uint_eq(standing_history_join(periods[_i], 2, periods[1 - _i], 2, both), 4);
+    for (int i = 0; i < 4; i++)
+        ck_assert_int_eq(both[i].on, periods[i / 2][i % 2].on);
+}
+END_TEST
+
+START_TEST(a_payment_for_a_finished_renewal_is_shown_as_not_needed)
+{
+    script_play("at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 member 2030-06-30; "
+                "2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 ethics; "
+                "2026-11-01 attest; 2026-11-01 submit FA; 2026-11-01 fee renewal 40");
+    ticks_until("2027-11-01");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2027-11-01"));
+    struct standing_payables all = standing_payables(&at);
+    const struct standing_payable *open = &all.rows[0], *finished = &all.rows[all.count - 1];
+    ck_assert(open->due == day("2027-12-31") && open->owed > 0 && !open->is_complete);
+    ck_assert(finished->due == day("2026-12-31") && finished->owed == 0 && finished->is_complete);
+    ck_assert_int_eq(finished->until + 1, open->from);
+}
+END_TEST
+
+START_TEST(an_undone_sanction_leaves_no_break_although_the_person_had_returned)
+{
+    script_play("at MassAIMH; 2026-01-05 grant FA endorsed 2020-03-01; 2026-03-01 sanction; "
+                "2026-06-01 lift; "
+                "2026-06-02 attest; 2026-06-03 grant FA back asked; 2026-06-04 no-change sanction");
+    ck_assert_int_eq(state.designations[0].since, day("2020-03-01"));
+    ck_assert_int_eq(state.designations[0].active_since, day("2020-03-01"));
+}
+END_TEST
+
+/* The stored date is from before the association moved its due day. */
+START_TEST(a_tick_with_nothing_else_to_do_follows_a_changed_due_day)
+{
+    script_play("2026-03-01 grant FS endorsed 2019-08-01");
+    state.cycle.due = state.designations[0].term.due = day("2026-11-30");
+    script_play("2026-03-02 tick");
+    ck_assert_int_eq(state.cycle.due, day("2026-12-31"));
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("standing edges");
+    TCase *cases = tcase_create("edges");
+    add_tests_of_standing(cases);
+    tcase_add_loop_test(cases, a_reminder_is_urgent_only_in_the_last_minutes_before_a_deadline, 0,
+                        sizeof evenings / sizeof evenings[0]);
+    tcase_add_test(cases, a_full_list_of_sanctions_loses_only_its_oldest);
+    tcase_add_loop_test(cases, undo_is_offered_for_an_ordered_audit_but_not_for_a_drawn_one, 0, 2);
+    tcase_add_loop_test(cases, a_joined_history_has_both_periods_whichever_record_came_first, 0, 2);
+    tcase_add_test(cases, a_payment_for_a_finished_renewal_is_shown_as_not_needed);
+    tcase_add_test(cases, an_undone_sanction_leaves_no_break_although_the_person_had_returned);
+    tcase_add_test(cases, a_tick_with_nothing_else_to_do_follows_a_changed_due_day);
+    suite_add_tcase(suite, cases);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed != 0;
+}
