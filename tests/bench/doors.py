@@ -76,6 +76,8 @@ def main():
         ("http_per_s", over_http, count, False), ("zeromq_per_s", over_zeromq, count, False),
         ("whole_http_per_s", over_http, count // 4, True), ("whole_zeromq_per_s", over_zeromq, count // 4, True)]))
     line.update(measure("", [("import_per_s", over_http, count // 2, False)]))
+    for door in ("http", "zeromq"):
+        line[f"whole_{door}_share"] = round(line[f"whole_{door}_per_s"] / line[f"{door}_per_s"], 2)
     print(json.dumps(line))
 
 
