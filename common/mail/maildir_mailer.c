@@ -23,6 +23,9 @@ struct maildir_mailer {
     size_t count, capacity;
 };
 
+static const struct wf_mail_answer not_writable = {
+    .result = WF_MAIL_REFUSED_US, .detail = "maildir not writable", .is_silence = true};
+
 static bool ends_in_domain(const char *address, const char *domain)
 {
     const char *at = strchr(address, '@');
@@ -55,9 +58,7 @@ static int deliver(const struct maildir_mailer *mailer, const struct wf_mail *ma
     int failed = write_all(file, mail->message) || fsync(file);
     if (close(file) || failed)
         return -1;
-    if (renameat(mailer->tmp, mail->id, mailer->fresh, mail->id))
-        return -1;
-    return fsync(mailer->fresh);
+    return renameat(mailer->tmp, mail->id, mailer->fresh, mail->id);
 }
 
 static void keep_answer(struct maildir_mailer *mailer, const struct answer_row *row)
@@ -85,8 +86,7 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
     else if (ends_in_domain(mail->to, "defer.example"))
         row.answer = (struct wf_mail_answer){.result = WF_MAIL_FAILED, .detail = "451 4.3.0"};
     else if (deliver(mailer, mail))
-        row.answer = (struct wf_mail_answer){
-            .result = WF_MAIL_REFUSED_US, .detail = "maildir not writable", .is_silence = true};
+        row.answer = not_writable;
     else
         row.answer = (struct wf_mail_answer){.result = WF_MAIL_ACCEPTED, .detail = "250 2.0.0"};
     keep_answer(mailer, &row);
@@ -99,8 +99,11 @@ static wf_time turn(struct wf_mailer *port, wf_time now)
     size_t count = mailer->count;
     if (!count)
         return WF_NEVER;
+    bool is_on_disk = fsync(mailer->fresh) == 0; /* one flush covers the names of all */
     for (size_t i = 0; i < count; i++) {
         struct answer_row row = mailer->answers[i];
+        if (!is_on_disk && row.answer.result == WF_MAIL_ACCEPTED)
+            row.answer = not_writable;
         row.done(row.context, row.id, row.attempt, &row.answer);
     }
     mailer->count -= count;

@@ -8,5 +8,11 @@
  * no round trip, and includes the decisions of this turn that are not stored yet. */
 int wf_current_read(struct wf_worker *worker, const struct wf_machine *machine, const char *id,
                     void *state, struct wf_error *error) WF_MUST_CHECK;
+/* Its fields, borrowed until the next step; NULL if this instance does not have it in memory. */
+const struct wf_fields *wf_current_fields(struct wf_worker *worker, const char *kind,
+                                          const char *id);
+/* Lets a periodic look rest.  It changes with each commit of this instance, reload, loss of the store, and quarter hour of
+ * business time, and so with each day of any time zone. */
+uint64_t wf_current_mark(const struct wf_worker *worker);
 
 #endif

@@ -33,6 +33,8 @@ struct wf_machine {
     /* true: nobody is told its story or state, whoever asks (a half-scored exam); the service answers
      * its own questions about it. */
     bool discreet;
+    /* true: its handlers seal with the key "<kind>:<id>", so a batch reads those keys together. */
+    bool has_key;
 
     struct wf_verdict (*step)(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects);

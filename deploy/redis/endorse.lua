@@ -262,6 +262,9 @@ redis.register_function({
 redis.register_function({
   function_name = 'endorse_beat',
   callback = function(keys, args)
+    if args[3] == 'memory' then
+      redis.set_repl(redis.REPL_NONE)
+    end
     return redis.call('HSET', keys[1], args[1], args[2])
   end,
   flags = { 'allow-oom' },

@@ -5,6 +5,7 @@
 enum {
     FIRST_PAGE = 32,  /* entries of a stream in the first round of a cycle: most have none */
     LONG_PAGE = 256,  /* of those that have more */
+    RESTS_MOST = 6,   /* an administrator can change a stream and leave the mark as it is */
     ROUNDS_MOST = 400 /* then the next service; the rest comes with the next cycle */
 };
 
@@ -69,6 +70,8 @@ static void judge(struct round *round, const struct wf_journals_ask *ask, uint64
     struct audit_verdict verdict = audit_core_compare(&facts);
     round->follow->streams[stream].surplus = verdict.surplus;
     round->follow->streams[stream].looks = verdict.looks;
+    if (verdict.finding != AUDIT_AS_COPIED)
+        round->follow->mark = 0;
     if (settles(row, &verdict)) {
         find(round, ask, AUDIT_ALARM_LONGER, verdict.missing);
         round->found[round->found_count - 1].is_settled = true;
@@ -202,6 +205,16 @@ static int run_round(struct round *round, struct wf_journals *journals, bool *is
     return status;
 }
 
+/* The mark is read before the streams, so a write during a cycle leads to another. */
+static bool rests(struct audit_follow *follow, struct wf_journals *journals)
+{
+    uint64_t mark = wf_journals_mark(journals);
+    bool is_same = mark && mark == follow->mark && follow->rests < RESTS_MOST;
+    follow->rests = is_same ? follow->rests + 1 : 0;
+    follow->mark = mark;
+    return is_same;
+}
+
 int audit_follow_step(struct audit_follow *follow, struct audit_writer *writer,
                       struct wf_journals *journals, wf_time now, struct audit_step *step,
                       bool *is_disk, struct wf_error *error)
@@ -209,6 +222,9 @@ int audit_follow_step(struct audit_follow *follow, struct audit_writer *writer,
     struct round round = {.follow = follow, .writer = writer, .now = now};
     *step = (struct audit_step){.rounds = 1};
     *is_disk = false;
+    step->is_done = !follow->service && !follow->ask_count && rests(follow, journals);
+    if (step->is_done)
+        return 0;
     if (!follow->ask_count)
         ask_all(follow, audit_writer_state(writer));
     int status = run_round(&round, journals, is_disk, error);
@@ -216,6 +232,7 @@ int audit_follow_step(struct audit_follow *follow, struct audit_writer *writer,
     follow->ask_count = status || ++follow->rounds >= ROUNDS_MOST ? 0 : round.again_count;
     if (status) {
         follow->service = 0;
+        follow->mark = 0;
         return -1;
     }
     if (follow->ask_count || audit_services[++follow->service] != WF_ANY)

@@ -18,6 +18,8 @@ struct audit_follow {
     struct wf_journals_ask asks[WF_PARTITIONS];
     size_t ask_count;
     unsigned rounds; /* of this service in this cycle */
+    uint64_t mark;   /* of the store before the last reading; 0: that left something open */
+    unsigned rests;  /* cycles since then */
 };
 
 /* What a step did. */

@@ -32,6 +32,7 @@ struct intake {
     struct door *door;             /* owned; NULL where another instance holds it */
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
     wf_time desk_look_at;          /* monotonic: next look at who cannot sign in (SPEC 12.3) */
+    uint64_t desk_look_mark;       /* wf_current_mark() at the last one that succeeded */
     bool paper_forgotten;          /* a paper's key was destroyed since the last turn */
     bool owes_rewrite;             /* a key was destroyed while the store was rewriting its log */
     struct application_retention *retention; /* owned; NULL until a policy limits what is kept */

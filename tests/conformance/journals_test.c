@@ -213,6 +213,32 @@ START_TEST(a_copier_sees_a_real_stream_cut)
 }
 END_TEST
 
+static void note_row(void *length, const char *field, struct wf_bytes json)
+{
+    (void)field;
+    *(size_t *)length = json.length;
+}
+
+START_TEST(the_mark_moves_with_each_write_but_a_heartbeat_in_memory)
+{
+    teardown();
+    redis_fixture_start_users(&fixture, NULL);
+    redis_fixture_install(&fixture);
+    journals = redis_journals_open(fixture.socket, "audit", "pw-audit", 2000);
+    struct wf_store *store = redis_fixture_store(&fixture, WF_INTAKE);
+    uint64_t mark = wf_journals_mark(journals);
+    size_t length = 0;
+    ck_assert_uint_ne(mark, 0);
+    ck_assert_int_eq(wf_store_beat_in_memory(store, "x.0", wf_bytes_of("{}"), &error), 0);
+    ck_assert_int_eq(wf_store_beats(store, note_row, &length, &error), 0);
+    ck_assert_uint_eq(length, 2);
+    ck_assert_uint_eq(wf_journals_mark(journals), mark);
+    ck_assert_int_eq(wf_store_beat(store, "x.0", wf_bytes_of("{}"), &error), 0);
+    ck_assert_uint_gt(wf_journals_mark(journals), mark);
+    wf_store_destroy(&store);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("journals: AUDIT 3.1");
@@ -228,6 +254,7 @@ int main(void)
     tcase_add_test(tests, the_audits_user_cuts_the_journals_that_may_leave);
     tcase_add_test(tests, a_cut_takes_all_up_to_its_entry);
     tcase_add_test(tests, a_copier_sees_a_real_stream_cut);
+    tcase_add_test(tests, the_mark_moves_with_each_write_but_a_heartbeat_in_memory);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -378,9 +378,10 @@ static int mem_secret(struct wf_store *store, unsigned partition, const char *na
                       struct wf_error *error)
 {
     struct mem_store *mem = mem_of(store);
-    (void)must_fit;
     if (mem_fails(mem, error))
         return -1;
+    if (fresh.length && must_fit && mem->world->full)
+        return wf_fail(error, WF_LIMIT, "the store is full");
     g_autofree char *key = mem_key(store, partition, "s:", MEM_TEXT(name));
     if (fresh.length && !mem_hash_get(mem, key, MEM_TEXT("")))
         mem_hash_put(mem, key, MEM_TEXT(""), fresh);
@@ -462,9 +463,26 @@ unsigned mem_store_rewrites(struct wf_store *store)
     return mem_of(store)->world->rewrites;
 }
 
-static int mem_beat(struct wf_store *store, const char *field, struct wf_bytes json,
-                    struct wf_error *error)
+static int mem_add_secrets(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
+                           struct wf_error *error)
 {
+    struct wf_buffer found = {0};
+    int status = 0;
+    for (size_t i = 0; i < count && !status; i++) {
+        struct wf_bytes fresh = wf_buffer_bytes(&keys[i].value);
+        status = mem_secret(store, keys[i].partition, keys[i].name, fresh, false, &found, error);
+        if (!status &&
+            (found.length != fresh.length || memcmp(found.data, fresh.data, fresh.length) != 0))
+            status = wf_fail(error, WF_AGAIN, "another process has just made the same key");
+    }
+    wf_buffer_fini(&found);
+    return status;
+}
+
+static int mem_beat(struct wf_store *store, const char *field, struct wf_bytes json,
+                    bool is_durable, struct wf_error *error)
+{
+    (void)is_durable;
     struct mem_store *mem = mem_of(store);
     if (mem_fails(mem, error))
         return -1;
@@ -525,6 +543,7 @@ static const struct wf_store_ops mem_ops = {
     .secret = mem_secret,
     .value = mem_value,
     .secrets = mem_secrets,
+    .add_secrets = mem_add_secrets,
     .forget = mem_forget,
     .rewrite = mem_rewrite,
     .beat = mem_beat,

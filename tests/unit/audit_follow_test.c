@@ -275,6 +275,36 @@ START_TEST(after_an_alteration_everything_is_copied_anew)
 }
 END_TEST
 
+START_TEST(an_unchanged_store_is_read_in_every_seventh_cycle)
+{
+    copier->streams.mark = 1;
+    for (unsigned cycle = 0; cycle < 15; cycle++) {
+        ck_assert(audit_copier_cycle(copier));
+        ck_assert_uint_eq(copier->streams.rounds, 6 + cycle / 7 * 6);
+    }
+    happen(7);
+    copier->streams.mark++;
+    ck_assert(audit_copier_cycle(copier));
+    assert_whole(7);
+}
+END_TEST
+
+START_TEST(no_cycle_rests_after_a_failure_or_a_doubt)
+{
+    happen(7);
+    copier->streams.mark = 1;
+    copier->streams.is_away = true;
+    ck_assert(!audit_copier_cycle(copier));
+    copier->streams.is_away = false;
+    copier->streams.late = 1;
+    ck_assert(audit_copier_cycle(copier));
+    assert_whole(7);
+    uint64_t rounds = copier->streams.rounds;
+    ck_assert(audit_copier_cycle(copier));
+    ck_assert_uint_gt(copier->streams.rounds, rounds);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("audit follow: AUDIT 3");
@@ -296,6 +326,8 @@ int main(void)
     tcase_add_test(tests, rereading_finds_a_changed_byte_of_the_files);
     tcase_add_test(tests, rereading_finds_files_that_end_too_early);
     tcase_add_test(tests, after_an_alteration_everything_is_copied_anew);
+    tcase_add_test(tests, an_unchanged_store_is_read_in_every_seventh_cycle);
+    tcase_add_test(tests, no_cycle_rests_after_a_failure_or_a_doubt);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -1,6 +1,7 @@
 /* links: wf_toy wf_kit */
 /* The worker's turn over stores and buses in memory: what each kind of event leads to. */
 #include "toy_world.h"
+#include "wf_store_round.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -374,6 +375,116 @@ START_TEST(what_judges_waits_two_seconds_for_who_does_not_answer)
 }
 END_TEST
 
+/* What an idle worker asks of its store, whose watched index has one row. */
+static struct {
+    struct wf_store_ops ops;
+    unsigned beats, durable, counts;
+    wf_time since;
+    bool is_reported;
+} spy;
+
+static int spy_beat(struct wf_store *store, const char *field, struct wf_bytes json,
+                    bool is_durable, struct wf_error *error)
+{
+    (void)store, (void)field, (void)error;
+    spy.beats++;
+    spy.durable += is_durable;
+    spy.is_reported = memmem(json.data, json.length, "straggler", strlen("straggler")) != NULL;
+    return 0;
+}
+
+static int spy_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,
+                     size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error)
+{
+    (void)store, (void)wanted, (void)name, (void)from, (void)limit, (void)error;
+    spy.counts++;
+    each(context, wf_bytes_of("MA-1"), spy.since);
+    return 0;
+}
+
+static void idle_for(unsigned seconds)
+{
+    spy.beats = spy.durable = spy.counts = 0;
+    for (unsigned i = 0; i < seconds; i++) {
+        virtual_clock_advance(&world.clock, WF_SECOND);
+        ck_assert_int_eq(wf_worker_turn(intake->worker, 0, &(struct wf_error){0}), 0);
+    }
+}
+
+static void restart_with_spy(const struct wf_domain *domain)
+{
+    toy_world_kill(intake);
+    intake->domain = domain;
+    toy_world_start(&world, intake);
+    spy.ops = *intake->store->ops;
+    spy.ops.beat = spy_beat;
+    spy.ops.zsets = spy_zsets;
+    intake->store->ops = &spy.ops;
+    virtual_clock_advance(&world.clock, WF_HOUR - wf_worker_now(intake->worker) % WF_HOUR);
+}
+
+START_TEST(an_idle_worker_shows_life_and_misses_nothing_at_little_cost)
+{
+    static const struct wf_watched watched = {.condition = WF_CONDITION_MAILS_FAILED,
+                                              .noun = "straggler",
+                                              .index = "own",
+                                              .patience = 6 * WF_MINUTE};
+    static struct wf_domain domain;
+    domain = toy_intake;
+    domain.watched = &watched;
+    domain.watched_count = 1;
+    restart_with_spy(&domain);
+    spy.since = (wf_worker_now(intake->worker) / WF_HOUR + 1) * WF_HOUR;
+    idle_for(50);
+    idle_for(300);
+    ck_assert(spy.beats == 30 && spy.durable == 1 && !spy.counts && !spy.is_reported);
+    idle_for(20);
+    ck_assert(spy.is_reported && spy.durable == 1);
+    spy.since += WF_DAY;
+    (void)pay("MA-1", "e1", 100);
+    idle_for(10);
+    ck_assert(!spy.is_reported);
+}
+END_TEST
+
+static int seal_with_key(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                         struct wf_buffer *kept, struct wf_error *error)
+{
+    const struct wf_secret_read key = {.name = meta->self.id};
+    (void)service;
+    return wf_store_foresee(intake->store, &key, 1, error)
+               ? -1
+               : wf_store_accepted_secret(intake->store, 0, key.name, payload, kept, error);
+}
+
+static int refuse_keys(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
+                       struct wf_error *error)
+{
+    (void)store, (void)keys, (void)count;
+    return wf_fail(error, WF_AGAIN, "away");
+}
+
+START_TEST(nothing_is_committed_whose_key_was_not_stored)
+{
+    static struct wf_handler handlers[16];
+    static struct wf_domain domain;
+    domain = toy_intake;
+    domain.handlers = memcpy(handlers, domain.handlers, domain.handler_count * sizeof *handlers);
+    for (size_t i = 0; i < domain.handler_count; i++) {
+        if (handlers[i].message == WF_MESSAGE_FEE_PAID)
+            handlers[i].seal = seal_with_key;
+    }
+    restart_with_spy(&domain);
+    spy.ops.add_secrets = refuse_keys;
+    ck_assert_int_eq(pay("MA-1", "e1", 100).reply, WF_REPLY_BUSY);
+    spy.ops.add_secrets = reference->store->ops->add_secrets;
+    idle_for(1);
+    ck_assert_int_eq(pay("MA-1", "e1", 100).reply, WF_REPLY_OK);
+    ck_assert_uint_eq(state_of(WF_INTAKE, "application", "MA-1").paid, 1);
+    ck_assert_uint_eq(mem_store_secrets(intake->store, "MA-1"), 1);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("worker");
@@ -401,6 +512,8 @@ int main(void)
     tcase_add_test(tests, what_judges_waits_two_seconds_for_who_does_not_answer);
     tcase_add_test(tests, a_lasting_overload_is_reported);
     tcase_add_test(tests, steady_work_is_no_overload);
+    tcase_add_test(tests, an_idle_worker_shows_life_and_misses_nothing_at_little_cost);
+    tcase_add_test(tests, nothing_is_committed_whose_key_was_not_stored);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { KEY_SIZE = 32, PLACE_MAX = WF_ID_MAX + 16 };
+enum { KEY_SIZE = 32, PLACE_MAX = WF_KEY_NAME };
 
 static void place_of(char place[static PLACE_MAX], const char *person_id, const char *what)
 {
@@ -35,9 +35,9 @@ static const char *kind_of(const char *id)
     return wf_is_staff_account(id) ? "account" : "person";
 }
 
-static void key_name(char name[static PLACE_MAX], const char *person_id)
+void wf_people_key_name(char name[static WF_KEY_NAME], const char *person_id)
 {
-    (void)snprintf(name, PLACE_MAX, "%s:%s", kind_of(person_id), person_id);
+    (void)snprintf(name, WF_KEY_NAME, "%s:%s", kind_of(person_id), person_id);
 }
 
 /* services/admin/keys/rewrap.py knows this form too, and the kinds above. */
@@ -69,7 +69,7 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
     place_of(place, person_id, "key");
     wf_seal(wf_keyring_newest(master_key, WF_KEY_WRAPS), place,
             (struct wf_bytes){.data = fresh, .length = KEY_SIZE}, &wrapped);
-    key_name(name, person_id);
+    wf_people_key_name(name, person_id);
     int result = wf_store_secret(intake, wf_partition(person_id), name, wf_buffer_bytes(&wrapped),
                                  &stored, error);
     if (!result)
@@ -108,16 +108,18 @@ static bool says(const uint8_t *key, const char *place, struct wf_bytes sealed,
 }
 
 int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
-                   const char *person_id, const char *what, struct wf_bytes text,
-                   const uint8_t fresh[static 32], struct wf_buffer *sealed, struct wf_error *error)
+                   const char *person_id, const struct wf_fields *record, const char *what,
+                   struct wf_bytes text, const uint8_t fresh[static 32], struct wf_buffer *sealed,
+                   struct wf_error *error)
 {
     struct wf_load load = {.kind = "person", .id = person_id};
     char place[PLACE_MAX];
     uint8_t key[KEY_SIZE];
     int result = wf_people_key(intake, master_key, person_id, fresh, key, error);
-    if (!result)
+    if (!result && !record)
         result = wf_store_load(intake, &load, 1, error);
-    const struct wf_field *stored = result ? NULL : wf_fields_find(&load.fields, what);
+    const struct wf_field *stored =
+        result ? NULL : wf_fields_find(record ? record : &load.fields, what);
     place_of(place, person_id, what);
     if (stored && says(key, place, stored->value, text))
         wf_buffer_append(sealed, stored->value.data, stored->value.length);
@@ -232,7 +234,7 @@ int wf_people_load(struct wf_store *intake, const uint8_t master_key[static 32],
             (void)snprintf(cards[i].language, sizeof cards[i].language, "%.*s",
                            (int)language->value.length, (const char *)language->value.data);
         openings[known] = (struct opening){.load = &loads[i], .card = &cards[i]};
-        key_name(openings[known++].key_name, cards[i].id);
+        wf_people_key_name(openings[known++].key_name, cards[i].id);
     }
     if (result == 0)
         result = open_cards(intake, master_key, openings, known, error);
@@ -257,7 +259,7 @@ int wf_people_read_key(struct wf_store *intake, const uint8_t master_key[static 
 {
     char name[PLACE_MAX];
     struct wf_buffer stored = {0};
-    key_name(name, person_id);
+    wf_people_key_name(name, person_id);
     int result = wf_store_secret(intake, wf_partition(person_id), name, (struct wf_bytes){0},
                                  &stored, error);
     if (!result)
@@ -300,7 +302,7 @@ int wf_people_profile(struct wf_store *intake, const uint8_t master_key[static 3
 int wf_people_forget(struct wf_store *intake, const char *person_id, struct wf_error *error)
 {
     char name[PLACE_MAX];
-    key_name(name, person_id);
+    wf_people_key_name(name, person_id);
     return wf_store_forget(intake, wf_partition(person_id), name, error) < 0 ? -1 : 0;
 }
 

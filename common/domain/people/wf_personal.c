@@ -3,6 +3,7 @@
 #include "wf_keyring.h"
 #include "wf_people.h"
 #include "wf_seal.h"
+#include "wf_store_round.h"
 
 #include <glib.h>
 #include <sodium.h>
@@ -115,13 +116,31 @@ static void write_head(const struct wf_about *about, char head[static HEAD_SIZE]
                    about->application);
 }
 
+/* Names all that making a key reads. */
+static int foresee(struct wf_store *intake, const struct wf_about *about, struct wf_error *error)
+{
+    enum { MOST = MARKS + SECRETS + 1 };
+    char names[MOST][NAME_SIZE];
+    struct wf_secret_read reads[MOST] = {{.partition = wf_partition(about->person)}};
+    size_t count = about->person[0] != '\0';
+    wf_people_key_name(names[0], about->person);
+    for (enum mark mark = 0; mark < MARKS; mark++)
+        count += find_mark(about, mark, names[count], &reads[count].partition);
+    for (enum secret secret = 0; secret < SECRETS; secret++)
+        count += find_secret(about, secret, names[count], &reads[count].partition);
+    for (size_t i = 0; i < count; i++)
+        reads[i].name = names[i];
+    return wf_store_foresee(intake, reads, count, error);
+}
+
 /* Without a person, `key` comes with a key of the installation in it. */
 static int derive(struct wf_store *intake, const uint8_t *master_key, const struct wf_about *about,
                   const uint8_t *fresh, uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
     uint8_t own[KEY_SIZE];
     bool is_erased = false;
-    if (fresh && wf_personal_is_erased(intake, about, &is_erased, error))
+    if (fresh &&
+        (foresee(intake, about, error) || wf_personal_is_erased(intake, about, &is_erased, error)))
         return -1;
     if (is_erased)
         return wf_fail(error, WF_NOT_FOUND, "no key is made after an erasure");

@@ -120,10 +120,12 @@ int redis_value(struct wf_store *store, unsigned partition, const char *prefix, 
                 struct wf_buffer *value, struct wf_error *error);
 int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
                   struct wf_error *error);
+int redis_add_secrets(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
+                      struct wf_error *error);
 int redis_forget(struct wf_store *store, unsigned partition, const char *name,
                  struct wf_error *error);
 int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *error);
-int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json,
+int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json, bool is_durable,
                struct wf_error *error);
 int redis_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
                 struct wf_error *error);

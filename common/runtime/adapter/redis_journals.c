@@ -221,7 +221,7 @@ static int cut_journals(struct wf_journals *base, const struct wf_journals_cut *
     return 0;
 }
 
-/* ---- memory ---- */
+/* ---- the whole store ---- */
 
 static uint64_t figure(const char *text, const char *name)
 {
@@ -229,17 +229,31 @@ static uint64_t figure(const char *text, const char *name)
     return at ? strtoull(at + strlen(name), NULL, 10) : 0;
 }
 
-static int read_memory(struct wf_journals *base, struct wf_journals_memory *memory,
-                       struct wf_error *error)
+static redisReply *read_info(struct wf_journals *base, const char *section, struct wf_error *error)
 {
     struct redis_link *link = &journals_of(base)->link;
     if (!link->context && redis_link_connect(link, error))
-        return -1;
+        return NULL;
     redis_put_head(link, 2);
     redis_put_text(link, "INFO");
-    redis_put_text(link, "memory");
-    redisReply *reply =
-        redis_link_expect(link, REDIS_REPLY_STRING, false, "tell its memory", error);
+    redis_put_text(link, section);
+    return redis_link_expect(link, REDIS_REPLY_STRING, false, "tell its size", error);
+}
+
+/* The append-only file grows before a write is answered, and shrinks only by a rewrite. */
+static uint64_t read_mark(struct wf_journals *base)
+{
+    redisReply *reply = read_info(base, "persistence", &(struct wf_error){0});
+    uint64_t size = reply ? figure(reply->str, "\naof_current_size:") : 0;
+    uint64_t mark = size ? size + (figure(reply->str, "\naof_rewrites:") << 48) : 0;
+    freeReplyObject(reply);
+    return mark;
+}
+
+static int read_memory(struct wf_journals *base, struct wf_journals_memory *memory,
+                       struct wf_error *error)
+{
+    redisReply *reply = read_info(base, "memory", error);
     if (!reply)
         return -1;
     memory->used = figure(reply->str, "\nused_memory:");
@@ -264,6 +278,7 @@ struct wf_journals *redis_journals_open(const char *socket, const char *user, co
     static const struct wf_journals_ops ops = {.read = read_journals,
                                                .cut = cut_journals,
                                                .memory = read_memory,
+                                               .mark = read_mark,
                                                .destroy = destroy_journals};
     struct redis_journals *journals = calloc(1, sizeof *journals);
     WF_ASSERT(journals);

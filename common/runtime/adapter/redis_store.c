@@ -193,6 +193,7 @@ static const struct wf_store_ops redis_ops = {
     .secret = redis_secret,
     .value = redis_value,
     .secrets = redis_secrets,
+    .add_secrets = redis_add_secrets,
     .forget = redis_forget,
     .rewrite = redis_rewrite,
     .beat = redis_beat,

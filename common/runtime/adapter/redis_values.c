@@ -101,6 +101,33 @@ int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t c
     return 0;
 }
 
+int redis_add_secrets(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
+                      struct wf_error *error)
+{
+    struct redis_store *redis = redis_of(store);
+    struct redis_link *link = &redis->links[0];
+    bool is_taken = false, is_lost = false;
+    for (size_t i = 0; i < count; i++) {
+        redis_put_head(link, 5);
+        redis_put_text(link, "FCALL");
+        redis_put_text(link, "endorse_secret");
+        redis_put_text(link, "1");
+        redis_put_key(redis, keys[i].partition, "s:", keys[i].name);
+        redis_put(link, wf_buffer_bytes(&keys[i].value));
+    }
+    for (size_t i = 0; i < count && !is_lost; i++) {
+        redisReply *reply = redis_expect(redis, 0, REDIS_REPLY_STRING, true, "store keys", error);
+        is_lost = !reply;
+        is_taken |= reply && reply->type == REDIS_REPLY_STRING;
+        freeReplyObject(reply);
+    }
+    if (link->out.data)
+        explicit_bzero(link->out.data, link->out.capacity);
+    if (is_lost)
+        return -1;
+    return is_taken ? wf_fail(error, WF_AGAIN, "another process has just made the same key") : 0;
+}
+
 /* Reads and discards a command's reply. */
 static int done(struct redis_store *redis, unsigned partition, int type, const char *doing,
                 struct wf_error *error)
@@ -132,18 +159,20 @@ int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *e
 
 /* ---- the whole installation ---- */
 
-int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json,
+/* With replicas every row is durable, because their copies must show who lives, too. */
+int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json, bool is_durable,
                struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
     struct redis_link *link = &redis->links[0];
-    redis_put_head(link, 6);
+    redis_put_head(link, 7);
     redis_put_text(link, "FCALL");
     redis_put_text(link, "endorse_beat");
     redis_put_text(link, "1");
     redis_put_text(link, "wf:workers");
     redis_put_text(link, field);
     redis_put(link, json);
+    redis_put_text(link, is_durable || link->replicas ? "disk" : "memory");
     return done(redis, 0, REDIS_REPLY_INTEGER, "write a heartbeat", error);
 }
 

@@ -1,6 +1,7 @@
 /* The middle of a turn: load, step in order, commit, settle.  One round is enough unless a gate rejects a
  * commit. */
 #include "wf_commit_path.h"
+#include "wf_store_round.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -78,6 +79,39 @@ static void step_open(struct wf_worker *worker)
     }
 }
 
+static int foresee_keys(struct wf_worker *worker, struct wf_error *error)
+{
+    struct wf_secret_read *reads =
+        wf_pool_take(&worker->pool, (worker->work_count + 1) * sizeof *reads);
+    const struct wf_entity *last = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < worker->work_count; i++) {
+        const struct wf_work *work = &worker->works[i];
+        if (work->end != WF_END_OPEN || work->source != WF_WORK_ACT || !work->handler ||
+            !work->handler->seal || !work->handler->machine->has_key || work->entity == last)
+            continue;
+        last = work->entity;
+        reads[count++] = (struct wf_secret_read){
+            .partition = last->partition,
+            .name = wf_pool_format(&worker->pool, "%s:%s", last->kind, last->id)};
+    }
+    return count > 1 ? wf_store_foresee(worker->store, reads, count, error) : 0;
+}
+
+/* Another instance could make or destroy a key in the middle of a round. */
+static int step_in_round(struct wf_worker *worker, struct wf_error *error)
+{
+    if (worker->instances > 1) {
+        step_open(worker);
+        return 0;
+    }
+    wf_store_begin_round(worker->store);
+    int status = foresee_keys(worker, error);
+    if (!status)
+        step_open(worker);
+    return wf_store_end_round(worker->store, error) ? -1 : status;
+}
+
 static void settle(struct wf_worker *worker)
 {
     for (size_t i = 0; i < worker->commit_count; i++)
@@ -114,9 +148,8 @@ static void finish(struct wf_worker *worker)
 
 static int decide_open(struct wf_worker *worker, struct wf_error *error)
 {
-    if (load_missing(worker, error))
+    if (load_missing(worker, error) || step_in_round(worker, error))
         return -1;
-    step_open(worker);
     if (worker->commit_count)
         wf_count(&worker->metrics, WF_METRIC_BATCHES);
     return 0;

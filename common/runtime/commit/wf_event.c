@@ -5,11 +5,12 @@
 
 #include <string.h>
 
+/* Only decoding needs the rest of the event, which is slow to clear for a person. */
 static struct wf_event_meta *begin_event(struct wf_worker *worker, const struct wf_work *work,
                                          const uint8_t entropy[32])
 {
     struct wf_event_meta *meta = worker->event;
-    memset(worker->event, 0, work->machine->event_size);
+    memset(meta, 0, sizeof *meta);
     meta->message = work->handler ? work->handler->message : WF_TICK;
     strncpy(meta->message_id, work->message_id, WF_ID_MAX);
     strncpy(meta->actor, work->actor, WF_ID_MAX);
@@ -129,6 +130,7 @@ int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t 
 int wf_event_decode(struct wf_worker *worker, const struct wf_work *work, struct wf_bytes kept,
                     const uint8_t entropy[32], struct wf_error *error)
 {
+    memset(worker->event, 0, work->machine->event_size);
     (void)begin_event(worker, work, entropy);
     if (!work->handler)
         return 0; /* a deadline says nothing but its time */

@@ -18,6 +18,11 @@ int wf_journals_memory(struct wf_journals *journals, struct wf_journals_memory *
     return journals->ops->memory(journals, memory, error);
 }
 
+uint64_t wf_journals_mark(struct wf_journals *journals)
+{
+    return journals->ops->mark ? journals->ops->mark(journals) : 0;
+}
+
 void wf_journals_destroy(struct wf_journals **journals)
 {
     if (*journals)

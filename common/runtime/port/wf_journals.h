@@ -47,6 +47,8 @@ struct wf_journals_memory {
 };
 int wf_journals_memory(struct wf_journals *journals, struct wf_journals_memory *memory,
                        struct wf_error *error) WF_MUST_CHECK;
+/* A number that changes with each write to the store, by anyone.  0: the store does not tell. */
+uint64_t wf_journals_mark(struct wf_journals *journals);
 void wf_journals_destroy(struct wf_journals **journals);
 
 struct wf_journals_ops {
@@ -54,6 +56,7 @@ struct wf_journals_ops {
                 void *, struct wf_error *);
     int (*cut)(struct wf_journals *, const struct wf_journals_cut *, size_t, struct wf_error *);
     int (*memory)(struct wf_journals *, struct wf_journals_memory *, struct wf_error *);
+    uint64_t (*mark)(struct wf_journals *); /* may be NULL */
     void (*destroy)(struct wf_journals **);
 };
 /* First member of every adapter's own struct. */

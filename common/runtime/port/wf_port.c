@@ -353,7 +353,13 @@ int wf_store_rewrite(struct wf_store *store, unsigned partition, struct wf_error
 int wf_store_beat(struct wf_store *store, const char *field, struct wf_bytes json,
                   struct wf_error *error)
 {
-    return store->ops->beat(store, field, json, error);
+    return store->ops->beat(store, field, json, true, error);
+}
+
+int wf_store_beat_in_memory(struct wf_store *store, const char *field, struct wf_bytes json,
+                            struct wf_error *error)
+{
+    return store->ops->beat(store, field, json, false, error);
 }
 
 int wf_store_beats(struct wf_store *store, wf_store_beat_f *each, void *context,

@@ -284,6 +284,9 @@ int wf_store_check_format(const char *stored, struct wf_error *error) WF_MUST_CH
 /* Heartbeat row of a worker: hash "wf:workers", field "<program>.<instance>", a JSON object. */
 int wf_store_beat(struct wf_store *store, const char *field, struct wf_bytes json,
                   struct wf_error *error) WF_MUST_CHECK;
+/* The same without a write to disk: a restart of the store may bring back the last row of wf_store_beat. */
+int wf_store_beat_in_memory(struct wf_store *store, const char *field, struct wf_bytes json,
+                            struct wf_error *error) WF_MUST_CHECK;
 /* Every heartbeat row there is; field and json are borrowed for the call. */
 typedef void wf_store_beat_f(void *context, const char *field, struct wf_bytes json);
 int wf_store_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
@@ -344,9 +347,12 @@ struct wf_store_ops {
     int (*secret)(struct wf_store *, unsigned, const char *, struct wf_bytes, bool must_fit,
                   struct wf_buffer *, struct wf_error *);
     int (*secrets)(struct wf_store *, struct wf_secret_read *, size_t, struct wf_error *);
+    /* Stores new keys in one round trip, even when full.  WF_AGAIN if one of the names is taken. */
+    int (*add_secrets)(struct wf_store *, const struct wf_secret_read *, size_t, struct wf_error *);
     int (*forget)(struct wf_store *, unsigned, const char *, struct wf_error *);
     int (*rewrite)(struct wf_store *, unsigned, struct wf_error *);
-    int (*beat)(struct wf_store *, const char *, struct wf_bytes, struct wf_error *);
+    int (*beat)(struct wf_store *, const char *, struct wf_bytes, bool is_durable,
+                struct wf_error *);
     int (*beats)(struct wf_store *, wf_store_beat_f *, void *, struct wf_error *);
     int (*clock_offset)(struct wf_store *, wf_time *, struct wf_error *);
     int (*set_clock_offset)(struct wf_store *, wf_time, struct wf_error *);

@@ -30,6 +30,7 @@ void wf_worker_report(struct wf_worker *worker)
 {
     worker->next_beat = 0;
     worker->latest_beat = INT64_MIN / 2;
+    worker->durable_beat = 0;
 }
 
 wf_time wf_worker_now(const struct wf_worker *worker)

@@ -150,12 +150,15 @@ struct wf_worker {
     unsigned sweep_partition;
     wf_time next_sweep, next_slow, next_beat, latest_beat, domain_wake;
     uint64_t beat_mark;
+    wf_time durable_beat; /* wall clock of the last row that went to disk; 0: the next one must */
     wf_time started_wall;
     struct {
         wf_time since;   /* wall clock; 0: does not hold */
         wf_time earlier; /* `since` before the restart, until the condition is judged again */
         int64_t count;   /* of what `detail` names; 0: no number is told */
         char detail[160];
+        uint64_t counted_mark; /* wf_current_mark() when a watched one was last counted */
+        wf_time counted_until; /* business time at which one more has waited too long */
     } conditions[WF_CONDITION_COUNT];
     wf_time recalled_at; /* when the last row of the previous process was read; 0: not yet */
     wf_time crowded_at;  /* when an act last filled the queue to the busy mark; 0: never */

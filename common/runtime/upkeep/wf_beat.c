@@ -12,6 +12,7 @@
 
 static const wf_time busy_every = 2 * WF_SECOND;
 static const wf_time idle_every = 10 * WF_SECOND;
+static const wf_time durable_every = 5 * WF_MINUTE;
 
 /* Which rules are in force, since when, and why newer ones are not. */
 static void write_rules(const struct wf_worker *worker, struct wf_buffer *json)
@@ -180,19 +181,31 @@ static uint64_t activity(const struct wf_worker *worker)
            worker->metrics.counts[WF_METRIC_ACTS];
 }
 
+/* A row that only shows life stays out of the store's log.  All programs make their exceptions at the same times of day,
+ * because each write makes the audit read every journal. */
+static int store_row(struct wf_worker *worker, bool has_news, struct wf_error *error)
+{
+    wf_time wall = worker->clock->wall(worker->clock);
+    struct wf_bytes row = wf_buffer_bytes(&worker->kept);
+    if (!has_news && wall / durable_every == worker->durable_beat / durable_every)
+        return wf_store_beat_in_memory(worker->store, own_field(worker), row, error);
+    worker->durable_beat = wall;
+    return wf_store_beat(worker->store, own_field(worker), row, error);
+}
+
 int wf_beat_turn(struct wf_worker *worker, struct wf_error *error)
 {
     uint64_t now = activity(worker);
     if (worker->monotonic < worker->next_beat)
         return 0;
     worker->next_beat = worker->monotonic + busy_every;
-    if (now == worker->beat_mark && worker->monotonic < worker->latest_beat + idle_every &&
-        !worker->is_draining)
+    bool has_news = now != worker->beat_mark || worker->is_draining;
+    if (!has_news && worker->monotonic < worker->latest_beat + idle_every)
         return 0;
     wf_buffer_clear(&worker->kept);
     worker->progress_at = worker->monotonic; /* the row itself proves it, once it is written */
     wf_beat_write(worker, &worker->kept);
-    if (wf_store_beat(worker->store, own_field(worker), wf_buffer_bytes(&worker->kept), error))
+    if (store_row(worker, has_news, error))
         return -1;
     worker->beat_mark = now;
     worker->latest_beat = worker->monotonic;

@@ -223,6 +223,7 @@ int wf_resume_try(struct wf_worker *worker, struct wf_error *error)
         worker->is_store_lost = false;
         worker->progress_at = worker->monotonic;
         wf_resume_watch(worker);
+        wf_worker_report(worker); /* a store that restarted has an old row */
         wf_log(WF_LOG_STORE_BACK, "away_ms=%lld",
                (long long)(worker->monotonic - worker->lost_since));
         return 0;

@@ -1,4 +1,5 @@
 /* Conditions that no single event shows: long refusals, and aggregates that wait too long. */
+#include "wf_current.h"
 #include "wf_plan.h"
 #include "wf_upkeep.h"
 
@@ -52,7 +53,7 @@ static void watch_doors(struct wf_worker *worker)
 }
 
 struct waiting {
-    wf_time until, oldest;
+    wf_time until, next;
     int64_t count;
 };
 
@@ -60,11 +61,10 @@ static void count_one(void *context, struct wf_bytes member, int64_t due)
 {
     struct waiting *waiting = context;
     (void)member;
-    if (due > waiting->until)
-        return;
-    waiting->count++;
-    if (due < waiting->oldest)
-        waiting->oldest = due;
+    if (due <= waiting->until)
+        waiting->count++;
+    else if (due < waiting->next)
+        waiting->next = due;
 }
 
 static void index_name(enum wf_condition condition, char name[static NAME])
@@ -77,13 +77,16 @@ static int count_waiting(struct wf_worker *worker, const struct wf_watched *watc
 {
     char own[NAME];
     const char *name = watched->index ? watched->index : own;
-    struct waiting waiting = {.until = worker->business - watched->patience, .oldest = WF_NEVER};
+    struct waiting waiting = {.until = worker->business - watched->patience, .next = WF_NEVER};
     index_name(watched->condition, own);
     bool owned[WF_PARTITIONS];
     for (unsigned p = 0; p < WF_PARTITIONS; p++)
         owned[p] = wf_owns(worker, p);
     if (wf_store_zsets(worker->store, owned, name, 0, COUNTED_MOST, count_one, &waiting, error))
         return -1;
+    worker->conditions[watched->condition].counted_mark = wf_current_mark(worker);
+    worker->conditions[watched->condition].counted_until =
+        waiting.next == WF_NEVER ? WF_NEVER : waiting.next + watched->patience;
     tell(worker, watched->condition, watched->is_number_secret ? 0 : waiting.count,
          !waiting.count              ? NULL
          : watched->is_number_secret ? ""
@@ -143,7 +146,11 @@ int wf_watch_turn(struct wf_worker *worker, struct wf_error *error)
         return 0;
     worker->next_watch = worker->monotonic + watch_every;
     worker->watched = (worker->watched + 1) % (unsigned)domain->watched_count;
-    return count_waiting(worker, &domain->watched[worker->watched], error);
+    const struct wf_watched *watched = &domain->watched[worker->watched];
+    bool is_current =
+        worker->conditions[watched->condition].counted_mark == wf_current_mark(worker) &&
+        worker->business < worker->conditions[watched->condition].counted_until;
+    return is_current ? 0 : count_waiting(worker, watched, error);
 }
 
 void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time was_due, wf_time due)

@@ -87,7 +87,7 @@ static int seal_details(const struct intake *intake, const struct wf_address *se
         return 0;
     if (strcmp(self->kind, "application") != 0) /* redaction reads only applications */
         (void)json_object_clear(identifiers);
-    if (erasure_find_owner(wf_worker_store(intake->worker), self->kind, self->id, &about, error) ||
+    if (erasure_find_current_owner(intake, self, &about, error) ||
         put_sealed(intake, &about, details, kept, "details", error) ||
         put_sealed(intake, &about, identifiers, kept, "identifiers", error))
         return -1;

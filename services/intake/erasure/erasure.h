@@ -43,6 +43,9 @@ void erasure_sweep_close(struct intake *intake);
 /* Whom the texts of an application, a paper, a person, or an account are about; nobody for other kinds. */
 int erasure_find_owner(struct wf_store *store, const char *kind, const char *id,
                        struct wf_about *about, struct wf_error *error) WF_MUST_CHECK;
+/* The same while an event of `self` is sealed.  It knows of a registration that is not stored yet. */
+int erasure_find_current_owner(const struct intake *intake, const struct wf_address *self,
+                               struct wf_about *about, struct wf_error *error) WF_MUST_CHECK;
 /* Appends the sealed text, or nothing if it is empty or its owner was erased. */
 int erasure_seal(const struct intake *intake, const struct wf_about *about, const char *text,
                  struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;

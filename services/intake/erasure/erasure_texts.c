@@ -6,6 +6,7 @@
 #include "paper_core.h"
 #include "portal_core.h"
 #include "wf_arena.h"
+#include "wf_current.h"
 #include "wf_json.h"
 #include "wf_staff.h"
 
@@ -27,14 +28,20 @@ static int load(struct wf_store *store, const struct wf_machine *machine, const 
     return result;
 }
 
+static void name_applicant(const char *id, const struct application_state *state,
+                           struct wf_about *about)
+{
+    (void)g_strlcpy(about->application, id, sizeof about->application);
+    (void)g_strlcpy(about->person, state->registration.person, sizeof about->person);
+    (void)g_strlcpy(about->association, state->registration.association, sizeof about->association);
+}
+
 static int find_applicant(struct wf_store *store, const char *id, struct wf_about *about,
                           struct wf_error *error)
 {
     struct application_state *state = g_new0(struct application_state, 1);
     int result = load(store, &application_machine, id, state, error);
-    (void)g_strlcpy(about->application, id, sizeof about->application);
-    (void)g_strlcpy(about->person, state->registration.person, sizeof about->person);
-    (void)g_strlcpy(about->association, state->registration.association, sizeof about->association);
+    name_applicant(id, state, about);
     g_free(state);
     return result;
 }
@@ -61,6 +68,21 @@ int erasure_find_owner(struct wf_store *store, const char *kind, const char *id,
     if (strcmp(kind, "person") == 0 || strcmp(kind, "account") == 0)
         (void)g_strlcpy(about->person, id, sizeof about->person);
     return 0;
+}
+
+int erasure_find_current_owner(const struct intake *intake, const struct wf_address *self,
+                               struct wf_about *about, struct wf_error *error)
+{
+    struct application_state *state = g_new(struct application_state, 1);
+    bool is_read = strcmp(self->kind, application_machine.kind) == 0 &&
+                   !wf_current_read(intake->worker, &application_machine, self->id, state,
+                                    &(struct wf_error){0});
+    if (is_read)
+        name_applicant(self->id, state, about);
+    g_free(state);
+    return is_read ? 0
+                   : erasure_find_owner(wf_worker_store(intake->worker), self->kind, self->id,
+                                        about, error);
 }
 
 /* The one that the event names, or else the only one that its sender speaks for. */
@@ -109,7 +131,7 @@ int erasure_seal_text(void *service, const struct wf_event_meta *meta,
     const struct intake *intake = service;
     struct wf_store *store = wf_worker_store(intake->worker);
     struct wf_about about;
-    if (erasure_find_owner(store, meta->self.kind, meta->self.id, &about, error))
+    if (erasure_find_current_owner(intake, &meta->self, &about, error))
         return -1;
     if (about.person[0] && !about.association[0] &&
         find_association(store, meta->actor, message, &about, error))

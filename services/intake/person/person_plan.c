@@ -1033,6 +1033,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
 
 const struct wf_machine person_machine = {
     .kind = "person",
+    .has_key = true,
     .state_size = sizeof(struct person_state),
     .event_size = sizeof(struct person_event),
     .effects_size = sizeof(struct person_effects),

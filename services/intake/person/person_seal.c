@@ -3,6 +3,7 @@
 
 #include "intake_service.h"
 #include "wf_arena.h"
+#include "wf_current.h"
 #include "wf_messages.h"
 #include "wf_people.h"
 
@@ -40,8 +41,9 @@ static int person_seal_text(const struct intake *intake, const struct wf_event_m
     struct wf_clock *clock = wf_worker_clock(intake->worker);
     uint8_t fresh[32];
     clock->entropy(clock, fresh, sizeof fresh);
-    int result =
-        wf_people_seal(store, intake->person_key, meta->self.id, what, text, fresh, sealed, error);
+    int result = wf_people_seal(store, intake->person_key, meta->self.id,
+                                wf_current_fields(intake->worker, "person", meta->self.id), what,
+                                text, fresh, sealed, error);
     explicit_bzero(fresh, sizeof fresh);
     return result;
 }

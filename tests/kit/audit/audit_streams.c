@@ -67,9 +67,15 @@ static int cut_streams(struct wf_journals *base, const struct wf_journals_cut *c
     return 0;
 }
 
+static uint64_t read_mark(struct wf_journals *journals)
+{
+    return ((struct audit_streams *)(void *)journals)->mark;
+}
+
 void audit_copier_open(struct audit_copier *copier)
 {
-    static const struct wf_journals_ops ops = {.read = read_streams, .cut = cut_streams};
+    static const struct wf_journals_ops ops = {
+        .read = read_streams, .cut = cut_streams, .mark = read_mark};
     struct wf_error error = {0};
     memset(copier, 0, sizeof *copier);
     copier->streams.base.ops = &ops;

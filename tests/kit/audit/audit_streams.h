@@ -14,6 +14,7 @@ struct audit_streams {
     bool is_gone[AUDIT_STREAMS_ENTRIES];
     size_t count;
     uint64_t rounds, asks; /* asked so far */
+    uint64_t mark;         /* of wf_journals_mark; only the test moves it */
     bool is_away;          /* the next reading fails half way */
     uint64_t late;         /* so many lengths tell one more than was there when it was read */
 };

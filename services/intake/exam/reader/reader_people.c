@@ -11,6 +11,8 @@
 #include "reader_roll.h"
 #include "reader_staff.h"
 #include "wf_category_names.h"
+#include "wf_config.h"
+#include "wf_current.h"
 #include "wf_json.h"
 #include "wf_people.h"
 
@@ -220,8 +222,12 @@ wf_time reader_people_turn(struct intake *intake, wf_time now)
     if (!wf_worker_is_busy(
             intake->worker)) /* no page waits for the first reading, and erased names go */
         (void)reader_roll(intake, &(struct wf_error){0});
-    if (!wf_worker_is_busy(intake->worker))
-        (void)look(intake, rows, &(struct wf_error){0});
+    uint64_t mark = wf_current_mark(intake->worker);
+    bool is_current = mark == intake->desk_look_mark &&
+                      wf_config_instances(wf_worker_config(intake->worker), WF_INTAKE) == 1;
+    if (!is_current && !wf_worker_is_busy(intake->worker) &&
+        look(intake, rows, &(struct wf_error){0}) == 0)
+        intake->desk_look_mark = mark;
     return intake->desk_look_at;
 }
 

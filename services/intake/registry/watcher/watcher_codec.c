@@ -83,7 +83,7 @@ int watcher_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
     WF_ASSERT(asked); /* it was validated */
     struct wf_bytes email = wf_bytes_of(asked->email);
     int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, meta->self.id,
-                                "email", email, fresh, &sealed, error);
+                                NULL, "email", email, fresh, &sealed, error);
     asked->email = (char *)"";
     asked->sealed = (ProtobufCBinaryData){.len = sealed.length, .data = sealed.data};
     wf_pack(&asked->base, kept);

@@ -134,7 +134,7 @@ static int seal_text(struct intake *intake, const char *id, const char *what, co
     if (!text[0])
         return 0;
     clock->entropy(clock, fresh, sizeof fresh);
-    int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, id, what,
+    int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, id, NULL, what,
                                 wf_bytes_of(text), fresh, sealed, error);
     explicit_bzero(fresh, sizeof fresh);
     return result;

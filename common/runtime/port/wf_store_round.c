@@ -1,0 +1,202 @@
+/* A round stands in for four of the adapter's functions, and gives them back at its end. */
+#include "wf_store_round.h"
+
+#include <glib.h>
+#include <string.h>
+
+struct round {
+    struct wf_store_ops ops; /* first, so that the store's pointer to them leads here */
+    const struct wf_store_ops *adapter;
+    GHashTable *keys;  /* a set of struct wf_secret_read; an empty value means that there is none */
+    GArray *unwritten; /* struct wf_secret_read, whose memory belongs to `keys` */
+    GHashTable *marks; /* name -> a count for each partition */
+    bool has_room;     /* the store has taken a key that had to fit */
+    bool has_failed;
+    struct wf_error failure;
+};
+
+static struct round *round_of(const struct wf_store *store)
+{
+    return (struct round *)store->ops;
+}
+
+/* ---- what is known ---- */
+
+static guint hash_key(const void *key)
+{
+    return g_str_hash(((const struct wf_secret_read *)key)->name);
+}
+
+static gboolean is_same_key(const void *left, const void *right)
+{
+    const struct wf_secret_read *one = left, *other = right;
+    return one->partition == other->partition && strcmp(one->name, other->name) == 0;
+}
+
+static void free_key(void *data)
+{
+    struct wf_secret_read *key = data;
+    if (key->value.data)
+        explicit_bzero(key->value.data, key->value.length);
+    wf_buffer_fini(&key->value);
+    g_free((char *)key->name);
+    g_free(key);
+}
+
+/* Takes the value. */
+static void remember(struct round *round, struct wf_secret_read read)
+{
+    read.name = g_strdup(read.name);
+    (void)g_hash_table_add(round->keys, g_memdup2(&read, sizeof read));
+}
+
+static void copy_value(const struct wf_buffer *from, struct wf_buffer *to)
+{
+    wf_buffer_clear(to);
+    if (from->length)
+        wf_buffer_append(to, from->data, from->length);
+}
+
+static int read_unknown(struct wf_store *store, const struct wf_secret_read *reads, size_t count,
+                        struct wf_error *error)
+{
+    struct round *round = round_of(store);
+    struct wf_secret_read *unknown = g_new(struct wf_secret_read, count);
+    size_t wanted = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (!g_hash_table_contains(round->keys, &reads[i]))
+            unknown[wanted++] =
+                (struct wf_secret_read){.partition = reads[i].partition, .name = reads[i].name};
+    }
+    int status = wanted ? round->adapter->secrets(store, unknown, wanted, error) : 0;
+    for (size_t i = 0; i < wanted; i++) {
+        if (status)
+            wf_buffer_fini(&unknown[i].value);
+        else
+            remember(round, unknown[i]);
+    }
+    g_free(unknown);
+    return status;
+}
+
+/* A failure lasts until the round ends, because texts were already sealed with these keys. */
+static int write_new(struct wf_store *store, struct wf_error *error)
+{
+    struct round *round = round_of(store);
+    if (!round->has_failed && round->unwritten->len)
+        round->has_failed =
+            round->adapter->add_secrets(store, (void *)round->unwritten->data,
+                                        round->unwritten->len, &round->failure) != 0;
+    g_array_set_size(round->unwritten, 0);
+    return round->has_failed ? wf_fail(error, round->failure.code, "%s", round->failure.text) : 0;
+}
+
+/* ---- in place of the adapter's ---- */
+
+static int round_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
+                         struct wf_error *error)
+{
+    if (read_unknown(store, reads, count, error))
+        return -1;
+    for (size_t i = 0; i < count; i++) {
+        const struct wf_secret_read *key = g_hash_table_lookup(round_of(store)->keys, &reads[i]);
+        copy_value(&key->value, &reads[i].value);
+    }
+    return 0;
+}
+
+/* A key waits only if its place is known to be free.  The first that has to fit is written at once, so that a full store
+ * refuses its event alone, and not the whole batch. */
+static int round_secret(struct wf_store *store, unsigned partition, const char *name,
+                        struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
+                        struct wf_error *error)
+{
+    struct round *round = round_of(store);
+    struct wf_secret_read wanted = {.partition = partition, .name = name};
+    struct wf_secret_read *key = g_hash_table_lookup(round->keys, &wanted);
+    if (key && !key->value.length && fresh.length && (round->has_room || !must_fit)) {
+        wf_buffer_append(&key->value, fresh.data, fresh.length);
+        g_array_append_val(round->unwritten, *key);
+    }
+    if (key && key->value.length) {
+        copy_value(&key->value, value);
+        return 0;
+    }
+    if (round->adapter->secret(store, partition, name, fresh, must_fit, value, error))
+        return -1;
+    round->has_room |= must_fit && fresh.length;
+    copy_value(value, &wanted.value);
+    remember(round, wanted);
+    return 0;
+}
+
+/* The mark of an erasure has to be on disk before its key goes. */
+static int round_forget(struct wf_store *store, unsigned partition, const char *name,
+                        struct wf_error *error)
+{
+    struct round *round = round_of(store);
+    if (write_new(store, error))
+        return -1;
+    (void)g_hash_table_remove(round->keys,
+                              &(struct wf_secret_read){.partition = partition, .name = name});
+    return round->adapter->forget(store, partition, name, error);
+}
+
+static int round_counts(struct wf_store *store, const char *name, uint64_t *counts,
+                        struct wf_error *error)
+{
+    struct round *round = round_of(store);
+    const uint64_t *known = g_hash_table_lookup(round->marks, name);
+    size_t size = WF_PARTITIONS * sizeof *counts;
+    if (known) {
+        memcpy(counts, known, size);
+        return 0;
+    }
+    if (round->adapter->counts(store, name, counts, error))
+        return -1;
+    (void)g_hash_table_insert(round->marks, g_strdup(name), g_memdup2(counts, size));
+    return 0;
+}
+
+/* ---- life ---- */
+
+static bool is_in_round(const struct wf_store *store)
+{
+    return store->ops->secret == round_secret;
+}
+
+void wf_store_begin_round(struct wf_store *store)
+{
+    WF_ASSERT(!is_in_round(store));
+    struct round *round = g_new(struct round, 1);
+    *round =
+        (struct round){.ops = *store->ops,
+                       .adapter = store->ops,
+                       .keys = g_hash_table_new_full(hash_key, is_same_key, free_key, NULL),
+                       .unwritten = g_array_new(FALSE, FALSE, sizeof(struct wf_secret_read)),
+                       .marks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free)};
+    round->ops.secret = round_secret;
+    round->ops.secrets = round_secrets;
+    round->ops.forget = round_forget;
+    round->ops.counts = round_counts;
+    store->ops = &round->ops;
+}
+
+int wf_store_foresee(struct wf_store *store, const struct wf_secret_read *reads, size_t count,
+                     struct wf_error *error)
+{
+    return is_in_round(store) ? read_unknown(store, reads, count, error) : 0;
+}
+
+int wf_store_end_round(struct wf_store *store, struct wf_error *error)
+{
+    WF_ASSERT(is_in_round(store));
+    struct round *round = round_of(store);
+    int status = write_new(store, error);
+    store->ops = round->adapter;
+    g_array_unref(round->unwritten);
+    g_hash_table_destroy(round->keys);
+    g_hash_table_destroy(round->marks);
+    g_free(round);
+    return status;
+}
