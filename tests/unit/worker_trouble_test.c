@@ -160,6 +160,22 @@ static int seal_with_new_key(void *service, const struct wf_event_meta *meta,
     return status;
 }
 
+/* Intake then knows only fees, and makes a key for them. */
+static void restart_with(const struct wf_machine *machine)
+{
+    static struct wf_handler handler;
+    static struct wf_domain domain;
+    handler = *toy_handler(wf_message_row(WF_MESSAGE_FEE_PAID)->type);
+    handler.machine = machine;
+    handler.seal = seal_with_new_key;
+    domain = toy_intake;
+    domain.handlers = &handler;
+    domain.handler_count = 1;
+    toy_world_kill(intake);
+    intake->domain = &domain;
+    toy_world_start(&world, intake);
+}
+
 static void take_reply(void *reply, const struct wf_outcome *outcome)
 {
     *(enum wf_reply *)reply = outcome->reply;
@@ -193,16 +209,8 @@ static enum wf_reply try_to_pay(struct toy_program *asker, int64_t amount)
 
 START_TEST(a_dry_run_is_judged_and_leaves_neither_state_nor_key)
 {
-    static struct wf_handler handler;
-    static struct wf_domain domain, gateway;
-    handler = *toy_handler(wf_message_row(WF_MESSAGE_FEE_PAID)->type);
-    handler.seal = seal_with_new_key;
-    domain = toy_intake;
-    domain.handlers = &handler;
-    domain.handler_count = 1;
-    toy_world_kill(intake);
-    intake->domain = &domain;
-    toy_world_start(&world, intake);
+    static struct wf_domain gateway;
+    restart_with(toy_machine("application"));
     gateway = toy_asker;
     gateway.service = WF_GATEWAY;
     struct toy_program *asker = toy_world_add(&world, &gateway, NULL, 0);
@@ -212,6 +220,30 @@ START_TEST(a_dry_run_is_judged_and_leaves_neither_state_nor_key)
     ck_assert_uint_eq(mem_store_secrets(intake->store, "person:"), 0);
     ck_assert_int_eq(toy_pay_now(&world, intake, "MA-1", "second", 100), WF_REPLY_OK);
     ck_assert_uint_eq(mem_store_secrets(intake->store, "person:"), 1);
+}
+END_TEST
+
+static wf_time first_deadline;
+
+static wf_time same_deadline(const void *policy, const void *state)
+{
+    (void)policy;
+    (void)state;
+    return first_deadline;
+}
+
+START_TEST(a_deadline_that_leads_to_itself_slows_to_once_a_minute)
+{
+    static struct wf_machine machine;
+    machine = *toy_machine("application");
+    machine.next_deadline = same_deadline;
+    first_deadline = application().due;
+    restart_with(&machine);
+    toy_world_turn(&world, WF_HOUR);
+    pass(10 * WF_SECOND);
+    ck_assert_uint_eq(application().ticked, 101);
+    pass(WF_MINUTE);
+    ck_assert_uint_eq(application().ticked, 102);
 }
 END_TEST
 
@@ -246,6 +278,7 @@ int main(void)
     tcase_add_test(tests, a_dead_letter_says_who_sent_what_to_whom);
     tcase_add_loop_test(tests, a_signal_asks_for_a_stop_or_a_reload_and_only_once, 0, 3);
     tcase_add_test(tests, a_dry_run_is_judged_and_leaves_neither_state_nor_key);
+    tcase_add_test(tests, a_deadline_that_leads_to_itself_slows_to_once_a_minute);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
