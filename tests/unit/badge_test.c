@@ -288,6 +288,7 @@ START_TEST(an_answer_is_kept_for_half_a_minute)
     gateway_kept_put(&kept, "a", "text", 1000);
     ck_assert_str_eq(gateway_kept_find(&kept, "a", 30999), "text");
     ck_assert_ptr_null(gateway_kept_find(&kept, "a", 31000));
+    ck_assert_ptr_null(gateway_kept_find(&kept, "a", 999));
     gateway_kept_fini(&kept);
 }
 END_TEST

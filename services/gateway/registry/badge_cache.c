@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+/* By the clock that dates the documents, so none outlasts a jump of it in either direction. */
 static const wf_time kept_for = 30 * WF_SECOND;
 
 static unsigned row_of(const char *place)
@@ -15,6 +16,7 @@ const char *gateway_kept_find(const struct gateway_kept *kept, const char *place
 {
     unsigned row = row_of(place);
     bool is_here = kept->rows[row].text && kept->rows[row].until > now &&
+                   kept->rows[row].until <= now + kept_for &&
                    strcmp(kept->rows[row].place, place) == 0;
     return is_here ? kept->rows[row].text : NULL;
 }

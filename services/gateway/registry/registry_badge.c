@@ -31,7 +31,7 @@ static void send_document(struct page *page, const char *type, const char *text)
 static const char *ask(struct page *page, const char *place, struct page_call call)
 {
     struct gateway *gateway = page->gateway;
-    const char *kept = gateway_kept_find(&gateway->badges, place, gateway->monotonic);
+    const char *kept = gateway_kept_find(&gateway->badges, place, page->web.now);
     if (kept)
         return kept;
     if (!registry_may_ask(page)) {
@@ -43,7 +43,7 @@ static const char *ask(struct page *page, const char *place, struct page_call ca
     const Endorse__V1__BadgeText *signed_text =
         page_unpack(answer, &endorse__v1__badge_text__descriptor);
     if (signed_text)
-        gateway_kept_put(&gateway->badges, place, signed_text->text, gateway->monotonic);
+        gateway_kept_put(&gateway->badges, place, signed_text->text, page->web.now);
     else if (answer->reply == WF_REPLY_BUSY)
         (void)api_busy(page, 503, answer->retry_after_ms, TEXT_SIGNER_BUSY);
     return signed_text ? signed_text->text : NULL;
