@@ -9,6 +9,7 @@
 #include "mail_probe.h"
 #include "mail_relay.h"
 #include "news_facts.h"
+#include "record.h"
 #include "wf_clock.h"
 #include "wf_config.h"
 #include "wf_log.h"
@@ -258,6 +259,34 @@ static int open_words(struct courier *courier, const struct effect_mail *mail,
     return result;
 }
 
+/* An application keeps its applicant's ID through a join, but the registry has the record that continues. */
+static int read_joined(struct courier *courier, const struct effect_mail *mail,
+                       struct wf_person_card *joined, struct wf_error *error)
+{
+    /* This is `joined` of person_codec.c.  A stored member keeps its number. */
+    static const struct record_member head[] = {RECORD(9, TEXT, wf_person_card, id)};
+    enum { JOINS_IN_A_ROW = 16 };
+    bool names_entry = false;
+    for (int32_t i = 0; i < mail->argument_count; i++)
+        names_entry |= strcmp(mail->arguments[i].name, "designation") == 0;
+    if (!names_entry || strcmp(mail->asker.kind, "application") != 0)
+        return 0;
+    int result = 0;
+    for (int hop = 0; !result && hop < JOINS_IN_A_ROW; hop++) {
+        struct wf_person_card next = {0};
+        struct wf_load load = {.kind = "person", .id = hop ? joined->id : mail->to_person};
+        result = wf_store_load(courier->people, &load, 1, error);
+        const struct wf_field *field = result ? NULL : wf_fields_find(&load.fields, "head");
+        if (field)
+            result = record_read(RECORD_TABLE(head), field->value, &next, error);
+        wf_fields_fini(&load.fields);
+        if (!next.id[0])
+            break;
+        *joined = next;
+    }
+    return result;
+}
+
 /* False if it cannot be written; that is then already reported. */
 static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
                          struct wf_buffer *message)
@@ -265,8 +294,11 @@ static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
     const struct effect *effect = letter.effect;
     struct wf_error error = {0};
     struct wf_buffer words = {0};
+    struct wf_person_card joined = {0};
     letter.look = mail_look_of(desk->courier, &effect->mail, &error);
-    bool is_read = letter.look && !open_words(desk->courier, &effect->mail, &words, &error);
+    bool is_read = letter.look && !open_words(desk->courier, &effect->mail, &words, &error) &&
+                   !read_joined(desk->courier, &effect->mail, &joined, &error);
+    letter.joined = joined.id[0] ? joined.id : NULL;
     letter.words = wf_buffer_string(&words);
     bool is_written = is_read && mail_letter_write(desk->courier, &letter, message);
     wf_buffer_fini(&words);

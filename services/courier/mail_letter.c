@@ -136,7 +136,8 @@ static void write_public_links(const struct courier *courier, const struct mail_
     if (dash && letter->name[0] && !letter->is_preview) {
         char handle[WF_HANDLE_TEXT];
         g_autofree char *category = g_strndup(designation, (size_t)(dash - designation));
-        wf_people_handle(courier->person_key, mail->association, mail->to_person,
+        wf_people_handle(courier->person_key, mail->association,
+                         letter->joined ? letter->joined : mail->to_person,
                          wf_category_find(category), wf_age_line_find(dash + 1), handle);
         write_entry_link(courier, mail, handle, &out[VALUE_REGISTRY_LINK]);
     } else {

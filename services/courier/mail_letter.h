@@ -11,6 +11,7 @@ struct mail_letter {
     const struct effect *effect;
     const char *address;
     const char *name, *about_name; /* "" if unknown */
+    const char *joined;            /* the record that continues the recipient's, or NULL */
     const struct mail_look *look;
     const char *words; /* the argument "sealed-words", opened; or NULL */
     bool is_preview;   /* personal links are stand-ins */

@@ -81,7 +81,7 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
     else
         courier.templates = shipped;
     struct mail_look look;
-    struct mail_letter letter = {"e",   effect, "a@mail.example", recipient, "", &look, NULL,
+    struct mail_letter letter = {"e",   effect, "a@mail.example", recipient, "", NULL, &look, NULL,
                                  false, {0}};
     mail_look_standard(&courier, &effect->mail, &look);
     look.branding.has_own_pages = has_own_pages;
