@@ -21,7 +21,7 @@ import mailbox_reader
 MAILS = os.path.join(ROOT, "deploy", "mail")
 
 
-def _subjects():
+def subjects():
     """Template -> what its subject looks like, the most exact first: several may fit one letter."""
     found = []
     for name in glob.glob("*.txt", root_dir=MAILS):
@@ -42,7 +42,7 @@ class Association:
         system.add_portal(portal, name, *others)
         self.door = HttpPortal(system, portal)
         self.numbers = itertools.count(1)
-        self.subjects, self.read = _subjects(), {}
+        self.subjects, self.read = subjects(), {}
         self.on = self.today()
 
     # ---- days ----

@@ -97,7 +97,7 @@ class System:
         self.keep = state is not None
         self.port = free_ports()
         self.options = options
-        self.environment = dict(os.environ, ENDORSE_BUILD=BUILD, **(environment or {}))
+        self.environment = dict(os.environ, ENDORSE_BUILD=BUILD) | (environment or {})
         if path_first:
             self.environment["PATH"] = path_first + ":" + self.environment["PATH"]
         self.settings = settings

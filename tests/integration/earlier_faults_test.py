@@ -1,0 +1,75 @@
+#!/usr/bin/python3
+"""Puts faults that the product once had back into a copy of their program, one at a time.  The checks of the random years
+must notice each.  To be quick, this plays only the scene that leads to the fault, also once without any fault."""
+import collections
+import contextlib
+import io
+import json
+import os
+import pathlib
+import shlex
+import subprocess
+import sys
+import tempfile
+
+from random_years.plan import rehearsal
+from random_years.run import play
+from system import BUILD, ROOT
+
+Fault = collections.namedtuple("Fault", "what check scene months file right wrong")
+FAULTS = [
+    Fault("a credential names another category than the registry", "credentials", "imported", 1, "intake/registry/badge/badge_answers.c",
+          "wf_category_title(wf_policy_edition(association, standing->since),\n" + 35 * " " + "standing->category, standing->age_line)",
+          "wf_policy_edition(association, standing->since)->categories[standing->category].label"),
+    Fault("no one is told of a review without a due date", "waits", "silent-reviewer", 4, "intake/read/read_brief.c",
+          "SLOW_REVIEW_DAYS = 90", "SLOW_REVIEW_DAYS = 9000"),
+    Fault("a refused transfer gives the person away", "words", "moves-in-vain", 1, "intake/person/person_check.c",
+          "found.awaits_renewal = true", "found.awaits_renewal = false"),
+    Fault("the reason for undoing an import outlives an erasure", "words", "erased-after-undo", 1, "intake/staff/log/staff_log_reason.c",
+          "if (about.person[0] || about.application[0] || line->n_people)", "if ((about.person[0] || about.application[0]) && !line->n_people)"),
+    Fault("an Undo leaves what was imported under a sanction", "undo", "listed-under-sanction", 1, "renewal/standing_import_core.c",
+          "one->status == one->imported_into &&", "false &&"),
+    Fault("after a join, a letter links to no entry", "links", "joined-while-applying", 1, "courier/mail_desk.c",
+          "joined.id[0] ? joined.id : NULL", "NULL")]
+
+
+def build_with(fault, folder):
+    """The changed file is linked before the libraries, so it takes the place of the right one."""
+    source, program = pathlib.Path(ROOT, "services", fault.file), "endorse-" + fault.file.split("/")[0]
+    assert source.read_text().count(fault.right) == 1, f"{fault.file} has changed. Write this fault anew: {fault.what}"
+    (folder / "wrong.c").write_text(source.read_text().replace(fault.right, fault.wrong))
+    subprocess.run(["cp", "-r", pathlib.Path(BUILD, "bin"), folder], check=True)
+    commands = json.loads(pathlib.Path(BUILD, "compile_commands.json").read_text())
+    words = shlex.split(next(each["command"] for each in commands if each["file"] == str(source)))
+    subprocess.run([*words[:words.index("-o")], "-w", "-I", source.parent, "-o", folder / "wrong.o", "-c", folder / "wrong.c"], cwd=BUILD, check=True)
+    link = subprocess.check_output(["ninja", "-t", "commands", "-s", f"bin/{program}"], cwd=BUILD, text=True)
+    assert f"-o bin/{program}" in link, link
+    subprocess.run(link.replace(f"-o bin/{program}", f"{folder}/wrong.o -o {folder}/bin/{program}"), shell=True, cwd=BUILD, check=True)
+
+
+def complaint_about(fault):
+    with tempfile.TemporaryDirectory() as folder, contextlib.redirect_stdout(io.StringIO()):
+        os.chmod(folder, 0o755)
+        os.mkdir(f"{folder}/state")
+        build_with(fault, pathlib.Path(folder))
+        try:
+            play(rehearsal([fault.scene], fault.months), "earlier-fault", state=f"{folder}/state",
+                 environment={"ENDORSE_BUILD": folder, "ENDORSE_BUILT": f"{folder}/bin"})
+        except AssertionError as error:
+            return str(error).splitlines()[0]
+    return "nothing"
+
+
+def main():
+    faults = [fault for fault in FAULTS if fault.scene in sys.argv or len(sys.argv) == 1]
+    missed = []
+    for fault in faults:
+        complaint = complaint_about(fault)
+        print(f"{fault.what}\n    {complaint[:200]}", flush=True)
+        missed += [fault.what] * (not complaint.startswith(fault.check + ":"))
+    play(rehearsal([fault.scene for fault in faults], max(fault.months for fault in faults)), "no-fault")
+    assert not missed, f"not noticed: {missed}"
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,1 @@
+"""Two associations live random years on the real programs.  tests/README.md says how to run and replay them."""

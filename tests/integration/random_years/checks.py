@@ -1,0 +1,258 @@
+"""What must hold whatever happened.  No check knows the rules: each compares what the product says in one place with what
+it says in another.  A failure begins with the name of its check."""
+import base64
+import collections
+import contextlib
+import csv
+import gzip
+import html
+import io
+import json
+import re
+import urllib.parse
+
+from portals import fetch
+from system import PATIENCE, wait_until
+
+from .plan import ASSOCIATIONS, home_of, other_than, people_in
+
+CATCH_UP = 4  # seconds for the registry and the lists to follow a change
+QUIET_DAYS = 91  # for which someone whose turn it is may take their time, before staff must hear of it
+SAYS_LISTED = {"application-endorsed", "renewal-accepted", "renewal-opened", "renewal-reminder", "renewal-overdue",
+               "standing-reinstated", "standing-restored"}
+SAYS_UNLISTED = {"standing-lapsed", "standing-ended", "standing-inactive", "standing-emeritus", "renewal-late", "sanction-lifted",
+                 "sanction-in-force", "sanction-recorded", "sanction-withdrawn", "reinstatement-withdrawn"}
+# For a wait without a deadline, the letters that tell the applicant that it is their turn.
+TELLS_OF = {"submission": {"application-registered"}, "information": {"application-more-information", "application-deferred"},
+            "exam-scheduling": {"application-exam-eligible"}, "exam-retake": {"exam-feedback"},
+            "sanction": {"application-paused", "application-held"}}
+LISTS = ("/today", "/people", "/renewals", "/import", "/undelivered", "/record.csv", "/applications?format=csv&stage=any",
+         "/lists/endorsed?format=csv", "/lists/lapsed?format=csv", "/lists/labels?format=csv")
+
+
+def hold(name, faults_of, *arguments):
+    faults = []
+
+    def is_right():
+        try:
+            faults[:] = faults_of(*arguments)
+        except AssertionError as error:
+            faults[:] = [str(error)]
+        return not faults
+
+    with contextlib.suppress(AssertionError):
+        wait_until(name, is_right, CATCH_UP, pause=0.2)
+    assert not faults, "\n".join(f"{name}: {fault}" for fault in faults)
+
+
+# ---- a record before and after ----
+
+def flat(value, path=""):
+    if not isinstance(value, (dict, list)):
+        return {path: value}
+    members = value.items() if isinstance(value, dict) else enumerate(value)
+    return {key: leaf for name, member in members for key, leaf in flat(member, f"{path}/{name}").items()}
+
+
+def record(world, person):
+    """All that their portal can read of them."""
+    world.settle()
+    paths = {"person": f"people/{person}", "hours": f"people/{person}/hours", "application": f"applications/A-{person}"}
+    return flat({name: world.portals[home_of(person)].get(f"/v1/{path}").json for name, path in paths.items()})
+
+
+def same(what, before, after):
+    changes = [f"{key}: {before.get(key)} -> {after.get(key)}" for key in sorted(before | after) if before.get(key) != after.get(key)]
+    assert not changes, f"{what} changed " + "; ".join(changes[:12])
+
+
+def restored(before, after, answer):
+    def kept(values):
+        return {key: value for key, value in values.items() if not re.search("/waiting/since|/text$", key)}
+    same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
+
+
+# ---- letters ----
+
+def owner_of(letter):
+    return next(iter(people_in(letter.to) - {"M0", "V0"}), None)
+
+
+def untrue_letters(world, letters):
+    """Several may come while the clock moves, and only the last is of today."""
+    last = {owner_of(letter): letter for letter in letters if letter.template in SAYS_LISTED | SAYS_UNLISTED}
+    entries = [entry for association in ASSOCIATIONS for entry in world.registry(association)] if last else []
+    for person, letter in last.items():
+        about = letter.text.partition("You are still endorsed")[0]
+        listed = [entry for entry in entries if person in people_in(entry["name"]) and entry["label"] in about]
+        if bool(listed) != (letter.template in SAYS_LISTED) and record(world, person).get("/person/state") == "known":
+            yield f"the registry has {listed or 'no entry'} for {letter}"
+
+
+def dead_links(world, letters):
+    """A newer letter may end the links of an older one.  Only links to this installation are opened."""
+    for letter in {letter.to: letter for letter in letters}.values():
+        for link in re.findall(r"https?://\S+[^\s.,)]", letter.text):
+            url = urllib.parse.urlsplit(link)
+            if url.hostname not in ("127.0.0.1", "localhost") or url.port not in range(world.system.port, world.system.port + 4):
+                yield f"{link} leads away, in {letter}"
+            elif letter.on == world.on and "/enter" not in link and (answer := fetch(link, timeout=PATIENCE)).status != 200:
+                yield f"{link} answers {answer.status}, in {letter}"
+
+
+def misdirected_letters(world, letters):
+    for letter in letters:
+        named = people_in(letter.to + letter.text)
+        homes = {home_of(person) for person in named - world.moved} | {
+            name for name in ASSOCIATIONS if letter.to.endswith(f"@{name.lower()}.example")}
+        if len(homes) > 1 or named & world.erased or (named and letter.template.startswith("exam-reader")):
+            yield f"{sorted(named)} in {letter}"
+
+
+def new_letters(world):
+    world.settle()
+    letters, world.mail_checked = world.mail[world.mail_checked:], len(world.mail)
+    hold("letters", untrue_letters, world, letters)
+    hold("links", dead_links, world, letters)
+    hold("words", misdirected_letters, world, letters)
+
+
+# ---- all places agree ----
+
+def rows_of(world, association, path):
+    return list(csv.DictReader(io.StringIO(world.page(association, path))))
+
+
+def disagreements(world, association):
+    entries, rows = world.registry(association), rows_of(world, association, "/lists/endorsed?format=csv")
+    public = sorted((entry["name"], entry["label"]) for entry in entries)
+    if public != (inside := sorted((row["Name"], row["Endorsement"]) for row in rows)):
+        yield f"the registry has {public}, the workspace {inside}"
+    read = sorted(person["id"] for person in world.portals[association].listed("people") for standing in person["standings"]
+                  if standing["status"] == "STANDING_ACTIVE" and standing["association"] == association and person["id"] not in world.moved)
+    # A portal lists only people whom it has told of, so not those who moved here.
+    if read != (inside := sorted(row["Person ID"] for row in rows if row["Person ID"] not in world.moved)):
+        yield f"the portal reads {read}, the workspace has {inside}"
+    due = {(row["Name"], row["Endorsement"]): (row["Renewed through"], row["Last day to renew"]) for row in rows}
+    for entry in entries:
+        if "renewalDue" in entry and entry["renewalDue"] not in (days := due.get((entry["name"], entry["label"]), ())):
+            yield f"the registry has {entry}, the workspace {days}"
+    waits = {row["File"]: row["Waits for"] for row in rows_of(world, association, "/applications?format=csv&stage=any")}
+    for case in world.portals[association].listed("applications"):
+        awaited, shown = case.get("waiting", {}).get("for"), waits.get(case["id"], "")
+        if awaited and (not shown or ("sanction" in shown and awaited != "sanction")):
+            yield f"the portal reads {case}, the workspace {shown!r}"
+    totals = re.search(r"All endorsements</th>(.*?)</tr>", world.page(association, f"/figures?year={world.on[:4]}"), re.DOTALL)
+    figures = [int(count) for count in re.findall(r'data-label="[^"]+">(?:<a[^>]*>)?(\d+)', totals[1])] if totals else [0] * 7
+    if not sum(figures[:4]) - sum(figures[4:6]) == figures[6] == len(entries):
+        yield f"the figures of {association} are {figures}, and the registry has {len(entries)}"
+
+
+def claims_of(world, url):
+    answer = fetch(world.system.http + urllib.parse.urlsplit(url).path, timeout=PATIENCE)
+    assert answer.status == 200, f"{url}: {answer}"
+    return json.loads(base64.urlsafe_b64decode(answer.body.split(b".")[1] + b"=="))
+
+
+def wrong_credentials(world):
+    """Each entry has a good credential, and last month's of an entry that is gone is revoked."""
+    entries = {entry["credential"]: entry for association in ASSOCIATIONS for entry in world.registry(association)}
+    for url, entry in entries.items():
+        claims = world.credentials[url] = claims_of(world, url)
+        # An import that is not released stays listed past its due date, at which its credential ends.
+        is_expired = claims["validUntil"][:10] <= world.on and "/release" not in world.page(url.split("/")[-3], "/import")
+        if is_expired or entry["name"] not in str(claims) or entry["label"] not in str(claims):
+            yield f"the credential of {entry} is valid until {claims['validUntil']}, for {claims['credentialSubject']}"
+    for url, claims in list(world.credentials.items()):
+        status = claims["credentialStatus"]
+        packed = claims_of(world, status["statusListCredential"])["credentialSubject"]["encodedList"]
+        byte, bit = divmod(int(status["statusListIndex"]), 8)
+        is_revoked = bool(gzip.decompress(base64.urlsafe_b64decode(packed[1:] + "=="))[byte] & 128 >> bit)
+        if is_revoked == (url in entries):
+            yield f"the credential of {people_in(str(claims))} is {'revoked' if is_revoked else 'not revoked'}"
+        elif is_revoked:
+            del world.credentials[url]
+
+
+# ---- waits ----
+
+def untold_waits(world, association):
+    portal, got = world.portals[association], collections.defaultdict(set)
+    for letter in world.mail:
+        got[owner_of(letter)].add(letter.template)
+    told = "".join(world.page(association, path, role) for path, role in (
+        ("/today", "coordinator"), ("/applications?waits=me", "coordinator"), ("/reviews", "reviewer")))
+    has_exam_work = any('class="what"' in world.page(association, "/today", role) for role in ("registrar", "chief-reader"))
+    has_exam_work |= any(letter.template.startswith("exam-reader") and letter.on >= world.days_ago(31) for letter in world.mail)
+    for case in portal.listed("applications"):
+        wait = case.get("waiting")
+        if not wait:
+            if case["state"] not in ("endorsed", "withdrawn", "expired"):
+                yield f"it is open and waits for nothing: {case}"
+        elif not (wait.get("until", "") >= world.on or wait["since"] > world.days_ago(QUIET_DAYS) and wait["for"] != "reviewer"
+                  or f'/{case["id"]}"' in told or ("until" not in wait and got[case["personId"]] & TELLS_OF.get(wait["for"], set()))
+                  or (wait["for"].startswith("exam") and has_exam_work)):
+            yield f"no deadline is ahead, and no one is told: {case}"
+    for row in rows_of(world, association, "/lists/endorsed?format=csv"):
+        if "" < row["Last day to renew"] < world.on and "/release" not in told and f'/{row["Person ID"]}"' not in told:
+            yield f"the last day has passed, and no one is told: {row}"
+
+
+# ---- nothing is lost or doubled ----
+
+def lost_or_doubled(world, association):
+    portal = world.portals[association]
+    listed = collections.Counter(event["id"] for event in portal.listed("events"))
+    recent = [event for sender, on, event in world.receipts if sender == association and on > world.days_ago(30)]
+    yield from (f"{event} is listed {listed[event['id']]} times" for event in recent if listed[event["id"]] != 1)
+    for subject, kind, entry in world.entries:
+        if home_of(subject.removeprefix("A-")) == association:
+            case = portal.get(f"/v1/{'people' if kind == 'activityId' else 'applications'}/{subject}")
+            read = portal.get(f"/v1/people/{subject}/hours") if kind == "activityId" else case
+            count = [row.get(kind) for row in read.json.get("hours", read.json.get("entries", []))].count(entry)
+            if count != 1 and case.json.get("state") not in ("erased", "joined") and "removedOn" not in case.json:
+                yield f"{subject} has the entry {entry} {count} times"
+
+
+def stuck_or_resent(world):
+    if "courier" not in world.killed:  # SMTP cannot tell whether a letter arrived just before a crash.
+        yield from (f"the letter {name} came {count} times" for name, count in collections.Counter(
+            letter.id for letter in world.mail).items() if count > 1)
+    yield from (f"status says: {row}" for name, row in world.system.conditions().items() if re.search("dead|damage", name))
+
+
+# ---- words ----
+
+def shown_at(world, association, people):
+    for path in *LISTS, *(path for person in people for path in (f"/people/{person}", f"/applications/A-{person}")):
+        yield path, world.page(association, path)
+    yield "/examinees", world.page(association, "/examinees", "registrar")
+    yield "the registry", str(world.registry(association))
+    for person in people:
+        for path in f"people/{person}/hours", f"applications/A-{person}/entries", f"outcomes?subject=person/{person}":
+            yield path, world.portals[association].get(f"/v1/{path}").body.decode()
+
+
+def stray_words(world, association, people):
+    for place, text in shown_at(world, association, people):
+        for person in people_in(html.unescape(text)):
+            if person in world.erased or (home_of(person) == other_than(association) and person not in world.moved):
+                yield f"{place} of {association} shows a word of {person}" + ", who is erased" * (person in world.erased)
+    for text in *world.desk_pages, world.page(association, "/papers", "chief-reader"):
+        yield from (f"a reader sees the name of {person}" for person in people_in(text))
+
+
+def step_month_ends(world, _):
+    new_letters(world)
+    erased = {person["id"] for portal in map(world.portals.get, ASSOCIATIONS) for person in portal.listed("people") if person["state"] == "erased"}
+    erased -= world.moved | world.erased  # Another association keeps the name of someone it shares.
+    world.erased |= erased
+    for association in ASSOCIATIONS:
+        hold("agreement", disagreements, world, association)
+        hold("waits", untold_waits, world, association)
+        hold("once", lost_or_doubled, world, association)
+        hold("words", stray_words, world, association, sorted(world.touched | erased))
+    hold("credentials", wrong_credentials, world)
+    hold("once", stuck_or_resent, world)
+    for notes in world.touched, world.desk_pages, world.entries:
+        notes.clear()

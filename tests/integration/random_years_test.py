@@ -1,0 +1,28 @@
+#!/usr/bin/python3
+"""Two associations live through one renewal season, with acts and mishaps from a seed.  With options, it plays any seed or
+a saved run."""
+import argparse
+
+from random_years.plan import plan
+from random_years.run import load, play
+
+SHORT_SEED, SHORT_MONTHS = 2, 4
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seed", type=int, help="play this seed as the long run does")
+    parser.add_argument("--replay", metavar="FILE", help="play the acts that a failure saved")
+    parser.add_argument("--verbose", action="store_true", help="print each act, its result, and its letters")
+    options = parser.parse_args()
+    if options.replay:
+        play(load(options.replay), "replay", options.verbose)
+    elif options.seed is not None:
+        play(plan(options.seed), f"seed-{options.seed}", options.verbose)
+    else:
+        opening = ("examined", "applies-alone", "same-id", "sanctioned", "joined-while-applying", "erased-after-undo")
+        play(plan(SHORT_SEED, SHORT_MONTHS, opening), "short", options.verbose)
+
+
+if __name__ == "__main__":
+    main()
