@@ -83,7 +83,7 @@ class Workshop:
         tests = []
         for row in json.loads(output("ctest", "--test-dir", self.build, "--show-only=json-v1"))["tests"]:
             said = {item["name"]: item["value"] for item in row["properties"]}
-            layer = said["LABELS"][0]
+            layer = said["LABELS"][-1]  # A C test also gets the label of a script with its name.
             # CTest names no command for a program that has not been built.
             command = row.get("command") or self.command_of(row["name"])
             tests.append(Test(row["name"], layer, command, said["WORKING_DIRECTORY"],
