@@ -66,9 +66,13 @@ def same(what, before, after):
     assert not changes, f"{what} changed " + "; ".join(changes[:12])
 
 
-def restored(before, after, answer):
+def restored(world, before, after, answer):
+    """After a mistake, the rules leave a person at least 30 days."""
+    fair = world.days_ago(-30)
+    lengthened = {key for key, value in after.items() if value == fair and (before.get(key) or "") < fair}
+
     def kept(values):
-        return {key: value for key, value in values.items() if not re.search("/waiting/since|/text$", key)}
+        return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$", key)}
     same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
 
 
@@ -135,7 +139,8 @@ def disagreements(world, association):
         yield f"the portal reads {read}, the workspace has {inside}"
     due = {(row["Name"], row["Endorsement"]): (row["Renewed through"], row["Last day to renew"]) for row in rows}
     for entry in entries:
-        if "renewalDue" in entry and entry["renewalDue"] not in (days := due.get((entry["name"], entry["label"]), ())):
+        days = due.get((entry["name"], entry["label"]), ("", ""))
+        if "renewalDue" in entry and not days[0] <= entry["renewalDue"] <= max(days):  # Extra time may end within the grace period.
             yield f"the registry has {entry}, the workspace {days}"
     waits = {row["File"]: row["Waits for"] for row in rows_of(world, association, "/applications?format=csv&stage=any")}
     for case in world.portals[association].listed("applications"):
