@@ -67,12 +67,12 @@ def same(what, before, after):
 
 
 def restored(world, before, after, answer):
-    """After a mistake, the rules leave a person at least 30 days."""
+    """After a mistake, the rules leave a person at least 30 days, and a reopened application asks its raters anew."""
     fair = world.days_ago(-30)
     lengthened = {key for key, value in after.items() if value == fair and (before.get(key) or "") < fair}
 
     def kept(values):
-        return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$", key)}
+        return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$|/application/(raters|notCounted)/", key)}
     same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
 
 
@@ -253,6 +253,7 @@ def step_month_ends(world, _):
     erased -= world.moved | world.erased  # Another association keeps the name of someone it shares.
     world.erased |= erased
     for association in ASSOCIATIONS:
+        world.staff("coordinator", association).get("/staff/account")  # The browser still holds the last form's message.
         hold("agreement", disagreements, world, association)
         hold("waits", untold_waits, world, association)
         hold("once", lost_or_doubled, world, association)

@@ -48,6 +48,15 @@ def send(world, act):
     return result
 
 
+def move_joined(world):
+    """Joined records are one person, so the words of all go along with a transfer."""
+    world.settle()
+    pairs = [{row["id"], row["joinedTo"]} for portal in world.portals.values() for row in portal.listed("people") if "joinedTo" in row]
+    for pair in pairs * len(pairs):  # Joins may form a chain.
+        if pair & world.moved:
+            world.moved |= pair
+
+
 class Player:
     def __init__(self, world):
         self.world, self.before_mistake = world, None
@@ -80,6 +89,8 @@ class Player:
         world.touched.add(act.person)
         if result.is_done:  # No act takes back an entry whose ID is UNIQUE.
             world.entries += [(act.places[0], kind, act.fields[kind]) for kind in ("entryId", "activityId") if act.fields.get(kind, "")[:1] == "U"]
+        if world.moved and result.is_done and re.search("transfer|join", act.what, re.IGNORECASE):
+            move_joined(world)
         if is_stranger:
             checks.same("strangers: the other association's portal", before, checks.record(world, act.person))
         if "!undo" in act.flags:
