@@ -73,9 +73,15 @@ def main():
         system.add_portal(PORTAL, "MassAIMH")
         token = system.token(PORTAL)
         taken = fill(system, token)
-        wait_until("status names it", lambda: "store-full" in system.conditions(), 15)
-        more = itertools.count(4 * 10**6)  # Redis gives back the buffers of idle clients, so the portal goes on sending.
-        detail = wait_until("how full", lambda: send(system, token, next(more)) and system.conditions().get("store-full", {}).get("detail"), 40)
+        more = itertools.count(4 * 10**6)
+
+        def condition_when_full():
+            """Redis gives back the buffers of its clients, over a MiB, so the portal goes on until it is refused again."""
+            assert any(send(system, token, number) == 503 for number in itertools.islice(more, 4000))
+            return system.conditions().get("store-full", {})
+
+        wait_until("status names it", condition_when_full, 15)
+        detail = wait_until("how full", lambda: condition_when_full().get("detail"), 40)
         assert f"of {MIB} MiB" in detail, dump(detail)
         assert system.doors.run("status") == 1
         system.wait_quiet()
