@@ -40,7 +40,7 @@ def check_bench_after_run(root):
 def run_on(root, os_release, has_apt=True):
     """deploy/run on a pretended system without dpkg, whose apt knows no package."""
     tools = pathlib.Path(tempfile.mkdtemp(dir=root))
-    for name in "bash env dirname realpath sed tr awk sort id mktemp tail tee rm uname cmake ninja".split():
+    for name in "bash env dirname realpath sed tr awk sort id mkdir mktemp tail tee rm uname cmake ninja".split():
         (tools / name).symlink_to(shutil.which(name, path=os.defpath))
     for name in ("apt-get", "sudo") if has_apt else ():
         (tools / name).symlink_to(shutil.which("false"))
