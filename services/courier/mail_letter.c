@@ -51,6 +51,18 @@ static struct door door_of(const struct courier *courier, uint8_t purpose)
     }
 }
 
+/* News that also goes to people without a role at its association leads to their own start page. */
+static bool leads_to_association(const struct effect_mail *mail)
+{
+    static const char *const to_outsiders[] = {"staff-first-coordinator", "staff-namesake-alone",
+                                               "staff-role-near-own-case", NULL};
+    if (strcmp(mail->association, STAFF_NETWORK) == 0 &&
+        strcmp(mail->template_name, "staff-role-given") == 0)
+        return false;
+    return mail->association[0] && strcmp(mail->association, STAFF_OPS) != 0 &&
+           !g_strv_contains(to_outsiders, mail->template_name);
+}
+
 static void write_secure_link(const struct courier *courier, const struct effect_mail *mail,
                               struct wf_buffer *out)
 {
@@ -60,7 +72,7 @@ static void write_secure_link(const struct courier *courier, const struct effect
     if (!mail->link_application[0])
         return;
     if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_STAFF && !link.request) {
-        bool has_place = mail->association[0] && strcmp(mail->association, STAFF_OPS) != 0;
+        bool has_place = leads_to_association(mail);
         /* It is news, which signs no one in.  Some people work for several associations. */
         wf_buffer_format(out, "%s/staff%s%s", door.url, has_place ? "/" : "",
                          has_place ? mail->association : "");
