@@ -68,7 +68,7 @@ bool apply_open_draft(struct page *page, struct visit *visit)
     if (!apply_open_file(page, visit))
         return false;
     if (!wf_flag_in(visit->model, "can_edit"))
-        apply_done(visit, "", TEXT_NO_DRAFT);
+        apply_done(visit, "", page->web.is_post ? TEXT_NO_DRAFT : NULL);
     return wf_flag_in(visit->model, "can_edit");
 }
 
