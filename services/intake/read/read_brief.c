@@ -184,6 +184,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     brief->is_removed = state->removed_on != 0;
     brief->tally = application_count_decisions(state);
     brief->is_return = state->registration.returning;
+    brief->is_transfer = state->registration.transfer_from[0];
     add_dates(brief, state);
     add_ends(brief, state);
     add_payments(brief, state);
@@ -250,8 +251,9 @@ int32_t read_ratings_needed(const struct read_asked *asked, const struct read_br
     if (asked->association->judged_by == WF_JUDGED_BY_REGISTRATION)
         on = brief->registered_on;
     const struct wf_edition *edition = wf_policy_edition(asked->association, on);
-    return brief->is_return ? edition->reinstate_ratings
-                            : edition->categories[brief->category].ratings;
+    if (brief->is_return)
+        return edition->reinstate_ratings;
+    return brief->is_transfer ? 0 : edition->categories[brief->category].ratings;
 }
 
 static bool needs_confirmation(const struct read_asked *asked, const struct read_brief *brief)

@@ -99,7 +99,7 @@ struct read_brief {
         decliners[APPLICATION_RATERS]; /* by request: the mark of who may have declined it, or 0 */
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
     bool is_answer_held; /* the request has not left, so `answer_by` is not known yet */
-    bool is_return;
+    bool is_return, is_transfer;
     wf_time ends[READ_ENDS], ended[READ_ENDS]; /* the next, and the last; 0: none */
     wf_date emerging_ended_on;
     struct read_payment {
