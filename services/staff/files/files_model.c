@@ -90,6 +90,7 @@ const char *files_stage_name(const json_t *row)
 const char *files_say_wait(struct page *page, const json_t *row)
 {
     return page_say(page, files_name("wait", wf_text_in(row, "wait")),
+                    {"coordinator", page->role == STAFF_AUDITOR ? TEXT_THE_COORDINATOR : TEXT_YOU},
                     {"person", wf_text_in(row, "awaited_name")},
                     {"date", wf_text_in(row, "due_day")});
 }
