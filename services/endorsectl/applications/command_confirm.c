@@ -3,6 +3,7 @@
 
 #include "endorse/v1/events.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 
 int ctl_confirm(struct ctl *ctl)
@@ -13,7 +14,10 @@ int ctl_confirm(struct ctl *ctl)
         return ctl_usage(ctl);
     if (ctl_send(ctl, WF_MESSAGE_CONFIRMATION_ORDERED,
                  ctl_address(WF_INTAKE, "application", ctl->words[0]), &message.base, &error))
-        return ctl_complain(&error);
+        return g_str_has_suffix(error.text, "(never-registered)")
+                   ? ctl_refuse(CTL_NO,
+                                "No application has this ID. See `endorsectl applications list`.")
+                   : ctl_complain(&error);
     if (ctl->json)
         ctl_json_new(json_pack("{s:s, s:b}", "application", ctl->words[0], "confirmed", 1));
     else
