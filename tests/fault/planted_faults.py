@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Plants one fault at a time in either implementation of an exam's result and runs the test that compares
-them (tests/property/exam_recheck_test.c): each must be noticed, and without a fault nothing may be.
+them (tests/property/exam_recheck_agrees_test.c): each must be noticed, and without a fault nothing may be.
 
     tests/fault/planted_faults.py [--list]
 """
@@ -13,7 +13,7 @@ import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAM = ROOT / "services" / "exam"
-COMPARED = ROOT / "tests" / "property" / "exam_recheck_test.c"
+COMPARED = ROOT / "tests" / "property" / "exam_recheck_agrees_test.c"
 FIRST, SECOND, EVENTS = "adjudicate_core.c", "recheck/recheck_rules.c", "recheck/recheck_events.c"
 
 # (what goes wrong, file, the right text, the wrong text); the right text stands there once.

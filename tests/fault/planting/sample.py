@@ -36,14 +36,20 @@ class Sample:
         path.with_suffix(".part").write_text(json.dumps(asdict(self)))
         path.with_suffix(".part").replace(path)
 
-    def add(self, test: str, verdict: Verdict | None) -> None:
-        """A test that runs again is not shown what it has noticed before, so that is kept."""
-        if before := self.verdicts.get(test):
-            verdict = Verdict(before.noticed + verdict.noticed, verdict.missed) if verdict else before
+    def add(self, test: str, verdict: Verdict | None, before: Verdict | None) -> None:
+        """A test that runs again is not shown what it has noticed `before`, so that is kept."""
+        if before and before.stage != "unproven":
+            is_proven = verdict and verdict.stage != "unproven"
+            verdict = verdict._replace(noticed=before.noticed + verdict.noticed) if verdict and is_proven else before
         self.verdicts[test] = verdict
 
+    def is_done(self, test: str) -> bool:
+        verdict = self.verdicts.get(test)
+        return verdict is not None and verdict.stage == "done"
+
     def survivors(self) -> list[int]:
-        noticed = {number for verdict in self.verdicts.values() if verdict for number in verdict.noticed}
+        noticed = {number for verdict in self.verdicts.values() if verdict and verdict.stage != "unproven"
+                   for number in verdict.noticed}
         return [number for number in range(len(self.faults)) if number not in noticed]
 
     def misses(self) -> Counter[int]:
@@ -59,11 +65,14 @@ class Sample:
             left = Counter(names[number] for number in survivors)
             yield ""
             yield from (f"{name:22}{count - left[name]:4} of {count}" for name, count in sorted(Counter(names).items()))
-        tried = Counter(test.split("/")[0] for test in self.verdicts)
+        tried = Counter(test.split("/")[0] for test in self.verdicts if self.is_done(test))
         yield "\nTests tried: " + ", ".join(f"{layer} {tried[layer]} of {count}"
                                            for layer, count in Counter(test.split("/")[0] for test in tests).items())
         if broken := [test for test, verdict in self.verdicts.items() if verdict is None]:
             yield "Not counted, because they do not pass without a fault: " + ", ".join(broken)
+        for test, verdict in self.verdicts.items():
+            if verdict and verdict.noticed and verdict.stage == "unproven":
+                yield f"Not counted until {test} has passed without them: faults {verdict.noticed}"
         if not self.is_fresh:
             yield "This sample is not fresh: tests were brought in after it was drawn."
         yield f"{len(self.faults) - len(survivors)} of {len(self.faults)} planted faults noticed ({self.options})"

@@ -1,6 +1,6 @@
 """Finds out in few runs which of many faults one test notices."""
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from typing import Literal, NamedTuple
 
 LONGEST = 1500.0  # seconds for a test without a fault
@@ -15,48 +15,50 @@ class Run(NamedTuple):
 class Verdict(NamedTuple):
     noticed: list[int]
     missed: list[int]
+    # "unproven": the test has yet to pass, so what it noticed does not count.
+    stage: Literal["unproven", "begun", "done"] = "done"
 
 
-def sift(run: Callable[[list[int], float], Run], faults: list[int], misses: Mapping[int, int],
-         limit: float) -> Verdict | None:
-    """Turns all faults on at once, and splits them only if the test fails.  `misses` says how many other tests have
-    missed each one, and `limit` is a guess in seconds.
+def sift(run: Callable[[list[int], float], Run], faults: list[int], misses: Mapping[int, int], limit: float,
+         withdrawn: Container[int] = ()) -> Iterator[Verdict | None]:
+    """Turns all faults on at once, and looks for the cause only if the test fails.  `misses` says how many other tests
+    have missed each one, `limit` is a guess in seconds, and `withdrawn` grows as other tests notice faults.
 
-    A fault is noticed if the test fails twice with it, at least once with it alone, and passes without it.  Returns
-    None for a test that fails without a fault."""
-    verdict = Verdict([], [])
+    A fault is noticed if the test fails twice with it, at least once with it alone, and passes without it.  Yields what
+    is known before each run and at the end, which is None for a test that fails without a fault."""
+    noticed: list[int] = []
+    missed: list[int] = []
+    suspects: list[int] = []
     failures: Counter[int] = Counter()
-    groups, has_passed = [faults], False
-    while groups:
-        group = groups.pop()
-        if not group and has_passed:
-            continue
+    width, has_passed = 1, False
+    while (faults := [number for number in faults if number not in withdrawn and number not in noticed]) or not has_passed:
+        yield Verdict(noticed[:], missed[:], "begun" if has_passed else "unproven")
+        suspects = [number for number in suspects if number in faults]
+        group = suspects[:width] if len(suspects) > width or len(suspects) == 1 else faults
+        # A broken test would blame each fault in turn, so it must soon show that it can pass.
+        if not has_passed and (len(noticed) > 3 or sum(misses.get(number, 0) > 5 for number in noticed) > 1):
+            group = []
         result = run(group, limit if group else LONGEST)
         if result.end == "passed":
-            limit = max(limit if has_passed else 0, 10 + 3 * result.seconds)
-            has_passed = True
-            verdict.missed.extend(result.reached)
+            limit, has_passed = max(limit if has_passed else 0, 10 + 3 * result.seconds), True
+            missed += [number for number in result.reached if number not in withdrawn]
+            faults, width = [number for number in faults if number not in group], 3 * width
+            continue
+        if any(number in withdrawn for number in result.reached):
+            suspects = []
             continue
         if result.end == "hung" and group and not has_passed:
             control = run([], LONGEST)  # The limit was only a guess.
-            if control.end != "passed":
-                return None
-            limit, has_passed = 10 + 3 * control.seconds, True
-            if result.seconds < 2 * control.seconds:
-                groups.append(group)
+            limit, has_passed = 10 + 3 * control.seconds, control.end == "passed"
+            if not has_passed:
+                result = control
+            elif result.seconds < 2 * control.seconds:
                 continue
         if not result.reached:
-            return None
+            yield None
+            return
         failures.update(result.reached)
-        suspects = sorted(result.reached, key=lambda number: misses.get(number, 0))
-        if len(group) > 1:
-            first = suspects[:max(1, len(suspects) // 2) if verdict.missed else 1]
-            groups += [[number for number in group if number not in first], first]
-        elif failures[group[0]] < 2:
-            groups.append(group)
-        else:
-            verdict.noticed.append(group[0])
-            # A broken test would blame each fault in turn, so it must soon show that it can pass.
-            if not groups or len(verdict.noticed) > 2 or misses.get(group[0], 0) > 5:
-                groups.append([])
-    return verdict
+        suspects, width = sorted(result.reached, key=lambda number: misses.get(number, 0)), 1
+        if len(group) == 1 and failures[group[0]] > 1:
+            noticed, suspects = noticed + group, []
+    yield Verdict(noticed, missed)

@@ -1,11 +1,13 @@
 """The private copy of the source: compiling in it, and running its tests."""
 import array
+import contextlib
 import json
 import os
 import re
 import shlex
 import shutil
 import subprocess
+import sys
 import threading
 import time
 from pathlib import Path
@@ -48,6 +50,8 @@ class Workshop:
         self.isolated = ["bash", str(HERE / "isolate.sh"), str(folder)]
         self.compilations: dict[str, str] = {}
         self.building = threading.Lock()
+        self.made: set[str] = set()
+        self.withdrawn: set[int] = set()
 
     def copy(self, part: str) -> None:
         """Brings this part of the working tree over.  Unchanged files keep their time, and so their objects."""
@@ -56,9 +60,16 @@ class Workshop:
             if old.is_file() and not (new.exists() and new.read_bytes() == old.read_bytes()):
                 new.parent.mkdir(parents=True, exist_ok=True)
                 shutil.copy(old, new)
+        for folder in ("common", "services", "tests") if part == "." else (part,):
+            for path in (self.source / folder).rglob("*"):
+                if path.is_file() and path.suffix != ".pyc" and not (ROOT / path.relative_to(self.source)).exists():
+                    path.unlink()
+        if not (USUAL_BUILD / "node/installed").exists():
+            print(f"plant: {USUAL_BUILD} lacks tools that some tests need; run deploy/test first", file=sys.stderr)
         for name in ("node", "tools"):
-            if (USUAL_BUILD / name).exists() and not (self.build / name).exists():
-                shutil.copytree(USUAL_BUILD / name, self.build / name, symlinks=True)
+            if (USUAL_BUILD / name).exists():
+                (self.build / name).mkdir(parents=True, exist_ok=True)
+                output("cp", "-auT", (USUAL_BUILD / name).resolve(), self.build / name)
         output("cmake", "-S", self.source, "-B", self.build, "-G", "Ninja", "-DCMAKE_SUPPRESS_REGENERATION=ON",
                "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG -Wno-format-truncation",
                "-DCMAKE_EXE_LINKER_FLAGS=" + ("-fuse-ld=mold" if shutil.which("mold") else ""))
@@ -68,8 +79,10 @@ class Workshop:
                              for row in json.loads((self.build / "compile_commands.json").read_text())}
 
     def make(self, *targets: str) -> None:
-        with self.building:
-            output("ninja", "-C", self.build, f"-j{self.jobs}", *targets)
+        if not self.made.issuperset(targets):
+            with self.building:
+                output("ninja", "-C", self.build, f"-j{self.jobs}", *targets)
+                self.made.update(targets)
 
     def compiles(self, file: str, text: str) -> bool:
         """Whether `text` would compile as this file, with the project's warnings as errors."""
@@ -83,7 +96,7 @@ class Workshop:
         tests = []
         for row in json.loads(output("ctest", "--test-dir", self.build, "--show-only=json-v1"))["tests"]:
             said = {item["name"]: item["value"] for item in row["properties"]}
-            layer = said["LABELS"][-1]  # A C test also gets the label of a script with its name.
+            layer = said["LABELS"][-1]
             # CTest names no command for a program that has not been built.
             command = row.get("command") or self.command_of(row["name"])
             tests.append(Test(row["name"], layer, command, said["WORKING_DIRECTORY"],
@@ -107,11 +120,20 @@ class Workshop:
         self.make(*SCRIPTS_NEED)
         return None
 
+    def withdraw(self, numbers: set[int]) -> None:
+        """Turns these faults off, also in the tests that are running.  All others may be tried again."""
+        self.withdrawn &= numbers
+        for number in numbers - self.withdrawn:
+            self.withdrawn.add(number)
+            for path in self.folder.glob("logs/*.board"):
+                with contextlib.suppress(FileNotFoundError), open(path, "r+b") as board:
+                    os.pwrite(board.fileno(), bytes(4), 4 * (1 + 2 * number))
+
     def run(self, test: Test, count: int, on: list[int], limit: float) -> Run:
         """Runs the test with these of the `count` faults on.  switch.h describes the board."""
         logs = self.folder / "logs"
         logs.mkdir(exist_ok=True)
-        name = f"{Path(test.command[0]).name}.{test.name}".removeprefix(test.name + ".")
+        name = test.name
         board = logs / f"{name}.board"
         board.write_bytes(array.array("I", [0, *(word for number in range(count) for word in (number in on, 0))]).tobytes())
         board.chmod(0o666)  # Some tests give each program its own user.
