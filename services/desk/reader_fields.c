@@ -63,7 +63,7 @@ int reader_read(const struct wf_fields *fields, void *state, struct wf_error *er
     const struct wf_field *head = wf_fields_find(fields, "head");
     int result = 0;
     if (!head)
-        return 0;
+        return record_read_headless(fields, error);
     if (record_is_words(fields, "head")) {
         result = record_read_words(format_1, sizeof format_1 / sizeof format_1[0], fields, &counted,
                                    error);

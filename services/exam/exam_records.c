@@ -1,5 +1,7 @@
 #include "exam_records.h"
 
+#include <string.h>
+
 /* ---- the rule pack, frozen with the paper (SPEC 5.5, E5) ---- */
 
 #define CRITERION(first, place)                                                                    \
@@ -60,6 +62,8 @@ static int read_field(const struct wf_fields *fields, const char *name, struct r
                       void *object, struct wf_error *error)
 {
     const struct wf_field *field = wf_fields_find(fields, name);
+    if (!field && strcmp(name, "head") == 0)
+        return record_read_headless(fields, error);
     return field ? record_read(table, field->value, object, error) : 0;
 }
 

@@ -82,7 +82,7 @@ int ratings_read(const struct wf_fields *fields, void *state, struct wf_error *e
     const struct wf_field *stored = wf_fields_find(fields, "head");
     int result = 0;
     if (!stored)
-        return 0; /* nothing was asked yet */
+        return record_read_headless(fields, error);
     if (record_is_words(fields, "head"))
         result =
             record_read_words(format_1, sizeof format_1 / sizeof format_1[0], fields, state, error);

@@ -356,7 +356,7 @@ int standing_read(const struct wf_fields *fields, void *state, struct wf_error *
         return 0;
     }
     if (field == NULL)
-        return 0;
+        return record_read_headless(fields, error);
     if (record_read(RECORD_TABLE(head), field->value, state, error) != 0)
         return -1;
     return record_read_collections(collections, COLLECTIONS, fields, state, error);

@@ -172,3 +172,12 @@ int record_read_collections(const struct record_collection *collections, size_t 
     wf_fields_fini(&items);
     return result;
 }
+
+int record_read_headless(const struct wf_fields *fields, struct wf_error *error)
+{
+    for (size_t i = 0; i < fields->count; i++) {
+        if (fields->rows[i].name.length == 0 || fields->rows[i].name.data[0] != '_')
+            return wf_fail(error, WF_BROKEN, "the record has fields but no head");
+    }
+    return 0;
+}
