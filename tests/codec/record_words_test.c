@@ -179,8 +179,8 @@ START_TEST(words_and_records_are_told_apart)
     struct wf_fields fields = {0};
     for (uint32_t number = 1; number < 40; number++) {
         const struct record_member each[] = {
-            {number, RECORD_INT, offsetof(struct state, phase), sizeof(int32_t), NULL, 0},
-            {number, RECORD_TEXT, offsetof(struct state, form), 8, NULL, 0}};
+            {number, RECORD_INT, offsetof(struct state, phase), sizeof(int32_t), NULL, 0, "phase"},
+            {number, RECORD_TEXT, offsetof(struct state, form), 8, NULL, 0, "form"}};
         struct state state = {.phase = -1, .form = "1 1 1"};
         for (int i = 0; i < 2; i++) {
             wf_fields_clear(&fields);

@@ -1,4 +1,4 @@
-/* links: case_table_kit wf_intake wf_intake_core wf_policy wf_record wf_port wf_base */
+/* links: intake_witness case_table_kit wf_intake wf_intake_core wf_policy wf_record wf_port wf_base */
 /* Plays account.cases, storing the state between two lines.
  *
  * An event is "grant|end ROLE PLACE [the actor's place, or self]", or a verb with a number: that of a link, a line,

@@ -1,4 +1,4 @@
-/* links: case_table_kit intake_kit wf_intake_core wf_policy wf_base */
+/* links: intake_witness case_table_kit intake_kit wf_intake_core wf_policy wf_base */
 /* application.cases and application_rules.cases, line by line: given | now | when | then.  Every cell of
  * application_cells.def must have a line of its own.  intake SPEC 2. */
 #include "application_script.h"
@@ -85,6 +85,7 @@ int main(void)
     tcase_add_test(tests, every_cell_has_a_case);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

@@ -1,4 +1,4 @@
-/* links: case_table_kit wf_intake_core wf_runtime_api */
+/* links: intake_witness case_table_kit wf_intake_core wf_runtime_api */
 /* Plays bulk.cases. */
 #include "bulk_core.h"
 #include "case_table.h"

@@ -1,4 +1,4 @@
-/* links: courier_cases wf_courier_core wf_base */
+/* links: courier_witness courier_cases wf_courier_core wf_base */
 /* services/courier/SPEC.md 2.1 to 2.7, case by case. */
 #include "courier_cases.h"
 #include "effect_core.h"
@@ -422,6 +422,7 @@ int main(void)
         cases, spec_5_3_a_letter_that_always_comes_back_ends_and_no_day_counts_twice, 0, 2);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

@@ -1,4 +1,4 @@
-/* links: courier_cases wf_courier_core wf_base */
+/* links: courier_witness courier_cases wf_courier_core wf_base */
 /* services/courier/SPEC.md 3.1, 3.3 and 3.5, case by case. */
 #include "courier_cases.h"
 #include "endpoint_core.h"

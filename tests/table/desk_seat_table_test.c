@@ -1,4 +1,4 @@
-/* links: cells_kit desk_core */
+/* links: desk_witness cells_kit desk_core */
 /* DESK 2.2 and 3, every cell: what happens to a seat and to a reader in that state. */
 #include "reader_core.h"
 #include "seat_core.h"

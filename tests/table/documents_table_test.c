@@ -1,4 +1,4 @@
-/* links: case_table_kit wf_intake_core wf_runtime_api */
+/* links: intake_witness case_table_kit wf_intake_core wf_runtime_api */
 /* Plays documents.cases. */
 #include "case_table.h"
 #include "documents_core.h"
@@ -98,6 +98,7 @@ int main(void)
     tcase_add_loop_test(cases, each_case_holds, 0, table.count);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

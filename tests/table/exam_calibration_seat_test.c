@@ -1,4 +1,4 @@
-/* links: wf_exam_service */
+/* links: exam_witness wf_exam_service */
 /* SPEC 6.9 of endorse-exam, the seat and the paper: a calibration is to its reader what every other seat is, and to the
  * result nothing. */
 #include "paper_core.h"

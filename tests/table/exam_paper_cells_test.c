@@ -1,4 +1,4 @@
-/* links: cells_kit wf_exam_service */
+/* links: exam_witness cells_kit wf_exam_service */
 /* SPEC 6.1 of endorse-exam, every cell: what happens to a paper in that state, and who is told. */
 #include "paper_core.h"
 

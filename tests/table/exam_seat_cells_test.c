@@ -1,4 +1,4 @@
-/* links: cells_kit wf_exam_service */
+/* links: exam_witness cells_kit wf_exam_service */
 /* SPEC 6.2 of endorse-exam, every cell: what happens to a seat in that state. */
 #include "seat_core.h"
 
@@ -186,7 +186,8 @@ START_TEST(a_reader_at_work_hears_that_the_seat_has_ended)
                                                 SEAT_EVENT_WITHDRAW, SEAT_EVENT_CLOSE};
     enum { NOTICE_CLOSED = 6 };
     static struct seat_event ending;
-    struct seat seat = {.state = SEAT_OPENED, .due_until = WF_DAY}, ended;
+    struct seat seat = {.state = SEAT_OPENED, .handle = "P1", .reader = "R1", .due_until = WF_DAY},
+                ended;
     struct seat_effects told = {0};
     ending.kind = ends[_i];
     if (_i == 4) {

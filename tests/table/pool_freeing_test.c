@@ -1,4 +1,4 @@
-/* links: wf_exam_service */
+/* links: exam_witness wf_exam_service */
 /* SPEC 6.3: what frees a paper that waits, and who is asked again. */
 #include "exam_service.h"
 

@@ -1,4 +1,4 @@
-/* links: case_table_kit standing_kit standing_core wf_policy wf_base */
+/* links: renewal_witness case_table_kit standing_kit standing_core wf_policy wf_base */
 /* standing.cases, line by line: given | when | now | then.  Every cell of standing_cells.def must have a line
  * of its own.  services/renewal/SPEC.md 2. */
 #include "case_table.h"
@@ -57,6 +57,7 @@ int main(void)
     tcase_add_test(tests, every_cell_has_a_case);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

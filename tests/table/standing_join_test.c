@@ -1,4 +1,4 @@
-/* links: standing_kit standing_core wf_policy wf_base */
+/* links: renewal_witness standing_kit standing_core wf_policy wf_base */
 /* Two standings of one person become one: nothing is lost, and nothing counts twice.  services/renewal/SPEC.md 2.18. */
 #include "standing_script.h"
 
@@ -294,6 +294,7 @@ int main(void)
     tcase_add_test(tests, a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

@@ -1,4 +1,4 @@
-/* links: case_table_kit standing_kit standing_core wf_policy wf_base */
+/* links: renewal_witness case_table_kit standing_kit standing_core wf_policy wf_base */
 /* The rules as of December 2026, and what takes back and decides, under the shipped policies. */
 #include "case_table.h"
 #include "standing_script.h"
@@ -131,6 +131,7 @@ int main(void)
     tcase_add_test(tests, no_hundredth_is_lost_or_doubled);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

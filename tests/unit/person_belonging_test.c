@@ -1,4 +1,4 @@
-/* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
+/* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
 /* Whose person it is, and who means them by their ID.  intake SPEC 3.2, 3.12, and 3.13. */
 #include "application_script.h"
 #include "person_belonging_core.h"

@@ -1,4 +1,4 @@
-/* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
+/* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
 /* Persons: who may say what, links and what goes out over them, standings.  intake SPEC 3. */
 #include "application_script.h"
 #include "links_core.h"
@@ -34,6 +34,8 @@ static struct person_event event_of(enum person_event_id kind, const char *actor
     struct person_event event = {.kind = kind};
     event.meta.self = wf_address_make(WF_INTAKE, "person", "p1");
     (void)snprintf(event.meta.actor, sizeof event.meta.actor, "%s", actor);
+    if (kind == PERSON_EVENT_SAID)
+        event.meta.from = wf_address_make(WF_INTAKE, "person", "p2");
     return event;
 }
 

@@ -1,4 +1,4 @@
-/* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base wf_import */
+/* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base wf_import */
 /* Who may erase a person where, what the other associations keep, and when the name goes.  intake SPEC 3.7. */
 #include "application_script.h"
 #include "person_belonging_core.h"

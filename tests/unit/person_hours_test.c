@@ -1,4 +1,4 @@
-/* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
+/* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
 /* Hours for renewals, providers, transfers and erasure on the person.  intake SPEC 3.4 to 3.7. */
 #include "application_script.h"
 #include "person_codec.h"

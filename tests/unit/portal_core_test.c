@@ -1,4 +1,4 @@
-/* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
+/* links: intake_witness intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
 /* Portals: every cell of their grid, keys that overlap while they change, numbers.  intake SPEC 5. */
 #include "application_script.h"
 #include "portal_codec.h"

@@ -29,16 +29,17 @@ struct record_member {
     size_t offset, size;
     const char *(*name)(int value); /* NAMED */
     int names;
+    const char *label; /* for tests, which show what is stored */
 };
 #define RECORD(number, type, object, member)                                                       \
     {                                                                                              \
         number, RECORD_##type, offsetof(struct object, member),                                    \
-            sizeof(((struct object *)0)->member), NULL, 0                                          \
+            sizeof(((struct object *)0)->member), NULL, 0, #member                                 \
     }
 #define RECORD_ENUM(number, object, member, namer, count)                                          \
     {                                                                                              \
         number, RECORD_NAMED, offsetof(struct object, member),                                     \
-            sizeof(((struct object *)0)->member), namer, count                                     \
+            sizeof(((struct object *)0)->member), namer, count, #member                            \
     }
 
 struct record_table {

@@ -98,6 +98,7 @@ static void add_run(struct rows *rows, uint32_t number, size_t offset, int32_t t
         rows->list[rows->count++] =
             (struct record_member){.number = number,
                                    .type = RECORD_BYTES,
+                                   .label = "tokens",
                                    .offset = offset,
                                    .size = (size_t)tokens * sizeof(struct pool_token)};
 }

@@ -301,7 +301,7 @@ static const struct record_member held[] = {
 /* clang-format off */
 #define HELD_ROW(number, type, object, member) \
     {number, RECORD_##type, offsetof(struct application_held, is) + offsetof(struct object, member), \
-     sizeof(((struct object *)0)->member), NULL, 0}
+     sizeof(((struct object *)0)->member), NULL, 0, #member}
 #define CONTENT(content) static const struct record_member held_##content[] = {
 #define FIELD(content, held, listed, type, name) HELD_ROW(held, type, application_##content, name),
 #define FIELD_TEXT(content, held, listed, most, name) FIELD(content, held, listed, TEXT, name)

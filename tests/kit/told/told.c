@@ -1,6 +1,7 @@
 #include "told.h"
 
 #include "mem_store.h"
+#include "told_stored.h"
 #include "told_words.h"
 #include "wf_arena.h"
 #include "wf_json.h"
@@ -250,6 +251,8 @@ static void keep(struct told *told, struct aggregate *aggregate, const void *aft
     struct wf_fields fields = {0};
     aggregate->machine->write(after, &fields);
     wf_fields_sort(&fields);
+    for (size_t i = aggregate->entity->fields.count; i < fields.count; i++)
+        told_check_damage(aggregate->machine, &fields, i);
     wf_fields_fini(&aggregate->entity->fields);
     aggregate->entity->fields = fields;
     void *again = read_state(aggregate);

@@ -1,0 +1,89 @@
+/* The witness of endorse-intake.  Plans and views that look at other records find an empty store. */
+#include "account.h"
+#include "bulk.h"
+#include "documents.h"
+#include "intake_machines.h"
+#include "intake_world.h"
+#include "person_directory.h"
+#include "read_view.h"
+#include "witness.h"
+
+#include <glib.h>
+
+static struct intake intake = {.exam_office = "Alliance"};
+
+static void *service(const void *policy)
+{
+    if (policy)
+        intake.policy = *(const struct intake_policy *)policy;
+    return &intake;
+}
+
+/* The words of entries are in no journal here. */
+__typeof__(wf_worker_find_payload) find_nothing __asm__("__wrap_wf_worker_find_payload");
+int find_nothing(struct wf_worker *worker, const struct wf_payload_search *search,
+                 struct wf_error *error)
+{
+    (void)worker, (void)search, (void)error;
+    return 0;
+}
+
+static void application_views(const void *policy, const void *application, wf_time now)
+{
+    static const struct {
+        const char *name;
+        enum wf_audience audience;
+    } readers[] = {{"coordinator", TO_COORDINATOR},
+                   {"list", TO_COORDINATOR_LIST},
+                   {"portal", TO_PORTAL},
+                   {"copy", TO_APPLICANT},
+                   {"page", TO_SELF}};
+    static const Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    const struct application_state *state = application;
+    struct read_asked asked = {.intake = service(policy), .question = &question, .now = now};
+    asked.association = wf_policy_association(intake.policy.book, state->registration.association);
+    if (!asked.association)
+        return;
+    asked.today = wf_policy_local_date(intake.policy.book, asked.association, now);
+    g_autofree struct read_brief *brief = read_brief_new(policy, state, now);
+    json_auto_t *log = json_array();
+    struct application_showing at = {.id = "MA-1",
+                                     .state = state,
+                                     .policy = policy,
+                                     .intake = &intake,
+                                     .asked = &asked,
+                                     .brief = brief,
+                                     .place = read_place_of(&asked, brief),
+                                     .log = log,
+                                     .after = "",
+                                     .locale = "en-US",
+                                     .now = now,
+                                     .error = &(struct wf_error){0}};
+    for (size_t i = 0; i < G_N_ELEMENTS(readers); i++) {
+        at.audience = readers[i].audience;
+        witness_view(readers[i].name, application_view(at, READ_HEAD));
+    }
+    at.audience = TO_COORDINATOR;
+    witness_view("evidence", application_view(at, READ_EVIDENCE));
+}
+
+WITNESS(application, service, application_views);
+WITNESS(person, service, NULL);
+WITNESS(portal, service, NULL);
+WITNESS(paper, service, NULL);
+WITNESS(reader, service, NULL);
+WITNESS(operator, service, NULL);
+WITNESS(account, service, NULL);
+WITNESS(bulk, NULL, NULL);
+WITNESS(documents, service, NULL);
+
+enum wf_service witness_open(void)
+{
+    static struct intake_world world;
+    static struct wf_exam_book forms;
+    intake_world_open(&world);
+    intake.worker = world.worker;
+    intake.forms = &forms;
+    WF_ASSERT(person_directory_refresh(&intake, &(struct wf_error){0}) == 0);
+    return WF_INTAKE;
+}
