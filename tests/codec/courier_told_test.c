@@ -55,6 +55,8 @@ START_TEST(a_story_is_told_as_it_was)
                                          .job = job};
     (void)snprintf(path, sizeof path, WF_SOURCE_DIR "/tests/codec/told/%s.txt", stories[_i]);
     told_play(&program, path);
+    if (_i == 0)
+        told_decoders(&program, WF_SOURCE_DIR "/tests/codec/decoders/courier.txt");
 }
 END_TEST
 

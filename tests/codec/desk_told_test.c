@@ -82,6 +82,7 @@ START_TEST(desk_2_a_story_is_told_as_it_was)
                                          .job = job,
                                          .variables = variables};
     told_play(&program, WF_SOURCE_DIR "/tests/codec/told/desk.txt");
+    told_decoders(&program, WF_SOURCE_DIR "/tests/codec/decoders/desk.txt");
     /* Of the locked seat, and of the two offers that are parked. */
     ck_assert_uint_eq(mem_store_secrets(service.store, "text:"), 3);
     wf_store_destroy(&service.store);

@@ -1,4 +1,4 @@
-/* links: told_kit wf_exam_service */
+/* links: exam_witness told_kit wf_exam_service */
 /* What endorse-exam makes of what it is told: papers, their seats and the pool, whole.  services/exam/SPEC.md 6. */
 #include "exam_service.h"
 #include "mem_store.h"
@@ -72,6 +72,8 @@ START_TEST(spec_6_a_story_is_told_as_it_was)
                                          .job = job};
     (void)snprintf(path, sizeof path, WF_SOURCE_DIR "/tests/codec/told/%s.txt", stories[_i]);
     told_play(&program, path);
+    if (_i == 0)
+        told_decoders(&program, WF_SOURCE_DIR "/tests/codec/decoders/exam.txt");
 }
 END_TEST
 

@@ -1,8 +1,9 @@
-/* links: told_kit intake_world_kit wf_intake wf_intake_core wf_runtime wf_wire wf_policy wf_base */
+/* links: intake_witness told_kit intake_world_kit wf_intake wf_intake_core wf_runtime wf_wire wf_policy wf_base */
 /* What intake's paper, reader and operator make of what they are told, whole.  intake SPEC 11, 12, 14. */
 #include "intake_machines.h"
 #include "mem_store.h"
 #include "paper_gather.h"
+#include "person_codec.h"
 #include "reader_codec.h"
 #include "told.h"
 
@@ -62,12 +63,38 @@ START_TEST(spec_11_a_story_is_told_as_it_was)
 }
 END_TEST
 
+/* A person's event also holds the whole message, which would make every field look read. */
+static int decode_person(void *service, const ProtobufCMessage *payload, void *event,
+                         struct wf_error *error)
+{
+    struct person_event *decoded = event;
+    int result = person_decode(service, payload, event, error);
+    memset(decoded->raw, 0, sizeof decoded->raw);
+    decoded->raw_size = 0;
+    return result;
+}
+
+START_TEST(each_field_reaches_the_event)
+{
+    static struct wf_handler handlers[WF_MESSAGE_COUNT];
+    struct told_program program = {WF_INTAKE, &intake, .handlers = handlers};
+    const struct wf_handler *all = intake_handlers(&program.handler_count);
+    for (size_t i = 0; i < program.handler_count; i++) {
+        handlers[i] = all[i];
+        if (all[i].decode == person_decode)
+            handlers[i].decode = decode_person;
+    }
+    told_decoders(&program, WF_SOURCE_DIR "/tests/codec/decoders/intake.txt");
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("intake told");
     TCase *cases = tcase_create("stories");
     tcase_add_checked_fixture(cases, setup, teardown);
     tcase_add_test(cases, spec_11_a_story_is_told_as_it_was);
+    tcase_add_test(cases, each_field_reaches_the_event);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

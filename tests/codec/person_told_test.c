@@ -1,11 +1,13 @@
-/* links: intake_world_kit wf_intake wf_intake_core wf_people wf_kit wf_runtime wf_wire wf_policy wf_base */
+/* links: intake_witness intake_world_kit wf_intake wf_intake_core wf_people wf_kit wf_runtime wf_wire wf_policy wf_base */
 /* Message in, all that comes out: each input of person_told.txt is played into the whole program, and every line that
  * it journals, every message for another program and every outcome must be what stands behind the input.  "? person/p"
- * shows a record and its index rows.  With PERSON_TOLD=file the text of today is written there.  intake SPEC 3. */
+ * shows a record and its index rows.  TOLD_WRITE=1 writes the file anew.  intake SPEC 3. */
 #include "intake_world.h"
 #include "links_core.h"
 #include "person_codec.h"
 #include "person_plan.h"
+#include "told_words.h"
+#include "wf_bulk_key.h"
 #include "wf_json.h"
 #include "wf_messages.h"
 #include "wf_sealed_text.h"
@@ -167,17 +169,23 @@ static void take_reply(void *context, const struct wf_outcome *outcome)
         wf_buffer_format(&told, "  answered %d: %s\n", (int)outcome->reply, outcome->text);
 }
 
-/* "> portal/MA person/p1 org.endorse.person.name.changed.v1 {...}"; "-": another program. */
+/* "> portal/MA person/p1 org.endorse.person.name.changed.v1 {...}"; "-": another program.  "ACTOR@i1": in a
+ * row of that import. */
 static void play(const char *input)
 {
     static unsigned events;
-    char actor[70], to[140], type[130], key[16], path[WF_PATH_MAX];
+    char actor[70], to[140], type[130], key[WF_ID_MAX], path[WF_PATH_MAX];
     int json_at = 0;
     struct wf_error error = {0};
     struct wf_address address;
     struct wf_buffer packed = {0};
     ck_assert_int_eq(sscanf(input, "> %69s %130s %129s %n", actor, to, type, &json_at), 3);
     (void)snprintf(key, sizeof key, "e%u", ++events);
+    char *import = strchr(actor, '@');
+    if (import) {
+        *import++ = '\0';
+        (void)snprintf(key, sizeof key, WF_BULK_KEY "e%u:%.20s", events, import);
+    }
     (void)memmove(to + strlen("intake/"), to, strlen(to) + 1);
     (void)memcpy(to, "intake/", strlen("intake/"));
     ck_assert(wf_address_parse(to, &address));
@@ -271,34 +279,10 @@ static char *read_text(const char *path)
     return text;
 }
 
-static void write_text(const char *path)
-{
-    FILE *file = path ? fopen(path, "w") : NULL;
-    if (!file)
-        return;
-    (void)fwrite(told.data, 1, told.length, file);
-    ck_assert_int_eq(fclose(file), 0);
-}
-
-/* The first line that differs says more than two long texts. */
-static void compare(const char *expected)
-{
-    char *got = (char *)told.data;
-    int line = 1;
-    while (*expected && *got && *expected == *got) {
-        line += *expected == '\n';
-        expected++;
-        got++;
-    }
-    ck_assert_msg(*expected == *got,
-                  "line %d of person_told.txt: expected ...%.200s\n got ...%.200s", line, expected,
-                  got);
-}
-
 START_TEST(spec_3_all_that_comes_of_each_message)
 {
-    const char *expected = read_text(WF_SOURCE_DIR "/tests/codec/person_told.txt");
-    char *inputs = strdup(expected);
+    const char *path = WF_SOURCE_DIR "/tests/codec/person_told.txt";
+    char *inputs = strdup(read_text(path));
     char *rest = NULL;
     for (char *line = strtok_r(inputs, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
         if (line[0] == ' ')
@@ -312,10 +296,7 @@ START_TEST(spec_3_all_that_comes_of_each_message)
             show(line);
     }
     free(inputs);
-    wf_buffer_append(&told, "", 1);
-    told.length--;
-    write_text(getenv("PERSON_TOLD"));
-    compare(expected);
+    ck_assert(told_is_as_kept(path, wf_buffer_string(&told)));
 }
 END_TEST
 

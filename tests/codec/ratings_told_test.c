@@ -91,6 +91,7 @@ START_TEST(a_story_is_told_as_it_was)
                                          .store = service.store,
                                          .variables = variables};
     told_play(&program, WF_SOURCE_DIR "/tests/codec/told/ratings.txt");
+    told_decoders(&program, WF_SOURCE_DIR "/tests/codec/decoders/reference.txt");
 }
 END_TEST
 

@@ -539,6 +539,25 @@ static void verb_was(const struct words *words, struct application_event *event)
     if (words->count > 3)
         add_span(words, 3, &event->is.facts);
 }
+/* stranger provider|rater|applicant <person> <the portal or association that means someone else by the ID> */
+static void verb_stranger(const struct words *words, struct application_event *event)
+{
+    struct words who = *words;
+    who.count = 3;
+    verb_was(&who, event);
+    copy_word(event->mistaken[event->mistaken_count++], words, 3, "One");
+}
+
+/* ask <day>: the coordinator asks for more information by then */
+static void verb_ask(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_RULING;
+    event->is.act.decision.decision = NUMBER_OF("more", decisions);
+    event->is.act.answer_by = date_or_none(word_or(words, 1, "2026-04-01"));
+    event->words = "sealed-one";
+    event->is_checked = true;
+}
+
 /* applicant <region> <member until|-> <earlier|-> <category> <from> <until|-> <association> <line>: all of it */
 static void verb_applicant(const struct words *words, struct application_event *event)
 {
@@ -568,14 +587,20 @@ static void verb_lives(const struct words *words, struct application_event *even
                    word_or(words, 1, "US-MA"));
     copy_word(event->is.facts.earlier, words, 2, "");
 }
+/* mail <state> <person> <template> <days late> <the day that it named> */
 static void verb_mail(const struct words *words, struct application_event *event)
 {
-    static const char *const states[] = {"none",     "sent",       "bounced",
-                                         "given-up", "no-address", "unknown"};
+    static const char *const states[] = {"none",       "sent",    "bounced", "given-up",
+                                         "no-address", "unknown", "late",    "withdrawn"};
     event->kind = APPLICATION_EVENT_MAIL_REPORTED;
     event->is.mail.state = NUMBER_OF(word_or(words, 1, "bounced"), states);
     copy_word(event->is.mail.person, words, 2, "p1");
     copy_word(event->is.mail.template_name, words, 3, "");
+    (void)snprintf(event->is.mail.letter, sizeof event->is.mail.letter, "%.32s",
+                   word_or(words, 3, ""));
+    event->is.mail.days = atoi(word_or(words, 4, "0"));
+    if (words->count > 5)
+        event->is.mail.named = date_or_none(words->word[5]);
 }
 static void correct(const struct words *words, struct application_event *event,
                     enum application_event_id kind, const char *id)
@@ -836,6 +861,8 @@ static const struct {
     {"known", verb_known, true},
     {"joined", verb_joined, true},
     {"was", verb_was, true},
+    {"stranger", verb_stranger, true},
+    {"ask", verb_ask, false},
     {"lives", verb_lives, true},
     {"applicant", verb_applicant, true},
 };

@@ -502,35 +502,9 @@ static void take_line(struct told *told, char *line)
 
 /* ---- the file ---- */
 
-static void compare(const struct told *told, const char *path)
-{
-    FILE *file = fopen(path, "r");
-    char *line = malloc(LINE);
-    const char *at = (const char *)told->text.data;
-    for (int number = 1; *at || !feof(file); number++) {
-        const char *end = *at ? strchr(at, '\n') + 1 : at;
-        if (!fgets(line, LINE, file))
-            line[0] = '\0';
-        ck_assert_msg(strlen(line) == (size_t)(end - at) &&
-                          strncmp(line, at, (size_t)(end - at)) == 0,
-                      "%s:%d\nexpected %s\n     got %.*s", path, number, line, (int)(end - at), at);
-        if (!*at)
-            break;
-        at = end;
-    }
-    free(line);
-    (void)fclose(file);
-}
-
 static void finish(struct told *told, const char *path)
 {
-    wf_buffer_append(&told->text, "", 1);
-    if (getenv("TOLD_WRITE")) {
-        FILE *file = fopen(path, "w");
-        (void)fputs((const char *)told->text.data, file);
-        (void)fclose(file);
-    }
-    compare(told, path);
+    ck_assert(told_is_as_kept(path, wf_buffer_string(&told->text)));
     for (size_t i = 0; i < told->aggregate_count; i++)
         wf_cache_fini(&told->aggregates[i].cache);
     wf_pool_fini(&told->pool);

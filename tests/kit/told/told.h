@@ -40,6 +40,9 @@ struct told_program {
 /* Aborts the test where what comes out is not what the file says.  Always held: the state that is read back is the
  * state; after a deadline the next one is later; a message is not longer than its row allows. */
 void told_play(const struct told_program *program, const char *path);
+/* The same for a file that says of each message: its sentence in a story, the fields whose value never reaches the
+ * event ("unread"), and those that are refused when they are far too long or do not fit the rest ("checked"). */
+void told_decoders(const struct told_program *program, const char *path);
 
 /* For jobs. */
 void told_say(struct told *told, const char *format, ...) __attribute__((format(printf, 2, 3)));

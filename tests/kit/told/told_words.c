@@ -3,7 +3,9 @@
 #include "wf_seal.h"
 
 #include <check.h>
+#include <glib.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 const char *told_type(const char *type, char text[static 80])
@@ -58,4 +60,24 @@ json_t *told_shortened(const json_t *value)
     json_object_foreach((json_t *)(uintptr_t)value, key, member)(void)
         json_object_set_new(copy, key, told_shortened(member));
     return copy;
+}
+
+bool told_is_as_kept(const char *path, const char *text)
+{
+    g_autofree char *kept = NULL;
+    if (getenv("TOLD_WRITE"))
+        (void)g_file_set_contents(path, text, -1, NULL);
+    (void)g_file_get_contents(path, &kept, NULL, NULL);
+    g_auto(GStrv) expected = g_strsplit(kept ? kept : "", "\n", 0);
+    g_auto(GStrv) got = g_strsplit(text, "\n", 0);
+    for (size_t i = 0; expected[i] || got[i]; i++) {
+        if (g_strcmp0(expected[i], got[i]) == 0)
+            continue;
+        (void)fprintf(stderr,
+                      "%s:%zu differs; if that is right, run this with TOLD_WRITE=1\nexpected %s\n "
+                      "    got %s\n",
+                      path, i + 1, expected[i] ? expected[i] : "", got[i] ? got[i] : "");
+        return false;
+    }
+    return true;
 }

@@ -1,10 +1,11 @@
 /* Keeps what is new of all that the witness sees, and compares it with the test's file. */
 #include "witness.h"
 
+#include "told_words.h"
+
 #include <check.h>
 #include <errno.h>
 #include <glib.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 
@@ -208,21 +209,8 @@ static void compare(void)
     const char *name = program_invocation_short_name;
     g_autofree char *path = g_strdup_printf(WF_SOURCE_DIR "/tests/codec/steps/%.*s.txt",
                                             (int)(strlen(name) - strlen("_test")), name);
-    g_autofree char *kept = NULL;
-    if (getenv("TOLD_WRITE"))
-        (void)g_file_set_contents(path, shared->written, -1, NULL);
-    (void)g_file_get_contents(path, &kept, NULL, NULL);
-    g_auto(GStrv) expected = g_strsplit(kept ? kept : "", "\n", 0);
-    g_auto(GStrv) got = g_strsplit(shared->written, "\n", 0);
-    for (size_t i = 0; expected[i] || got[i]; i++) {
-        if (g_strcmp0(expected[i], got[i]) == 0)
-            continue;
-        (void)fprintf(stderr,
-                      "%s:%zu differs; if that is right, run this with TOLD_WRITE=1\nexpected %s\n "
-                      "    got %s\n",
-                      path, i + 1, expected[i] ? expected[i] : "", got[i] ? got[i] : "");
+    if (!told_is_as_kept(path, shared->written))
         exit(EXIT_FAILURE);
-    }
 }
 
 void real_run_all(SRunner *runner, enum print_output mode) __asm__("__real_srunner_run_all");
