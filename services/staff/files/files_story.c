@@ -61,7 +61,7 @@ static void add_rater(struct page *page, json_t *story, json_t *emails, const js
     wf_time at = wf_number_in(rater, "changed_at");
     /* A rating on paper is dated the end of its day, which can be after it was entered. */
     if (wf_flag_in(rater, "elsewhere"))
-        at = MIN(at, wf_number_in(rater, "named_at") - 1);
+        at = MIN(at, wf_number_in(rater, "named_at"));
     if (wf_flag_in(rater, "is_answered"))
         (void)files_add_line(page, story, at, page_say(page, TEXT_STORY_RATED, {"person", name}));
     if (wf_flag_in(rater, "elsewhere"))
