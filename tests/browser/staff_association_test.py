@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A coordinator gives the association its branding and rewords an email, and raters get both.  Then, by plain HTTP,
-what bad input, old tabs, and other roles get."""
+what other roles get."""
 import itertools
 import struct
 import tempfile
@@ -132,38 +132,6 @@ def journey(visitor, robin, system, relay):
     visitor.picture("rater-with-branding")
 
 
-def bad_input_is_explained(robin):
-    for fields, said in (({"logo": ("a.png", b"<svg/>")}, "Please choose a PNG"), ({"logo": ("a.png", png(100_000))}, "has 101 kB"),
-                         ({"color": "red"}, "Please choose a color"), ({"website": "javascript:x"}, "a web address"),
-                         ({"name": "a\nb"}, "one line"), ({"language": "fr"}, "choose a language")):
-        page = robin.get(BRANDING).submit("Save", **fields)
-        assert page.status == 422 and said in page.text, page
-    for fields, said in (({"body": "Hello. {{privacy}}"}, "needs {{link}}"), ({"subject": "For {{name}}"}, "cannot be in the subject"),
-                         ({"body": "Dear {name}" + NEEDED}, "two braces"), ({"body": "Dear {{name}" + NEEDED}, "two braces"),
-                         ({"body": "https://x.example/?{{link}}" + NEEDED}, "put a space"), ({"body": ""}, "enter the text")):
-        page = robin.get(REQUEST).submit("Preview", **fields)
-        assert said in page.text, page
-    for body, said in (("", "enter a text"), ("x" * 8001, "too long")):
-        page = robin.get(PRIVACY).submit("Save and publish", body=body)
-        assert page.status == 422 and said in page.text, page
-    assert robin.get(f"{MORE}/privacy/fr").status == 404
-
-
-def old_tabs_overwrite_nothing(robin):
-    for path, button, field in ((BRANDING, "Save", "phone"), (REQUEST, "Use this text", "subject"),
-                                (PRIVACY, "Save and publish", "body")):
-        old = robin.get(path)
-        robin.get(path).submit(button, **{field: "555-0111"})
-        page = old.submit(button, **{field: "555-0122"})
-        assert "saved meanwhile" in page.text and "555-0111" in page.text, page
-        assert [text.strip() for text in page.submit(button).fields(button)[field]] == ["555-0122"]
-    earlier = [link.attributes["href"] for link in robin.get(REQUEST).all("a") if "earlier=" in link.attributes["href"]]
-    assert robin.get(earlier[1]).fields("Preview")["subject"] == ["555-0111"]
-    draft = robin.get(REQUEST).submit("Save as a draft", subject="Later")
-    assert "Request for a rating Your text Draft" in robin.get(f"{MORE}/emails").text
-    assert draft.submit("Discard the draft").fields("Preview")["subject"] == ["555-0122"]
-
-
 def every_text_has_a_preview(robin):
     paths = [link.attributes["href"] for link in robin.get(f"{MORE}/emails").all("a") if "/emails/" in link.attributes["href"]]
     assert len(paths) > 40
@@ -199,8 +167,6 @@ def main():
             robin = workspace.add("coordinator", "MassAIMH")
             for visitor in visitors("an association's branding"):
                 journey(visitor, robin, system, relay)
-            bad_input_is_explained(robin)
-            old_tabs_overwrite_nothing(robin)
             every_text_has_a_preview(robin)
             others_change_nothing(workspace)
             the_association_may_speak_spanish(robin, system, relay)

@@ -1,4 +1,4 @@
-"""Trainings are entered once, and one sign-in leads to everything.  GATEWAY 8.6 to 8.8.  apply_test.py runs this."""
+"""Trainings are entered once, and one sign-in leads to everything.  GATEWAY 8.6 to 8.8.  apply_told_test.py runs this."""
 import datetime
 import json
 
@@ -6,7 +6,6 @@ from applicant import Applicant
 from files_house import MASS
 from owners import MESSAGES, Owners
 from renewal_office import sees
-from system import wait_until
 from uploads import pdf
 
 SHEET = """\tMy trainings
@@ -62,8 +61,9 @@ def columns_are_not_guessed(pia):
 
 def an_application_fills_up(pia):
     rows = [f"Session {number}\t2023-01-09\t1\tDEI" for number in range(197)]
-    page = asks(paste(pia, "\n".join(["Course\tDate\tHours\tType"] + rows)), "has 195 left", "at least 2 of")
-    sees(page.submit("Check again", skip2="yes", skip3="yes").submit("Add these"), "Session 196", "trainings are saved")
+    with pia.house.told.looking_away():
+        page = asks(paste(pia, "\n".join(["Course\tDate\tHours\tType"] + rows)), "has 195 left", "at least 2 of")
+        sees(page.submit("Check again", skip2="yes", skip3="yes").submit("Add these"), "Session 196", "trainings are saved")
 
 
 def another_application_takes_them(ada):
@@ -105,7 +105,7 @@ def a_renewal_takes_them(house, ada):
 
 
 def the_home_page_tells_the_way(house, ada, robin):
-    home = wait_until("the registry", lambda: "Registry entry" in (page := ada.get(ada.home)).text and page)
+    home = house.until("the registry", lambda: "Registry entry" in (page := ada.get(ada.home)).text and page)
     sees(sees(home, "next renewal is due on").follow("Registry entry"), "Ada Example")
     assert home.named("a", "My certificate").attributes["href"].endswith("/certificate.pdf")
 
@@ -129,12 +129,14 @@ def their_copy_is_the_one_that_staff_give(house, ada, pia, robin):
         assert note in whole and note not in own, note
     assert b"It was 2025." in own and b"New this year" in own and b"Pia Example" not in own
     sees(page.submit("Download to read"), "holds about Ada Example", "proof.pdf")
-    sees(pia.get(pia.home + "/data").submit("Download to read"), "Session 196")
+    with house.told.looking_away():
+        sees(pia.get(pia.home + "/data").submit("Download to read"), "Session 196")
 
 
 def intake_gives_no_one_elses_copy(house, ada, pia, robin):
-    hers, other = (robin.get(one.staff_url).named("a", name).attributes["href"].split("/")[-1]
-                   for one, name in ((ada, "Ada Example"), (pia, "Pia Example")))
+    with house.told.looking_away():
+        hers, other = (robin.get(one.staff_url).named("a", name).attributes["href"].split("/")[-1]
+                       for one, name in ((ada, "Ada Example"), (pia, "Pia Example")))
     owners = Owners(house.system)
 
     def word(asker, name, of, arguments):
@@ -162,7 +164,8 @@ def a_lapse_has_one_way_back(house, ada, robin):
     assert home.follow("Renewal and hours").follow("Start your application").path == ada.home
     ada.url = sees(home.follow("Apply for reinstatement"), "By reinstatement").submit("Start my", way="return").path
     sees(ada.get(ada.home), "already have an open application")
-    sees(paste(ada, "Title\tDate\tHours\tType\nLong ago\t2020-01-01\t1\tDEI"), "Adds nothing to a minimum")
+    with house.told.looking_away():  # Which of her two applications offers a training follows from their drawn IDs.
+        sees(paste(ada, "Title\tDate\tHours\tType\nLong ago\t2020-01-01\t1\tDEI"), "Adds nothing to a minimum")
     ada.get(ada.url + "/withdraw").submit("Withdraw my")
     with open(f"{house.rules}/{MASS}.conf", "a", encoding="utf-8") as file:
         file.write(f'edition "{house.office.today() + datetime.timedelta(days=2)}" {{\n  reinstate_ratings = 0 # assumed\n'
@@ -193,20 +196,20 @@ def a_late_renewal_comes_before_a_reinstatement(house, robin, mia, waive_all_and
     mia.sign_in().start("Mia Example", "FS-IMH")
     robin.sign_in()
     waive_all_and_approve(house, robin, mia)
-    home = wait_until("her second endorsement", lambda: "Active" in (page := mia.get(mia.home)).text and page)
+    home = house.until("her second endorsement", lambda: "Active" in (page := mia.get(mia.home)).text and page)
     assert "renew late" not in home.text, "the next renewal is the other endorsement's"
 
 
 def run(house, ada, robin):
     pia = Applicant(house, "pia@home.example").sign_in()
     pia.start("Pia Example", "FS-IMH")
-    a_sheet_is_asked_about_and_saved_once(pia)
-    columns_are_not_guessed(pia)
-    an_application_fills_up(pia)
-    another_application_takes_them(ada)
-    a_renewal_takes_them(house, ada)
-    the_home_page_tells_the_way(house, ada, robin)
-    proof_reaches_the_coordinator(house, ada, robin)
-    their_copy_is_the_one_that_staff_give(house, ada, pia, robin)
-    intake_gives_no_one_elses_copy(house, ada, pia, robin)
-    a_lapse_has_one_way_back(house, ada, robin)
+    house.play(a_sheet_is_asked_about_and_saved_once, pia)
+    house.play(columns_are_not_guessed, pia)
+    house.play(an_application_fills_up, pia)
+    house.play(another_application_takes_them, ada)
+    house.play(a_renewal_takes_them, house, ada)
+    house.play(the_home_page_tells_the_way, house, ada, robin)
+    house.play(proof_reaches_the_coordinator, house, ada, robin)
+    house.play(their_copy_is_the_one_that_staff_give, house, ada, pia, robin)
+    house.play(intake_gives_no_one_elses_copy, house, ada, pia, robin)
+    house.play(a_lapse_has_one_way_back, house, ada, robin)

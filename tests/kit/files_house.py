@@ -45,7 +45,7 @@ class House:
             case.raters[0].remark = remark
         for rater in case.raters:
             answer_form(self.link_of(rater.email), rater)
-        self.system.wait_quiet()
+            self.system.wait_quiet()
         self.office.tell(*case.submission())
         if has_address:
             self.letter(case.email, "We received")
@@ -55,7 +55,7 @@ class House:
 
     def letters(self, address, words=""):
         texts = [f"{message['Subject']}\n{message.get_body(('plain',)).get_content()}"
-                 for message in self.relay.messages() if address in message["To"]]
+                 for message in self.relay.messages() if address in dict(message.raw_items())["To"]]
         return [" ".join(text.split()) for text in texts if words in text]
 
     def letter(self, address, words=""):
@@ -73,11 +73,11 @@ class House:
 
 
 @contextlib.contextmanager
-def files_house(others=(VIRGINIA,), settings=""):
+def files_house(others=(VIRGINIA,), settings="", editions=RULES):
     """others: the associations that the portal serves besides MassAIMH."""
     with tempfile.TemporaryDirectory() as rules, contextlib.closing(Relay()) as relay:
         shutil.copytree(os.path.join(ROOT, "deploy", "policy"), rules, dirs_exist_ok=True)
-        for association, lines in RULES.items():
+        for association, lines in editions.items():
             with open(os.path.join(rules, f"{association}.conf"), "a", encoding="utf-8") as file:
                 file.write('edition "2026-02-02" {\n' + "".join(f"  {line} # assumed\n" for line in lines) + "}\n")
         with System(settings=f'policy_dir = "{rules}"\n' + relay.settings() + settings) as system:

@@ -127,6 +127,7 @@ def as_multipart(fields):
 
 class Member:
     """One person with one browser."""
+    witness = None  # of every page: see told_house.py
 
     def __init__(self, workspace, email="", name="", account="", person=None):
         self.workspace, self.email, self.name, self.account = workspace, email, name, account
@@ -160,6 +161,8 @@ class Member:
         page = Page(self, path, response, response.read())
         connection.close()
         self.cookies.update(line.split(";")[0].split("=", 1) for line in page.headers.get_all("Set-Cookie", []))
+        if self.witness:
+            self.witness.saw(method, page)
         return self.get(page.headers["Location"]) if follow and page.status == 303 else page
 
     def get(self, path):

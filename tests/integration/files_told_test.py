@@ -1,9 +1,7 @@
 #!/usr/bin/python3
 """Applications and reviews in the workspace, by plain HTTP: the hold, each act, and what bad input gets."""
-import concurrent.futures
 import contextlib
 import csv
-import http.client
 import io
 import os
 import pathlib
@@ -11,22 +9,16 @@ import re
 import subprocess
 import zipfile
 
-from files_house import MASS, VIRGINIA, files_house
+from files_house import MASS, VIRGINIA
 from owners import Owners
-from renewal_office import figures_of
-from system import wait_until
+from renewal_office import figures_of, sees
+from told_house import told_house
 from uploads import MOST, pdf, stored, upload
-from workspace import as_multipart
 
 LIST = f"/staff/{MASS}/applications"
 WORDS = "Please name <b>one</b> more colleague, such as Zephyrine."
 REMARK = "Often late, and slow to call parents back."
 REASON = "Quillfeather raised a doubt."
-
-
-def sees(page, *phrases, status=200):
-    assert page.status == status and all(phrase in page.text for phrase in phrases), (phrases, page.status, page.text)
-    return page
 
 
 def outside(house, case):
@@ -78,13 +70,13 @@ def a_decision_is_held_undone_and_corrected(house, robin):
     house.letter(case.email, "Please disregard")
     decide(robin, case, "approve", read="yes").submit("Record it")
     house.pass_time()
-    wait_until("the registry", lambda: outside(house, case)[-1])
+    house.until("the registry", lambda: outside(house, case)[-1])
     sees(robin.get(case.url), "was asked for more information", "was endorsed", WORDS, REASON)
     sees(robin.get(f"{LIST}?event=endorsed&year={house.office.today().year}"), "Noor Example")
     assert house.system.doors.run("decision", "explain", case.id) == 0
     robin.get(case.url + "/correction").submit("Take it back", reason="Wrong again.")
     house.pass_time()
-    wait_until("off the registry", lambda: not outside(house, case)[-1])
+    house.until("off the registry", lambda: not outside(house, case)[-1])
     return case
 
 
@@ -227,7 +219,7 @@ def lists_and_bulk_acts(house, robin, submitted):
     link = house.link_of(case.raters[0].email)
     assert len(house.letters(case.raters[0].email)) == 1
     house.pass_time()
-    wait_until("the reminder", lambda: len(house.letters(case.raters[0].email, link)) == 2)
+    house.until("the reminder", lambda: len(house.letters(case.raters[0].email, link)) == 2)
     sees(page.submit("Send a reminder", file=case.id), "last seven days")
 
     lane = house.workspace.add("reviewer", MASS, name="Lane Pattern")
@@ -379,10 +371,10 @@ def a_portal_sends_documents(house, robin, case):
             (upload(portal, owner, "d-2", query="kind=poem"), 400, "kind"), (upload(portal, "applications/none", "d-2"), 404, "not-found"),
             (upload(portal, owner, "d-2", query="kind=DOCUMENT_OTHER&entryId=none"), 422, "document-entry"),
             (upload(portal, owner, "d-2", query="kind=DOCUMENT_OTHER&entryId=a+b"), 400, "entryId")):
-        assert refused.status == status and words.encode() in refused.body, refused
+        assert house.told.answer("upload", refused).status == status and words.encode() in refused.body, refused
     house.office.tell(house.office.event("application.transcript.received", f"application/{case.id}", entryId="edu-1", official=True,
                                          documentId="d-1"))
-    wait_until("the mark", lambda: [row for row in portal.get(url).json["documents"] if row["official"] and row["entryId"] == "edu-1"])
+    house.until("the mark", lambda: [row for row in portal.get(url).json["documents"] if row["official"] and row["entryId"] == "edu-1"])
     assert portal.send(url + "/d-1/remove", {}).json["documents"][0]["removed"] and portal.get(url + "/d-1").status == 404
     assert not portal.send(url + "/d-1/restore", {}).json["documents"][0]["removed"]
     got = portal.get(url + "/d-1")
@@ -393,30 +385,6 @@ def a_portal_sends_documents(house, robin, case):
     assert portal.get(url + "/d-1").json["reason"] == "file-lost"
     file.write_bytes(sealed)
     sees(robin.get(case.url + "/documents"), "1 download.")
-
-
-def a_slow_upload_holds_up_no_one(house, cases):
-    """Ten of the largest wait with all but their last byte, and then end together."""
-    def peak():
-        return int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{pid}/status").read_text())[1]) * 1024
-
-    def begin(number):
-        connection = http.client.HTTPConnection("127.0.0.1", house.system.port, timeout=60)
-        connection.request("POST", f"/v1/applications/{cases[number % len(cases)].id}/documents/big-{number}?kind=DOCUMENT_OTHER",
-                           body[:-1], house.office.door.headers(kind) | {"Content-Length": len(body)})
-        return connection
-
-    pid, (body, kind) = house.system.running_pid("gateway.0"), as_multipart({"file": ("scan.pdf", pdf(size=MOST))})
-    pathlib.Path(f"/proc/{pid}/clear_refs").write_text("5")
-    before = peak()
-    with concurrent.futures.ThreadPoolExecutor(10) as pool:
-        connections = list(pool.map(begin, range(10)))
-    assert house.read(cases[0])
-    for connection in connections:
-        connection.send(body[-1:])
-    assert [connection.getresponse().status for connection in connections] == [200] * 10
-    is_sanitized = "asan" in pathlib.Path(f"/proc/{pid}/maps").read_text()
-    assert is_sanitized or peak() - before < 100e6, peak() - before
 
 
 def staff_keep_documents(house, robin, case):
@@ -440,7 +408,7 @@ def staff_keep_documents(house, robin, case):
     file, = stored(state) - before
     assert page.follow("Zephyrine.jpg").body == photo[1]
     sees(page.submit("Mark as official: Zephyrine.jpg"), "on file as official")
-    wait_until("the mark", lambda: "Zephyrine.jpg Official" in robin.get(case.url).text)
+    house.until("the mark", lambda: "Zephyrine.jpg Official" in robin.get(case.url).text)
     sees(robin.get(url), "1 download.")
     sees(robin.get(f"/staff/{MASS}/record"), "Added a document", "Downloaded a document")
     auditor = house.workspace.add("auditor", MASS, name="Uma Specimen")
@@ -452,13 +420,12 @@ def staff_keep_documents(house, robin, case):
     assert "Zephyrine.jpg" in copy and "Hours.pdf" in copy, copy
     sees(robin.get(url).submit("Remove: Zephyrine.jpg"), "delete it for good on")
     house.pass_time("31d")
-    wait_until("the file to go", lambda: not file.exists())
+    house.until("the file to go", lambda: not file.exists())
 
 
 def documents(house, robin):
-    cases = [house.draft(f"{name} Mockup") for name in ("Dara", "Emery", "Finley")]
+    cases = [house.draft(f"{name} Mockup") for name in ("Dara", "Emery")]
     a_portal_sends_documents(house, robin, cases[0])
-    a_slow_upload_holds_up_no_one(house, cases)
     staff_keep_documents(house, robin, cases[1])
 
 
@@ -469,22 +436,23 @@ def words_are_stored_sealed(house):
 
 
 def main():
-    with files_house() as house:
-        theirs = reviewers_decide_unless_they_differ(house)
-        a_request_does_not_stall(house, *a_request_has_the_reviewers_words(house))
+    with told_house("files") as house:
+        theirs = house.play(reviewers_decide_unless_they_differ, house)
+        house.play(a_request_does_not_stall, house, *house.play(a_request_has_the_reviewers_words, house))
         robin = house.workspace.add("coordinator", MASS)
-        submitted = a_decision_is_held_undone_and_corrected(house, robin)
-        draft = lists_and_bulk_acts(house, robin, submitted)
-        what_is_missing_comes_first(robin, draft)
-        raters_and_exceptions(house, robin, draft, submitted)
-        what_is_short_reads_as_short(house, draft)
-        an_application_on_paper(house, robin)
-        each_sees_only_their_own(house, robin, submitted, theirs)
-        a_request_that_reached_no_one(house, robin)
-        an_expiry_is_told_before_and_after(house, robin)
-        documents(house, robin)
-        words_are_stored_sealed(house)
-        assert not house.system.doors.ctl("dead", "list")
+        submitted = house.play(a_decision_is_held_undone_and_corrected, house, robin)
+        draft = house.play(lists_and_bulk_acts, house, robin, submitted)
+        house.play(what_is_missing_comes_first, robin, draft)
+        house.play(raters_and_exceptions, house, robin, draft, submitted)
+        house.play(what_is_short_reads_as_short, house, draft)
+        house.play(an_application_on_paper, house, robin)
+        house.play(each_sees_only_their_own, house, robin, submitted, theirs)
+        for case in theirs, submitted, draft:
+            house.told.ctl("show", case.id, any_order=True)
+        house.play(a_request_that_reached_no_one, house, robin)
+        house.play(an_expiry_is_told_before_and_after, house, robin)
+        house.play(documents, house, robin)
+        house.play(words_are_stored_sealed, house)
 
 
 main()

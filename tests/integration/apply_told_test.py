@@ -4,12 +4,12 @@ import re
 
 import apply_trainings
 from applicant import ENTRIES, Applicant
-from files_house import MASS, VIRGINIA, files_house
+from files_house import MASS, VIRGINIA
 from own_pages import switch_on_own_pages
 from owners import Owners
 from renewal_office import sees
 from story import answer_form, application
-from system import wait_until
+from told_house import told_house
 from uploads import MOST, pdf
 
 RATERS = (("Sage Sample", "sage@work.example", "RATER_RSC_PROVIDER"), ("Pat Placeholder", "pat@work.example", "RATER_SUPERVISOR"),
@@ -102,8 +102,7 @@ def raters_stay_unseen(house, ada, robin):
     known = house.draft("Patricia Quince Placeholder")
     refused(ada.name_rater("Someone Else", "ADA+other@home.example"), "your own address")
     refused(ada.name_rater("Ada Example", "second@home.example"), "your own name")
-    sees(ada.name_rater(*RATERS[0][:1], "gone@work.example", RATERS[0][2]), "Request created")
-    page = wait_until("the bounce", lambda: "did not arrive" in (page := ada.get(ada.url + "/raters")).text and page)
+    page = sees(ada.name_rater(*RATERS[0][:1], "gone@work.example", RATERS[0][2]), "did not arrive")
     sees(page.follow("Correct the address").submit("Ask this rater", email=RATERS[0][1]), RATERS[0][1])
     page = sees(ada.name_rater("Patricia Placeholder", known.email, RATERS[1][2]), "Patricia Placeholder")
     assert "Quince" not in page.text and known.person not in page.html, "the record stays unseen"
@@ -117,7 +116,7 @@ def raters_stay_unseen(house, ada, robin):
     refused(ada.post(ada.url + "/raters", item="4", remind="yes"), "three days")
     house.pass_time("3d")
     sees(ada.post(ada.url + "/raters", item="4", remind="yes"), "link again")
-    wait_until("the reminder", lambda: len(house.letters(RATERS[2][1], "/rate/")) > 1)
+    house.until("the reminder", lambda: len(house.letters(RATERS[2][1], "/rate/")) > 1)
     page = sees(ada.get(ada.url), "a teacher, trainer, or consultant")
     assert "a program supervisor" not in page.text, "only what the named raters cannot bring is asked for"
     return [RATERS[0][1], known.email, RATERS[2][1]]
@@ -137,7 +136,7 @@ def their_word_sets_nothing(house, ada, robin):
         file = form.submit("Yes, it has arrived")
     assert ada.get(ada.url + "/fees").text.count("Payment:") == 2, "one payment for each fee"
     file.follow("Confirm the membership").submit("Yes, they are a member")
-    wait_until("the membership", lambda: "says that they" not in robin.get(ada.staff_url).text)
+    house.until("the membership", lambda: "says that they" not in robin.get(ada.staff_url).text)
     assert "With the coordinator" not in ada.get(ada.url).text
 
 
@@ -182,11 +181,21 @@ def a_portals_application_is_only_shown(house):
     assert not noor.get(noor.home + "/details").html.count('name="name"')
 
 
+def two_people_share_an_address(house):
+    for person in "Sam", "Sid":
+        case = application(ord(person[1]), "portal")
+        house.office.tell(*case.person_events(person, f"{person} Shared", "shared@home.example"),
+                          case.event("membership.verified", {"association": MASS, "untilOn": "2036-12-31"}, f"person/{person}"))
+    both = Applicant(house, "shared@home.example").sign_in()
+    both.get(both.home + "/details")
+    sees(both.post(both.home, person="Sid").follow("My details"), "Sid Shared")
+
+
 def a_draft_can_change(house, eve, robin):
     sees(eve.get(eve.url).follow("Change the category").submit("Save", category="FS-IMH"), "Infant Family Specialist")
     assert eve.post(eve.home + "/start", name="Eve Example", category="FS-IMH", region="MA").path == eve.url
     sees(eve.get(eve.home + "/details").submit("Email a link", email="eve@new.example"), "We are emailing a link")
-    eve.enter(wait_until("the link", lambda: eve.links("eve@new.example")).pop())
+    eve.enter(house.until("the link", lambda: eve.links("eve@new.example")).pop())
     sees(robin.get(eve.staff_url), "eve@new.example")
     sees(Applicant(house, "eve@home.example").sign_in().page, "You have no application")
     twin = Applicant(house, "twin@home.example").sign_in()
@@ -194,6 +203,51 @@ def a_draft_can_change(house, eve, robin):
     sees(robin.get(twin.staff_url), "someone else on your list")
     sees(eve.get(eve.url + "?lang=es"), "Lo que necesita su solicitud", "horas")
     sees(eve.get(eve.url + "/withdraw?lang=en").submit("Withdraw my"), "Withdrawn")
+
+
+def every_page(ada):
+    for path in ("/entries?of=education /entries?of=work /entries?of=training /entries?of=rsc /competencies /documents /raters /sign /fees "
+                 "/category /check /exam /message?topic=NOTICE_RATERS").split():
+        ada.get(ada.url + path)
+    ada.get(ada.url), ada.get(ada.home)
+
+
+def mistakes_are_explained(house, robin):
+    lou = Applicant(house, "lou@home.example").sign_in()
+    lou.get(lou.home + "/details"), lou.post(lou.home + "/start", category="FS-X", region="Boston")
+    lou.start("Lou Example", "MHS-IMH", region="")
+    every_page(lou)
+    for of in ENTRIES:
+        lou.get(f"{lou.url}/entry?of={of}").submit("Save")
+    for path in "/entry?of=poem", "/entry?of=work&item=none", "/entries", "/message?topic=NOTICE_ANSWER", "/rater?item=9":
+        lou.get(lou.url + path)
+    lou.add("work", hoursPerWeek="101", families="many", title="x" * 161, town="a\nb")
+    lou.add("work", hoursPerWeek="100", kind="WORK_INTERNSHIP", supervisorName="Ada Example", untilOn="2016-01-04").follow("Change").submit("Save")
+    lou.add("rsc", providerEmail="sage", providerCategory="X"), lou.add("rsc", providerName="Lou Example"), lou.add("rsc", providerEmail=lou.email)
+    lou.add("rsc", providerName="Ada Example", providerEmail="ada@home.example", group="yes", aboutGivenRsc="yes").follow("Change").submit("Save", peer="yes")
+    lou.add("training", completedOn="soon")
+    apply_trainings.paste(lou, f"Title\tDate\tHours\n\t2025-01-09\t1\n{'x' * 161}\t2025-01-08\t1")
+    lou.add("education", level="EDUCATION_LICENCE", licenseState="MA", licenseNumber="X-1")
+    for fields in {}, {"ethics": "1999", "agreement": "yes"}:
+        lou.post(lou.url + "/sign", **fields)
+    for fields in {}, {"note": "Does Ada qualify?"}, {"ends": "yes"}:
+        lou.post(lou.url + "/message", topic="NOTICE_SUPERVISION", **fields), lou.get(lou.url + "/message?topic=NOTICE_SUPERVISION")
+    lou.post(lou.url + "/rater"), lou.post(lou.url + "/documents"), lou.post(lou.url)
+    lou.name_rater("Ray Madeup", "ray@work.example", waived="no").follow("Replace").submit(
+        "Ask this rater", name="Roy Madeup", email="roy@work.example", role="RATER_TEACHER", waived="no")
+    lou.post(lou.url + "/raters", item="2", waived="yes")
+    lou.post(lou.url + "/documents", what="DOCUMENT_OTHER", file=("Note.png", b"\x89PNG\r\n\x1a\n.")).submit("Remove")
+    robin.post(lou.staff_url + "/do/payment", kind="FEE_PROCESSING", amountMinor="100", paidOn=house.office.day())
+    advisor = house.workspace.add("advisor", MASS, name="Bo Adviceworth")
+    robin.post(lou.staff_url + "/do/advisor", advisor=advisor.account)
+    advisor.get(f"/staff/{MASS}/advising/{lou.id}").submit("Save my comments", on_work="Name the ages.", on_overall="A good start.")
+    lou.post(lou.post(lou.home + "/start", name="Lou Example", category="FA-IMH").path + "/category", category="MHS-IMH")
+    for fields in {"move": "yes", "email": "lou"}, {"move": "yes", "email": lou.email}, {"name": ""}, {"name": "Lou Renamed", "region": "ca-on"}:
+        lou.post(lou.home + "/details", **fields)
+    lou.get(lou.home + "/details?lang=es")
+    every_page(lou)
+    lou.get(lou.url + "/withdraw?lang=en").submit("Withdraw my")
+    house.told.ctl("show", lou.id, any_order=True)
 
 
 def decide(house, robin, ada, **fields):
@@ -218,8 +272,11 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     sees(ada.get(ada.url), "With your raters")
     answer_form(house.link_of("tam@work.example"), application(1, "portal").raters[0])
     assert ada.url in house.letter(ada.email, "ready to submit")
+    every_page(ada)
     sees(ada.get(ada.url + "/check").submit("Submit my application"), "Your application is submitted")
     sees(ada.add("training", title="Late"), "nothing was saved")
+    assert "nothing was saved" not in ada.get(ada.url + "/fees").text
+    ada.get(ada.url + "/check")
     decide(house, robin, ada, decision="more", about="training-question", words="Which year was it?", reason="Unclear")
     assert ada.url in house.letter(ada.email, "Which year was it?")
     page = sees(ada.get(ada.url), "More information needed", "Which year was it?")
@@ -246,45 +303,50 @@ def an_exam_needs_no_portal(house, robin):
     def enter(day, parts):
         return robin.get(mia.staff_url).follow("Enter the exam result").submit("Save", untilOn=day, requirement=parts, reason="Their letter")
 
+    mia.get(mia.url), mia.get(mia.url + "/exam")
     refused(enter("2199-01-01", "both"))
-    sees(enter("2026-01-05", "part-one"), "part one is passed, and part two is not passed")
+    sees(enter("2035-01-05", "part-one"), "part one is passed, and part two is not passed")
     assert "did not receive" not in house.letter(mia.email, "not passed the exam")
     page = sees(mia.get(mia.url + "/exam"), "did not pass this time").submit("Send", note="I need a ramp.")
-    page.submit("Ask for a retake", sitting=house.office.day(200))
+    page.submit("Ask for a retake", sitting=house.office.day(400))
     sees(robin.get(mia.staff_url), "writes about the exam", "I need a ramp. I would like to retake")
-    refused(enter("2026-01-05", "both"), "take it back first")
-    file = enter("2026-02-05", "part-two")
-    wait_until("the endorsement", lambda: "Active" in mia.get(mia.home).text)
+    refused(enter("2035-01-05", "both"), "take it back first")
+    file = enter("2035-02-05", "part-two")
+    house.until("the endorsement", lambda: "Active" in mia.get(mia.home).text)
     second = mia.post(mia.home + "/start", category="FA-IMH", region="MA").path
     refused(mia.post(second + "/category", category="MHM_P-IMH"), "hold this endorsement already")
     sees(file.follow("Take back the exam results").submit("Take them back", reason="Another Mia"), "Enter the exam result")
     assert "come off the registry" in house.letter(mia.email, "disregard your last exam result")
-    wait_until("its end", lambda: "Active" not in mia.get(mia.home).text)
-    sees(enter("2026-01-05", "neither"), "part one is not passed")
-    enter("2026-02-05", "both")
-    wait_until("the endorsement", lambda: "Active" in mia.get(mia.home).text)
+    house.until("its end", lambda: "Active" not in mia.get(mia.home).text)
+    sees(enter("2035-01-05", "neither"), "part one is not passed")
+    enter("2035-02-05", "both")
+    house.until("the endorsement", lambda: "Active" in mia.get(mia.home).text)
+    house.told.ctl("show", mia.id, any_order=True)
     return mia
 
 
 def main():
-    with files_house() as house:
+    with told_house("apply") as house:
         ada = Applicant(house, "ada@home.example")
         sees(ada.get(ada.home), "not taken here", status=404)
         robin = switch_on_own_pages(house.workspace, MASS)
+        house.until("the pages", lambda: ada.get(ada.home).status == 200)
         ada.sign_in()
-        a_link_works_once(house)
-        no_one_can_be_flooded(house)
+        house.play(a_link_works_once, house)
+        house.play(no_one_can_be_flooded, house)
         sees(ada.start("Ada Example", "FS-IMH"), "Not submitted yet", "30 more hours of training")
-        entries_are_kept_as_typed(ada, robin)
-        documents_are_their_own(ada, robin)
-        raters = raters_stay_unseen(house, ada, robin)
-        their_word_sets_nothing(house, ada, robin)
-        the_owner_takes_no_more_than_the_pages_send(house, ada, robin)
-        a_draft_can_change(house, others_see_nothing(house, ada), robin)
-        a_portals_application_is_only_shown(house)
-        from_the_last_rating_to_the_registry(house, ada, robin, raters)
+        house.play(entries_are_kept_as_typed, ada, robin)
+        house.play(documents_are_their_own, ada, robin)
+        raters = house.play(raters_stay_unseen, house, ada, robin)
+        house.play(their_word_sets_nothing, house, ada, robin)
+        house.play(the_owner_takes_no_more_than_the_pages_send, house, ada, robin)
+        house.play(a_draft_can_change, house, house.play(others_see_nothing, house, ada), robin)
+        house.play(a_portals_application_is_only_shown, house)
+        house.play(from_the_last_rating_to_the_registry, house, ada, robin, raters)
+        house.play(two_people_share_an_address, house)
+        house.play(mistakes_are_explained, house, robin)
         apply_trainings.run(house, ada, robin)
-        apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, an_exam_needs_no_portal(house, robin), waive_all_and_approve)
+        apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, house.play(an_exam_needs_no_portal, house, robin), waive_all_and_approve)
 
 
 if __name__ == "__main__":

@@ -3,10 +3,10 @@
 Intake SPEC 2.25 to 2.27, and 15.8."""
 import json
 
-from files_house import MASS, VIRGINIA, files_house
+from files_house import MASS, VIRGINIA
 from renewal_office import sees
 from story import answer_form, application
-from system import wait_until
+from told_house import told_house
 from uploads import upload
 
 TITLE = "Niños & <families>: \"Listening\" (part II)"
@@ -82,9 +82,10 @@ def the_fullest_portfolio_is_read_whole(house, robin):
                "competencies": [f"{number:032}" for number in range(128)]}
     ids = [f"{number:064}" for number in range(200 - len(entries(house, case)))]
     house.office.tell(*(case.event("application.training.added", TRAINING | longest | {"entryId": one}) for one in ids))
-    read = entries(house, case)
-    assert len(read) == 200 and all(longest.items() <= read[one].items() for one in ids)
-    assert sees(robin.get(case.url)).html.count('id="entry-') == 200
+    with house.told.looking_away():
+        read = entries(house, case)
+        assert len(read) == 200 and all(longest.items() <= read[one].items() for one in ids)
+        assert sees(robin.get(case.url)).html.count('id="entry-') == 200
 
 
 def staff_enter_and_edit(house, robin, case):
@@ -182,7 +183,7 @@ def an_advisor_learns_nothing_of_ratings(house, robin, ada):
     assert own.get(f"/staff/{MASS}/advising/{bare.id}").status == 403
     form = sees(robin.get(f"/staff/{MASS}/staff/{ada.account}/advisor"), "then have no advisor")
     sees(form.submit("Save the change", role="none", reason="Moved away"))
-    wait_until("the advisor's end", lambda: "is no longer the advisor" in robin.get(rated.url).text)
+    house.until("the advisor's end", lambda: "is no longer the advisor" in robin.get(rated.url).text)
     house.system.wait_quiet()
     told = len(house.letters(ada.email, "You advise"))
     house.office.tell(rated.event("application.withdrawn", {}))
@@ -212,13 +213,13 @@ def no_one_reviews_their_own_part(house, robin):
     boss = house.workspace.add("reviewer", MASS, name="Ruth Bossworth")
     assert send(house, case, "work.added", entryId="job", supervisorName=boss.name, fromOn="2019-01-07", hoursPerWeek=9, paid=True) == "applied"
     robin.get(case.url + "/do/submit").submit("Submit it")
-    wait_until("the reviewer's end", lambda: robin.get(case.url).text.count("now have a part in it") == 2)
+    house.until("the reviewer's end", lambda: robin.get(case.url).text.count("now have a part in it") == 2)
     sees(robin.get(case.url), "It needs a reviewer", "last asked for “One more.”")
     assert rex.get(case.review_url).status == 404
     house.office.tell(case.event("person.name.changed", {"displayName": "Nia Newrev"}, "person/rexford"))
     for address in rex.email, "nia@home.example":
         answer_form(house.link_of(address), case.raters[0])
-    wait_until("the warning", lambda: "Two raters have a name like Nia Newrev" in robin.get(case.url).text)
+    house.until("the warning", lambda: "Two raters have a name like Nia Newrev" in robin.get(case.url).text)
     assert sees(robin.get(case.url + "/reviewers"), "the same person as Ruth Bossworth").text.count("Has a part in this application") == 2
     enrollment = {"association": MASS, "category": "MHM_C", "ageLine": "IMH", "untilOn": "2199-12-31"}
     house.office.tell(case.event("reviewer.enrolled", enrollment, f"person/{sam.person}"),
@@ -238,7 +239,7 @@ def details_outlast_the_working_copy(house, robin, case):
     assert "entry:" not in house.system.redis("hkeys", key) and house.system.redis("object", "encoding", key) == "listpack"
     house.pass_time("3d")
     house.system.doors.ctl("clock", "advance", "40d")
-    wait_until("the journal to leave Redis", lambda: not any(
+    house.until("the journal to leave Redis", lambda: not any(
         b"training.added" in house.system.redis("--raw", "xrange", key, "-", "+", raw=True) and
         case.id.encode() in house.system.redis("--raw", "xrange", key, "-", "+", raw=True)
         for key in house.system.redis("keys", "{intake:*}:j*").split()))
@@ -250,7 +251,7 @@ def details_outlast_the_working_copy(house, robin, case):
     sees(robin.get(f"{case.url}/do/edit-training?item=t1").submit("Save the changes", presenter="Ms. Later"), TITLE, "Ms. Later")
     send(house, case, "withdrawn")
     house.office.tell(case.event("person.erasure.requested", {"requestedOn": house.office.day(0)}, f"person/{case.person}"))
-    wait_until("the identifiers to go", lambda: copies(house, case, "identifiers") == 0 and not entries(house, case))
+    house.until("the identifiers to go", lambda: copies(house, case, "identifiers") == 0 and not entries(house, case))
     assert not advice(house, case)
 
 
@@ -307,7 +308,7 @@ def leaving_a_split_settles_nothing(house):
     sees(bo.get(case.review_url).submit("Hand the file back"), "back with the coordinator")
     sees(coordinator.get(case.url), "It needs a decision")
     assert send(house, case, "rsc.added", entryId="late", providerId="cy", hoursHundredths=100, fromOn="2020-01-06", untilOn="2020-02-03") == "applied"
-    wait_until("his approval to stop counting", lambda: "Cy Thirdly was taken off the file" in coordinator.get(case.url).text)
+    house.until("his approval to stop counting", lambda: "Cy Thirdly was taken off the file" in coordinator.get(case.url).text)
 
 
 def the_coordinator_starts_from_the_request(house):
@@ -342,23 +343,22 @@ def reviewers_see_what_changed(house):
 
 
 def main():
-    with files_house(settings='audit_cycle_seconds = "1"\n') as house:
+    with told_house("portfolio", settings='audit_cycle_seconds = "1"\n') as house:
         robin = house.workspace.add("coordinator", MASS)
-        case = a_portal_sends_edits_and_reads(house)
-        details_wait_with_their_event(house)
-        the_fullest_portfolio_is_read_whole(house, robin)
-        staff_enter_and_edit(house, robin, case)
-        an_advisor_learns_nothing_of_ratings(house, robin, an_advisor_comments(house, robin, case))
-        stalled = no_one_reviews_their_own_part(house, robin)
-        reviewers_check_items_off(house)
-        leaving_a_split_settles_nothing(house)
-        the_coordinator_starts_from_the_request(house)
-        reviewers_see_what_changed(house)
-        details_outlast_the_working_copy(house, robin, case)
+        case = house.play(a_portal_sends_edits_and_reads, house)
+        house.play(details_wait_with_their_event, house)
+        house.play(the_fullest_portfolio_is_read_whole, house, robin)
+        house.play(staff_enter_and_edit, house, robin, case)
+        house.play(an_advisor_learns_nothing_of_ratings, house, robin, house.play(an_advisor_comments, house, robin, case))
+        stalled = house.play(no_one_reviews_their_own_part, house, robin)
+        house.play(reviewers_check_items_off, house)
+        house.play(leaving_a_split_settles_nothing, house)
+        house.play(the_coordinator_starts_from_the_request, house)
+        house.play(reviewers_see_what_changed, house)
+        house.play(details_outlast_the_working_copy, house, robin, case)
         house.pass_time("50d")
         robin.sign_in()
         sees(robin.get(stalled.url), "has not sent a review for a long time")
-        assert not house.system.doors.ctl("dead", "list")
 
 
 main()

@@ -6,11 +6,11 @@ import io
 import socket
 import types
 
-from files_house import MASS, VIRGINIA, files_house
+from files_house import MASS, VIRGINIA
 from owners import Owners
 from portals import cloud_event
-from renewal_office import ASSOCIATION, HEADINGS, as_csv, email_of, open_office, sees
-from system import wait_until
+from renewal_office import HEADINGS, as_csv, sees
+from told_house import told_house
 from workspace import Member
 
 BASE, OTHER = f"/staff/{MASS}", f"/staff/{VIRGINIA}"
@@ -89,8 +89,9 @@ def no_one_settles_it_alone(house, cora, val, ola):
     sees(cora.post(f"{BASE}/people/{file.raters[0].id}/contact", name="Taken", email="taken@home.example", reason="Why not"),
          "or on one with your name", status=422)
     assert "waits for your answer" not in sees(cora.get(f"{BASE}/today"), "waits for an operator").text
-    house.letter(ola.email, "no colleague there can")
-    assert wait_until("the condition", waits)["detail"] == f"person/{person} ({MASS})"
+    with house.told.looking_away():
+        sees(ola.get(next(word for word in house.letter(ola.email, "no colleague there can").split() if "/staff" in word)))
+    assert house.until("the condition", waits)["detail"] == f"person/{person} ({MASS})"
     sees(page.follow("invite a stand-in").submit("Send the invitation", name="Marlo Twinned", email="second@home.example", reason="Me again"), "We are emailing")
     second = house.workspace.add("stand-in", MASS, email="second@home.example")
     sees(second.get(file.url), NAMESAKE, status=403)
@@ -101,7 +102,7 @@ def no_one_settles_it_alone(house, cora, val, ola):
     sees(val.get(f"{BASE}/today").follow(f"{cora.name} says that a record").submit("No, two people"), "can now work")
     sees(cora.get(file.url), "Jo Elsewise")
     sees(val.get(file.url), status=404)
-    wait_until("the end of the condition", lambda: not waits())
+    house.until("the end of the condition", lambda: not waits())
     sees(cora.post(f"{BASE}/staff/invite", name="Dale Sample", email="dale@home.example", role="coordinator", reason="For my raters"),
          "We are emailing")
     ctl("staff", "end", "dale@home.example", "--reason", "Done")
@@ -304,82 +305,22 @@ def an_account_is_erased(house, robin):
     assert "not whole" not in robin.get(f"{BASE}/record").text
 
 
-def told(stand_in, line):
-    """The list behind a line of their Today.  Every link of both pages opens for them, and none shows anyone else."""
-    today = sees(stand_in.get(f"/staff/{ASSOCIATION}/today"), line)
-    listed = today.follow(line)
-    for url in {link.attributes["href"] for page in (today, listed) for link in page.all("a")}:
-        if url.startswith(f"/staff/{ASSOCIATION}/"):
-            assert "Bystander" not in sees(stand_in.get(url)).text, url
-    return listed
-
-
-def a_sole_coordinator_renews_like_anyone(office):
-    name = "Avery Instance"
-    office.endorse(office.row(name), office.row("Blake Bystander"), office.row("Casey Bystander", email=""))
-    path = office.person(name).path
-    office.person(name).follow("Send a renewal link").submit("Send the link")
-    office.get("/my-records").submit("This record is mine", record=email_of(name))
-    sees(office.robin.post(f"{path}/link"), OWN, status=403)
-    page = Member(types.SimpleNamespace(port=office.system.port)).get(office.link(name))
-    days = {"from": f"{office.year}-02-01", "until": f"{office.year}-09-01"}
-    page.follow("Add hours").submit("Save", topic="diversity", amount="15", **days)
-    boxes = {box.attributes["name"]: box.attributes["value"] for box in page.all("input") if box.attributes["name"] != "supervises"}
-    sees(page.submit("Send my renewal", **boxes), "nothing more to fill in")
-    office.system.wait_quiet()
-    sees(office.get("/today"), "Your own renewal waits for a stand-in")
-    val = office.workspace.add("stand-in", ASSOCIATION, name="Val Prototype")
-    assert "stand-in" not in office.get("/today").text
-    told(val, "1 person has sent everything but").follow(name).follow("Enter a membership").submit("Save", until=office.due)
-    for status in 200, 422:  # the second may be the first again
-        sees(val.get(path).follow("Enter a payment").submit("Save", amount="5"), "$5", status=status)
-    sees(val.get(path).follow("Waive: Fee").submit("Waive it", reason="Hardship"), "Up to date", "Hardship")
-    return val
-
-
-def a_stand_in_is_told_of_deadlines(office, val):
-    """The coordinator has a second record.  Her part of its renewal is in, and the stand-in waits until it has lapsed."""
-    name, year = "Drew Secondfile", office.year
-    office.endorse(office.row(name))
-    office.get("/my-records").submit("This record is mine", record=email_of(name))
-    path = told(val, "1 person has not renewed").follow(name).path
-    val.get(path).follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{year}-05-05")
-    val.get(path).follow("Enter a renewal").submit("Save", ethics="yes", statement="yes")
-    office.advance("107d")  # January 25
-    val.sign_in()
-    sees(told(val, "1 person is about to lapse"), name)
-    office.advance("8d")
-    val.sign_in()
-    form = told(val, "1 person has lapsed").follow(name).follow("Bring back")
-    sees(form.submit("Bring", reason="Nobody confirmed it"), name)
-    office.system.wait_quiet()
-    office.robin.sign_in()
-    sees(office.get("/today"), "(1 on the day of your visit")
-    row, = csv.DictReader(io.StringIO(office.get("/lists/more-time?format=csv").body.decode("utf-8-sig")))
-    assert row["Renewed through"] == f"{year}-12-31", "more time is no renewal"
-    val.get(path).follow("Enter a membership").submit("Save", until=f"{year + 1}-12-31")
-    sees(val.get(path).follow("Enter a payment").submit("Save"), "Up to date")
-    sees(val.get(f"/staff/{ASSOCIATION}/today"), "Nothing waits for you")
-
-
 def main():
-    with open_office() as office:
-        a_stand_in_is_told_of_deadlines(office, a_sole_coordinator_renews_like_anyone(office))
-    with files_house() as house:
+    with told_house("own_case") as house:
         case, others = house.submitted("Cora Ownfile", against=True), house.submitted("Wren Instance", against=True)
-        cora, person, val, ola = a_sole_coordinator_hands_over(house, case, others)
-        no_one_settles_it_alone(house, cora, val, ola)
+        cora, person, val, ola = house.play(a_sole_coordinator_hands_over, house, case, others)
+        house.play(no_one_settles_it_alone, house, cora, val, ola)
         robin = house.workspace.add("coordinator", MASS)
-        her_reasons_stay_hidden(house, cora, robin, case, others)
-        her_raters_are_not_hers_to_change(house, cora, robin, case, others)
-        only_a_colleague_unties(cora, robin, case, person)
-        a_name_is_a_question(house, robin, others)
-        her_other_records_share_a_name_or_an_address(house)
-        an_endorsement_is_a_case_too(house, robin)
-        a_reviewer_with_a_raters_name(house, robin, others)
-        operations_is_noticed(house, robin, others)
-        downloads_leave_a_trace(house, robin)
-        an_account_is_erased(house, robin)
+        house.play(her_reasons_stay_hidden, house, cora, robin, case, others)
+        house.play(her_raters_are_not_hers_to_change, house, cora, robin, case, others)
+        house.play(only_a_colleague_unties, cora, robin, case, person)
+        house.play(a_name_is_a_question, house, robin, others)
+        house.play(her_other_records_share_a_name_or_an_address, house)
+        house.play(an_endorsement_is_a_case_too, house, robin)
+        house.play(a_reviewer_with_a_raters_name, house, robin, others)
+        house.play(operations_is_noticed, house, robin, others)
+        house.play(downloads_leave_a_trace, house, robin)
+        house.play(an_account_is_erased, house, robin)
 
 
 if __name__ == "__main__":
