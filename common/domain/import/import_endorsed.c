@@ -130,7 +130,7 @@ static void read_ages(const struct import_reading *reading, struct import_row *r
     if (*cell && (!listed || (row->age_line && row->age_line != listed))) {
         if (!row->age_line || listed)
             import_ask_cell(reading, row, IMPORT_AGE_LINE, "ages-unclear", TEXT_CORRECT_CELL,
-                            import_say(reading->list, TEXT_WHICH_AGES,
+                            import_say(reading->list, listed ? TEXT_OTHER_AGES : TEXT_WHICH_AGES,
                                        {"text", import_short(reading->list, cell, 80)}));
         return;
     }
@@ -404,7 +404,9 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
         if (named.count) {
             one.category = named.all[i].category;
             one.age_line = named.all[i].age_line;
-            read_ages(reading, &one, source.category);
+            /* A row has one cell for ages, which cannot fit an endorsement on each line. */
+            if (!one.age_line || (i == 0 && source.category == IMPORT_CATEGORY))
+                read_ages(reading, &one, source.category);
         }
         if (one.category < 0)
             ask_mentor(reading, &one, source.category, named.count == 1 && !*named.rest);
