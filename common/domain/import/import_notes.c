@@ -181,8 +181,11 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
         .about = about,
         .text = import_say(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {WHOLE_COLUMN, TEXT_NOTES_HARMLESS}}};
+    const struct wf_association *policy = reading->answers->policy;
+    bool has_emeritus = !policy || wf_policy_edition(policy, reading->answers->today)->emeritus;
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)
-        memcpy(question.choices + 2, standings + 1, sizeof standings - sizeof *standings);
+        memcpy(question.choices + 2, standings + IMPORT_LAPSED,
+               (has_emeritus ? IMPORT_EMERITUS : IMPORT_INACTIVE) * sizeof *standings);
     const char *answer = import_choose(reading, row, &question);
     for (size_t i = IMPORT_LAPSED; answer && i < G_N_ELEMENTS(standings); i++)
         row->standing =
