@@ -111,7 +111,10 @@ static void add_words(GPtrArray *keys, const char *text)
 static void index_payment(GHashTable *index, struct import_row *row)
 {
     g_autoptr(GPtrArray) keys = keys_of_person(row);
+    const char *number = row->title + strcspn(row->title, "0123456789");
     add_reference(keys, row->title);
+    if (number > row->title && strchr(" #", number[-1])) /* as in "check 300" */
+        add_reference(keys, number);
     add_words(keys, row->name);
     add_key(keys, "amount", g_strdup_printf("%d", (int)row->hundredths));
     for (guint i = 0; i < keys->len; i++) {
