@@ -87,7 +87,8 @@ static enum verdict verdict_of(const char *text, enum import_kind kind)
     g_autofree char *words = import_words(text);
     g_autoptr(GString) rest = g_string_new(words);
     enum verdict verdict = FINE;
-    if (strcmp(text, "✓") == 0 || strcmp(text, "✔") == 0)
+    if (strcmp(text, "✓") == 0 || strcmp(text, "✔") == 0 ||
+        (kind == IMPORT_HOURS && strcmp(text, "100%") == 0))
         return FINE;
     for (size_t i = 0; i < G_N_ELEMENTS(fillers); i++)
         (void)g_string_replace(rest, fillers[i], " ", 1);
