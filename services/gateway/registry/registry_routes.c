@@ -87,6 +87,16 @@ static void look_do(struct look *look)
     registry_list_query(look->list, &look->query, look->result);
 }
 
+/* A saved link can lead past the end of a registry that has become shorter. */
+static void turn_back(struct look *look)
+{
+    if (look->result->count > 0 || look->result->total == 0)
+        return;
+    look->page = (look->result->total - 1) / look->query.limit + 1;
+    look->query.offset = (look->page - 1) * look->query.limit;
+    registry_list_query(look->list, &look->query, look->result);
+}
+
 static struct registry_page page_of(struct gateway *gateway, const struct look *look,
                                     const char *locale)
 {
@@ -112,6 +122,7 @@ void serve_registry(struct page *page)
         look.query.limit = REGISTRY_PAGE_ROWS;
         look.query.order = REGISTRY_BY_LAST_NAME;
         look_do(&look);
+        turn_back(&look);
         struct registry_page list = page_of(gateway, &look, page->web.locale);
         list.is_embedded = page->frame.is_embedded;
         /* Search engines would keep the names after the list is turned off. */
