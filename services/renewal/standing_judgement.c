@@ -97,6 +97,7 @@ struct judging {
     const struct standing_case *at;
     int32_t place;
     bool gives_rsc;
+    bool needs_no_form;       /* never for the journal, whose judgements must replay the same */
     const char *submitted_by; /* the ID of the event that is the form, or NULL */
     const char *renewed_by;   /* the ID of the event that completed the renewal, or NULL */
 };
@@ -143,7 +144,8 @@ static void add_need(const struct judging *judging, enum standing_need need, int
 static void add_form(const struct judging *judging)
 {
     bool is_there = judged(judging)->term.renewal_on != 0 || judging->renewed_by != NULL;
-    Endorse__V1__JudgedRule *rule = add_rule(judging, STANDING_NEED_FORM, 1, is_there);
+    Endorse__V1__JudgedRule *rule =
+        add_rule(judging, STANDING_NEED_FORM, is_there || !judging->needs_no_form, is_there);
     if (is_there && judging->submitted_by != NULL)
         wf_judgement_by(rule, judging->submitted_by);
 }
@@ -211,6 +213,9 @@ Endorse__V1__Judgement *standing_judge_one(const struct standing_case *at, int32
                                            bool gives_rsc)
 {
     struct judging judging = {.at = at, .place = place, .gives_rsc = gives_rsc};
+    int64_t fee = 0;
+    unsigned missing = standing_missing(at->policy, at->standing, place, at->today, &fee);
+    judging.needs_no_form = (missing & WF_NEED_SUBMISSION) == 0;
     judging.judgement = wf_judgement_new(head_of(at, judged(&judging)->term.due));
     judge(&judging);
     return judging.judgement;
