@@ -206,7 +206,8 @@ static void list_membership(struct standing_items *items, const struct standing_
     bool is_undated = lacks_form && at->today > due;
     /* Once the last day is over, a form that still comes is an old one, and can be from before the due date. */
     if (lacks_form && at->today > about->until && about->until != 0) {
-        if (is_missing && member_until < due)
+        bool began_late = standing_cycle_of(at->standing, due)->member_from > about->until;
+        if (is_missing && (member_until < due || began_late))
             list_day(items, at, TEXT_MEMBERSHIP, due);
         return;
     }
