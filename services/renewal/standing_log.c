@@ -119,7 +119,8 @@ static void say_change(const struct standing_case *at, const struct standing_des
     if ((was->status == STANDING_IS_ACTIVE && is->status == STANDING_IS_LAPSED) ||
         (was->status == STANDING_IS_ON_LEAVE && standing_leave_ran_out(at->standing, is)))
         text = TEXT_LOG_LAPSED;
-    else if (is_active && is->last.due == was->term.due && is->term.due > was->term.due)
+    else if (is_active && was->term.due != 0 && is->last.due == was->term.due &&
+             is->term.due > was->term.due)
         text = TEXT_LOG_RENEWED;
     else if (is_active && was->status != STANDING_IS_ACTIVE && was->status != STANDING_IS_NOTHING)
         text = TEXT_LOG_ACTIVE;
