@@ -105,6 +105,19 @@ static void keep_renewal(struct wf_plan *plan, const struct standing *standing,
     KEEP(plan, index, standing->person, 0, one->category, one->age_line, due);
 }
 
+/* A transfer kept the last renewal.  After its Undo the state answers for that again, and it may have reopened. */
+static void drop_renewal(struct wf_plan *plan, const struct standing *standing,
+                         const struct standing_designation *one)
+{
+    wf_date due = one->left_last.due;
+    g_autofree char *index = yearly_index("year", standing->association, year_of(due));
+    g_autofree char *member = g_strdup_printf("%s 0 %d %d %d", standing->person, (int)one->category,
+                                              (int)one->age_line, (int)due);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_DROP,
+                                           .name = wf_bytes_of(index),
+                                           .member = wf_bytes_of(member)});
+}
+
 /* The record that goes on has room for two renewals of a designation, and the two that were joined may show more. */
 static void plan_joined_renewals(struct wf_plan *plan, const struct standing *record,
                                  const struct standing *after)
@@ -153,6 +166,11 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
             if (dues[n] != 0)
                 keep_renewal(plan, after, one, dues[n]);
         }
+        const struct standing_designation *was = &before->designations[i];
+        if (event->is_transfer && standing_has_moved(was) && was->left_last.due != 0 &&
+            (was->left_last.due == one->term.due ||
+             was->left_last.due == standing_renewed_for(after, i)))
+            drop_renewal(plan, after, was);
     }
     if (event->kind == STANDING_ON_JOINED && event->handed.all != NULL && !after->joined_to[0]) {
         plan_joined_renewals(plan, before, after);
