@@ -103,7 +103,9 @@ static void add_own_dates(struct page *page, json_t *models, const json_t *rows,
         wf_put_text(json_array_get(models, i), "own_due",
                     is_later && !is_late ? people_day(page, person, "due") : "");
         wf_put_text(json_array_get(models, i), "own_last_day",
-                    is_late ? people_day(page, person, "lastDay") : "");
+                    is_late && people_int(person, "lastDay") >= page->today
+                        ? people_day(page, person, "lastDay")
+                        : "");
     }
 }
 
