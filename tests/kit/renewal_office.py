@@ -4,11 +4,12 @@ import csv
 import datetime
 import io
 import re
+import types
 import zipfile
 
 from relay import Relay
 from system import System, wait_until
-from workspace import Workspace
+from workspace import Member, Workspace
 
 ASSOCIATION = "SCIMHA"  # opens October 1, due December 31, late through January 31; $25 and 15 hours
 BASE = f"/staff/{ASSOCIATION}"
@@ -52,6 +53,16 @@ def sees(page, *phrases, status=200):
     return page
 
 
+def answer(page, button, answers):
+    """`answers`: by row number."""
+    fields = {field.attributes.get("aria-label"): field.attributes.get("name") for field in page.all("input", "select")}
+    return page.submit(button, **{fields[f"Answer for row {row}"]: value for row, value in answers.items()})
+
+
+def stranger(office):
+    return Member(types.SimpleNamespace(port=office.system.port))
+
+
 def figures_of(member, path):
     """The board's totals by their labels.  They add up, and each number on the page is the length or the sum of its list."""
     page, totals = sees(member.get(path)), {}
@@ -71,9 +82,9 @@ def figures_of(member, path):
 
 
 class Office:
-    def __init__(self, system, relay):
+    def __init__(self, system, relay, year=None):
         self.system, self.relay, self.workspace = system, relay, Workspace(system)
-        self.year = system.doors.today().year + 1
+        self.year = year or system.doors.today().year + 1
         self.due = f"{self.year}-12-31"
         self.go_to(self.year, 10, 10)
         self.robin = self.workspace.add("coordinator", ASSOCIATION)
@@ -95,8 +106,11 @@ class Office:
     def row(self, name, endorsement="IFA", email=None):
         return [name, email_of(name) if email is None else email, endorsement, "2019-05-20", self.due]
 
+    def import_form(self):
+        return self.get("/import")
+
     def trial(self, *rows, kind="endorsed"):
-        return self.get("/import").submit("Start the trial run", kind=kind, file=("list.csv", as_csv(*rows)))
+        return self.import_form().submit("Start the trial run", kind=kind, file=("list.csv", as_csv(*rows)))
 
     def endorse(self, *rows):
         released = self.trial(HEADINGS, *rows).submit("Import").follow("Release").submit("Release the import")
@@ -112,6 +126,9 @@ class Office:
 
     def person(self, name):
         return self.search(name).follow(name)
+
+    def id_of(self, name):
+        return self.search(name).named("a", name).attributes["href"].rpartition("/")[2]
 
     def letters(self, name, subject):
         return [letter for letter in self.relay.letters() if letter.to == email_of(name) and subject in letter.subject]

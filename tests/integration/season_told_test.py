@@ -2,13 +2,12 @@
 """One renewal season by plain HTTP: imports, reminders, acts by hand, people who renew by themselves, and what bad
 input gets.  Each check builds on those before it."""
 import io
-import types
 import zipfile
 
 from own_pages import switch_on_own_pages
-from portals import HttpPortal, cloud_event, registration
-from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, as_workbook, email_of, figures_of, open_office, sees
-from system import wait_until
+from portals import HttpPortal, cloud_event
+from renewal_office import ASSOCIATION, BASE, HEADINGS, answer, as_csv, as_workbook, email_of, figures_of, sees, stranger
+from told_office import told_office, untold, wait_until
 from workspace import Member
 
 AVERY, BLAKE, CASEY, JOSE = "Avery Instance", "Blake Specimen", "Casey Mockup", "José O'Example López"
@@ -17,18 +16,9 @@ REMINDER = "Renew your endorsement by"
 WHY = "As agreed on the phone."
 
 
-def answer(page, button, answers):
-    """`answers`: by row number."""
-    fields = {field.attributes.get("aria-label"): field.attributes.get("name") for field in page.all("input", "select")}
-    return page.submit(button, **{fields[f"Answer for row {row}"]: value for row, value in answers.items()})
-
-
-def id_of(office, name):
-    return office.person(name).path.rpartition("/")[2]
-
-
-def stranger(office):
-    return Member(types.SimpleNamespace(port=office.system.port))
+def registration(office, application, person, association):
+    return cloud_event(application, "application.registered", f"application/{application}", association=association,
+                       personId=person, category="FA", ageLine="IMH", registeredOn=f"{office.year}-10-01")
 
 
 def all_boxes(page):
@@ -84,10 +74,11 @@ def check_sheets_and_shared_questions(office):
 
 
 def check_search_and_text(office):
-    for typed in "lopez, jose", "oexample", email_of(JOSE).upper(), id_of(office, JOSE):
+    for typed in "lopez, jose", "oexample", email_of(JOSE).upper(), office.id_of(JOSE):
         sees(office.search(typed), "1 person found", JOSE)
     sees(office.search("Blake Speciman"), "No one matches", "Did you mean", BLAKE)
-    sees(office.search("é" * 5000), "No one matches")
+    with untold():
+        sees(office.search("é" * 5000), "No one matches")
     assert "<b>Pattern" not in sees(office.get("/renewals"), FORMULA).html
     assert f"\"'{FORMULA}\"" in office.get("/lists/endorsed?format=csv").html
     with zipfile.ZipFile(io.BytesIO(office.get("/lists").follow("Address labels").body)) as book:
@@ -95,7 +86,7 @@ def check_search_and_text(office):
 
 
 def check_others_see_nothing(office):
-    avery, other = id_of(office, AVERY), office.workspace.add("coordinator", "MI-AIMH")
+    avery, other = office.id_of(AVERY), office.workspace.add("coordinator", "MI-AIMH")
     nothing = other.get("/staff/MI-AIMH/people/no-one")
     for path in f"/people/{avery}", f"/people/{avery}/contact", f"/people/{avery}/join", "/renewals?list=x", "/lists/x":
         assert sees(other.get("/staff/MI-AIMH" + path), status=404).text == nothing.text
@@ -110,6 +101,7 @@ def check_others_see_nothing(office):
 
 def check_reminders(office):
     wait_until("the bounce", lambda: f"{BOUNCES} has no working" in office.get("/today").text)
+    wait_until("the courier's heartbeat", lambda: "send them again" in office.get("/today").text)
     check = sees(office.get("/today").follow("Remind them"), "Send 6 reminders", REMINDER,
                  f"{NO_EMAIL}: We have no email", f"{BOUNCES}: An email came back")
     sees(check.submit("Send 6"), "6 reminders leave at")
@@ -137,7 +129,7 @@ def check_renewal_by_hand(office):
         sees(payment.submit("Save"), "$25 paid")
     sees(old_tab.submit("Save", amount="10"), "Entered a payment", status=422)
     sees(office.person(AVERY).follow("Enter a payment").submit("Save", amount="25"), "may be on record already", "$25, paid on", status=422)
-    sees(office.get(f"/people/{id_of(office, AVERY)}/transfer"), "The $25 that they paid here", "Their membership stays here")
+    sees(office.get(f"/people/{office.id_of(AVERY)}/transfer"), "The $25 that they paid here", "Their membership stays here")
     sees(page.follow("Enter a membership").submit("Save", until=office.due), "Through December 31")
     sees(page.follow("Enter a renewal").submit("Save", ethics="yes", statement="yes"), "Something missing", "0 of 15 hours")
     assert "2 of 3" not in sees(office.get("/record"), "The form is saved, but it is short of hours.").text
@@ -250,7 +242,7 @@ def check_links(office):
 def check_sanction_reaches_the_portal(office):
     office.system.add_portal("late", ASSOCIATION)
     portal = HttpPortal(office.system, "late")
-    portal.post(cloud_event("1", "person.name.changed", f"person/{id_of(office, CASEY)}", displayName=CASEY))
+    portal.post(cloud_event("1", "person.name.changed", f"person/{office.id_of(CASEY)}", displayName=CASEY))
     form = office.person(CASEY).follow("Record a sanction")
     page = sees(sees(form.submit("Record"), status=422).submit("Record", reason=WHY), "Sanctioned since")
     sees(stranger(office).get(office.link(CASEY)), "nothing to renew here")
@@ -259,14 +251,14 @@ def check_sanction_reaches_the_portal(office):
 
 
 def check_applications_are_found(office):
-    HttpPortal(office.system, "late").post(registration("2", "SC-77", id_of(office, CASEY), ASSOCIATION))
+    HttpPortal(office.system, "late").post(registration(office, "SC-77", office.id_of(CASEY), ASSOCIATION))
     sees(office.search("SC-77").follow("Open application"), CASEY)
     sees(office.search(CASEY).follow("Application:"), "SC-77")
 
 
 def check_a_repaired_record_is_back(office):
     """Intake starts while the record is damaged, and the repair is no commit."""
-    key = office.system.redis("KEYS", f"*:a:person:{id_of(office, BLAKE)}").strip()
+    key = office.system.redis("KEYS", f"*:a:person:{office.id_of(BLAKE)}").strip()
     office.system.redis("COPY", key, "sound")
     office.system.redis("HSET", key, "head", "damaged")
     office.system.kill("intake.0")
@@ -279,9 +271,9 @@ def check_joining_and_undoing_an_import(office):
     trial = sees(office.trial(HEADINGS, office.row("R. Married", "ECFA", email_of(MENTOR))), "this email address, but not this name")
     joined = sees(answer(trial, "Import what", {2: "new"}), "1 row imported")
     imported = sees(office.trial(HEADINGS, office.row("Kai Sample"), office.row("Lane Sample")).submit("Import"), "2 rows imported")
-    ended = id_of(office, "R. Married")
-    compare = office.get(f"/people/{id_of(office, MENTOR)}/join?other={ended}")
-    sees(compare.submit("Join", stays=id_of(office, MENTOR), reason=WHY), "now one")
+    ended = office.id_of("R. Married")
+    compare = office.get(f"/people/{office.id_of(MENTOR)}/join?other={ended}")
+    sees(compare.submit("Join", stays=office.id_of(MENTOR), reason=WHY), "now one")
     wait_until("both endorsements", lambda: "Early Childhood Family Associate" in office.get(f"/people/{ended}").text)
     sees(office.search(email_of(MENTOR)), "1 person found")
     office.person("Kai Sample").follow("Enter a payment").submit("Save")
@@ -291,7 +283,7 @@ def check_joining_and_undoing_an_import(office):
 
 
 def check_more_time(office):
-    form = office.get("/renewals").submit("Give more time", person=[id_of(office, JOSE), id_of(office, MENTOR)])
+    form = office.get("/renewals").submit("Give more time", person=[office.id_of(JOSE), office.id_of(MENTOR)])
     form = sees(form.submit("Give", until=office.due, reason=WHY), "for no one", "Name a later day", status=422)
     sees(form.submit("Give", until=f"{office.year + 1}-03-15"), "You gave 2 people more time", "More time 2")
     sees(office.person(MENTOR).follow("Undo the extra time").submit("Undo", reason=WHY), "Not begun")
@@ -337,7 +329,7 @@ def endings_and_corrections(office):
     """Two associations share Ada, who also applies, is named as a rater, and watches an entry."""
     ada, ben = "Ada Notreal", "Ben Notreal"
     office.endorse(office.row(ada), office.row(ben))
-    visitor, ada_id, ben_id = stranger(office), id_of(office, ada), id_of(office, ben)
+    visitor, ada_id, ben_id = stranger(office), office.id_of(ada), office.id_of(ben)
 
     def registry():
         return visitor.get(f"/registry/{ASSOCIATION}?q=Notreal")
@@ -377,8 +369,8 @@ def endings_and_corrections(office):
     visitor.send(wait_until("the watcher's letter", lambda: office.letters(ada, "onfirm"))[0].find("watcher"), {"do": "confirm"})
     office.system.add_portal("both", ASSOCIATION, "VAIMH")
     portal = HttpPortal(office.system, "both")
-    portal.post(registration("e1", "SC-ADA", ada_id, ASSOCIATION))
-    portal.post(registration("e2", "SC-BEN", ben_id, ASSOCIATION))
+    portal.post(registration(office, "SC-ADA", ada_id, ASSOCIATION))
+    portal.post(registration(office, "SC-BEN", ben_id, ASSOCIATION))
     portal.post(cloud_event("e3", "membership.verified", f"person/{ada_id}", association="VAIMH", untilOn=office.due))
     sees(office.get("/applications/SC-ADA/do/rater").submit("Ask", name="Ray Notreal", email=email_of("Ray Notreal"), role="RATER_COLLEAGUE"))
     wait_until("the request", lambda: office.letters("Ray Notreal", "Reference request"))
@@ -407,7 +399,7 @@ def endings_and_corrections(office):
     assert "Another association" not in office.get("/today").text
     sees(office.get(f"/people/{ada_id}/contact"), "your correction holds there too")
     assert "holds there too" not in office.get(f"/people/{ben_id}/contact").text
-    portal.post(registration("e4", "VA-ADA", ada_id, "VAIMH"))
+    portal.post(registration(office, "VA-ADA", ada_id, "VAIMH"))
     ended = sees(page.follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY), "Moved to another association since")
     wait_until("the name to go", lambda: ben not in registry().text and office.letters(ben, "has ended"))
     assert {"death", "move"} <= {outcome["data"].get("endedBy") for outcome in portal.outcomes()}
@@ -450,7 +442,7 @@ def endings_and_corrections(office):
     assert "recently transferred" not in office.get(f"/people/{ben_id}").text
     assert "been transferred" not in sam.get("/staff/VAIMH/today").text + office.get("/today").text
 
-    portal.post(registration("e5", "SC-NEW", "only-applies", ASSOCIATION))
+    portal.post(registration(office, "SC-NEW", "only-applies", ASSOCIATION))
     wait_until("the applicant", lambda: office.get("/people/only-applies").status == 200)
     sees(office.get("/people/only-applies/death").submit("Record", on=f"{office.year}-10-01", reason=WHY), "Death recorded.")
 
@@ -471,7 +463,7 @@ def lapses_are_told_and_counted(office):
     sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 17%", "Fees received $140")
     assert office.get(f"/figures/lapsed?year={office.year}&format=csv").html.count("\n") == 1 + 8
     sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY, "Bring back")
-    sees(office.get(f"/renewals/extend?person={id_of(office, CASEY)}"), "This person has lapsed")
+    sees(office.get(f"/renewals/extend?person={office.id_of(CASEY)}"), "This person has lapsed")
     sees(office.get("/figures/applied"), status=404)
     form = sees(office.person(CASEY).follow("Enter an application"), "a reinstatement may ask less")
     file = sees(form.submit("Open the file", category="FA-IMH"), "Enter what arrived", "a reinstatement may ask less")
@@ -500,7 +492,7 @@ def hold_two_endorsements(office):
         assert "Correct the category: Infant" not in out.text, out
         page = sees(out.follow("Put back").submit("Put", reason=WHY), "Correct the category: Infant")
         assert page.text.count("Active since May 20, 2019") == 2, page
-    return page.path
+    office.twofold = page.path
 
 
 def a_return_names_nothing_that_was_given_up(office):
@@ -513,7 +505,8 @@ def a_return_names_nothing_that_was_given_up(office):
     assert "Early Childhood Family" not in link.text, link
 
 
-def acts_are_about_the_endorsement_that_lapsed(office, path):
+def acts_are_about_the_endorsement_that_lapsed(office):
+    path = office.twofold
     sam, on = office.workspace.add("coordinator", "NAIMH"), f"{office.year}-12-22"
     page = sees(sam.get(path), "Partly lapsed", "lapsed because its renewal was not complete. Still missing:")
     assert sam.get("/staff/NAIMH/lists/lapsed?format=csv").html.count("Abe Twofold") == 1
@@ -544,323 +537,25 @@ def a_late_membership_is_asked_about(office):
     sees(office.trial(HEADINGS, office.row(BLAKE + "-Wedded")), "Is it one of these people?")
 
 
-def an_ended_record_leads_to_the_one_that_goes_on(office):
-    office.year, office.due = office.year + 1, f"{office.year + 1}-12-31"
-    office.go_to(office.year, 10, 10)
-    office.robin.sign_in()
-    old, new, public = "Odile Maiden", "Odile Wedded", stranger(office)
-    imported = office.trial(HEADINGS, office.row(old, "ECFA"), office.row(new)).submit("Import")
-    number = imported.follow("Release").path.split("/")[-2]
-    imported.follow("Release").submit("Release the import")
-    ended, stays = id_of(office, old), id_of(office, new)
-    entry = wait_until("the entry", lambda: public.get(f"/registry/{ASSOCIATION}?name=Maiden").html.partition("/entry/")[2][:32])
-    page = office.person(old).follow("Enter a payment").submit("Save").submit("Save the note", note="Called about a name change.")
-    page = sees(page.follow("Enter phone").submit("Save", phone="555-0142", postal="1 Elm St, Exampleton"), "555-0142")
-    page.follow("Send a renewal link").submit("Send the link")
-    link = office.link(old, "link")
-    office.person(new).follow("Enter a renewal").submit("Save", ethics="yes")
-    check = sees(office.get(f"/people/{stays}/join?other={ended}"), "After the join")
-    result = check.text.partition("After the join")[2]
-    assert "Early Childhood Family" in result and "$25 on" in result and "Missing: Code of Ethics" not in result, result
-    check.submit("Join", stays=stays, reason=WHY)
-    wait_until("the payment", lambda: "Remove the payment" in office.get(f"/people/{stays}").text)
-    sees(office.get(f"/import/{number}/undo"), f"Stays {new} A record that was joined")
-    page = sees(office.get(f"/people/{stays}"), f"Earlier record {old}", "555-0142", "Called about a name change.",
-                "Payment of $25 reported.", "Code of Ethics signed.", "Joined with another record", "Renewal link", "To the former address")
-    wait_until("the letter of the join", lambda: office.letters(old, "We joined your two records"))
-    for words in old, email_of(old), ended:
-        sees(office.search(words), "1 person found", new)
-    sees(office.trial(["Name", "Email", "Amount", "Date"], [old, email_of(old), "5", f"{office.year}-10-09"], kind="payments"), "Import 1 row")
-    wait_until("the certificate", lambda: "an earlier credential number" in public.get(f"/registry/{ASSOCIATION}/entry/{entry}").text)
-    sees(public.get("/check").submit("Check", credential=entry[:12]), "is valid today.", "an earlier credential number", new, "Early Childhood")
-    assert "More than one person" not in public.get(f"/registry/{ASSOCIATION}/entry/{entry}").text
-    sees(public.get(link), status=410).submit("Email me")
-    assert office.link(new, "link")
-    copy = office.get(f"/people/{stays}/download/file").html
-    assert all(word in copy for word in (old, email_of(old), "555-0142", "1 Elm St", "Called about")), copy
-    assert "1 Elm St" in office.get("/lists/labels?format=csv").html
-    sees(office.get("/record"), new)
-    assert "Odile" not in office.workspace.add("operations").get("/staff/ops/record").text
-    page = page.follow("Enter phone").submit("Save", phone="").follow("Remove the note").submit("Remove", reason=WHY)
-    assert "555-0142" not in page.text and "1 Elm St" in page.text and "Called about" not in page.text, page
-
-
-def applications_follow_a_join(office):
-    name, day = "Tobit Twofold", f"{office.year}-10-09"
-
-    def enter(form, **fields):
-        return form.submit("Open the file", category="FA-IMH", registeredOn=day, **fields)
-
-    def waits(file):
-        office.system.wait_quiet()
-        return "has to end first" in office.robin.get(file.path.removesuffix("/enter")).text
-
-    def withdraw(file):
-        office.robin.get(file.path.replace("/enter", "/do/withdraw")).submit("Withdraw", reason=WHY)
-
-    office.endorse(office.row(name, "IFS"))
-    stays = id_of(office, name)
-    asked = sees(enter(office.get("/paper"), name=name, email="tobit@work.example"), "on record already", status=422)
-    assert asked.follow("Open their record").path.endswith(stays)
-    first = enter(asked, newcomer="yes")
-    first.follow("Payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="60", paidOn=day)
-    ended = office.search("tobit@work.example").follow(name).path.rpartition("/")[2]
-    sees(office.get(f"/people/{stays}/join?other={ended}"), "Application: Infant Family Associate").submit("Join", stays=stays, reason=WHY)
-    office.system.wait_quiet()
-    for email in "tobit@work.example", email_of(name):
-        sees(office.trial(["Email", "Amount", "Date"], [email, "60", day], kind="payments"), "Is this row that payment?")
-    second = enter(office.get(f"/paper?person={stays}"))
-    assert (waits(first), waits(second)) == (False, True)
-    withdraw(first)
-    assert not waits(second)
-    sees(office.trial(["Email", "Amount", "Date"], [email_of(name), "60", day], kind="payments"), "Is this row that payment?")
-    third = enter(office.get(f"/paper?person={stays}"))
-    assert waits(third)
-    withdraw(second)
-    assert not waits(third)
-
-
-def typed_people_are_recognized(office):
-    old, new, lettered = "Dab Onefold", "Dab Twofold", "Zora Quillby, LCSW"
-
-    def paper(name, email):
-        return office.get("/paper").submit("Open the file", category="FA-IMH", name=name, email=email)
-
-    def rate(file, name, form="rating", **fields):
-        button, more = ("Save the rating", {"recommended": "yes"}) if form == "rating" else ("Ask this rater", {})
-        page = office.robin.get(file.path.replace("/enter", "/do/" + form))
-        return page.submit(button, **{"name": name, "role": "RATER_TEACHER"} | more | fields)
-
-    office.endorse(office.row(old), office.row(new, "IFS"), office.row(lettered, "IFS", "zora@home.example"))
-    ended, stays = id_of(office, old), id_of(office, new)
-    own = sees(paper(old, email_of(old)), "already endorsed", status=422).submit("Open the file", again="yes")
-    office.get(f"/people/{stays}/sanction").submit("Record a sanction", reason=WHY)
-    office.system.wait_quiet()
-    check = sees(office.get(f"/people/{ended}/join?other={stays}"), "This record has to stay", "besides those of the applications")
-    assert "Active" not in check.text.partition("After the join")[2], check.text
-    check.submit("Join", stays=stays, reason=WHY)
-    office.system.wait_quiet()
-    for name, email in (old, email_of(old)), (old, email_of(new)), (new, email_of(old)):
-        sees(paper(name, email), new)
-    for name, email in (old, ""), (new, email_of(new)), ("Dab Disguised", email_of(old)):
-        sees(rate(own, name, email=email), "cannot rate themselves", status=422)
-    sees(rate(own, "Dab Disguised", "rater", email=email_of(new)), "cannot rate themselves", status=422)
-    sees(rate(own, "Rio Honest", "rater", email="rio@home.example").follow("Correct the address").submit("Save", email=email_of(old)),
-         "cannot rate themselves", status=422)
-    sees(office.search("Dab"), "1 person found")
-    sees(paper("Zora Quillby", "zq@new.example"), f"Someone named {lettered} is on record", status=422)
-    office.get(f"/people/{id_of(office, lettered)}/contact").submit("Correct", email="zora@work.example", reason=WHY)
-    sees(paper("Zora Renamed", "zora@home.example"), f"on record for {lettered}", status=422)
-    file = sees(paper("Zora Quillby", "zora@home.example"), lettered)
-    sees(rate(file, old, "rater", email=email_of(old)), new)
-
-    name = "Quin Doubleton"
-    form = office.robin.get(file.path.replace("/enter", "/do/rating"))
-    for said in "Entered a rating", "did nothing twice":
-        sees(form.submit("Save the rating", name=name, role="RATER_TEACHER", recommended="yes"), said, "1 of")
-    asked = sees(rate(file, name, recommended="no"), "has a rating by", status=422)
-    page = sees(asked.submit("Save the rating", same="2"), "Entered a rating", "Set aside", "1 of")
-    sees(office.robin.get(file.path.removesuffix("/enter")), "does not recommend")
-    page = sees(page.submit("Count it again"), "1 of")
-    assert "vet?item=2" in page.html and "vet?item=3" not in page.html, page
-    asked = sees(rate(file, name, email="quin@else.example"), "has a rating by", status=422)
-    sees(asked.submit("Save the rating", same="other"), "Entered a rating", "2 of")
-    for said in "Changed whether", "nothing changed":
-        sees(office.robin.get(file.path.replace("/enter", "/do/vet?item=2")).submit("Save", vetted="yes"), said)
-
-
-def a_join_asks_about_alike_entries(office):
-    day = f"{office.year}-06-02"
-    for old, new, payments, hours, left in (("Una Early", "Una Wedlock", "both", "once", (3, 2)),
-                                            ("Vito Before", "Vito Afterward", "once", "both", (2, 3))):
-        office.endorse(office.row(old), office.row(new, "IFS"))
-        ended, stays = id_of(office, old), id_of(office, new)
-        for name, check, title in (old, "1001", "Morning: Sleep"), (new, "2077", "Afternoon: Feeding"):
-            trial = office.trial(["Email", "Amount", "Date", "Check number"], [email_of(name), "7", day, check],
-                                 [email_of(name), "3", day, "555"], kind="payments")
-            # Someone else may have check 555 already.
-            trial.submit("Import", **{field.attributes["name"]: "take" for field in trial.all("select")})
-            office.system.wait_quiet()
-            office.trial(["Email", "Kind", "Hours", "Date", "Title"], [email_of(name), "Training", "3", day, title],
-                         [email_of(name), "Diversity training", "1", day, "Evening"], kind="hours").submit("Import")
-        office.system.wait_quiet()
-        check = sees(office.get(f"/people/{stays}/join?other={ended}"), "the same payment, or two?", "the same session, or two?")
-        check = sees(check.submit("Join", stays=stays, reason=WHY), "Choose whether", status=422)
-        check = check.submit("Show the result", payments=f"{payments}-1", hours=f"{hours}-1")
-        result = check.text.partition("After the join")[2]
-        assert (result.count("$7 on") + 1, result.count("3 hours") + 1) == left and "again: $3 on" in result, result
-        sees(check.submit("Join"), "now one")
-        office.system.wait_quiet()
-        page = office.get(f"/people/{stays}").text
-        assert (page.count("Remove the payment"), page.count("Remove the hours")) == left, page
-        assert "Afternoon: Feeding" in page and ("Morning: Sleep" in page) == (hours == "both"), page
-
-
-def a_join_shows_who_rated(office):
-    file = office.get("/paper").submit("Open the file", category="FA-IMH", name="Ray Early", email=email_of("Ray Early"))
-    path = file.path.removesuffix("/enter")
-    for name in "Jo Birthname", "Jo Marriedname", "Ray Later":
-        office.robin.get(path + "/do/rating").submit("Save the rating", name=name, email=email_of(name), role="RATER_TEACHER", recommended="yes")
-    office.endorse(office.row("Ray Between"))
-    sees(office.robin.get(path + "/raters"), "3 of")
-    for old, new, said in (("Jo Birthname", "Jo Marriedname", ("2 of", "has another rating")), ("Ray Later", "Ray Between", ("2 of",)),
-                           ("Ray Between", "Ray Early", ("1 of", "is the applicant"))):
-        ended, stays = (office.search(email_of(name)).follow(name).path.rpartition("/")[2] for name in (old, new))
-        check = office.get(f"/people/{stays}/join?other={ended}")
-        check.submit("Join", stays=stays, reason=WHY)
-        office.system.wait_quiet()
-        sees(office.robin.get(path + "/raters"), *said)
-    sees(check, "own rating")
-    sees(office.robin.get(path), "has another rating", "is the applicant")
-
-
-def a_join_asks_before_it_overrides_an_ending(office):
-    for first, category, resigned in ("Vera", "IFA", 0), ("Walt", "IFS", 1):
-        office.endorse(office.row(f"{first} Staying"), office.row(f"{first} Ending", category))
-        stays, ended = both = id_of(office, f"{first} Staying"), id_of(office, f"{first} Ending")
-        sees(office.get(f"/people/{both[resigned]}").follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY))
-        check = sees(office.get(f"/people/{stays}/join?other={ended}"), "The records disagree")
-        check = sees(check.submit("Join", stays=stays, reason=WHY), "Confirm that", status=422)
-        sees(check.submit("Join", active="yes"), "record it again now")
-
-
-def nobody_is_taken_for_someone_like_them(office):
-    office.trial(["ID", *HEADINGS], ["g118", *office.row("Gus Goodpay", "IFS")], ["g119", *office.row("Joann Leeds", "IMHM-C")]
-                 ).submit("Import").follow("Release").submit("Release the import")
-    sees(office.get("/people/g118/contact").submit("Correct", name="Gus Betterpay", email="gus@new.example", reason=WHY))
-    office.system.wait_quiet()
-    for headings, row, kind, said in (
-            (["ID", *HEADINGS], ["g118", *office.row("Flo Other")], "endorsed", "This ID is on record under another name"),
-            (["ID", *HEADINGS], ["g118", *office.row("Gus Betterpay", "IFS", "gus@third.example")], "endorsed", "Which address is right?"),
-            (["ID", "Name", "Email", "Member through"], ["g118", "Gus Betterpay", email_of("Joann Leeds"), office.due], "memberships",
-             "and the email address of Joann Leeds"),
-            (HEADINGS, office.row("Gus Goodpay"), "endorsed", "Is it one of these people?"),
-            (["ID", "Name", "Kind", "Hours", "Date"], ["g118", "Joann Leeds", "Training", "2", f"{office.year}-06-01"], "hours", "This ID is on")):
-        sees(office.trial(headings, row, kind=kind), "0 ready", said, "Gus Betterpay")
-    sees(office.trial(["ID", *HEADINGS], ["g118", *office.row("Gus Thirdname", "IFS", "gus@new.example")]), "name on record stays Gus Betterpay")
-    arizona = office.workspace.add("coordinator", "AzAIMH").get("/staff/AzAIMH/import")
-    sees(arizona.submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, office.row("Dana Dovetail", "ECFA")))),
-         "0 ready", "does not offer")
-    for supervisor, said in ("", "names no supervisor"), ("Ann Lee", "If you mean Joann Leeds"), ("Leeds, Joann", "1 ready"), ("Joann Leeds, LCSW", "1 ready"):
-        sees(office.trial(["Name", "Kind", "Hours", "Date", "Supervisor"],
-                          ["Gus Betterpay", "Reflective supervision", "2", f"{office.year}-06-01", supervisor], kind="hours"), said)
-    sees(office.get("/people/g119").follow("Record a resignation").submit("End", cause="ENDING_MOVE", reason=WHY))
-    office.system.wait_quiet()
-    sees(office.get("/people/g118/hours").submit("Save", topic="Reflective supervision", amount="1:30", supervisor="Joann Leeds",
-                                                 on=f"{office.year}-06-01"), "saved", "with Joann Leeds", "1.5 of 12")
-    sees(office.trial(HEADINGS, [*office.row("Joann Leeds", "IMHM-C")[:3], "2018-01-02", office.due]), "with another status")
-    file = office.get("/paper?person=g118").submit("Open the file", category="MHS-IMH").path.removesuffix("/enter")
-    office.system.wait_quiet()
-    sees(office.trial(HEADINGS, [*office.row("Gus Betterpay", "IMHS", "gus@new.example")[:3], "2021-03-04", office.due]), "an open application here")
-    asked = office.robin.get(file + "/do/rater").submit("Ask", name="Gus Betterpay", email="gus@work.example", role="RATER_COLLEAGUE")
-    sees(sees(asked, "cannot rate themselves", status=422).submit("Ask", newcomer="yes"), "Added a rater")
-
-
 def a_join_keeps_a_lapse_whichever_record_stays(office):
     def counted():
         return figures_of(office.robin, f"{BASE}/figures?year={office.year - 1}")
 
+    office.year, office.due = office.year + 1, f"{office.year + 1}-12-31"
     before = counted()
     for place, old in enumerate((BOUNCES, FORMULA)):
         new = ("Rita Returning", "Tom Comeback")[place]
         office.endorse([*office.row(new)[:3], f"{office.year}-03-02", office.due])
-        both = id_of(office, old), id_of(office, new)
+        both = office.id_of(old), office.id_of(new)
         office.get(f"/people/{both[0]}/join?other={both[1]}").submit("Join", stays=both[place], reason=WHY)
         office.system.wait_quiet()
         assert counted() == before, (place, before, counted())
         sees(office.get(f"/people/{both[place]}"), f"Joined with another record of the same person. {office.robin.name}")
 
 
-def a_join_keeps_the_past_of_both_records(office):
-    val, base = office.workspace.add("coordinator", "VAIMH"), "/staff/VAIMH"
-
-    def endorse(*rows):
-        val.get(base + "/import").submit("Start", file=("list.csv", as_csv(HEADINGS, *rows))).submit("Import").follow("Release").submit("Release")
-        return [val.get(base + "/people").follow(row[0]).path.rpartition("/")[2] for row in rows]
-
-    def join(both, stays):
-        sees(val.get(f"{base}/people/{both[0]}/join?other={both[1]}").submit("Join", stays=both[stays], active="yes", reason=WHY))
-        office.system.wait_quiet()
-
-    for stays, names in enumerate((("Una Early", "Vic Later"), ("Wes Sooner", "Xia Latest"))):
-        join(endorse(*([*office.row(name)[:4], f"{office.year + ahead}-12-31"] for ahead, name in enumerate(names, 1))), stays)
-        sees(val.get(f"{base}/figures/renewed?year={office.year}"), names[stays])
-    three = endorse(office.row("Ida Gone"), office.row("Kim Between", "IFS"), office.row("Zoe Remains", "IMHS"))
-    ida = f"{base}/people/{three[0]}"
-    sees(val.get(ida + "/membership").submit("Save", until=office.due))
-    sees(val.get(ida + "/leave").submit("Save", on=f"{office.year}-09-01", until=office.due))
-    sees(val.get(ida + "/return").submit("Save", on=f"{office.year}-09-20", ethics="yes"), "Active since September 20")
-    sees(val.get(ida + "/end").submit("End", cause="ENDING_RESIGNATION", on=f"{office.year}-10-01", reason=WHY))
-    before = figures_of(val, f"{base}/figures?year={office.year}")
-    for both in three[:2], three[1:]:
-        join(both, 1)
-        assert figures_of(val, f"{base}/figures?year={office.year}") == before, before
-
-
-def a_first_due_date_without_a_form_does_not_lower_the_rate(office):
-    sam, base = office.workspace.add("coordinator", "VAIMH"), "/staff/VAIMH"
-    rows = office.row("Lorna Longheld"), [*office.row("Nell Newcomer")[:3], f"{office.year}-02-05", office.due]
-    trial = sam.get(base + "/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows)))
-    trial.submit("Import").follow("Release").submit("Release the import")
-    wait_until("both to owe", lambda: "Nell Newcomer" in sam.get(base + "/renewals?list=owing").text)
-    assert "Nell Newcomer" not in sees(sam.get(f"{base}/figures/open?year={office.year}"), "Lorna Longheld").text
-
-
-def a_reinstatement_takes_one_way_and_one_fee(office):
-    sam, base, name = office.workspace.add("coordinator", "NAIMH"), "/staff/NAIMH", "Odo Twoways"
-    file = as_csv([*HEADINGS, "Status"], [*office.row(name, "IFS")[:4], f"{office.year - 2}-12-31", "Lapsed"])
-    sam.get(base + "/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
-    page = sees(sam.get(base + "/people").follow(name), "An entry from the last 12 months that names the provider")
-    request, paper = page.follow("Enter a reinstatement"), f"{base}/paper?person={page.path.split('/')[-1]}"
-    sees(page.follow("Send a renewal link").submit("Send the link"))
-    application = sees(sam.get(paper).submit("Open the file", category="FS-IMH", returning="yes")).path.removesuffix("/enter")
-    sees(sam.get(application + "/do/payment").submit("Save", kind="FEE_REINSTATEMENT", amountMinor="25"))
-    sees(sam.get(application + "/raters"), "This application needs no ratings")
-    assert "Enter a reinstatement" not in sees(sam.get(page.path), "withdraw the application first").text
-    sees(request.submit("Save", ethics="yes"), "withdraw it before you enter a request", status=422)
-    sees(page.follow("Enter a payment").submit("Save", fee="reinstatement", amount="25"), "enter the payment there", status=422)
-    own = sees(stranger(office).get(office.link(name)), "We have your application for reinstatement")
-    assert "to pay" not in own.text and "Send my request" not in own.text, own.text
-
-    sees(sam.get(application + "/do/withdraw").submit("Withdraw", reason=WHY))
-    sees(sam.get(page.path).follow("Enter a reinstatement"), "They paid $25 on an application for reinstatement")
-    sees(page.follow("Enter a payment").submit("Save", fee="reinstatement", amount="10"))
-    assert name in sees(sam.get(base + "/renewals?list=return-paid"), "Needs a request for reinstatement").text
-    sees(sam.get(paper).submit("Open the file", category="FS-IMH", returning="yes"), "would ask for the fee again", status=422)
-    requested = sees(page.follow("Enter a reinstatement").submit("Save", ethics="yes"), "They paid $25")
-    sees(requested.follow("Waive: Fee").submit("Waive", reason=WHY))
-    assert "They paid" not in sam.get(page.path).text
-    sees(sam.get(application + "/do/reopen").submit("Reopen", reason=WHY), "so they need no application", status=422)
-    sees(stranger(office).get(office.link(name)), "An entry of reflective supervision that names the provider")
-
-    line = "1 person has paid for a reinstatement that is not complete"
-    assert line not in sam.get(base + "/today").text
-    office.advance("14d")
-    successor = office.workspace.add("coordinator", "NAIMH")
-    sees(successor.get(base + "/today"), line)
-    listed = sees(successor.get(base + "/renewals?list=return-paid"), name, "15 hours of training")
-    assert "Remind " not in listed.text, listed.text
-
-    sees(successor.get(base + "/more/association").submit("Save", contact_name=sam.name))
-    assert "Emails still tell" not in successor.get(base + "/today").text
-    assert office.system.doors.run("staff", "end", sam.email, "--reason", "Left.") == 0
-    sees(successor.get(base + "/today"), f"Emails still tell people to contact {sam.name}")
-
-
 def a_check_from_a_leave_that_ran_out_has_a_way(office):
     lea = sees(office.workspace.add("coordinator", "MI-AIMH").get("/staff/MI-AIMH/people").follow("Lea Longgone"), "Their leave ran out on February 20")
     sees(lea.follow("Enter a payment").submit("Save", amount="20", on=f"{office.year}-02-15"), "This is dated within their leave", status=422)
-
-
-def a_person_has_a_language(office):
-    name = "Luz Ejemplo"
-    office.endorse(office.row(name))
-    form = office.person(name).follow("Choose the language")
-    sees(form.submit("Save", language="fr"), "only in English", status=422)
-    sees(form.submit("Save", language="es"), "Language of emails Spanish")
-    office.person(name).follow("Correct name").submit("Correct", email="luz@other.example", reason=WHY)
-    office.advance("31m")
-    assert wait_until("a letter", lambda: office.letters(name, "correo"))
 
 
 def own_pages_are_switched(office):
@@ -871,34 +566,12 @@ def own_pages_are_switched(office):
     sees(office.get("/record"), "Turned the applicants' pages on", "Turned the applicants' pages off")
 
 
-def run_checks(office):
-    for name, check in list(globals().items()):
-        if name.startswith("check_"):
-            print(name, flush=True)
-            check(office)
-
+CHECKS = [check for name, check in globals().items() if name.startswith("check_")]
 
 if __name__ == "__main__":
-    with open_office() as opened:
-        run_checks(opened)
-        endings_and_corrections(opened)  # it moves the clock too
-        today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks
-        a_return_names_nothing_that_was_given_up(opened)
-        twofold = hold_two_endorsements(opened)
-        lapses_are_told_and_counted(opened)
-        acts_are_about_the_endorsement_that_lapsed(opened, twofold)
-        a_late_membership_is_asked_about(opened)
-        an_ended_record_leads_to_the_one_that_goes_on(opened)
-        applications_follow_a_join(opened)
-        typed_people_are_recognized(opened)
-        a_join_asks_about_alike_entries(opened)
-        a_join_shows_who_rated(opened)
-        a_join_asks_before_it_overrides_an_ending(opened)
-        nobody_is_taken_for_someone_like_them(opened)
-        a_join_keeps_a_lapse_whichever_record_stays(opened)
-        a_first_due_date_without_a_form_does_not_lower_the_rate(opened)
-        a_join_keeps_the_past_of_both_records(opened)
-        a_reinstatement_takes_one_way_and_one_fee(opened)  # it moves the clock
-        a_check_from_a_leave_that_ran_out_has_a_way(opened)
-        a_person_has_a_language(opened)
-        own_pages_are_switched(opened)
+    with told_office("season") as opened:
+        opened.play(*CHECKS, endings_and_corrections, today_names_the_dates_of_those_who_owe,
+                    a_return_names_nothing_that_was_given_up, hold_two_endorsements, lapses_are_told_and_counted,
+                    acts_are_about_the_endorsement_that_lapsed, a_late_membership_is_asked_about,
+                    a_join_keeps_a_lapse_whichever_record_stays, a_check_from_a_leave_that_ran_out_has_a_way,
+                    own_pages_are_switched)

@@ -1,8 +1,7 @@
 #!/usr/bin/python3
 """A trial run says what it did with each answer, and what a coordinator should know about a row before it comes in."""
-from people_pages_test import answer
-from renewal_office import ASSOCIATION, HEADINGS, as_csv, as_workbook, open_office, sees
-from system import wait_until
+from renewal_office import ASSOCIATION, HEADINGS, answer, as_csv, as_workbook, sees
+from told_office import told_office, wait_until
 
 HOURS = ["Name", "Kind", "Hours", "Date"]
 NOT_TAKEN = "We did not take your answer"
@@ -93,7 +92,6 @@ def check_counts_and_due_dates(office):
 def check_supervision_that_may_not_count(office):
     office.endorse(office.row("Nia Needs", "IFS"), office.row("Oz Fit", "IMHS"), office.row("Pat Past", "IMHS"))
     office.person("Pat Past").follow("Record a death").submit("Record", on=f"{office.year}-09-15", reason="An obituary.")
-    office.system.wait_quiet()
     for name, supervisor, day, counts in (("Nia Needs", "Oz Fit", "10-01", True), ("Nia Needs", "Cy Hours", "10-01", False),
                                           ("Nia Needs", "Pat Past", "09-01", True), ("Nia Needs", "Pat Past", "10-01", False),
                                           ("Ben Pays", "Pat Past", "10-01", True)):  # his renewal needs no supervision
@@ -106,15 +104,12 @@ def check_a_sanction_is_named(office):
     office.endorse(office.row(name))
     path, row = office.person(name).path, [*office.row(name, "IFS")[:3], "2021-03-15", office.due]
     office.robin.get(f"{path}/sanction").submit("Record", on=f"{office.year}-09-01", reason="A letter came.")
-    office.system.wait_quiet()
     sees(office.trial(HEADINGS, row), "1 ready", "A sanction is in force")
     office.robin.get(f"{path}/lift").submit("Record", on=f"{office.year}-10-01", reason="A letter came.")
-    office.system.wait_quiet()
     sees(office.trial(HEADINGS, [*row[:3], f"{office.year}-10-02", office.due]), "1 ready")
     trial = sees(office.trial(HEADINGS, row), "0 ready", "had a sanction", "without a reinstatement")
     assert "as lapsed" not in sees(answer(trial, "Try again", {2: "active"}), "1 ready").text
     sees(answer(trial, "Import what", {2: "lapsed"}), "1 row imported", "comes in as lapsed")
-    office.system.wait_quiet()
     assert "Active since" not in sees(office.robin.get(path), "Lapsed").text
     office.trial(HEADINGS, office.row("Vi Witness")).submit("Import")  # once the registry has her, it has caught up
     wait_until("the registry", lambda: "Vi Witness" in office.system.doors.registry_names(ASSOCIATION))
@@ -130,12 +125,10 @@ def check_an_ending_is_named(office):
             ("Xan Away", "transfer", "Transfer", {"toAssociation": "VAIMH"}, "transferred to another association")):
         office.endorse(office.row(name))
         sees(office.robin.get(f"{office.person(name).path}/{form}").submit(button, reason="They wrote.", **fields))
-        office.system.wait_quiet()
         trial = sees(office.trial(HEADINGS, [*office.row(name, "ECFA")[:3], "2020-03-15", office.due]), "0 ready", f"{said} on October")
         sees(answer(trial, "Try again", {2: "import"}), "1 ready")
     sam = office.workspace.add("coordinator", "VAIMH")  # it offers a leave
     sees(sam.send("/staff/VAIMH/people", {"find": name}).follow(name).follow("Record a leave").submit("Save", until=f"{office.year + 1}-06-01"))
-    office.system.wait_quiet()
     rows = as_csv(HEADINGS, [*office.row(name, "ECFA")[:3], "2020-03-15", office.due])
     sees(sam.get("/staff/VAIMH/import").submit("Start", file=("list.csv", rows)), "0 ready", "went on leave")
     for name, said in ("Ada Gone", "comes in as ended"), ("Jo Former", "lapsed on January 1"):
@@ -156,7 +149,7 @@ def check_an_imported_lapse_stays_out_of_the_rate(office):
 def check_a_failed_audit_and_a_second_phone(office):
     rows = ([*office.row(name)[:4], f"{office.year + 1}-12-31", phone] for name, phone in (("Abe Twice", "555-0101"), ("Bea Double", "555-0102")))
     office.trial([*HEADINGS, "Phone"], *rows).submit("Import").follow("Release").submit("Release the import")
-    page, other = office.person("Abe Twice"), office.person("Bea Double").path.rpartition("/")[2]
+    page, other = office.person("Abe Twice"), office.id_of("Bea Double")
     sees(office.robin.get(f"{page.path}/join?other={other}"), "Phone: 555-0101", "Phone: 555-0102", "keeps only its own")
     form = page.follow("Start an audit").submit("Start", reason="A doubt.").follow("Enter the result")
     assert "Up to date" not in sees(form.submit("Save", result="failed"), "Audit failed").text
@@ -178,19 +171,17 @@ def check_payments_after_a_lapse(office):
     sees(office.trial(head, [both, "25", f"{year + 1}-02-04", f"Renewal {year + 1}"], kind="payments"), "1 ready")
     sees(office.trial(head, [late, "25", f"{year + 1}-02-04", "Renewal"], kind="payments"), "0 ready", "Bring back")
     done = office.trial(head, *([name, "25", f"{year}-12-20", "Renewal"] for name in (late, "Ben Pays")), kind="payments").submit("Import")
-    office.system.wait_quiet()
     undo = sees(done.follow("Undo"), f"Lapses again {late}")
     sees(undo.submit("Undo the import", reason="The wrong file."), "undone for 2 people", f"Lapsed again: {late}.")
-    office.system.wait_quiet()
     sees(office.robin.get(path), "Lapsed")
 
 
 def main():
-    with open_office() as office:
+    with told_office("import_trial") as office:
         office.endorse(*map(office.row, ["Ada Gone", "Ben Pays", "Cy Hours"]))
         for name, check in list(globals().items()):
             if name.startswith("check_"):
-                check(office)
+                office.play(check)
 
 
 if __name__ == "__main__":

@@ -10,8 +10,8 @@ import uuid
 
 from owners import Owners
 from portals import HttpPortal, cloud_event, fetch
-from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, figures_of, open_office, sees
-from system import wait_until
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, figures_of, sees
+from told_office import told_office, untold, wait_until
 from workspace import Member
 
 AVERY, BLAKE, CASEY, DEVON = "Avery Instance", "Blake Specimen", "Casey Mockup", "Devon Fixture"
@@ -27,6 +27,7 @@ def tell(office, person, kind, /, **data):
     return key
 
 
+@untold()
 def endorse(office, association, name, due):
     """Returns the person's ID, and a coordinator there."""
     robin = office.robin if association == ASSOCIATION else office.workspace.add("coordinator", association)
@@ -70,11 +71,9 @@ def check_divided_hours_and_unknown_code(office):
 
 
 def check_short_hours_are_audited(office):
-    """The cycle of Rhode Island ends in 2027 and every third year after it; it draws no audits."""
-    due = office.year + (2027 - office.year) % 3
+    """The cycle of Rhode Island ends this year; it draws no audits."""
+    due = office.year
     person, robin = endorse(office, "RIAIMH", CASEY, f"{due}-12-31")
-    if due != office.year:
-        office.go_to(due, 10, 10)
     renew(office, "RIAIMH", person, "2026-12", 200, f"{office.year}-01-10")
     assert "fewer than you confirmed" in words_of(office, CASEY, "Please send records") and office.letters(CASEY, "is renewed")
     robin.sign_in()
@@ -108,6 +107,7 @@ def check_hours_after_the_form_are_counted(office, robin, due):
 
 
 def check_decisions(office):
+    office.advance("120d")
     office.robin.sign_in()
     waiting = sees(office.get("/today"), "2 people have signed a Code of Ethics that we do not know").follow("Decide")
     assert {AVERY, BLAKE} <= {entry["name"] for entry in fetch(f"{office.system.http}/v1/registry/{ASSOCIATION}").json["entries"]}
@@ -119,7 +119,8 @@ def check_decisions(office):
     assert "Code of Ethics that we do not know" not in office.get("/today").text
 
 
-def check_new_installation_lists_at_once(office, robin):
+def check_new_installation_lists_at_once(office):
+    robin = office.in_massachusetts
     lapsed = words_of(office, DEVON, "has lapsed")
     assert "no longer on the active registry" in lapsed and "their name on our public inactive registry" in lapsed, lapsed
     assert [entry["name"] for entry in fetch(office.system.http + "/v1/registry/MassAIMH?status=inactive").json["entries"]] == [DEVON]
@@ -170,7 +171,7 @@ def check_everyone_names_the_same_fee(office):
     assert system.kill("renewal.0")
     wait_until("renewal", lambda: system.row("renewal.0")["pid"] != killed)
     sees(office.person(AVERY).follow("Enter a payment"), "They owe $45")
-    standing = f"{ASSOCIATION}~{office.person(AVERY).path.rpartition('/')[2]}"
+    standing = f"{ASSOCIATION}~{office.id_of(AVERY)}"
     system.doors.ctl("decision", "explain", standing)  # it fails if a line comes out differently
 
 
@@ -202,7 +203,7 @@ def check_reinstatement_fee_pays_for_the_return(office):
         answer = office.portal.post(cloud_event(uuid.uuid4().hex, kind, "application/back", **data))
         assert answer.status < 300, answer
 
-    today, person = str(office.system.doors.today()), office.person(FRANKIE).path.rpartition("/")[2]
+    today, person = str(office.system.doors.today()), office.id_of(FRANKIE)
     send("application.registered", association=ASSOCIATION, personId=person, category="FA", ageLine="IMH", registeredOn=today,
          returning=True)
     assert HOW_TO_PAY in words_of(office, FRANKIE, "application is open")
@@ -217,7 +218,6 @@ def check_reinstatement_fee_pays_for_the_return(office):
 
 def check_retirement_is_no_lapse(office):
     def lacks_lapse():
-        office.system.wait_quiet()
         return "lapsed" in office.portal.get("/v1/applications/back").json["missing"]
 
     assert not lacks_lapse()
@@ -257,6 +257,7 @@ def check_withdrawn_fees_complete_a_renewal(office):
     assert not is_counted()
 
 
+@untold()
 def check_hours_have_details(office):
     """The longest details also reach a record through one that has ended in it, and the list then takes several pages."""
     person, ended = "p-details", "p-details-ended"
@@ -270,7 +271,6 @@ def check_hours_have_details(office):
         return answer.get("reason") or answer["result"]
 
     def hours():
-        office.system.wait_quiet()
         return {one.pop("activityId"): one for one in office.portal.listed(f"people/{person}/hours")}
 
     assert add(person, "a", title="Sleep") == add(person, "a", title="Feeding", presenter="Example Institute") == "applied"
@@ -286,7 +286,6 @@ def check_hours_have_details(office):
     assert trainings == {"rows": [{"entryId": "a", "topic": "TRAINING_IMH", "hoursHundredths": 200, "completedOn": figures["untilOn"], "title": "Play"}]}
     tell(office, person, "renewal.activity.withdrawn", activityId="supervision", reason=WHY)
     tell(office, person, "person.joined", otherPersonId=ended, reason=WHY)
-    office.system.wait_quiet()
     for number in range(8):
         add(ended, f"long-{number}", **longest)
     kept = hours()
@@ -297,25 +296,12 @@ def check_hours_have_details(office):
     assert office.system.redis("HLEN", *office.system.redis("KEYS", f"*:hours:{person}").split()).strip() == "2"
 
 
-def main():
-    with open_office() as office:
-        office.system.add_portal("office", ASSOCIATION, "RIAIMH")
-        office.portal = HttpPortal(office.system, "office")
-        _, robin = endorse(office, "MassAIMH", DEVON, office.due)
-        check_divided_hours_and_unknown_code(office)
-        check_hours_have_details(office)
-        change_fees(office)
-        check_short_hours_are_audited(office)
-        office.advance("120d")
-        check_decisions(office)
-        check_everyone_names_the_same_fee(office)
-        check_a_lapse_leads_to_an_application(office)
-        check_late_check(office)
-        check_reinstatement_fee_pays_for_the_return(office)
-        check_retirement_is_no_lapse(office)
-        check_new_installation_lists_at_once(office, robin)
-        check_withdrawn_fees_complete_a_renewal(office)
-
-
 if __name__ == "__main__":
-    main()
+    with told_office("renewal_decisions") as opened:
+        opened.system.add_portal("office", ASSOCIATION, "RIAIMH")
+        opened.portal = HttpPortal(opened.system, "office")
+        _, opened.in_massachusetts = endorse(opened, "MassAIMH", DEVON, opened.due)
+        opened.play(check_divided_hours_and_unknown_code, check_hours_have_details, change_fees, check_short_hours_are_audited,
+                    check_decisions, check_everyone_names_the_same_fee, check_a_lapse_leads_to_an_application, check_late_check,
+                    check_reinstatement_fee_pays_for_the_return, check_retirement_is_no_lapse,
+                    check_new_installation_lists_at_once, check_withdrawn_fees_complete_a_renewal)
