@@ -1,4 +1,4 @@
-/* links: wf_import */
+/* links: import_witness wf_import */
 /* Exports, headings, and cells as they really come: what is read, what is asked, what the answer does, and what is
  * named as not used.  The headings of exports are real, and their people are invented. */
 #include "import_reading.h"
@@ -983,6 +983,7 @@ int main(void)
     Suite *suite = suite_create("import_cells");
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);

@@ -1,4 +1,4 @@
-/* links: wf_import */
+/* links: import_witness wf_import */
 /* Name, email address, and ID, each the same, different, or missing: between two rows, and between a row and the
  * record.  No cell merges or doubles people without a question. */
 #include "import_entries.h"

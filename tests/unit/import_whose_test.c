@@ -1,4 +1,4 @@
-/* links: wf_import */
+/* links: import_witness wf_import */
 /* Whose a row is and what it brings, given what the owners answer.  Only an exact match goes through unasked. */
 #include "import_entries.h"
 
@@ -905,6 +905,7 @@ int main(void)
     tcase_add_test(tcase, the_question_says_how_one_check_pays_two_fees);
     suite_add_tcase(suite, tcase);
     SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
