@@ -23,8 +23,8 @@
 
 enum { ARENA = 1 << 20, LINES = 4000, ID = 80 };
 static struct intake_world world;
-static struct wf_buffer told; /* what came out, as text */
-static struct wf_arena arena;
+static struct wf_buffer told;         /* what came out, as text */
+static struct wf_arena arena, memory; /* for a payload, and for what it came in */
 
 /* ---- what is new, in an order that does not depend on partitions ---- */
 
@@ -86,8 +86,7 @@ static void add_line(uint64_t at, const char *where, const char *type, const cha
 static bool take_journal(void *context, uint64_t ms, uint64_t n, struct wf_bytes bytes)
 {
     char id[ID], how[80];
-    struct wf_arena memory;
-    wf_arena_init(&memory, ARENA);
+    wf_arena_clear(&memory);
     const Endorse__V1__JournalLine *line = (const Endorse__V1__JournalLine *)wf_unpack(
         &endorse__v1__journal_line__descriptor, bytes, &memory);
     ck_assert_ptr_nonnull(line);
@@ -96,7 +95,6 @@ static bool take_journal(void *context, uint64_t ms, uint64_t n, struct wf_bytes
     if (is_new(id))
         add_line(ms * 1000 + n, line->aggregate, line->type, how,
                  (struct wf_bytes){.data = line->payload.data, .length = line->payload.len});
-    wf_arena_fini(&memory);
     (void)context;
     return true;
 }
@@ -104,8 +102,7 @@ static bool take_journal(void *context, uint64_t ms, uint64_t n, struct wf_bytes
 static void take_outbox(void *context, unsigned partition, struct wf_entry entry,
                         struct wf_bytes bytes)
 {
-    struct wf_arena memory;
-    wf_arena_init(&memory, ARENA);
+    wf_arena_clear(&memory);
     const Endorse__V1__Envelope *sent = (const Endorse__V1__Envelope *)wf_unpack(
         &endorse__v1__envelope__descriptor, bytes, &memory);
     ck_assert_ptr_nonnull(sent);
@@ -114,7 +111,6 @@ static void take_outbox(void *context, unsigned partition, struct wf_entry entry
     if (!is_journalled && is_new(sent->message_id))
         add_line((uint64_t)sent->time_ms * 1000 + 999, sent->to, sent->type, " sent",
                  (struct wf_bytes){.data = sent->payload.data, .length = sent->payload.len});
-    wf_arena_fini(&memory);
     (void)context;
     (void)partition;
     (void)entry;
@@ -143,6 +139,7 @@ static void open_all(void)
 {
     intake_world_open(&world);
     wf_arena_init(&arena, ARENA);
+    wf_arena_init(&memory, ARENA);
     told = (struct wf_buffer){0};
     char *associations[] = {(char *)"MassAIMH", (char *)"VAIMH"};
     Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
@@ -157,6 +154,7 @@ static void close_all(void)
 {
     wf_buffer_fini(&told);
     wf_arena_fini(&arena);
+    wf_arena_fini(&memory);
     intake_world_close(&world);
 }
 

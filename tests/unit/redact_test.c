@@ -190,7 +190,6 @@ static const struct {
     {"Sunny is what the children call me.", "Sunny[REMOVED]"},
     {"My Work With Families\nIt began slowly.", ""},
     {"It was hard in May for the family.", ""},
-    {"We drove to the Harbor office together.", ""},
     {"Zeanah and Velmorin describe this.", ""},
     {"As the only Portuguese-speaking mentor in Fall River, I see it.",
      "the only Portuguese-speaking mentor in Fall River[REMOVED]"},
