@@ -82,13 +82,15 @@ static const struct person_standing *active_standing(const struct person_state *
     return NULL;
 }
 
-/* The end of the due date in the association's time zone, or of the grace period once that has begun. */
+/* The end of the due date in the association's time zone, or of the grace period once that has begun.
+ * Whoever is still active after both waits for staff, as an import does for its release.  That can end on any day. */
 static wf_time valid_until(const struct intake *intake, const struct wf_association *association,
                            wf_date due, wf_time now)
 {
-    wf_time until = wf_policy_midnight(intake->policy.book, association, due + 1);
+    wf_date today = wf_policy_local_date(intake->policy.book, association, now);
     wf_date grace = wf_policy_grace_end(wf_policy_edition(association, due), due);
-    return until > now ? until : wf_policy_midnight(intake->policy.book, association, grace + 1);
+    wf_date last = today <= due ? due : today <= grace ? grace : today;
+    return wf_policy_midnight(intake->policy.book, association, last + 1);
 }
 
 /* Local midnight of the start date.  A portal on UTC may name a day that has not begun locally; the
