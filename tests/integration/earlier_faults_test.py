@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Puts faults that the product once had back into a copy of their program, one at a time.  The checks of the random years
+"""Puts faults, earlier ones and made-up ones, into a copy of their program, one at a time.  The checks of the random years
 must notice each.  To be quick, this plays only the scene that leads to the fault, also once without any fault."""
 import collections
 import contextlib
@@ -7,6 +7,7 @@ import io
 import json
 import os
 import pathlib
+import re
 import shlex
 import subprocess
 import sys
@@ -30,17 +31,35 @@ FAULTS = [
     Fault("an Undo leaves what was imported under a sanction", "undo", "listed-under-sanction", 1, "renewal/standing_import_core.c",
           "one->status == one->imported_into &&", "false &&"),
     Fault("after a join, a letter links to no entry", "links", "joined-while-applying", 1, "courier/mail_desk.c",
-          "joined.id[0] ? joined.id : NULL", "NULL")]
+          "joined.id[0] ? joined.id : NULL", "NULL"),
+    Fault("a listed import has an expired credential", "credentials", "never-released", 5, "intake/registry/badge/badge_answers.c",
+          "today <= grace ? grace : today", "grace"),
+    # The rest are made up, for the checks that no earlier fault reaches.
+    Fault("a sanctioned person is told that they are active", "letters", "moves-in-vain", 1, "renewal/standing_ways_core.c",
+          "tell(work, STANDING_MAIL_INACTIVE, moved, since)", "tell(work, STANDING_MAIL_REINSTATED, moved, since)"),
+    Fault("the first entry of hours is lost", "once", "impatient", 1, "intake/read/person_view.c", "bytes = 0; i-- > 0;", "bytes = 0; i-- > 1;"),
+    Fault("a form that is sent twice counts twice", "doubled", "impatient", 1, "staff/../../common/web/page/page_input.c",
+          "page_mac(page, wf_buffer_string(&text), web->form_id);", ""),
+    Fault("any portal can add to a person's hours", "strangers", "strangers-hours", 1, "intake/person/person_admit_core.c",
+          "return may_add(state, event);", "return PERSON_REASON_NONE;"),
+    Fault("notes go along with a transfer", "words: .* a note on", "moves-and-is-erased", 1, "intake/person/person_log.c",
+          "association[0] ? strcmp(association, reading->association) != 0", "association[0] ? false"),
+    Fault("a name is logged", "words: log/.* stores", "imported", 1, "intake/person/person_seal.c",
+          "*text = (char *)hex.data;", "perror(*text); *text = (char *)hex.data;"),
+    Fault("a paper is not redacted", "words: a reader sees", "fails", 1, "intake/exam/redact/redact_core.c",
+          "count = put_span(spans, count, span);", ""),
+    Fault("the committee is not told of its paper", "waits: a paper", "undecided", 1, "staff/papers/papers_area.c",
+          'add_line(page, list, &vote, staff_url(page, "/committee"));', "")]
 
 
 def build_with(fault, folder):
     """The changed file is linked before the libraries, so it takes the place of the right one."""
-    source, program = pathlib.Path(ROOT, "services", fault.file), "endorse-" + fault.file.split("/")[0]
+    source, program = pathlib.Path(ROOT, "services", fault.file).resolve(), "endorse-" + fault.file.split("/")[0]
     assert source.read_text().count(fault.right) == 1, f"{fault.file} has changed. Write this fault anew: {fault.what}"
     (folder / "wrong.c").write_text(source.read_text().replace(fault.right, fault.wrong))
     subprocess.run(["cp", "-r", pathlib.Path(BUILD, "bin"), folder], check=True)
     commands = json.loads(pathlib.Path(BUILD, "compile_commands.json").read_text())
-    words = shlex.split(next(each["command"] for each in commands if each["file"] == str(source)))
+    words = shlex.split(next(each["command"] for each in commands if pathlib.Path(each["file"]).resolve() == source))
     subprocess.run([*words[:words.index("-o")], "-w", "-I", source.parent, "-o", folder / "wrong.o", "-c", folder / "wrong.c"], cwd=BUILD, check=True)
     link = subprocess.check_output(["ninja", "-t", "commands", "-s", f"bin/{program}"], cwd=BUILD, text=True)
     assert f"-o bin/{program}" in link, link
@@ -66,7 +85,7 @@ def main():
     for fault in faults:
         complaint = complaint_about(fault)
         print(f"{fault.what}\n    {complaint[:200]}", flush=True)
-        missed += [fault.what] * (not complaint.startswith(fault.check + ":"))
+        missed += [fault.what] * (not re.match(fault.check + r"\b", complaint))
     play(rehearsal([fault.scene for fault in faults], max(fault.months for fault in faults)), "no-fault")
     assert not missed, f"not noticed: {missed}"
 

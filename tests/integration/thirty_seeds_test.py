@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """The long run of the random years.  Every event and every form must take effect in at least one of its seeds."""
+import argparse
 import collections
 import concurrent.futures
 import os
@@ -16,11 +17,15 @@ def live(seed):
 
 
 def main():
+    parser = argparse.ArgumentParser(description=__doc__)
     # A seed spends about half of its time waiting for the clock and the registry.
-    with concurrent.futures.ProcessPoolExecutor(min(2 * len(os.sched_getaffinity(0)), 8)) as pool:
-        runs = [pool.submit(live, seed) for seed in SEEDS]
-    faults = [str(run.exception()) for run in runs if run.exception()]
-    assert not faults, "\n\n".join(faults)
+    parser.add_argument("--jobs", type=int, default=min(2 * len(os.sched_getaffinity(0)), 8), help="how many seeds to play at a time")
+    with concurrent.futures.ProcessPoolExecutor(parser.parse_args().jobs) as pool:
+        runs = {pool.submit(live, seed): seed for seed in SEEDS}
+        for run in concurrent.futures.as_completed(runs):
+            print(f"Seed {runs[run]}", f"failed: {run.exception()}" if run.exception() else "passed.", flush=True)
+    failed = [seed for run, seed in runs.items() if run.exception()]
+    assert not failed, f"These seeds failed: {failed}"
     unused = tables.unused(sum((run.result() for run in runs), collections.Counter()))
     assert not unused, f"These never took effect. Give each a scene in random_years/scenes.txt: {unused}"
 

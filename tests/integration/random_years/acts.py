@@ -14,7 +14,7 @@ from workspace import as_multipart
 from .plan import ASSOCIATIONS, home_of, other_than, word_of
 from .world import NETWORK
 
-Result = collections.namedtuple("Result", "is_done text")
+Result = collections.namedtuple("Result", "is_done text reason", defaults=[""])
 Receipt = collections.namedtuple("Receipt", "association on event")
 READERS = [f"reader{number}" for number in range(1, 4)]
 
@@ -54,7 +54,7 @@ def post(world, association, event):
     assert answer.status < 500, answer
     receipt = Receipt(association, world.on, event)
     if receipt in world.receipts[-1:]:
-        assert answer.json.get("status") == "duplicate", f"an acknowledged event is taken as new: {answer}"
+        assert answer.json.get("status") == "duplicate", f"doubled: an acknowledged event is taken as new: {answer}"
     elif answer.status < 300:
         world.receipts.append(receipt)
     return answer
@@ -66,7 +66,7 @@ def publish(world, association, event):
         path = f"/v1/events/{event['id']}?subject={event['subject']}"
         state = wait_until("the event's result", lambda: (now := world.portals[association].get(path).json).get("result", "pending") != "pending"
                            and now, pause=0.003)
-    return Result(state.get("result") == "applied", state.get("text") or state.get("detail", ""))
+    return Result(state.get("result") == "applied", state.get("text") or state.get("detail", ""), state.get("reason"))
 
 
 def tell(world, home, name, subject, /, **data):
@@ -156,7 +156,7 @@ def message_sender(world, act):
 
 def open_offices(world):
     for home in ASSOCIATIONS:
-        for role in "coordinator", "reviewer", "advisor", "registrar", "chief-reader":
+        for role in "coordinator", "reviewer", "advisor", "registrar", "chief-reader", "committee":
             world.staff(role, home)
         world.staff("coordinator", home).post(f"/staff/{home}/more/own-pages", pages="on")
         word = word_of(home[0] + "0")
@@ -199,30 +199,13 @@ def step_complete(world, act):
                           {"exceptionId": code, "requirement": code, "reason": "Waived", "decidedBy": "board"}, True)
 
 
-def step_read(world, act):
-    """The registrar releases the papers as they are, and readers score what they were offered this month."""
-    home = home_of(act.person)
-    for path in set(re.findall(r"/staff/\w+/redaction/\w{20,}", world.page(home, "/redaction", "registrar"))):
-        registrar = world.staff("registrar", home)
-        registrar.send(path, drawn(registrar.get(path), "See") | {"do": "release"})
-    world.settle()
-    offered = {letter.to for letter in world.mail if letter.template == "exam-reader-offered" and letter.on >= world.days_ago(31)}
-    for number, address in enumerate(sorted(offered)):
-        score_papers(world, address, {"low": 0, "high": -1, "split": -(number % 2)}[act.places[0]])
-
-
-def score_papers(world, address, choice):
-    reader = world.members.setdefault(address, world.browser(1))
-    if "Sign out" not in (front := reader.get("/")).text:
-        reader.send("/link", drawn(front, "Send") | {"email": address})
-        path = "/enter/" + world.link("/enter/", address)
-        front = reader.send(path, drawn(reader.get(path), "Sign in"))
-    for seat in sorted(set(re.findall(r"/seat/\w+", front.html))):
-        for step in "accept", "open":
-            reader.send(seat, token(front) | {"do": step})
-            world.settle()
-        paper = reader.get(seat)
-        world.desk_pages += [front.html, paper.html]
-        if sheet := drawn(paper, "Review", choice):
-            world.used["a reader's scores"] += reader.send(seat, sheet | {"do": "submit"}).status == 200
-            reader.send(seat, token(front) | {"do": "known", "known": "no"})
+def welcome_newcomers(world, association):
+    """A portal has someone who moved to its association only once it names them (intake SPEC 15.2), as with a membership."""
+    arrived = {row["Person ID"] for row in world.rows(association, "/lists/endorsed?format=csv")} & world.moved
+    for person in sorted(arrived - {row["id"] for row in world.listed(association, "people")}):
+        if home_of(person) != association:
+            event = event_of(world, "MEMBERSHIP_VERIFIED", person, {"association": association, "untilOn": f"{world.on[:4]}-12-31"})
+            result = publish(world, association, event)
+            world.used["a portal's newcomer"] += result.is_done
+            if result.reason == "different-person":
+                world.namesakes[association].add(person)

@@ -3,10 +3,7 @@ it says in another.  A failure begins with the name of its check."""
 import base64
 import collections
 import contextlib
-import csv
 import gzip
-import html
-import io
 import json
 import re
 import urllib.parse
@@ -14,30 +11,27 @@ import urllib.parse
 from portals import fetch
 from system import PATIENCE, wait_until
 
-from .plan import ASSOCIATIONS, home_of, other_than, people_in
+from . import waits, words
+from .acts import welcome_newcomers
+from .plan import ASSOCIATIONS, home_of, owner_of, people_in
 
 CATCH_UP = 4  # seconds for the registry and the lists to follow a change
-QUIET_DAYS = 91  # for which someone whose turn it is may take their time, before staff must hear of it
 SAYS_LISTED = {"application-endorsed", "renewal-accepted", "renewal-opened", "renewal-reminder", "renewal-overdue",
                "standing-reinstated", "standing-restored"}
 SAYS_UNLISTED = {"standing-lapsed", "standing-ended", "standing-inactive", "standing-emeritus", "renewal-late", "sanction-lifted",
                  "sanction-in-force", "sanction-recorded", "sanction-withdrawn", "reinstatement-withdrawn"}
-# For a wait without a deadline, the letters that tell the applicant that it is their turn.
-TELLS_OF = {"submission": {"application-registered"}, "information": {"application-more-information", "application-deferred"},
-            "exam-scheduling": {"application-exam-eligible"}, "exam-retake": {"exam-feedback"},
-            "sanction": {"application-paused", "application-held"}}
-LISTS = ("/today", "/people", "/renewals", "/import", "/undelivered", "/record.csv", "/applications?format=csv&stage=any",
-         "/lists/endorsed?format=csv", "/lists/lapsed?format=csv", "/lists/labels?format=csv")
 
 
-def hold(name, faults_of, *arguments):
+def hold(name, faults_of, world, *arguments):
     faults = []
 
     def is_right():
         try:
-            faults[:] = faults_of(*arguments)
+            faults[:] = faults_of(world, *arguments)
         except AssertionError as error:
             faults[:] = [str(error)]
+        if faults and world.answers:
+            world.answers.clear()
         return not faults
 
     with contextlib.suppress(AssertionError):
@@ -70,6 +64,10 @@ def restored(world, before, after, answer):
     """After a mistake, the rules leave a person at least 30 days, and a reopened application asks its raters anew."""
     fair = world.days_ago(-30)
     lengthened = {key for key, value in after.items() if value == fair and (before.get(key) or "") < fair}
+    # Someone who became active today would hear of their open renewal tomorrow morning.  The Undo's letter tells them now.
+    state, opens_on = "/person/renewals/0/state", before.get("/person/renewals/0/categories/0/opensOn") or "never"
+    if (before.get(state), after.get(state)) == ("current", "open") and opens_on <= world.on:
+        before = before | {state: "open"}
 
     def kept(values):
         return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$|/application/(raters|notCounted)/", key)}
@@ -78,17 +76,14 @@ def restored(world, before, after, answer):
 
 # ---- letters ----
 
-def owner_of(letter):
-    return next(iter(people_in(letter.to) - {"M0", "V0"}), None)
-
-
 def untrue_letters(world, letters):
     """Several may come while the clock moves, and only the last is of today."""
     last = {owner_of(letter): letter for letter in letters if letter.template in SAYS_LISTED | SAYS_UNLISTED}
     entries = [entry for association in ASSOCIATIONS for entry in world.registry(association)] if last else []
     for person, letter in last.items():
         about = letter.text.partition("You are still endorsed")[0]
-        listed = [entry for entry in entries if person in people_in(entry["name"]) and entry["label"] in about]
+        names = {person} | people_in(about)  # After a join, the name and the address may be of different records.
+        listed = [entry for entry in entries if names & people_in(entry["name"]) and entry["label"] in about]
         if bool(listed) != (letter.template in SAYS_LISTED) and record(world, person).get("/person/state") == "known":
             yield f"the registry has {listed or 'no entry'} for {letter}"
 
@@ -104,47 +99,33 @@ def dead_links(world, letters):
                 yield f"{link} answers {answer.status}, in {letter}"
 
 
-def misdirected_letters(world, letters):
-    for letter in letters:
-        named = people_in(letter.to + letter.text)
-        homes = {home_of(person) for person in named - world.moved} | {
-            name for name in ASSOCIATIONS if letter.to.endswith(f"@{name.lower()}.example")}
-        if len(homes) > 1 or named & world.erased or (named and letter.template.startswith("exam-reader")):
-            yield f"{sorted(named)} in {letter}"
-
-
 def new_letters(world):
     world.settle()
     letters, world.mail_checked = world.mail[world.mail_checked:], len(world.mail)
     hold("letters", untrue_letters, world, letters)
     hold("links", dead_links, world, letters)
-    hold("words", misdirected_letters, world, letters)
+    hold("words", words.misdirected_letters, world, letters)
 
 
 # ---- all places agree ----
 
-def rows_of(world, association, path):
-    return list(csv.DictReader(io.StringIO(world.page(association, path))))
-
-
 def disagreements(world, association):
-    entries, rows = world.registry(association), rows_of(world, association, "/lists/endorsed?format=csv")
+    entries, rows = world.registry(association), world.rows(association, "/lists/endorsed?format=csv")
     public = sorted((entry["name"], entry["label"]) for entry in entries)
     if public != (inside := sorted((row["Name"], row["Endorsement"]) for row in rows)):
         yield f"the registry has {public}, the workspace {inside}"
-    read = sorted(person["id"] for person in world.portals[association].listed("people") for standing in person["standings"]
-                  if standing["status"] == "STANDING_ACTIVE" and standing["association"] == association and person["id"] not in world.moved)
-    # A portal lists only people whom it has told of, so not those who moved here.
-    if read != (inside := sorted(row["Person ID"] for row in rows if row["Person ID"] not in world.moved)):
+    read = sorted(person["id"] for person in world.listed(association, "people") for standing in person["standings"]
+                  if standing["status"] == "STANDING_ACTIVE" and standing["association"] == association)
+    if read != (inside := sorted(row["Person ID"] for row in rows if row["Person ID"] not in world.namesakes[association])):
         yield f"the portal reads {read}, the workspace has {inside}"
     due = {(row["Name"], row["Endorsement"]): (row["Renewed through"], row["Last day to renew"]) for row in rows}
     for entry in entries:
         days = due.get((entry["name"], entry["label"]), ("", ""))
         if "renewalDue" in entry and not days[0] <= entry["renewalDue"] <= max(days):  # Extra time may end within the grace period.
             yield f"the registry has {entry}, the workspace {days}"
-    waits = {row["File"]: row["Waits for"] for row in rows_of(world, association, "/applications?format=csv&stage=any")}
-    for case in world.portals[association].listed("applications"):
-        awaited, shown = case.get("waiting", {}).get("for"), waits.get(case["id"], "")
+    shown_waits = {row["File"]: row["Waits for"] for row in world.rows(association, "/applications?format=csv&stage=any")}
+    for case in world.listed(association, "applications"):
+        awaited, shown = case.get("waiting", {}).get("for"), shown_waits.get(case["id"], "")
         if awaited and (not shown or ("sanction" in shown and awaited != "sanction")):
             yield f"the portal reads {case}, the workspace {shown!r}"
     totals = re.search(r"All endorsements</th>(.*?)</tr>", world.page(association, f"/figures?year={world.on[:4]}"), re.DOTALL)
@@ -164,9 +145,7 @@ def wrong_credentials(world):
     entries = {entry["credential"]: entry for association in ASSOCIATIONS for entry in world.registry(association)}
     for url, entry in entries.items():
         claims = world.credentials[url] = claims_of(world, url)
-        # An import that is not released stays listed past its due date, at which its credential ends.
-        is_expired = claims["validUntil"][:10] <= world.on and "/release" not in world.page(url.split("/")[-3], "/import")
-        if is_expired or entry["name"] not in str(claims) or entry["label"] not in str(claims):
+        if claims["validUntil"][:10] <= world.on or entry["name"] not in str(claims) or entry["label"] not in str(claims):
             yield f"the credential of {entry} is valid until {claims['validUntil']}, for {claims['credentialSubject']}"
     for url, claims in list(world.credentials.items()):
         status = claims["credentialStatus"]
@@ -179,35 +158,11 @@ def wrong_credentials(world):
             del world.credentials[url]
 
 
-# ---- waits ----
-
-def untold_waits(world, association):
-    portal, got = world.portals[association], collections.defaultdict(set)
-    for letter in world.mail:
-        got[owner_of(letter)].add(letter.template)
-    told = "".join(world.page(association, path, role) for path, role in (
-        ("/today", "coordinator"), ("/applications?waits=me", "coordinator"), ("/reviews", "reviewer")))
-    has_exam_work = any('class="what"' in world.page(association, "/today", role) for role in ("registrar", "chief-reader"))
-    has_exam_work |= any(letter.template.startswith("exam-reader") and letter.on >= world.days_ago(31) for letter in world.mail)
-    for case in portal.listed("applications"):
-        wait = case.get("waiting")
-        if not wait:
-            if case["state"] not in ("endorsed", "withdrawn", "expired"):
-                yield f"it is open and waits for nothing: {case}"
-        elif not (wait.get("until", "") >= world.on or wait["since"] > world.days_ago(QUIET_DAYS) and wait["for"] != "reviewer"
-                  or f'/{case["id"]}"' in told or ("until" not in wait and got[case["personId"]] & TELLS_OF.get(wait["for"], set()))
-                  or (wait["for"].startswith("exam") and has_exam_work)):
-            yield f"no deadline is ahead, and no one is told: {case}"
-    for row in rows_of(world, association, "/lists/endorsed?format=csv"):
-        if "" < row["Last day to renew"] < world.on and "/release" not in told and f'/{row["Person ID"]}"' not in told:
-            yield f"the last day has passed, and no one is told: {row}"
-
-
 # ---- nothing is lost or doubled ----
 
 def lost_or_doubled(world, association):
     portal = world.portals[association]
-    listed = collections.Counter(event["id"] for event in portal.listed("events"))
+    listed = collections.Counter(event["id"] for event in world.listed(association, "events"))
     recent = [event for sender, on, event in world.receipts if sender == association and on > world.days_ago(30)]
     yield from (f"{event} is listed {listed[event['id']]} times" for event in recent if listed[event["id"]] != 1)
     for subject, kind, entry in world.entries:
@@ -226,39 +181,26 @@ def stuck_or_resent(world):
     yield from (f"status says: {row}" for name, row in world.system.conditions().items() if re.search("dead|damage", name))
 
 
-# ---- words ----
-
-def shown_at(world, association, people):
-    for path in *LISTS, *(path for person in people for path in (f"/people/{person}", f"/applications/A-{person}")):
-        yield path, world.page(association, path)
-    yield "/examinees", world.page(association, "/examinees", "registrar")
-    yield "the registry", str(world.registry(association))
-    for person in people:
-        for path in f"people/{person}/hours", f"applications/A-{person}/entries", f"outcomes?subject=person/{person}":
-            yield path, world.portals[association].get(f"/v1/{path}").body.decode()
-
-
-def stray_words(world, association, people):
-    for place, text in shown_at(world, association, people):
-        for person in people_in(html.unescape(text)):
-            if person in world.erased or (home_of(person) == other_than(association) and person not in world.moved):
-                yield f"{place} of {association} shows a word of {person}" + ", who is erased" * (person in world.erased)
-    for text in *world.desk_pages, world.page(association, "/papers", "chief-reader"):
-        yield from (f"a reader sees the name of {person}" for person in people_in(text))
-
+# ---- a month's end ----
 
 def step_month_ends(world, _):
+    for association in ASSOCIATIONS if world.moved else ():
+        welcome_newcomers(world, association)
     new_letters(world)
-    erased = {person["id"] for portal in map(world.portals.get, ASSOCIATIONS) for person in portal.listed("people") if person["state"] == "erased"}
-    erased -= world.moved | world.erased  # Another association keeps the name of someone it shares.
-    world.erased |= erased
+    world.answers = {}
+    for association in ASSOCIATIONS:
+        erased = {person["id"] for person in world.listed(association, "people") if person["state"] == "erased"}
+        world.touched |= erased - world.erased[association]
+        world.erased[association] |= erased
     for association in ASSOCIATIONS:
         world.staff("coordinator", association).get("/staff/account")  # The browser still holds the last form's message.
         hold("agreement", disagreements, world, association)
-        hold("waits", untold_waits, world, association)
+        hold("waits", waits.untold, world, association)
         hold("once", lost_or_doubled, world, association)
-        hold("words", stray_words, world, association, sorted(world.touched | erased))
+        hold("words", words.on_pages, world, association)
+    hold("words", words.stored, world)
     hold("credentials", wrong_credentials, world)
     hold("once", stuck_or_resent, world)
+    world.answers = None
     for notes in world.touched, world.desk_pages, world.entries:
         notes.clear()

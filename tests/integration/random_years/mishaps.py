@@ -11,19 +11,22 @@ def kill(world, program):
     """Returns when it serves again."""
     def is_back():
         with contextlib.suppress(OSError):
-            return world.system.pid(program + ".0") not in (-1, before) and all(
+            return world.system.pid(service) not in (-1, before) and all(
                 fetch(f"http://127.0.0.1:{world.system.port + offset}{path}").status == 200
                 for offset, path in ((0, "/readyz"), (1, "/readyz"), (3, "/staff")))
         return False
 
-    before = world.system.running_pid(program + ".0")
-    world.system.kill(program + ".0")
+    service = program if program == "redis" else program + ".0"
+    before = world.system.running_pid(service)
+    world.system.kill(service)
     world.killed.add(program)
     wait_until(f"the return of {program}", is_back)
+    if program == "redis":
+        world.system.wait_quiet()  # Each program connects anew by itself.
     # A question on an old connection could be lost.
     world.owners.close()
     world.owners.sockets.clear()
-    world.used["a killed program"] += 1
+    world.used[f"a killed {program}"] += 1
 
 
 def step_relay_fails(world, _):

@@ -19,7 +19,8 @@ TABLE_DAY = datetime.date(2026, 11, 2)
 FIRST_DAY = datetime.date(2054, 10, 1)  # A sandbox's clock only moves forward.  This year has the weekdays of the tables' year.
 SCENES_A_MONTH = 4
 TURNS = 10  # seeds, which between them open with every scene
-PROGRAMS = ("intake", "renewal", "reference", "exam", "courier", "gateway", "staff", "desk")
+PROGRAMS = ("intake", "renewal", "reference", "exam", "courier", "gateway", "staff", "desk", "redis")
+SHARED = re.compile("ACTIVITY_ADDED|/(edit-)?hours$")  # All of a person's associations see the titles of their hours.
 RULES = ("decided_by = reviewers", "decided_by = coordinator", "audit_percent = 0", "audit_percent = 100", "draft_expiry_days = 120",
          "leave_months_max = 6", "exam_eligibility_days = 200", "reviewers = 2", "reviewers = 1")
 
@@ -48,10 +49,14 @@ def word_of(person):
     return "Qz" + person.lower().translate(str.maketrans("0123456789", "abcdefghij")) + "vex"
 
 
-def people_in(text):
-    """Those whose made-up word is there."""
+def people_in(text, ending=""):
+    """Those whose made-up word is there.  With the ending "note", it is from a text that only their first association has."""
     return {home.upper() + number.translate(str.maketrans("abcdefghij", "0123456789"))
-            for home, number in re.findall(r"qz([mv])([a-j]+)vex", text.lower())}
+            for home, number in re.findall("qz([mv])([a-j]+)vex" + ending, text.lower())}
+
+
+def owner_of(letter):
+    return next(iter(people_in(letter.to) - {"M0", "V0"}), None)
 
 
 def moved(text, today):
@@ -92,10 +97,10 @@ class Planner:
         others = [other for other in self.cast["holder"] if other[0] == person[0] and other != person] or [person]
         meanings = {"PER-0": person, "APP-0": f"A-{person}", r"PER-\d+": self.random.choice(others), "IMP-": f"I-{person}-",
                     "RAT-": f"{home}-rater", "REV-": f"{home}-reviewer", "UNIQUE": unique, "MassAIMH": home, "VAIMH|CT-AIMH": other_than(home),
-                    "[Zz]ebrawood": named, "quillfeather": named.lower(), "Writer": own, "marzipan": own + "note",
+                    "[Zz]ebrawood": named, "quillfeather": named.lower(), "Writer": own, "marzipan": own + ("shared" if SHARED.search(row.what) else "note"),
                     "Stranger": word_of(other_than(home)[0] + "0")}
         text = re.sub("|".join(f"({each})" for each in meanings), lambda found: list(meanings.values())[found.lastindex - 1], text)
-        flags = [word for word in words if word == "!undo" or word[0] == "["]
+        flags = [word for word in words if re.match(r"!undo|!twice|!kill:|\[", word)]
         return Act(str(day), row.what, "".join(row.who[:1]), person, *json.loads(moved(text, day)), flags)
 
     def add_scene(self, name, at, person=None):
@@ -120,7 +125,7 @@ class Planner:
         luck = self.random.random()
         if act.who and luck < 0.1:
             act.flags.append("!twice")
-        elif act.who == "portal" and luck < 0.12:
+        elif act.what in tables.EVENTS and luck < 0.125:
             act.flags.append("!kill:" + self.random.choice(PROGRAMS))
         elif may_slip and luck > 0.85:
             at += self.random.choice((1, 1, 2, 5, len(self.days)))

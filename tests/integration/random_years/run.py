@@ -8,13 +8,13 @@ import re
 from owners import MESSAGES
 from system import BUILD
 
-from . import acts, checks, mishaps, tables
+from . import acts, checks, exams, mishaps, tables
 from .plan import Act
 from .world import open_world
 
 # Waiting for quiet costs more than an act, and these only add to an application.
 EVIDENCE = re.compile("/do/(edit|work|training|degree|ethics|agreement|payment|transcript)|/documents|(EDUCATION|WORK|TRAINING|RSC)_ADDED")
-STEPS = {"+ " + name[5:].replace("_", "-"): step for module in (acts, mishaps, checks) for name, step in vars(module).items()
+STEPS = {"+ " + name[5:].replace("_", "-"): step for module in (acts, exams, mishaps, checks) for name, step in vars(module).items()
          if name.startswith("step_")}
 
 
@@ -46,15 +46,6 @@ def send(world, act):
         once()
         checks.same("doubled: sending it again", before, checks.record(world, act.person))
     return result
-
-
-def move_joined(world):
-    """Joined records are one person, so the words of all go along with a transfer."""
-    world.settle()
-    pairs = [{row["id"], row["joinedTo"]} for portal in world.portals.values() for row in portal.listed("people") if "joinedTo" in row]
-    for pair in pairs * len(pairs):  # Joins may form a chain.
-        if pair & world.moved:
-            world.moved |= pair
 
 
 class Player:
@@ -90,7 +81,8 @@ class Player:
         if result.is_done:  # No act takes back an entry whose ID is UNIQUE.
             world.entries += [(act.places[0], kind, act.fields[kind]) for kind in ("entryId", "activityId") if act.fields.get(kind, "")[:1] == "U"]
         if world.moved and result.is_done and re.search("transfer|join", act.what, re.IGNORECASE):
-            move_joined(world)
+            world.settle()
+            world.moved = world.kin(world.moved)
         if is_stranger:
             checks.same("strangers: the other association's portal", before, checks.record(world, act.person))
         if "!undo" in act.flags:

@@ -18,11 +18,14 @@ FORM_ROUTES = {"association": "/A/more/fees/%s", "files": "/A/applications/{}/do
 OWN_ROUTES = {("files", "paper"): "/A/paper", ("files", "paper-known"): "/A/paper known", ("files", "paper-supervisor"): "/A/supervisor",
               ("sittings_bulk", "schedule"): "/A/sittings-schedule"}
 TAKES_BACK = {"reopen": "withdraw", "put-back": "give-up", "undo-audit": "start-audit", "undo-result": "audit"}
+OTHER_USES = ("gateway POST /rate/{}", "gateway POST /renew/{}", "a reader's scores", "a killed intake", "a killed redis",
+              "a portal's newcomer", "committee: propose", "committee: confirm",
+              *(f"chief reader: {answer}" for answer in ("remind", "take-back", "allow", "decline", "rescore")))
 PLAYED = {"portal", "coordinator", "reviewer", "advisor", "registrar"}
 
 
 def examples():
-    groups = yaml.safe_load(pathlib.Path(ROOT, "proto", "docs", "events.yaml").read_text())["groups"]
+    groups = yaml.load(pathlib.Path(ROOT, "proto", "docs", "events.yaml").read_text(), yaml.CSafeLoader)["groups"]
     return {f"org.endorse.{name}.v1": event["example"] for group in groups.values() for name, event in group.items()}
 
 
@@ -43,7 +46,7 @@ def use_of(act):
 
 
 def unused(used):
-    return sorted({*EVENTS, *forms(), "gateway POST /rate/{}", "gateway POST /renew/{}", "a reader's scores", "a killed program"} - set(used))
+    return sorted({*EVENTS, *forms(), *OTHER_USES} - set(used))
 
 
 def is_played(row):

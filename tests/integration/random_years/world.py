@@ -1,8 +1,10 @@
 """The installation, its people's browsers and mailboxes, and what the checks must remember."""
 import collections
 import contextlib
+import csv
 import datetime
 import email.utils
+import io
 import json
 import pathlib
 import re
@@ -25,6 +27,16 @@ NETWORK = "Network"  # a portal of both associations, which a transfer needs
 Letter = collections.namedtuple("Letter", "id to template on text")
 
 
+def read_once(method):
+    """Several checks of a month's end need the same pages, and nothing happens between them."""
+    def read(world, *arguments):
+        answers, key = {} if world.answers is None else world.answers, (method, *arguments)
+        if key not in answers:
+            answers[key] = method(world, *arguments)
+        return answers[key]
+    return read
+
+
 class World:
     def __init__(self, system, relay, rules):
         self.system, self.relay, self.rules, self.ctl, self.owners = system, relay, rules, system.doors.ctl, Owners(system)
@@ -35,10 +47,13 @@ class World:
         self.on, self.subjects = None, subjects()
         self.members, self.signed_in_on = {}, {}
         self.mail, self.mail_bytes, self.mail_checked = [], 0, 0
-        self.people, self.moved, self.erased, self.killed = [], set(), set(), set()
+        self.people, self.moved, self.killed = [], set(), set()
+        self.erased = {name: set() for name in ASSOCIATIONS}
+        self.namesakes = {name: set() for name in ASSOCIATIONS}  # IDs by which its portal means someone else
         self.ids = {}  # those that the product chose, by the names that the plan has for them
         self.receipts, self.desk_pages, self.credentials = [], [], {}
         self.touched, self.entries = set(), []  # of this month
+        self.answers = None  # of a month's end, while it is checked
         self.used = collections.Counter()
 
     def go_to(self, day):
@@ -69,12 +84,29 @@ class World:
         self.signed_in_on[key] = self.on
         return self.members[key]
 
+    @read_once
+    def listed(self, association, what):
+        return list(self.portals[association].listed(what))
+
+    @read_once
     def page(self, association, path, role="coordinator"):
         """Unparsed, because the checks read thousands."""
         answer = fetch(f"{Workspace(self.system).url}/staff/{association}{path}", headers={"Cookie": self.staff(role, association).cookie()},
                        timeout=PATIENCE)
         assert answer.status < 500, f"{path} of {association}: {answer}"
         return answer.body.decode("utf-8-sig")
+
+    def rows(self, association, path):
+        return list(csv.DictReader(io.StringIO(self.page(association, path))))
+
+    def kin(self, people):
+        """With the records that are joined to theirs."""
+        pairs = [{row["id"], row["joinedTo"]} for name in ASSOCIATIONS for row in self.listed(name, "people") if "joinedTo" in row]
+        found = set(people)
+        for pair in pairs * len(pairs):  # Joins may form a chain.
+            if pair & found:
+                found |= pair
+        return found
 
     def registry(self, association):
         def read():
@@ -117,7 +149,8 @@ def open_world(**system_options):
         shutil.copytree(pathlib.Path(ROOT, "deploy", "policy"), rules, dirs_exist_ok=True)
         for association in ASSOCIATIONS:
             add_edition(rules, association, "2030-01-01", RULES + ("grace_until = 01-31",) * (association == ASSOCIATIONS[1]))
-        with System(settings=f'policy_dir = "{rules}"\ncalibration_percent = 0\n' + relay.settings(), **system_options) as system:
+        with System(settings=f'policy_dir = "{rules}"\ncalibration_percent = 0\ncommittee_members = 2\n' + relay.settings(),
+                    **system_options) as system:
             world = World(system, relay, rules)
             with contextlib.closing(world.owners):
                 world.go_to(FIRST_DAY - datetime.timedelta(1))

@@ -1,0 +1,81 @@
+"""The check `waits`: whatever waits has a deadline ahead, or someone who was told."""
+import datetime
+import re
+
+from .plan import owner_of
+
+QUIET_DAYS = 91  # for which someone whose turn it is may take their time, before staff must hear of it
+# For a wait without a deadline, the letters that tell the applicant that it is their turn.
+TELLS_OF = {"submission": {"application-registered"}, "information": {"application-more-information", "application-deferred"},
+            "exam-scheduling": {"application-exam-eligible"}, "exam-retake": {"exam-feedback"},
+            "sanction": {"application-paused", "application-held"}}
+# The same for the state of a renewal.
+ASKS_TO_RENEW = {"renewal-opened", "renewal-reminder", "renewal-overdue", "renewal-received", "renewal-reopened", "renewal-extended",
+                 "standing-unended", "standing-restored"}
+TELLS_OF_RENEWAL = {"open": ASKS_TO_RENEW, "grace": ASKS_TO_RENEW, "leave": {"leave-started"}, "lifted": {"sanction-lifted"},
+                    "returning": {"reinstatement-received"}}
+STAFF_LISTS = ("to-confirm", "to-decide", "audited", "return-paid")
+
+
+def was_told(world, person, templates):
+    told = {owner_of(letter) for letter in world.mail if letter.template in templates}
+    return person in told or bool(world.kin({person}) & told)
+
+
+def of_portal(world, cases, told, has_exam_work):
+    for case in cases:
+        wait = case.get("waiting")
+        if not wait:
+            if case["state"] not in ("endorsed", "withdrawn", "expired"):
+                yield f"it is open and waits for nothing: {case}"
+        elif not (wait.get("until", "") >= world.on or wait["since"] > world.days_ago(QUIET_DAYS) and wait["for"] != "reviewer"
+                  or f'/{case["id"]}"' in told or (wait["for"].startswith("exam") and has_exam_work)
+                  or ("until" not in wait and was_told(world, case["personId"], TELLS_OF.get(wait["for"], ())))):
+            yield f"no deadline is ahead, and no one is told: {case}"
+
+
+def of_workspace(world, rows, told, has_exam_work):
+    """Applications on paper and on people's own pages, which no portal reads."""
+    for row in rows:
+        wait, due = row["Waits for"], re.search(r"Due by (\w+ \d+, \d+)", row["Waits for"])
+        has_time = str(datetime.datetime.strptime(due[1], "%B %d, %Y").date()) >= world.on if due else (
+            row["In this stage since"] > world.days_ago(QUIET_DAYS))
+        if not (f'/{row["File"]}"' in told or (has_time and wait and not wait.startswith("You")) or ("exam" in wait and has_exam_work)):
+            yield f"no deadline is ahead, and no one is told: {row}"
+
+
+def of_renewals(world, association, told):
+    for row in world.rows(association, "/lists/endorsed?format=csv"):
+        if "" < row["Last day to renew"] < world.on and "/release" not in told and f'/{row["Person ID"]}"' not in told:
+            yield f"the last day has passed, and no one is told: {row}"
+    for name in STAFF_LISTS:
+        if f"list={name}" not in told and re.search(r'/people/[MV]\d+"', world.page(association, f"/renewals?list={name}")):
+            yield f"people wait on the list {name} of {association}, and Today does not say so"
+    portal = world.portals[association]
+    for person in (row["id"] for row in world.listed(association, "people") if row["state"] == "known" and row["standings"]):
+        for renewal in portal.get(f"/v1/people/{person}").json["renewals"]:
+            if "release import" in renewal["text"]:
+                if "/release" not in told:
+                    yield f"the import of {person} waits for its release, and Today does not say so"
+            elif renewal["state"] in TELLS_OF_RENEWAL and not was_told(world, person, TELLS_OF_RENEWAL[renewal["state"]]):
+                yield f"no letter has told {person} of the state {renewal['state']}: {renewal['text']}"
+
+
+def of_papers(world, association, todays):
+    for role, area in ("registrar", "/redaction"), ("chief-reader", "/papers"), ("committee", "/committee"):
+        sign = r"/redaction/\w{20,}" if role == "registrar" else 'class="tag (watch|bad)">(You|A reader|Someone)'
+        if re.search(sign, world.page(association, area, role)) and not re.search(f'class="what".*{area}', todays[role]):
+            yield f"a paper waits for the {role} of {association}, and their Today does not say so"
+
+
+def untold(world, association):
+    told = "".join(world.page(association, *page) for page in (["/today"], ["/applications?waits=me"], ["/reviews", "reviewer"]))
+    todays = {role: world.page(association, "/today", role) for role in ("registrar", "chief-reader", "committee")}
+    has_exam_work = any('class="what"' in today for today in todays.values()) or any(
+        letter.template.startswith("exam-reader") and letter.on >= world.days_ago(31) for letter in world.mail)
+    cases = {case["id"]: case for case in world.listed(association, "applications")}
+    others = [row for row in world.rows(association, "/applications?format=csv") if row["File"] not in cases]
+    yield from of_portal(world, cases.values(), told, has_exam_work)
+    yield from of_workspace(world, others, told, has_exam_work)
+    yield from of_renewals(world, association, told)
+    yield from of_papers(world, association, todays)
