@@ -340,7 +340,9 @@ def endings_and_corrections(office):
             return ben in found.text and all(phrase in found.follow(ben).text for phrase in phrases)
         wait_until(f"{phrases} on the registry", is_shown)
 
+    old_tab = office.person(ben).follow("Correct the due date")
     page = office.person(ben).follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY)
+    assert old_tab.submit("Save", on=f"{office.year + 1}-12-31", reason=WHY).status == 422
     page = sees(page.follow("Correct the date").submit("Save", on="2018-03-04", reason=WHY), "Active since March 4, 2018")
     shows("Infant Family Specialist", "March 4, 2018")
     sees(office.trial(HEADINGS, office.row(ben)), "This endorsement was corrected here")
