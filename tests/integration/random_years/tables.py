@@ -72,13 +72,13 @@ def stories():
 
 
 def mistakes(rows):
-    """Each form with the one that takes it back, unless that needs the ID of an entry."""
+    """Each form with the one that takes it back, unless that needs the ID of an entry.  Reopening asks to confirm a second application."""
     first = {row.what: row for row in reversed(rows)}
     for what, undo in first.items():
         route, slash, name = what.rpartition("/")
         done = route + slash + TAKES_BACK.get(name, re.sub("^un(do-)?", "", name))
         if done != what and done in first and not re.search("entry=|item=", undo.how) and "transfer" not in what:
-            yield [first[done], undo._replace(how=undo.how + " !undo")]
+            yield [first[done], undo._replace(how=undo.how + " !undo" + " second=yes" * (name == "reopen"))]
 
 
 def scenes():
