@@ -64,10 +64,11 @@ def restored(world, before, after, answer):
     """After a mistake, the rules leave a person at least 30 days, and a reopened application asks its raters anew."""
     fair = world.days_ago(-30)
     lengthened = {key for key, value in after.items() if value == fair and (before.get(key) or "") < fair}
-    # Someone who became active today would hear of their open renewal tomorrow morning.  The Undo's letter tells them now.
+    # For someone who becomes active in the season, as by a transfer back, the renewal opens the next morning, and `waits` sees
+    # that it does.  An Undo whose letter tells of the renewal opens it at once.
     state, opens_on = "/person/renewals/0/state", before.get("/person/renewals/0/categories/0/opensOn") or "never"
-    if (before.get(state), after.get(state)) == ("current", "open") and opens_on <= world.on:
-        before = before | {state: "open"}
+    if {before.get(state), after.get(state)} == {"current", "open"} and opens_on <= world.on:
+        before = before | {state: after[state]}
 
     def kept(values):
         return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$|/application/(raters|notCounted)/", key)}
