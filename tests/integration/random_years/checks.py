@@ -62,6 +62,8 @@ def same(what, before, after):
 
 def restored(world, before, after, answer):
     """After a mistake, the rules leave a person at least 30 days, and a reopened application asks its raters anew."""
+    if before.get("/application/state") == "expired" and "The earlier deadline has passed" in answer:
+        return  # More time can be taken back only while that deadline is ahead.  The way back is then a withdrawal.
     fair = world.days_ago(-30)
     lengthened = {key for key, value in after.items() if value == fair and (before.get(key) or "") < fair}
     # For someone who becomes active in the season, as by a transfer back, the renewal opens the next morning, and `waits` sees
@@ -185,6 +187,7 @@ def stuck_or_resent(world):
 # ---- a month's end ----
 
 def step_month_ends(world, _):
+    world.move_clock(by="31m")  # Some letters wait for more facts, or for an Undo.
     for association in ASSOCIATIONS if world.moved else ():
         welcome_newcomers(world, association)
     new_letters(world)
