@@ -60,7 +60,7 @@ def of_renewals(world, association, told):
             elif renewal["state"] in TELLS_OF_RENEWAL and not was_told(world, person, TELLS_OF_RENEWAL[renewal["state"]]):
                 yield f"no letter has told {person} of the state {renewal['state']}: {renewal['text']}"
             elif renewal["state"] == "current" and person not in world.kin(world.touched) and any(
-                    (category.get("opensOn") or "never") < world.on for category in renewal["categories"]):
+                    (category.get("opensOn") or "never") < world.on <= category["renewalDue"] for category in renewal["categories"]):
                 yield f"the renewal of {person} has not opened: {renewal['text']}"
 
 
