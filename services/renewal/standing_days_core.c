@@ -212,3 +212,24 @@ void standing_give_time_back(struct standing_work *work, wf_date from)
             one->term.back_until = until;
     }
 }
+
+static bool is_all_unreleased(const struct standing *standing)
+{
+    bool is = standing->cycle.due != 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        is &= one->unreleased || !standing_is_open(one, standing->cycle.due);
+    }
+    return is;
+}
+
+void standing_resume_cycle(struct standing_work *work, wf_date from)
+{
+    const struct standing *after = work->after;
+    /* No one is late for a renewal that they could not make yet.  The release opens it, and gives them time. */
+    if (is_all_unreleased(after) && !wf_event_predates(&work->event->meta, WF_REVISION_LOST_DAYS))
+        return;
+    standing_give_time_back(work, from);
+    if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
+        standing_cycle_open(work);
+}

@@ -184,11 +184,8 @@ static void tell_back(struct standing_work *work, unsigned back, bool was_silent
 static void go_on(struct standing_work *work, wf_date from, unsigned back, bool was_silent)
 {
     struct standing *after = work->after;
-    if (after->cycle.due != work->before->cycle.due) {
-        standing_give_time_back(work, from);
-        if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
-            standing_cycle_open(work);
-    }
+    if (after->cycle.due != work->before->cycle.due)
+        standing_resume_cycle(work, from);
     tell_back(work, back, was_silent);
     for (int32_t i = 0; i < after->designation_count; i++) {
         if (after->designations[i].leave_until != work->before->designations[i].leave_until) {

@@ -76,6 +76,8 @@ bool standing_take_time(struct standing_work *work, wf_date until);
 void standing_give_late_time(struct standing_work *work, wf_date from);
 /* The same for someone who was inactive by mistake, and so owes one renewal for all that time. */
 void standing_give_time_back(struct standing_work *work, wf_date from);
+/* Gives that time back, and opens the renewal if its window has begun. */
+void standing_resume_cycle(struct standing_work *work, wf_date from);
 
 /* ---- standing_needs_core.c: SPEC 2.7 ---- */
 /* Whether the designation can still be renewed in the cycle ending on `due`. */

@@ -1121,11 +1121,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     if (is_sanction)
         resume_return(work, &last);
     if (after->cycle.due != work->before->cycle.due && after->cycle.due != 0 &&
-        (work->before->cycle.due == 0 || work->event->gives_back)) {
-        standing_give_time_back(work, from != WF_NO_DATE ? from : last.on);
-        if (after->phase != STANDING_GRACE && work->today >= standing_opens(work, after->cycle.due))
-            standing_cycle_open(work);
-    }
+        (work->before->cycle.due == 0 || work->event->gives_back))
+        standing_resume_cycle(work, from != WF_NO_DATE ? from : last.on);
     take_up_waivers(work, from);
     tell_unretired(work);
     if (work->event->change == STANDING_CHANGE_LEAVE)
