@@ -70,6 +70,8 @@ struct news news_of(const struct effect_mail *mail)
             news.categories = argument->value;
         if (strcmp(argument->name, "case") == 0)
             memcpy(news.matter, argument->value, WF_ID_MAX);
+        if (strcmp(argument->name, "opened-on") == 0 && argument->value[0])
+            news.tells_of_opening = true;
         /* Extra time is undone by an ordinary letter that names the last day. */
         if (strcmp(argument->name, "until") == 0 && argument->value[0])
             news.row.ends |= MORE_TIME;
@@ -149,7 +151,7 @@ static bool is_displaced(const struct news *older, const struct news *correction
 struct news_verdict news_judge(const struct news *letter, const struct news *others, size_t count)
 {
     struct news_verdict verdict = {0};
-    bool was_told = false, is_needed = false;
+    bool was_told = false, is_needed = false, knows_of_renewal = false;
     for (size_t i = 0; i < count; i++) {
         const struct news *other = &others[i];
         if (are_apart(letter, other))
@@ -160,6 +162,7 @@ struct news_verdict news_judge(const struct news *letter, const struct news *oth
                                   (ends(other, letter) && !is_corrected(other, others, count));
             verdict.is_overtaken |= other->may_have_left;
         } else if (other->may_have_left) {
+            knows_of_renewal |= (other->row.tells & DUE) != 0;
             was_told |= (letter->row.corrects & other->row.tells) != 0;
         } else if ((other->row.tells & IN) || is_displaced(other, letter, others, count)) {
             verdict.lacks_original |= corrects(letter, other);
@@ -168,6 +171,7 @@ struct news_verdict news_judge(const struct news *letter, const struct news *oth
                 (letter->categories[0] && strcmp(letter->categories, other->categories) != 0);
         }
     }
+    is_needed |= letter->tells_of_opening && !knows_of_renewal;
     verdict.lacks_original &= !was_told;
     verdict.is_dropped |= verdict.lacks_original && !is_needed;
     return verdict;

@@ -53,6 +53,19 @@ START_TEST(what_is_still_needed_leaves)
 }
 END_TEST
 
+START_TEST(a_correction_leaves_if_it_alone_says_that_the_renewal_is_open)
+{
+    static const struct effect_mail mail = {.template_name = "standing-restored",
+                                            .arguments = {{"opened-on", "2030-10-01"}},
+                                            .argument_count = 1};
+    struct news correction = news_of(&mail);
+    struct news older[] = {letter("standing-ended", -1, ""), letter("renewal-opened", -2, "")};
+    older[1].may_have_left = true;
+    ck_assert(!news_judge(&correction, older, 1).is_dropped);
+    ck_assert(news_judge(&correction, older, 2).is_dropped);
+}
+END_TEST
+
 START_TEST(a_reminder_ends_extra_time_only_if_it_names_the_day)
 {
     static struct effect_mail mail = {.template_name = "application-reminder",
@@ -154,6 +167,7 @@ int main(void)
     tcase_add_test(cases, what_is_still_needed_leaves);
     tcase_add_test(cases, nothing_untrue_leaves_and_the_last_word_is_true);
     tcase_add_test(cases, a_reminder_ends_extra_time_only_if_it_names_the_day);
+    tcase_add_test(cases, a_correction_leaves_if_it_alone_says_that_the_renewal_is_open);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
