@@ -46,8 +46,8 @@ FAULTS = [
           "association[0] ? strcmp(association, reading->association) != 0", "association[0] ? false"),
     Fault("a name is logged", "words: log/.* stores", "imported", 1, "intake/person/person_seal.c",
           "*text = (char *)hex.data;", "perror(*text); *text = (char *)hex.data;"),
-    Fault("a paper is not redacted", "words: a reader sees", "fails", 1, "intake/exam/redact/redact_core.c",
-          "count = put_span(spans, count, span);", ""),
+    Fault("a paper is not redacted", "words: a reader sees", "fails", 1, "intake/exam/paper/paper_redact.c",
+          "size_t count = collect_going(state, result, answer, going);", "size_t count = 0;"),
     Fault("the committee is not told of its paper", "waits: a paper", "undecided", 1, "staff/papers/papers_area.c",
           'add_line(page, list, &vote, staff_url(page, "/committee"));', "")]
 
