@@ -60,7 +60,7 @@ def same(what, before, after):
     assert not changes, f"{what} changed " + "; ".join(changes[:12])
 
 
-def restored(world, before, after, answer):
+def restored(world, what, before, after, answer):
     """After a mistake, the rules leave a person at least 30 days, and a reopened application asks its raters anew."""
     if before.get("/application/state") == "expired" and "The earlier deadline has passed" in answer:
         return  # More time can be taken back only while that deadline is ahead.  The way back is then a withdrawal.
@@ -74,6 +74,9 @@ def restored(world, before, after, answer):
 
     def kept(values):
         return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$|/application/(raters|notCounted)/", key)}
+    if what.endswith("/reopen"):
+        # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5).
+        before = {key: value for key, value in before.items() if not key.startswith("/application/submission/")}
     same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
 
 

@@ -86,7 +86,7 @@ class Player:
         if is_stranger:
             checks.same("strangers: the other association's portal", before, checks.record(world, act.person))
         if "!undo" in act.flags:
-            checks.restored(world, self.before_mistake, checks.record(world, act.person), result.text)
+            checks.restored(world, act.what, self.before_mistake, checks.record(world, act.person), result.text)
         self.before_mistake = result.is_done and before
         return result
 
