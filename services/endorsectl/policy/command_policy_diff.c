@@ -207,13 +207,17 @@ static void print_change(const json_t *changes, size_t index, bool folders)
     const json_t *change = json_array_get(changes, index);
     const char *from = wf_text_in(change, "from");
     const char *source = wf_text_in(change, "source");
+    if (!from[0]) {
+        bool is_new = strcmp(wf_text_in(change, "before"), "none") == 0;
+        ctl_line(2, is_new ? TEXT_POLICY_ONLY_NEW : TEXT_POLICY_ONLY_OLD);
+        return;
+    }
     (void)fputs("  ", stdout);
     print_labels(changes, index);
     (void)printf("%s: %s, was %s%s%s\n      %s, was %s%s%s\n", wf_text_in(change, "what"),
                  wf_text_in(change, "after"), wf_text_in(change, "before"),
-                 folders && from[0] ? ", from " : "", folders ? from : "",
-                 wf_text_in(change, "after_at"), wf_text_in(change, "before_at"),
-                 source[0] ? "   " : "", source);
+                 folders ? ", from " : "", folders ? from : "", wf_text_in(change, "after_at"),
+                 wf_text_in(change, "before_at"), source[0] ? "   " : "", source);
 }
 
 /* All that concerns the same associations as one change, in the words of the last of them. */

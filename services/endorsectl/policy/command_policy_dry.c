@@ -78,17 +78,15 @@ static json_t *changes_at_the_end(const json_t *row)
 
 /* ---- cases ---- */
 
-static const json_t *same_requirement(const json_t *judgement, const json_t *rule)
+/* One rule can give several requirements, such as a rating from each role, so its name does not tell which is meant. */
+static bool has_requirement(const json_t *judgement, const json_t *rule)
 {
-    size_t index = 0;
-    const json_t *other = NULL;
-    json_array_foreach(json_object_get(judgement, "rules"), index, other)
-    {
-        if (strcmp(wf_text_in(other, "rule"), wf_text_in(rule, "rule")) == 0 &&
-            strcmp(wf_text_in(other, "requirement"), wf_text_in(rule, "requirement")) == 0)
-            return other;
+    const json_t *rules = json_object_get(judgement, "rules");
+    for (size_t i = 0; i < json_array_size(rules); i++) {
+        if (json_equal(json_array_get(rules, i), rule))
+            return true;
     }
-    return NULL;
+    return false;
 }
 
 /* The rules by which two judgements of one event differ, in words. */
@@ -102,9 +100,8 @@ static json_t *rules_behind(const json_t *was, const json_t *now)
     const json_t *other = shown == now ? was : now;
     json_array_foreach(json_object_get(shown, "rules"), index, rule)
     {
-        /* Nothing to compare with: one of the two decides nothing, and all that the other needed is behind it. */
-        const json_t *before = json_is_object(other) ? same_requirement(other, rule) : NULL;
-        if (before && json_equal(before, rule))
+        /* If one of the two decides nothing, all that the other needed is behind it. */
+        if (has_requirement(other, rule))
             continue;
         ctl_judged_rule_words(rule, text, sizeof text);
         (void)json_array_append_new(words, json_string(text));
