@@ -366,6 +366,8 @@ static int tell_people(struct import_run *run, const char *reason, const char **
     } else if (!reason && import_plan_release(&port, run->association, run->id, histories, &plan)) {
         say_pace(run->ctl, json_array_size(plan.items));
         items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT, false);
+        if (items)
+            ctl_record(run->ctl, run->association, TEXT_RELEASED_IMPORT, NULL, NULL);
         say_kept(run, &plan, TEXT_STILL_WAITS);
         if (json_object_size(plan.kept) > 0)
             *done = TEXT_RELEASED_FOR_OTHERS;

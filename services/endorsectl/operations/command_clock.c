@@ -2,6 +2,7 @@
  * things happen in the same order as in real time. */
 #include "ctl_installation.h"
 
+#include "ctl_record.h"
 #include "ctl_rows.h"
 #include "endorse/v1/internal.pb-c.h"
 #include "wf_advance.h"
@@ -11,6 +12,8 @@
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "staff_texts.def"
 
 enum { QUIET_POLL_MS = 25, QUIET_MS_MAX = 60000, JUMP_TEXT = 200 };
 
@@ -134,9 +137,11 @@ static int accept_jump(struct ctl *ctl, struct wf_error *error)
         if ((waited % 1000 == 0 && send_clock(ctl, &set, error) < 0) ||
             look_for_jump(ctl, detail, error) < 0)
             return -1;
-        if (!*detail)
+        if (!*detail) {
+            ctl_record(ctl, "ops", TEXT_RECORD_CLOCK, NULL, NULL);
             return ctl_done(ctl, "Accepted. All programs now follow the machine's clock, and "
                                  "anything due will happen now.");
+        }
         (void)poll(NULL, 0, QUIET_POLL_MS);
     }
     return wf_fail(

@@ -307,9 +307,7 @@ int ctl_staff_link(struct ctl *ctl)
         return ctl_complain(&error);
     if (!json_array_size(roles))
         return ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
-    for (size_t i = 0; i < json_array_size(roles); i++)
-        ctl_record(ctl, wf_text_in(json_array_get(roles, i), "association"), TEXT_RECORD_LINK,
-                   member.about, reason);
+    record_at_each(ctl, roles, TEXT_RECORD_LINK, &member, NULL, reason);
     return print_link(ctl, &member);
 }
 
