@@ -122,10 +122,12 @@ static int print_list(const struct ctl *ctl, const struct listing *listing)
     static const char *const discarded[] = {"id",     "id",         "program", "program",
                                             "record", "record",     "type",    "type",
                                             "until",  "kept until", NULL};
+    bool is_narrowed = *listing->record || *listing->cause;
     if (listing->is_discarded)
-        ctl_table(ctl, listing->rows, TEXT_NO_DISCARDED, discarded);
+        ctl_table(ctl, listing->rows, is_narrowed ? TEXT_NO_LETTER_MATCHES : TEXT_NO_DISCARDED,
+                  discarded);
     else
-        ctl_table(ctl, listing->rows, TEXT_NO_LETTERS, dead);
+        ctl_table(ctl, listing->rows, is_narrowed ? TEXT_NO_LETTER_MATCHES : TEXT_NO_LETTERS, dead);
     return CTL_OK;
 }
 
@@ -151,10 +153,13 @@ static void print_result(const struct verb *verb, const json_t *result)
 {
     const char *id = wf_text_in(result, "id");
     bool is_repaired = wf_flag_in(result, "repaired");
+    const char *help =
+        verb->step == STEP(RETRY) && strcmp(wf_text_in(result, "why"), "fails-again") == 0
+            ? ctl_fill(TEXT_RETRY_REPAIRS_NOTHING, {"id", id})
+            : wf_text_in(result, "help");
     if (!wf_flag_in(result, "done"))
-        (void)ctl_refuse(CTL_NO,
-                         ctl_format("%s: %s %s %s", id, wf_text_in(result, "text"),
-                                    wf_text_in(result, "help"), wf_text_in(result, "detail")));
+        (void)ctl_refuse(CTL_NO, ctl_format("%s: %s %s %s", id, wf_text_in(result, "text"), help,
+                                            wf_text_in(result, "detail")));
     else if (verb->logged)
         ctl_say(is_repaired ? TEXT_REPAIRED : TEXT_DONE, {"id", id});
     else
