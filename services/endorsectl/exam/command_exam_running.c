@@ -257,9 +257,9 @@ static int write_page(const struct ctl *ctl, json_t *forms, const char *path,
 int ctl_exam_stats_running(struct ctl *ctl)
 {
     static const char *const columns[] = {
-        "form",       "form",           "category",   "category",   "papers", "released",
-        "third_read", "third readings", "committees", "committees", "passed", "passed",
-        NULL};
+        "form",     "form",       "category",       "category",   "papers",
+        "released", "third_read", "third readings", "committees", "committees",
+        "passed",   "passed",     "language",       "language",   NULL};
     struct wf_error error = {0};
     const char *page = ctl_value(ctl, "--page");
     if (page)
