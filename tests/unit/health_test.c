@@ -62,11 +62,11 @@ static const struct row table[] = {
      .rows = "{\"name\":\"a.0\",\"state\":\"running\",\"at\":5}",
      .found = "store-away()@3",
      .is_store_silent = true},
-    {.name = "parked and dead are counted together, since the first",
+    {.name = "a dead letter that is parked counts once, since the first",
      .rows = "{\"name\":\"a.0\"," FRESH
              ",\"parked\":2,\"dead\":1,\"stuck_ms\":8},{\"name\":\"b.0\"," FRESH
              ",\"dead\":1,\"stuck_ms\":6}",
-     .found = "parked(4 messages)@6"},
+     .found = "parked(3 messages)@6"},
     {.name = "rules that were refused",
      .rows = "{\"name\":\"a.0\"," FRESH
              ",\"rules\":{\"digest\":\"x\",\"error\":\"A.conf:6: no\",\"refused\":4}}",

@@ -190,8 +190,9 @@ static void judge_row(struct wf_health *health, const json_t *row)
     wf_time stuck = wf_number_in(row, "stuck_ms");
     if (json_is_false(healthy))
         (void)find(health, WF_CONDITION_STORE_AWAY, wf_number_in(row, "progress_ms"), "");
+    /* A dead letter is itself parked, unless it holds nothing up. */
     find_count(health, WF_CONDITION_PARKED, stuck,
-               wf_number_in(row, "parked") + wf_number_in(row, "dead"), "message");
+               MAX(wf_number_in(row, "parked"), wf_number_in(row, "dead")), "message");
     health->is_sandbox |= wf_flag_in(row, "sandbox");
     judge_rules(health, row);
     judge_audit(health, row);
