@@ -108,9 +108,12 @@ class ExamInstallation(System):
         return [row for row in self.outcomes(PORTAL) if row["type"] == f"org.endorse.{kind}.v1" and
                 (case is None or row["subject"].endswith("/" + case.id))]
 
+    def sitting_day(self):
+        return datetime.date.today().isoformat()
+
     def sit(self, case, answers=PLAIN, exam="EX-1", form=FORM, language="en"):
         """A sitting, Part One passed, and the essay."""
-        self.publish(case.event("exam.scheduled", {"examId": exam, "sittingOn": datetime.date.today().isoformat()}),
+        self.publish(case.event("exam.scheduled", {"examId": exam, "sittingOn": self.sitting_day()}),
                      case.event("exam.part.resulted", {"examId": exam, "part": 1, "correct": 55, "items": 60}),
                      case.event("exam.essay.submitted", {"examId": exam, "form": form, "language": language, "answers": list(answers)}))
 

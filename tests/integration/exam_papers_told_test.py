@@ -2,21 +2,15 @@
 """One paper meets every wait that a chief reader or a committee ends, and passes the release gate after each kind of answer
 (exam SPEC 6.11 to 6.14)."""
 import re
-import types
 
-from desk_house import Reader, sheet
-from exam_installation import ASSOCIATION, ExamInstallation
+from exam_installation import ASSOCIATION
 from owners import Owners
 from story import wait_until
-from workspace import Workspace
+from told_exams import ToldExams
 
 import mailbox_reader
 
 BASE, WORDS = f"/staff/{ASSOCIATION}", "spend a morning with a visitor"
-
-
-def showing(member, path, words):
-    return wait_until(f"{words!r} at {path}", lambda: (page := member.get(path)) and words in page.text and page)
 
 
 def scores(points):
@@ -25,20 +19,24 @@ def scores(points):
 
 class Seat:
     def __init__(self, exams, reader):
-        self.exams, self.reader, self.desk = exams, reader, Reader(types.SimpleNamespace(port=exams.port + 1))
-        self.desk.sign_in("/" + exams.fresh_link(reader).split("/", 3)[3])
-        self.code = wait_until("a seat", lambda: re.search(r"/seat/(\w+)", self.desk.get("/").text))[1]
-        self.desk.open(self.code)
+        self.exams, self.reader, self.desk = exams, reader, exams.at_desk(reader)
+        self.code = wait_until("a seat", lambda: re.search(r"/seat/(\w+)", self.desk.unseen.get("/").html))[1]
+        self.desk.unseen.get(f"/seat/{self.code}").submit("Accept").submit("Open the paper")
+
+    def send(self, do, **fields):
+        path = f"/seat/{self.code}"
+        hidden = dict(re.findall(r'name="(csrf|\w+_version)" value="([^"]*)"', self.desk.unseen.get(path).html))
+        return self.desk.send(path, hidden | {"do": do} | fields)
 
     def act(self, do, **fields):
-        assert self.desk.act(self.code, do, **fields).status == 303, do
+        assert self.send(do, **fields).status == 200, do
 
     def lock(self, points):
-        self.reads('value="review"')
-        self.act("submit", **sheet(points, comment="thinking-unknown"))
+        self.reads("Review and lock")
+        self.act("submit", comment="thinking-unknown", **{f"score:{trait}": points for trait in scores(points)})
 
     def reads(self, words):
-        showing(self.desk, f"/seat/{self.code}", words)
+        self.desk.awaits(f"/seat/{self.code}", words)
 
     def hears(self, subject):
         return wait_until(subject, lambda: [letter for letter in self.exams.mails(self.reader) if subject in letter.subject])[-1]
@@ -46,7 +44,7 @@ class Seat:
 
 class Office:
     def __init__(self, exams):
-        self.exams, self.workspace = exams, Workspace(exams)
+        self.exams = exams
         self.chief = self.add("chief-reader", "Cleo Chiefly")
         assert "Invite a committee" in self.chief.get(BASE + "/today").text
         exams.sit(exams.cases[0])
@@ -54,14 +52,16 @@ class Office:
         self.paper, self.sheets = f"{BASE}/papers/{self.handle}", f"{BASE}/committee/{self.handle}"
 
     def add(self, role, name, place=ASSOCIATION, **more):
-        return self.workspace.add(role, place, name=name, **{"email": name.split()[0].lower() + "@office.example"} | more)
+        return self.exams.seen.member(role, place, name=name, **{"email": name.split()[0].lower() + "@office.example"} | more)
 
     def press(self, button):
-        page = showing(self.chief, self.paper, button).submit(button)
+        page = self.chief.awaits(self.paper, button).submit(button)
         assert page.status == 200, page
 
     def is_told(self, words):
-        showing(self.chief, BASE + "/today", words)
+        self.chief.awaits(BASE + "/today", words)
+        self.chief.get(BASE + "/papers")
+        self.exams.seen.type(f"exam list\n+exam show {self.handle}")
 
     def result(self, resolution):
         def released():
@@ -92,7 +92,7 @@ def a_late_reader_loses_it(office, seat):
 
 def a_correction_holds_the_result(office, seat):
     seat.lock(2)
-    showing(office.chief, office.paper, "This paper is scored")
+    office.chief.awaits(office.paper, "This paper is scored")
     seat.act("correct")
     seat.act("known", known="no")
     office.is_told("1 paper has a request for a correction")
@@ -101,7 +101,7 @@ def a_correction_holds_the_result(office, seat):
     office.press("Allow the correction")
     due = re.search(r"again by (\w+ \d+, \d+)", seat.hears("You can now correct").text)[1]
     seat.reads("due " + due)
-    showing(seat.desk, "/", "Due " + due)
+    seat.desk.awaits("/", "Due " + due)
     seat.lock(5)
 
 
@@ -121,7 +121,7 @@ def a_committee_decides(office, reader):
     assert "\u00e9" * 100 in stale.text and "2 of 3" in ben.get(office.sheets).submit("Confirm").text
     assert "1 of 3" in ben.get(office.sheets).submit("Propose", reason="It stays general.", **scores(3)).text
     assert "The proposal has changed" in stale.submit("Confirm").text
-    office.chief.post(f"{BASE}/staff/{ben.account}/committee", role="none", reason="Left")
+    office.chief.unseen.post(f"{BASE}/staff/{ben.account}/committee", role="none", reason="Left")
     assert "0 of 3" in office.chief.get(office.paper).text
     for member in (office.chief, ada, office.add("committee", "Cy Member")):
         member.get(office.sheets).submit("Confirm")
@@ -141,7 +141,7 @@ def new_pair(exams, points):
 def a_late_slip_is_put_right(office, seat):
     exams = office.exams
     seat.act("correct")
-    showing(office.chief, office.paper, "This reading is closed")
+    office.chief.awaits(office.paper, "This reading is closed")
     assert "too late" in exams.said("exam", "correct", seat.code, "--as", "ann")
     office.press("Have it scored again")
     seat.reads("went to other readers")
@@ -159,7 +159,7 @@ def only_a_blind_sheet_stands(office):
     knowing, blind = (Seat(exams, reader) for reader in (exams.newcomer(), exams.newcomer()))
     knowing.lock(4)
     blind.lock(4)
-    assert "set aside" not in showing(office.chief, office.paper, "This paper is scored").text
+    assert "set aside" not in office.chief.awaits(office.paper, "This paper is scored").text
     registrar, owners = office.add("registrar", "Reg Later"), Owners(exams)
     registrar.association, registrar.role = ASSOCIATION, "registrar"
     blind.act("known", known="no")
@@ -168,10 +168,10 @@ def only_a_blind_sheet_stands(office):
     owners.close()
     office.is_told("are or were registrars: 1")
     exams.wait_quiet()
-    assert blind.code not in blind.desk.get("/").text and WORDS not in blind.desk.get(f"/seat/{blind.code}").text
-    assert "Cannot read." in showing(office.chief, office.paper, "This paper is scored").follow(blind.reader.name).text
-    knowing.desk.act(knowing.code, "known", known="know")
-    showing(office.chief, office.paper, "were set aside")
+    assert blind.code not in blind.desk.get("/").html and WORDS not in blind.desk.get(f"/seat/{blind.code}").text
+    assert "Cannot read." in office.chief.awaits(office.paper, "This paper is scored").follow(blind.reader.name).text
+    knowing.send("known", known="know")
+    office.chief.awaits(office.paper, "were set aside")
     last = Seat(exams, exams.newcomer())
     last.lock(4)
     last.act("known", known="no")
@@ -181,9 +181,9 @@ def readers_come_to_know_the_writer(office, pair):
     """The lower scores pass the release gate as they are, and the examinee keeps the result that they have."""
     for seat, button in zip(pair, ("Let the scores stand", "Have it scored again")):
         seat.reads("I now know who wrote")
-        assert "the exam office decides" in seat.desk.act(seat.code, "known", known="know").text
+        assert "the exam office decides" in seat.send("known", known="know").text
         office.is_told("a reader who knows the writer")
-        showing(office.chief, office.paper, "they know who wrote this paper")
+        office.chief.awaits(office.paper, "they know who wrote this paper")
         office.press(button)
     only_a_blind_sheet_stands(office)
     assert office.result(3) == 1600
@@ -197,14 +197,14 @@ def the_page_says_who_is_missing(office):
     for reader, words in ((one, "Only one active reader"), (other, "None of the active readers")):
         assert words not in office.chief.get(office.paper).text
         office.chief.get(BASE + "/readers").follow(reader.name).follow("Change details").submit("Save", language=[], other="pt")
-        showing(office.chief, office.paper, words)
+        office.chief.awaits(office.paper, words)
 
 
 def main():
-    with ExamInstallation(readers=2) as exams:
-        office = Office(exams)
+    with ToldExams("exam_papers", readers=2) as exams:
+        office, play = Office(exams), exams.seen.play
         first, late = (Seat(exams, reader) for reader in exams.readers)
-        only_its_office_sees_it(office, late)
+        play(only_its_office_sees_it, office, late)
         first.lock(2)
         first.act("known", known="no")
         first.act("correct")
@@ -214,16 +214,15 @@ def main():
         wait_until("the condition", lambda: "paper-correction" in exams.conditions())
         exams.doors.ctl("exam", "correct", first.code, "--decline", "--as", "ann")
         first.hears("An answer to your request")
-        Seat(exams, first.reader).reads("has declined your request")
-        a_late_reader_loses_it(office, late)
-        the_page_says_who_is_missing(office)
+        exams.at_desk(first.reader).awaits(f"/seat/{first.code}", "has declined your request")
+        play(a_late_reader_loses_it, office, late)
+        play(the_page_says_who_is_missing, office)
         second = Seat(exams, exams.newcomer())
-        a_correction_holds_the_result(office, second)
-        a_committee_decides(office, late.reader)
-        readers_come_to_know_the_writer(office, a_late_slip_is_put_right(office, second))
+        play(a_correction_holds_the_result, office, second)
+        play(a_committee_decides, office, late.reader)
+        play(readers_come_to_know_the_writer, office, play(a_late_slip_is_put_right, office, second))
         exams.advance("8d")
         wait_until("no condition", lambda: not [name for name in exams.conditions() if name.startswith("paper-")])
-    print("exam_papers_test: ok")
 
 
 if __name__ == "__main__":

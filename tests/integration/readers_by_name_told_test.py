@@ -3,21 +3,12 @@
 import pathlib
 import types
 
-from exam_installation import ASSOCIATION, ExamInstallation, Examiner
+from exam_installation import ASSOCIATION, Examiner
 from story import wait_until
-from workspace import Member, Workspace
+from told_exams import ToldExams
+from workspace import Member
 
 BASE = f"/staff/{ASSOCIATION}"
-
-
-def visitor(exams):
-    return Member(types.SimpleNamespace(port=exams.port + 1))
-
-
-def at_desk(exams, reader):
-    member = visitor(exams)
-    member.sign_in(exams.fresh_link(reader))
-    return member
 
 
 def save(exams, member, **fields):
@@ -27,12 +18,7 @@ def save(exams, member, **fields):
 
 
 def seats(member):
-    return member.get("/").html.count('href="/seat/')
-
-
-def shows(member, path, words):
-    wait_until(f"{words!r} at {path}", lambda: words in member.get(path).text)
-    return member.get(path)
+    return member.unseen.get("/").html.count('href="/seat/')
 
 
 def invite(chief, name, email, base=BASE):
@@ -40,17 +26,17 @@ def invite(chief, name, email, base=BASE):
 
 
 def page_of(chief, reader):
-    return shows(chief, BASE + "/readers", reader.name).follow(reader.name)
+    return chief.awaits(BASE + "/readers", reader.name).follow(reader.name)
 
 
 def check_invitation(exams, chief, ann):
     assert "on your list has this address" in invite(chief, "Twice Over", exams.readers[0].address.upper()).text
     assert invite(chief, ann.name, "ann@bounce.example").status == 200
-    page = shows(chief, BASE + "/today", "email came back").follow("See who").follow(ann.name)
+    page = chief.awaits(BASE + "/today", "email came back").follow("See who").follow(ann.name)
     page.follow("Correct").submit("Save", email=ann.address)
-    shows(chief, page.path, "Invitation created.")
-    desk = at_desk(exams, ann)
-    for wrong in ({"people": "Dr. Quill"}, {"capacity": "many"}, {"from1": "2031-02-02", "until1": "2031-02-01"}):
+    chief.awaits(page.path, "Invitation created.")
+    desk = exams.at_desk(ann)
+    for wrong in ({"people": "Dr. Quill"}, {"capacity": "many"}, {"from1": "2041-02-02", "until1": "2041-02-01"}):
         refused = desk.get("/details").submit("Save my details", workplaces="Kept Clinic", **wrong)
         assert refused.status == 422 and "Kept Clinic" in refused.text, refused
     return desk
@@ -62,7 +48,7 @@ def check_names_tell_nothing(exams, chief, ann, anns):
     own.address = chief.email
     for reader in (bo, own):
         invite(chief, reader.name, reader.address)
-    bos, owns = at_desk(exams, bo), at_desk(exams, own)
+    bos, owns = exams.at_desk(bo), exams.at_desk(own)
     save(exams, owns)
     save(exams, anns, people=f"Zenobia Quillwort\r\n{writer.split()[-1].upper()}, Dr. {writer.split()[0]} Q.")
     assert "Zenobia Quillwort" in anns.get("/details").text and "Quillwort" not in page_of(chief, ann).html
@@ -86,7 +72,7 @@ def check_names_tell_nothing(exams, chief, ann, anns):
 def check_portal(exams, chief):
     reader = exams.readers[0]
     stale = page_of(chief, reader).follow("Change details")
-    save(exams, at_desk(exams, reader), capacity="3", from1="2131-02-01", until1="2131-02-03")
+    save(exams, exams.at_desk(reader), capacity="3", from1="2131-02-01", until1="2131-02-03")
     assert "were changed after you opened" in stale.submit("Save").text
     page_of(chief, reader).submit("Pause")
     exams.enrol(reader, languages=["es"])
@@ -94,18 +80,18 @@ def check_portal(exams, chief):
     assert all(words in page.text for words in ("Paused.", "of 3 in", "February 3, 2131", "Spanish")), page
     page.submit("Resume").submit("Let the portal")
     exams.enrol(reader)
-    assert "Reading." in shows(chief, page.path, "of 9 in").text
+    assert "Reading." in chief.awaits(page.path, "of 9 in").text
 
 
-def check_others(workspace, chief, ann):
+def check_others(seen, chief, ann):
     path = page_of(chief, ann).path
-    other, network = workspace.add("chief-reader", "VAIMH"), workspace.add("chief-reader", "network")
+    other, network = seen.member("chief-reader", "VAIMH"), seen.member("chief-reader", "network")
     assert "no readers yet" in other.get("/staff/VAIMH/readers").text
     assert other.post(path.replace(ASSOCIATION, "VAIMH"), do="end").status == 404
     assert "already works" in invite(other, ann.name, ann.address, "/staff/VAIMH").text
     page = network.get("/staff/network/readers").submit("Search", find=ann.address).follow(ann.name)
     assert "of 4 in" in page.follow("Change details").submit("Save", capacity="4").text
-    coordinator = workspace.add("coordinator", ASSOCIATION)
+    coordinator = seen.member("coordinator", ASSOCIATION).unseen
     assert "No one matches" in coordinator.get(BASE + "/people").submit("Search", find=ann.address).text
     assert ann.name not in coordinator.get(BASE + "/record").text
 
@@ -118,16 +104,16 @@ def check_double_and_erasure(exams, chief, ann, anns):
     exams.enrol(canary, active=False)
     exams.enrol(twin)
     assert canary.name not in chief.get(BASE + "/readers").text
-    shows(chief, page_of(chief, twin).path, "Entered twice.")
+    chief.awaits(page_of(chief, twin).path, "Entered twice.")
     page.follow("End their reading").submit("End").follow("Erase").submit("Erase for good")
-    shows(chief, page_of(chief, twin).path, "Reading.")
+    chief.awaits(page_of(chief, twin).path, "Reading.")
     exams.wait_quiet()
     assert chief.get(page.path).status == 404 and anns.get("/details").status == 403
 
 
 def check_asked_again(exams, chief):
     """Both readers let their offers expire, and there is no one else."""
-    wait_until("two offers", lambda: chief.get(BASE + "/readers").text.count("without a result: 1") == 2)
+    wait_until("two offers", lambda: chief.unseen.get(BASE + "/readers").text.count("without a result: 1") == 2)
 
     def offers():
         return sum(row["seats"] for row in exams.doors.ctl("exam", "workload"))
@@ -135,30 +121,46 @@ def check_asked_again(exams, chief):
     before = offers()
     exams.advance("4d")
     chief.sign_in()
-    assert "Late" not in shows(chief, BASE + "/papers", "which ends").text
+    assert "Late" not in chief.awaits(BASE + "/papers", "which ends").text
     exams.advance("3d")
     wait_until("two new offers", lambda: offers() == before + 2)
 
 
+def check_forms(exams, chief):
+    form = chief.get(BASE + "/readers/invite")
+    form.submit("Send the invitation", name="", email="nowhere")
+    terms = {"name": "Dee Sample", "email": "dee@readers.example", "qualified": ["MHS", "MHM_C"], "through-MHM_C": "2035-03-05"}
+    form.submit("Send the invitation", **terms, **{"through-MHS": "soon"}, capacity="1001", other="?")
+    page = form.submit("Send the invitation", **terms, language=["en", "es"], other="pt").follow("Dee Sample")
+    chief.post(page.path, do="write")
+    desk = exams.at_desk(types.SimpleNamespace(key="dee", address=terms["email"], used=set()))
+    save(exams, desk, from1="2035-03-05", until1="2035-03-05", workplaces="Kept Clinic\r\nOther Clinic")
+    for last_day in ("2035-03-05", "2035-03-04"):
+        page.follow("Change details").submit("Save", qualified="MHM_C", **{"through-MHM_C": last_day})
+    for path in ("today", "readers?status=unqualified", "readers?status=paused", "readers/nobody"):
+        chief.get(f"{BASE}/{path}")
+    chief.get(page_of(chief, exams.readers[0]).path + "/address")
+
+
 def check_limit(exams):
-    member = visitor(exams)
+    member = Member(types.SimpleNamespace(port=exams.port + 1))
     form = member.get("/").fields("Send me") | {"email": "no-one@home.example"}
     wait_until("a limit", lambda: member.send("/link", form, headers={"X-Forwarded-For": "192.0.2.1"}).status == 429, pause=0)
     assert member.send("/link", form, headers={"X-Forwarded-For": "192.0.2.2"}).status == 200
 
 
 def main():
-    with ExamInstallation(readers=1, settings='trusted_proxies = "127.0.0.1"\n') as exams:
-        workspace, ann = Workspace(exams), Examiner(11)
-        chief = workspace.add("chief-reader", ASSOCIATION, email="chief@office.example")
-        anns = check_invitation(exams, chief, ann)
-        check_names_tell_nothing(exams, chief, ann, anns)
-        check_portal(exams, chief)
-        check_others(workspace, chief, ann)
-        check_double_and_erasure(exams, chief, ann, anns)
+    with ToldExams("readers_by_name", readers=1, settings='trusted_proxies = "127.0.0.1"\n') as exams:
+        seen, ann = exams.seen, Examiner(11)
+        chief = seen.member("chief-reader", ASSOCIATION, email="chief@office.example")
+        anns = seen.play(check_invitation, exams, chief, ann)
+        seen.play(check_names_tell_nothing, exams, chief, ann, anns)
+        seen.play(check_portal, exams, chief)
+        seen.play(check_others, seen, chief, ann)
+        seen.play(check_double_and_erasure, exams, chief, ann, anns)
+        seen.play(check_forms, exams, chief)
         check_limit(exams)
-        check_asked_again(exams, chief)
-    print("readers_by_name_test: ok")
+        seen.play(check_asked_again, exams, chief)
 
 
 if __name__ == "__main__":

@@ -4,19 +4,15 @@ import datetime
 import json
 import re
 
-from exam_installation import ASSOCIATION, FORM, PLAIN, ExamInstallation
+from exam_installation import ASSOCIATION, FORM, PLAIN
 from remedy import remedy
 from system import wait_until
-from workspace import Workspace
+from told_exams import ToldExams, day
 
 import mailbox_reader
 import reader
 
 BASE = f"/staff/{ASSOCIATION}"
-
-
-def day(ahead):
-    return (datetime.date.today() + datetime.timedelta(ahead)).isoformat()
 
 
 def says(page, *words):
@@ -26,9 +22,9 @@ def says(page, *words):
 
 class Office:
     def __init__(self, exams):
-        self.exams, self.workspace = exams, Workspace(exams)
-        self.registrar = self.workspace.add("registrar", ASSOCIATION, name="Regina Example")
-        self.coordinator = self.workspace.add("coordinator", ASSOCIATION)
+        self.exams, self.seen = exams, exams.seen
+        self.registrar = self.seen.member("registrar", ASSOCIATION, name="Regina Example")
+        self.coordinator = self.seen.member("coordinator", ASSOCIATION)
         self.sitter, self.absent = exams.cases
         self.exam, self.sitting = f"sitting-{day(2)}", f"{BASE}/sittings/{day(3)}"
 
@@ -68,7 +64,7 @@ def schedules_and_moves(office):
 def a_delay_warns_and_fails_no_one(office):
     office.advance("40d")
     says(office.registrar.get(f"{BASE}/today"), "Essays or part one are missing for 2 examinees")
-    says(office.coordinator.get(f"{BASE}/today"), f"Exam results of {office.sitter.name} are missing")
+    says(office.coordinator.unseen.get(f"{BASE}/today"), f"Exam results of {office.sitter.name} are missing")
     says(office.page_of(office.absent).follow("Record an absence").submit("Record the absence", reason="Ill"), "Absent.")
     office.mailed("Please choose a new day")
     wait_until("the condition", lambda: "exam-results-missing" in office.exams.conditions())
@@ -84,17 +80,17 @@ def nothing_held_gets_out(office):
     for examiner in exams.asked(2):
         desk = reader.sign_in(exams.fresh_link(examiner))
         desk.score(wait_until("a seat", desk.codes)[0], {f"trait{number}": 1 for number in range(1, 5)})
-    wait_until("the held result", lambda: "Ready to release" in office.page_of(office.sitter).text)
+    office.registrar.awaits(f"{BASE}/examinees/{office.sitter.id}", "Ready to release")
     code = desk.codes()[0]
     for _ in range(2):  # a reader who was declined can ask again
         wait_until("the form", lambda: 'value="correct"' in desk.get(f"{desk.base}/seat/{code}"))
         desk.press(code, "correct")
-        wait_until("the doubt", lambda: "In, no result yet" in office.page_of(office.sitter).text)
+        office.registrar.awaits(f"{BASE}/examinees/{office.sitter.id}", "In, no result yet")
         says(office.page_of(office.sitter), "Scoring being checked.")
-        exams.said("exam", "correct", code, "--decline", "--as", "ann")
-        wait_until("the answer", lambda: "Ready to release" in office.page_of(office.sitter).text)
+        office.seen.type(f"exam correct {code} --decline --as ann")
+        office.registrar.awaits(f"{BASE}/examinees/{office.sitter.id}", "Ready to release")
     office.advance("16d")
-    says(office.coordinator.get(f"{BASE}/today"), "is still held")
+    says(office.coordinator.unseen.get(f"{BASE}/today"), "is still held")
     assert not exams.told("exam.part.recorded") + exams.told("exam.result.released") + office.letters("Your exam results")
     seen = json.dumps([exams.told("application.corrected"), exams.doors.ctl("show", office.sitter.id)])
     seen += exams.said("people", "export", office.sitter.person, "--association", ASSOCIATION, "--json")
@@ -117,7 +113,7 @@ def retakes_appeals_and_wrong_essays(office):
     office.mailed("We have your request for a retake", 2)
     office.mailed("We have your appeal", 2)
     says(office.registrar.get(f"{BASE}/exam-report?sitting={office.sitting.rsplit('/', 1)[1]}"), "not final")
-    says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "appealed, and waits", "asked for a retake on")
+    says(office.coordinator.unseen.get(f"{BASE}/applications/{office.sitter.id}"), "appealed, and waits", "asked for a retake on")
     says(page.follow("Correct part one").submit("Correct the score", correct="54", reason="Miscounted"),
          "Passed, 54 of 60", "Appeal being decided.", "They asked for a retake")
     retake = says(page.follow("Schedule the exam").submit("Save the day"), "Scheduled.", "has no result yet")
@@ -130,7 +126,7 @@ def retakes_appeals_and_wrong_essays(office):
     office.mailed("Your retake is called off", 2)
     office.mailed("A correction to your exam", 2)
     for act, button in (("withdraw", "Withdraw it"), ("reopen", "Reopen")):
-        office.coordinator.get(f"{BASE}/applications/{office.sitter.id}/do/{act}").submit(button, reason="A mistake")
+        office.coordinator.unseen.get(f"{BASE}/applications/{office.sitter.id}/do/{act}").submit(button, reason="A mistake")
         assert ("That stopped their appeal" in office.page_of(office.sitter).text) == (act == "withdraw")
     says(office.registrar.get(f"{BASE}/today"), "Essays must be imported again", "closed for a while")
     office.hand_in()
@@ -147,7 +143,8 @@ def an_absence_stays(office):
     says(office.registrar.get(office.sitting), "Absent: 1.", office.absent.name)
     says(office.registrar.get(f"{BASE}/sittings"), "Absent: 1.")
     page = page.follow("Move to another day").submit("Save the day", sittingOn=day(3))
-    assert "Absent" not in page.text, page
+    assert "Absent" not in says(page, "The day is saved.").text, page
+    page.follow("Record an absence").submit("Record the absence", reason="Ill after all")
 
 
 def the_earliest_day_of_a_retake_works(office):
@@ -166,11 +163,11 @@ def an_earlier_attempt_is_appealed(office):
     says(page.follow("Enter an appeal of it").submit("Save the appeal", kind="APPEAL_CLERICAL"), "They appealed for a recount.")
     office.mailed("Your exam results", 2)
     page.follow("Call off the retake").submit("Call it off", reason="They asked")
-    says(office.coordinator.get(f"{BASE}/applications/{office.sitter.id}"), "No appeal is open")
+    says(office.coordinator.unseen.get(f"{BASE}/applications/{office.sitter.id}"), "No appeal is open")
 
 
 def the_network_sees_all_but_its_own(office):
-    member = office.workspace.add("registrar", "network", name=office.sitter.name)
+    member = office.seen.member("registrar", "network", name=office.sitter.name)
     page = says(member.get(f"/staff/network/sittings/{day(3)}"), "is left out")
     assert office.sitter.id not in page.html
     assert member.get(f"/staff/network/examinees/{office.sitter.id}").status == 403
@@ -182,17 +179,28 @@ def the_network_sees_all_but_its_own(office):
     assert office.registrar.get(f"{BASE}/applications/{office.absent.id}").status == 404
 
 
+def wrong_addresses_and_searches(office):
+    for path in ("sittings/soon", "sittings/soon/do/hold", f"sittings/{day(3)}/do/paint", f"sittings/{day(9)}", "examinees/nobody",
+                 f"examinees/{office.sitter.id}/do/paint", f"examinees/{office.sitter.id}/do/score?of={day(9)}",
+                 f"sittings/{day(3)}?stage=scoring", f"sittings/{day(3)}/do/hold?all=no", f"sittings-schedule?on={day(9)}",
+                 "exam-report?year=2034", "exam-report?year=soon"):
+        office.registrar.get(f"{BASE}/{path}")
+    form = office.registrar.get(f"{BASE}/examinees")
+    for name in (office.sitter.name.upper(), office.absent.id, "No One", "x" * 201):
+        form.submit("Find", name=name)
+    office.registrar.post(f"{office.sitting}/do/hold", examinee=["nobody", "no id", office.sitter.id])
+    office.registrar.post(f"{BASE}/examinees/{office.sitter.id}/do/appeal", kind="APPEAL_LOUD")
+
+
 def main():
-    with ExamInstallation(mentors=2, readers=2) as exams:
+    with ToldExams("sittings", mentors=2, readers=2) as exams:
         office = Office(exams)
-        schedules_and_moves(office)
-        a_delay_warns_and_fails_no_one(office)
-        nothing_held_gets_out(office)
-        an_earlier_attempt_is_appealed(office)
-        retakes_appeals_and_wrong_essays(office)
-        the_network_sees_all_but_its_own(office)
-        the_earliest_day_of_a_retake_works(office)
-        an_absence_stays(office)
+        for scene in (schedules_and_moves, a_delay_warns_and_fails_no_one, nothing_held_gets_out, an_earlier_attempt_is_appealed,
+                      retakes_appeals_and_wrong_essays, an_absence_stays, the_network_sees_all_but_its_own,
+                      the_earliest_day_of_a_retake_works, wrong_addresses_and_searches):
+            exams.seen.play(scene, office)
+            for path in ("today", "sittings", f"sittings/{day(3)}", "exam-report"):
+                office.registrar.get(f"{BASE}/{path}")
 
 
 if __name__ == "__main__":

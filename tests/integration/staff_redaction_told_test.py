@@ -3,10 +3,10 @@
 import pathlib
 import re
 
-from exam_installation import ASSOCIATION, PLAIN, TELLING, ExamInstallation
+from exam_installation import ASSOCIATION, PLAIN, TELLING
 from remedy import remedy
 from system import wait_until
-from workspace import Workspace
+from told_exams import ToldExams
 
 import reader
 
@@ -46,29 +46,27 @@ def check_report(exams, registrar):
     desk.press(code, "accept")
     assert "lighthouse" in desk.press(code, "open")
     desk.press(code, "question", prompt="vignette-2")
-    wait_until("the report", lambda: "Reported by a reader" in registrar.get(f"{BASE}/redaction").text)
-    page = registrar.get(f"{BASE}/redaction").follow(exams.cases[0].name)
+    page = registrar.awaits(f"{BASE}/redaction", "Reported by a reader").follow(exams.cases[0].name)
     assert "A reader reported" in page.text and code not in page.html
     assert "from now on" in page.submit("See what", words="old lighthouse").submit("Send to the readers").text
     wait_until("the new text", lambda: "by the [REMOVED]" in desk.get(f"{desk.base}/seat/{code}"))
     desk.press(code, "recuse", reason="other")
 
 
-def check_without_a_chief(exams, workspace, coordinator, registrar):
+def check_without_a_chief(exams, seen, coordinator, registrar):
     """The first paper lacks a reader.  A chief reader of another office, or one who wrote it, is no help."""
     line = "Exam scoring needs a chief reader"
-    workspace.add("chief-reader", "VAIMH", name="Vera Far", email="vera@office.example")
-    workspace.add("chief-reader", ASSOCIATION, name="Wren Author", email="wren@office.example", person=exams.cases[0].person)
+    seen.member("chief-reader", "VAIMH", name="Vera Far", email="vera@office.example")
+    seen.member("chief-reader", ASSOCIATION, name="Wren Author", email="wren@office.example", person=exams.cases[0].person)
     for member in (registrar, coordinator):
-        wait_until(line, lambda: line in member.get(f"{BASE}/today").text)
-        page = member.get(f"{BASE}/today").follow(line)
+        page = member.awaits(f"{BASE}/today", line).follow(line)
         assert "invite a chief reader" in page.text and not any(handle[:6] in page.html for handle in exams.papers())
     assert page.follow("invite a chief reader").status == 200
-    workspace.add("chief-reader", "network", name="Nat Wide", email="nat@office.example")
+    seen.member("chief-reader", "network", name="Nat Wide", email="nat@office.example")
     assert line not in coordinator.get(f"{BASE}/today").text
 
 
-def check_pages(exams, workspace, registrar):
+def check_pages(exams, seen, registrar):
     handle, = waiting(exams)
     listed = registrar.get(f"{BASE}/today").follow("Check 1 exam paper")
     page = listed.follow(exams.cases[1].name)
@@ -81,9 +79,9 @@ def check_pages(exams, workspace, registrar):
     assert "Fraiberg" in preview.text and not re.search("Portuguese|Fall River|Heron|Quill", preview.text), preview
     assert handle not in listed.html + page.html + page.path + preview.html
 
-    writer = workspace.add("registrar", ASSOCIATION, name="Other Name", person=exams.cases[1].person)
-    for member, base in ((writer, BASE), (workspace.add("registrar", "VAIMH"), "/staff/VAIMH"),
-                         (workspace.add("registrar", "network", name=exams.cases[1].name), "/staff/network")):
+    writer = seen.member("registrar", ASSOCIATION, name="Other Name", person=exams.cases[1].person)
+    for member, base in ((writer, BASE), (seen.member("registrar", "VAIMH"), "/staff/VAIMH"),
+                         (seen.member("registrar", "network", name=exams.cases[1].name), "/staff/network")):
         path = page.path.replace(BASE, base)
         assert "No paper is waiting for you" in member.get(f"{base}/redaction").text
         assert member.get(path).status == member.post(path, do="release", gathering=1).status == 404
@@ -93,7 +91,7 @@ def check_pages(exams, workspace, registrar):
     assert "checked already" in registrar.get(page.path).text
 
 
-def check_waits(exams, workspace, coordinator, held):
+def check_waits(exams, seen, coordinator, held):
     """With a registrar a plain paper waits too, and no timer releases it."""
     exams.sit(exams.cases[2], PLAIN)
     handle, = wait_until("a plain paper waits", lambda: waiting(exams))
@@ -106,7 +104,7 @@ def check_waits(exams, workspace, coordinator, held):
     assert "has waited for a check" in page.text and exams.cases[0].name not in page.text and waiting(exams) == {handle}
     with remedy("paper-on-hold", exams), remedy("paper-unchecked", exams):
         exams.doors.ctl("exam", "resume", held, "--reason", "Settled", "--as", "ann")
-        page = workspace.add("registrar", "network").get("/staff/network/today").follow("Start checking")
+        page = seen.member("registrar", "network").get("/staff/network/today").follow("Start checking")
         page.follow(exams.cases[2].name).submit("See what").submit("Send to the readers")
         exams.advance("1h")  # secret counts are taken by the hour
     assert "nothing to follow up" in coordinator.get(f"{BASE}/redaction/delays").text
@@ -115,17 +113,17 @@ def check_waits(exams, workspace, coordinator, held):
 
 
 def main():
-    with ExamInstallation(mentors=3, readers=2, check="staffed") as exams:
-        workspace = Workspace(exams)
-        coordinator = workspace.add("coordinator", ASSOCIATION)
-        first = check_without_anyone(exams, coordinator)
+    with ToldExams("staff_redaction", mentors=3, readers=2, check="staffed") as exams:
+        seen = exams.seen
+        coordinator = seen.member("coordinator", ASSOCIATION)
+        first = seen.play(check_without_anyone, exams, coordinator)
         with remedy("only-doubts-checked", exams), remedy("desk-no-redactor", exams):
-            registrar = workspace.add("registrar", ASSOCIATION, name="Reggie Template")
+            registrar = seen.member("registrar", ASSOCIATION, name="Reggie Template")
             await_conditions(exams)
-        check_report(exams, registrar)
-        check_without_a_chief(exams, workspace, coordinator, registrar)
-        check_pages(exams, workspace, registrar)
-        check_waits(exams, workspace, coordinator, first)
+        seen.play(check_report, exams, registrar)
+        seen.play(check_without_a_chief, exams, seen, coordinator, registrar)
+        seen.play(check_pages, exams, seen, registrar)
+        seen.play(check_waits, exams, seen, coordinator, first)
 
 
 if __name__ == "__main__":

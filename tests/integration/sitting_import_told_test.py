@@ -1,18 +1,18 @@
 #!/usr/bin/python3
 """A registrar imports a sitting of twelve, corrects it, takes an import back, and reads the board's report."""
-import datetime
 import io
 import re
 import types
 import zipfile
 
-from exam_installation import ASSOCIATION, ExamInstallation
+from exam_installation import ASSOCIATION
 from system import wait_until
+from told_exams import ToldExams, day as day_in
 from workspace import Member, Workspace
 
 import mailbox_reader
 
-DAY = datetime.date.today().isoformat()
+DAY = day_in(0)
 IMPORT = "Import what is ready"
 
 
@@ -74,7 +74,7 @@ def check_importing(exams, registrar, stranger):
     assert page.submit(IMPORT).path == done.path
     exams.wait_quiet()
     says(trial(registrar, *files), "not imported again: 24", "Nothing new is ready")
-    says(trial(stranger, *files, place="VAIMH"), "Nothing new is ready")
+    says(trial(stranger.unseen, *files, place="VAIMH"), "Nothing new is ready")
     assert stranger.get(done.path.replace(ASSOCIATION, "VAIMH")).status == 404
     says(trial(registrar, (f"{exams.cases[1].id}.docx", document(2))), "is already on record for", "Nothing new is ready")
     return done
@@ -101,14 +101,14 @@ def open_seats(exams, reader, count=12):
 
 def decide_split(exams):
     """A committee's paper has no counted sheets, and is part of its group all the same."""
-    chief = Workspace(exams).add("chief-reader", "network", "Chris Markwell")
+    chief = Workspace(exams).add("chief-reader", "network", "Chris Markwell", email="chris@office.example")
     handle, = wait_until("the split", lambda: [row["handle"] for row in exams.doors.ctl("exam", "list") if row["state"] == "unassignable"])
     chief.get(f"/staff/network/papers/{handle}").submit("Send to the committee")
     chief.get(f"/staff/network/committee/{handle}").submit("Propose these", reason="Sound.", **{f"trait{n}": 3 for n in range(1, 5)})
 
 
 def schedule_retake(exams, case, part):
-    day = (datetime.date.today() + datetime.timedelta(400)).isoformat()
+    day = day_in(400)
     exams.publish(case.event("exam.retake.requested", {"part": part, "requestedOn": DAY, "sittingOn": day}),
                   case.event("exam.scheduled", {"examId": "EX-2", "sittingOn": day}))
     exams.wait_quiet()
@@ -134,6 +134,7 @@ def check_taking_back(exams, registrar, done):
     page = says(registrar.get(done.path), "They have gone on to a retake")
     says(page.submit("Take the import back", reason="Another sitting's files"), "22 of 24 taken back", "essays. This was changed")
     says(registrar.get(f"/staff/{ASSOCIATION}/exam-report"), "No result of this period", "once a group of ten")
+    exams.seen.skip_letters()
     says(trial(registrar, scores(exams.cases[1:], 50), (f"{exams.cases[1].id}.docx", document(79))).submit(IMPORT), "2 of 2 went through")
 
 
@@ -177,19 +178,22 @@ def check_report(exams, registrar, network, stranger):
     exams.wait_quiet()
     says(registrar.get(report.path), agreement, "group is full: 1")
     says(stranger.get("/staff/VAIMH/exam-report"), "No result of this period", "once a group of ten")
+    exams.seen.type("+~exam stats")
+    exams.seen.skip_letters()
 
 
 def main():
-    with ExamInstallation(mentors=12, readers=0, settings="committee_members = 1\n") as exams:
+    with ToldExams("sitting_import", mentors=12, readers=0, settings="committee_members = 1\n") as exams:
+        exams.seen.mask(r"( I would ask again\.){1570}", " <and so on>")
         exams.advance("1d")
         exams.publish(*(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": DAY}) for case in exams.cases))
         exams.wait_quiet()
-        registrar, network, stranger = (Workspace(exams).add("registrar", place) for place in (ASSOCIATION, "network", "VAIMH"))
-        check_replacing(exams, registrar, network)
-        done = check_importing(exams, registrar, stranger)
-        check_report(exams, registrar, network, stranger)
-        check_taking_back(exams, registrar, done)
-        check_turning_an_earlier_score(exams, registrar)
+        registrar, network, stranger = (exams.seen.member("registrar", place) for place in (ASSOCIATION, "network", "VAIMH"))
+        exams.seen.play(check_replacing, exams, registrar, network)
+        done = exams.seen.play(check_importing, exams, registrar, stranger)
+        exams.seen.play(check_report, exams, registrar, network, stranger)
+        exams.seen.play(check_taking_back, exams, registrar, done)
+        exams.seen.play(check_turning_an_earlier_score, exams, registrar)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,251 @@
+#!/usr/bin/python3
+"""Operations meets portals, undelivered emails, dead letters, and stopped queues, in the terminal and in the workspace."""
+import contextlib
+import json
+import os
+import pathlib
+import subprocess
+import sys
+
+from bad_morning import ASSOCIATION, PORTAL, damage, person
+from portals import cloud_event, training
+from recorder import FIRST_DAY, Recorder
+from relay import Relay
+from system import ROOT, System, wait_until
+
+OPS, BASE = "/staff/ops", f"/staff/{ASSOCIATION}"
+STEADY = ("5 emails could not", "9 of 9 are running", "The journals match", "percent is in use", "No webhook keeps failing")  # on Health
+MASKS = [(r"less than a minute|\b\d+ (minutes?|min|s|percent)\b", "<some>"),
+         (r"\w+\s\d+,\s(?!2035)20\d\d(,\s\d+:\d\d\s.\.m\.)?|(?!2035)20\d\d-\d\d-\d\d[ T][\d:.]+", "<date>"),  # by the machine's clock
+         (r"(Running|record\)) \| \d+ [^[]*|(?<=record\)) \| \d+$", r"\1 "),  # a queue, as of its last heartbeat
+         (r"^ *\d+ s  .*|(?<=Retried emails) The mail server.*|(?<=moved) in \d+ steps?|(?<=\d{13})-\d+$", ""),  # how far something has come
+         (r"whsec_[\w+/=]+|(?<=key ) *\S{40}$|(?<=key\": \")\S{40}|(?<!http://)127.0.0.1:\d+", "<drawn>")]
+
+
+def registration(file, who):
+    return cloud_event("registered", "application.registered", f"application/{file}", association=ASSOCIATION, personId=who,
+                       category="FA", ageLine="IMH", registeredOn=FIRST_DAY)
+
+
+def lines(*events):
+    return "".join(json.dumps(event) + "\n" for event in events)
+
+
+def portals_in_the_terminal(told, sam, relay):
+    told.type(f"""portals add {PORTAL} --associations {ASSOCIATION},VAIMH
+        portals add shop --associations VAIMH --id-prefix s- --allow org.endorse.person.,org.endorse.membership. --json
+        portals add vendor --associations {ASSOCIATION} --id-prefix v- --public-key {'a' * 40}
+        portals add far --associations Atlantis
+        portals add far
+        portals add shop --public-key {'b' * 40}
+        portals add shop --id-prefix shop-
+        portals set vendor --vendor yes --readers no
+        portals set vendor --ratings yes --json
+        portals set vendor --vendor maybe
+        portals set vendor --readers maybe
+        portals set vendor --ratings maybe
+        portals set vendor
+        portals set far --vendor no
+        +portals show vendor
+        portals show far
+        portals show 'no id'
+        portals rotate shop
+        outcomes --portal shop
+        outcomes
+        publish --portal shop absent.jsonl""")
+    name = cloud_event("1", "person.name.changed", "person/shop-1", displayName="Avery Invented")
+    for text in ("\ufeff" + lines(name) + " \n", lines(name | {"data": {"displayName": "Another"}}), lines(registration("shop-2", "shop-1")),
+                 "{\n" + lines(name | {"data": {"shoe": 7}})):
+        told.type("+publish --portal shop -", text)
+    told.type("""portals revoke shop
+        portals revoke shop --reason 'The contract ended'
+        portals show shop
+        portals add shop --associations VAIMH
+        portals set shop --id-prefix none --allow none --associations CoAIMH,VAIMH
+        portals show shop
+        ~portals""")
+    sam.get(f"{OPS}/portals/vendor").follow("End its access").submit("End the portal's access", reason="They closed")
+
+
+def a_webhook_fails(told, sam, relay):
+    system, answer = told.system, pathlib.Path("status")
+
+    def lose(status, file):
+        answer.write_text(status, encoding="ascii")
+        system.doors.publish(PORTAL, person(f"P-{file}"))
+        system.doors.publish(PORTAL, [registration(file, f"P-{file}")])
+        told.type(f"portals show {PORTAL}")
+
+    with subprocess.Popen([sys.executable, f"{ROOT}/tests/kit/webhook_server.py", "."], stdout=subprocess.PIPE) as server, \
+            contextlib.ExitStack() as stack:
+        stack.callback(server.kill)
+        address = f"http://127.0.0.1:{int(server.stdout.readline())}/switch"
+        form = sam.get(f"{OPS}/portals/{PORTAL}").follow("Add a webhook")
+        for url in ("portal.example", address):
+            form.submit("Set the webhook's address", url=url, reason="Their team asked")
+        lose("410", "A-1")
+        sam.get(f"{OPS}/portals/{PORTAL}")
+        answer.unlink()
+        sam.get(f"{OPS}/portals").submit("Send")
+        lose("410", "A-2")
+        answer.unlink()
+        told.type(f"+portals push --all\n+portals set {PORTAL} --new-webhook-secret")
+        lose("410", "A-3")
+        answer.unlink()
+        told.ctl("queues", "pause", "courier", "--reason", "A new address")  # or the outcomes may arrive before they are counted
+        told.ctl("portals", "set", PORTAL, "--webhook", address)
+        told.ctl("queues", "resume", "courier")
+        told.type(f"""portals set {PORTAL} --webhook {address}
+            portals push {PORTAL} --from 1
+            portals push {PORTAL} --from 0
+            portals push {PORTAL} --from 99
+            portals push {PORTAL} --all
+            portals show {PORTAL}
+            +outcomes --portal {PORTAL} --after 2""")
+        lose("503", "B-1")
+        sam.get(f"{OPS}/portals/{PORTAL}/end").submit("End the webhook", reason="They poll now")
+        sam.post(f"{OPS}/portals", missed=["far", "far 2 1"])
+
+
+def emails_do_not_arrive(told, sam, relay):
+    system, robin = told.system, told.member("coordinator", ASSOCIATION)
+    sam.get(f"{OPS}/mail")
+    robin.get(f"{BASE}/undelivered")
+    told.type("mails list\nmails test --last\nmails test nobody\nmails test\n+mails test sam@office.example\nmails test gone@office.example\nmails test --last")
+    for who in ("gone", "full"):
+        system.doors.publish(PORTAL, [
+            cloud_event("name", "person.name.changed", f"person/{who}", displayName="Blair Invented"),
+            cloud_event("address", "person.address.changed", f"person/{who}", email=f"{who}@mail.example")])
+        system.doors.publish(PORTAL, [registration(f"A-{who}", who)])
+        told.settle()
+    system.doors.publish(PORTAL, [cloud_event("rater", "application.rater.named", "application/A-1", raterId="gone", role="RATER_SUPERVISOR")])
+    told.settle()
+    sent = next(mail["from"] for mail in relay.accepted("P-A-2@mail.example") if "Subject: Please sign" in mail["data"])
+    for action in ("delayed\nStatus: 4.2.0", "failed\nStatus: 5.1.1"):
+        told.type("mails bounce", f"To: {sent}\nContent-Type: multipart/report; boundary=b\n\n--b\n"
+                  f"Content-Type: message/delivery-status\n\nReporting-MTA: dns; mail.example\n\nAction: {action}\n\n--b--\n")
+    told.type("mails bounce", "Subject: Out of office\n\nBack soon.\n")
+    other = next(mail["Message-ID"].strip() for mail in relay.messages() if "P-A-3@" in mail["To"] and "sign" in mail["Subject"])
+    first = next(mail["id"] for mail in system.doors.ctl("mails", "list")["mails"] if mail["template"] == "application-registered")
+    robin.awaits(f"{BASE}/today", "did not arrive")
+    told.page(robin.unseen.get(f"{BASE}/undelivered"), any_order=True)
+    told.page(sam.unseen.get(f"{OPS}/mail"), any_order=True)
+    told.type(f"""+~mails list
+        ~mails list --failed --since {FIRST_DAY} --association {ASSOCIATION}
+        mails list --since 2035-03-06
+        mails list --association VAIMH
+        mails list --since soon
+        mails retry
+        mails retry --all --failed
+        mails retry nothing
+        +mails retry {first}
+        show {first}
+        mails retry --sent nothing
+        mails retry --sent {other}
+        mails retry --association VAIMH""")
+    run = robin.unseen.get(f"{BASE}/undelivered").submit("Send them again")
+    told.settle()
+    told.page(robin.unseen.get(run.path), any_order=True)
+    sam.post(f"{OPS}/mail", exam="yes")
+    for member, path in ((sam, f"{OPS}/mail"), (robin, f"{BASE}/undelivered")):
+        member.awaits(member.unseen.post(f"{path}/test").path, "accepted the email")
+    sam.get(f"{OPS}/mail/test/unknown")
+
+
+def records_are_damaged(told, sam, relay):
+    system = told.system
+    damage(system, "application:A-[123]")
+    for key, number in zip("abcdef", (1, 2, 3, 1, 1, 2)):
+        system.doors.publish(PORTAL, [training(key, f"A-{number}", key, completedOn=FIRST_DAY)])
+    one, two, three = (system.doors.ctl("dead", "list", "--record", f"A-{number}")[0]["id"] for number in (1, 2, 3))
+    sam.awaits(f"{OPS}/dead", "3 messages could not")
+    for program in ("intake", "renewal", "gateway"):
+        told.visitor(system.port).get(f"/ops/dead/{program}")
+    sam.awaits(OPS, "3 messages could not", *STEADY)
+    wait_until("the count", lambda: system.conditions()["parked"]["detail"] == "6 messages")
+    told.type(f"""status
+        +dead
+        dead list --cause weather
+        dead show {one}
+        dead show nothing
+        show A-3
+        applications list
+        applications figures
+        +dead try --all
+        +dead retry {one}
+        dead retry
+        dead retry {one} nothing
+        dead discard {three}
+        dead discard {three} --reason 'A slip'
+        +dead list --discarded
+        dead list --discarded --record A-1
+        dead restore --all
+        dead repair --record A-3 --reason 'A bad block'
+        show A-3""")
+    form = sam.get(f"{OPS}/dead/intake.{two}/discard")
+    form.submit("Discard it", reason="")
+    form.submit("Discard it", reason="Sent by mistake").submit("Bring it back")
+    for query in ("?find=A-1", "?find=A-9", "/trial?cause=confidential", "/trial?cause=stray", f"/intake.{three}/discard"):
+        sam.get(f"{OPS}/dead{query}")
+    trial = sam.get(f"{OPS}/dead/trial?cause=damaged")
+    trial.submit("Repair and retry", reason="None chosen", passing=[])
+    trial.submit("Repair and retry", reason="The disk failed")
+    told.type("dead\nshow A-2")
+
+
+def queues_stop(told, sam, relay):
+    for change in ("applications/pause", "email/drain"):
+        sam.get(f"{OPS}/queues/{change}")
+    sam.post(f"{OPS}/queues/renewals/pause", reason="")
+    sam.post(f"{OPS}/queues/renewals/pause", reason="A wrong fee")
+    told.type("""queues drain exam desk --reason 'A move'
+        queues pause exam
+        queues resume exam --all
+        queues resume exam gateway""")
+    wait_until("the heartbeats", lambda: not {"parked", "program-silent"} & set(told.system.conditions()))
+    sam.awaits(OPS, "There are no dead letters", *STEADY)
+    told.type("status")
+    sam.post(f"{OPS}/queues/renewals/resume")
+    told.type("+queues resume --all")
+
+
+def all_is_on_record(told, sam, relay):
+    told.type("clock accept\nclock advance soon\nclock advance 2h\nclock\n+ops link")
+    wait_until("the copy", lambda: len(told.system.doors.ctl("audit", "show", "intake/application/A-3", may_fail=True)) == 6)
+    told.type("""audit show intake/application/A-3
+        audit show intake/application/nobody
+        audit status
+        audit acknowledge 1
+        audit acknowledge first
+        audit verify --key absent
+        audit verify --key installation.json
+        audit checkpoint --folder absent""")
+    sam.get(f"{OPS}/record?days=7").follow("Next")
+
+
+def the_mail_server_refuses_us(told, sam, relay):
+    robin = told.member("coordinator", ASSOCIATION, "Rae Example")
+    told.settle()
+    relay.refuse_all("550 5.7.1 Relaying denied")
+    told.type("confirm A-1")
+    robin.awaits(f"{BASE}/today", "Our mail server is not working")
+    told.page(robin.unseen.get(f"{BASE}/undelivered"), any_order=True)
+    sam.get(f"{OPS}/mail")
+    told.type("~mails list")
+
+
+def main():
+    with contextlib.closing(Relay()) as relay, System(settings=relay.settings() + "audit_cycle_seconds = 1\n") as system, \
+            Recorder(system, "operations", relay) as told:
+        os.chdir(system.state)
+        for pattern, name in MASKS:
+            told.mask(pattern, name)
+        told.go_to(FIRST_DAY)
+        sam = told.member("operations", name="Sam Placeholder")
+        for scene in (portals_in_the_terminal, a_webhook_fails, emails_do_not_arrive, records_are_damaged, queues_stop, all_is_on_record,
+                      the_mail_server_refuses_us):
+            told.play(scene, told, sam, relay)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,242 @@
+#!/usr/bin/python3
+"""An operator looks into cases, changes rules, and keeps people, staff, and imports in order, all with endorsectl."""
+import functools
+import os
+import pathlib
+import shutil
+
+from portals import HttpPortal
+from recorder import FIRST_DAY, Recorder
+from story import application, play
+from system import ROOT, System
+
+HOME = "--association MassAIMH"
+STORIES = {1: "deferral", 2: "early-submission", 3: "decline", 4: "little-information", 6: "withdrawal", 8: "unfinished"}
+
+
+def write(name, text):
+    pathlib.Path(name).parent.mkdir(exist_ok=True)
+    pathlib.Path(name).write_text(text, encoding="utf-8")
+
+
+def publish(told, portal, events):
+    """One at a time, so that the programs' own messages come between them in the same order."""
+    for event in events:
+        assert HttpPortal(told.system, portal).post(event).status in (200, 202), event
+        told.settle()
+
+
+def applications(told):
+    told.type("applications list\napplications figures\nstaff list\nimport list\npeople mixed")
+    doors, answered = told.system.doors, set()
+    doors.publish = functools.partial(publish, told)
+    told.system.add_portal("college", "MassAIMH", "VAIMH")
+    cases = [application(number, "college", story, *("VAIMH", "US-VA") * (number == 6)) for number, story in STORIES.items()]
+    cases[0].raters[2].remark = "They hurry a visit now and then."
+    play.publish_opening(doors, cases)
+    play.answer_mails(doors, cases, answered)
+    told.type("~show MassAIMH-0004\nratings show MassAIMH-0004 3")
+    doors.publish("college", [event for case in cases for event in case.repairs()])
+    told.type("+ratings link MassAIMH-0003 4 --reason 'Their email is down'")
+    play.answer_mails(doors, cases, answered)
+    told.settle()
+    play.publish_endings(doors, cases)
+    told.skip_letters()
+    told.type("""+applications list
+        +applications figures
+        applications list --association vaimh
+        applications list --status endorsed
+        applications list --discipline none
+        applications list --sector space
+        applications figures --status lost
+        ratings show MassAIMH-0001 3
+        +ratings show MassAIMH-0003 3
+        ratings show MassAIMH-0003 12
+        ratings show MassAIMH-0003 13
+        ratings show MassAIMH-0003 0
+        ratings show nobody
+        ratings link MassAIMH-0003 1 --reason Again
+        ratings link MassAIMH-0003 1
+        +confirm MassAIMH-0008
+        confirm nobody
+        confirm 'no id'
+        ~show intake/application/MassAIMH-0002
+        ~show MassAIMH~p-0003
+        show nobody
+        show no-one
+        show 'no id'
+        decision explain MassAIMH-0001
+        decision explain application/MassAIMH-0002
+        +decision explain MassAIMH-0001 1
+        decision explain MassAIMH~p-0003
+        decision explain MassAIMH-0001 999
+        decision explain MassAIMH-0001 0
+        decision explain MassAIMH-0001 1st
+        decision explain person/p-0001
+        decision explain no-one
+        decision explain MassAIMH-0001 --policy nowhere""")
+
+
+def rules(told):
+    shipped = pathlib.Path("rules/MassAIMH.conf").read_text(encoding="utf-8")
+    write("strict/MassAIMH.conf", shipped + 'edition "2030-01-01" {\n  category "FS" { rsc_hours = 28.5 }\n  category "FRS" { rsc_hours = 28.5 }\n}\n')
+    write("dear/MassAIMH.conf", shipped + 'edition "2031-01-01" {\n  category "every" { renewal_fee = 5 }\n}\nedition "2032-01-01" { reviewers = 3 rating_valid_days = 400 }\n')
+    write("wrong/MassAIMH.conf", shipped + 'edition "2030-01-01" { reviewer = 1 }\n')
+    shutil.copytree("rules", "wide")
+    write("wide/network.conf", pathlib.Path("rules/network.conf").read_text(encoding="utf-8") + 'edition "2036-01-01" { reviewers = 3 rating_link_days = 70 }\n')
+    told.type("""policy new New --policy dear
+        policy check
+        +policy check strict/MassAIMH.conf --strict
+        policy check strict
+        policy check dear/New.conf --strict
+        +policy check wrong
+        policy check nowhere
+        policy show MassAIMH --on 2030-01-01 --category FS --policy strict
+        +policy show MassAIMH --on 2029-12-31 --category FS --policy strict
+        policy show MassAIMH --on soon
+        policy show MassAIMH --category XX
+        policy show Atlantis --on 2030-01-01
+        +policy diff rules strict
+        policy diff rules dear
+        policy diff dear strict
+        policy diff rules wide
+        policy diff rules rules
+        policy diff rules wrong
+        policy diff MassAIMH --from 2027-02-28 --to 2027-03-01
+        policy diff MassAIMH --to soon
+        policy diff MassAIMH
+        policy dry-run --policy strict
+        +policy dry-run --policy dear
+        +policy dry-run --policy strict --association VAIMH
+        policy dry-run --policy strict --association Atlantis
+        policy dry-run --policy wrong
+        policy dry-run --policy nowhere
+        policy dry-run
+        decision explain MassAIMH-0001 31 --policy strict
+        decision explain MassAIMH-0001 31 --policy strict --json""")
+    shutil.copy("wrong/MassAIMH.conf", "rules")
+    told.type("policy reload")
+    write("rules/MassAIMH.conf", shipped)
+    told.type("+policy reload")
+
+
+def people(told):
+    told.system.add_portal("other", "VAIMH")
+    told.type(f"""people mixed --json
+        people confirm p-0002 --reason Asked
+        people confirm p-0002 --portal other
+        people confirm person/p-0002 --portal other --reason Asked
+        people separate p-0002 --portal other --reason 'Asked again'
+        people separate nobody --association VAIMH --reason Asked
+        people mixed
+        people find Sample {HOME}
+        +people find applicant2@home.example {HOME}
+        people find Nobody {HOME}
+        people find '' {HOME}
+        people find Sample --association Atlantis
+        people find Sample
+        people export p-0008 {HOME}
+        people export p-0006 {HOME}
+        +people erase p-0002 {HOME}
+        people erase p-0002 {HOME} --yes
+        people erase 'no id' {HOME}
+        people erase p-0002 {HOME} --reason 'They asked' --yes
+        people erasures {HOME}
+        people keep p-0002 {HOME}
+        people keep p-0002 {HOME}
+        people erasures {HOME}""")
+
+
+def staff(told):
+    told.type(f"""staff add kai@office.example --name 'Casey Specimen 2' --role reviewer {HOME} --reason Elected
+        staff add kai@office.example --name 'Casey Specimen 2' --role advisor {HOME} --person p-0006 --no-email
+        +staff add sol@office.example --name 'Sol Sample' --role operations --no-email
+        staff add kai@office.example --name Kai --role king
+        staff add kai --name Kai --role operations
+        staff add kai@office.example --name Kai --role advisor {HOME} --person 'no id'
+        staff list
+        +staff list {HOME}
+        staff link kai@office.example --reason 'No email came'
+        staff link lee@office.example
+        +staff records kai@office.example
+        staff records sol@office.example
+        staff records lee@office.example
+        staff tie kai@office.example --person p-0002
+        staff tie kai@office.example --person 'no id'
+        staff tie lee@office.example --person p-0002
+        staff untie kai@office.example --person p-0006
+        staff untie kai@office.example --person p-0006 --reason 'A slip'
+        staff records kai@office.example
+        staff erase kai@office.example --reason Asked
+        staff end kai@office.example
+        staff end kai@office.example --role advisor --reason Busy --by 'Kim Sample, who stands in for Sam today.'
+        staff list --by 'Kim Sample, who stands in for Sam tonight'
+        staff end kai@office.example --association VAIMH --reason Left
+        staff end kai@office.example --reason Left
+        staff erase kai@office.example
+        staff erase kai@office.example --reason Asked
+        staff erase kai@office.example --undo
+        staff list""")
+
+
+def imports(told):
+    write("endorsed.csv", "Name,Email,Endorsement,Endorsed on,Renewed through,Shoe size\n"
+          "Ana Sample,ana@home.example,IFS,2030-05-01,2035-12-31,7\nBo Sample,bo@home.example,ECFA,3/4/2031,2035-12-31,8\n"
+          "Cy Sample,cy@home.example,Wizard,2031-01-01,2035-12-31,9\nDi Sample,di@home.example,Wizard,2031-01-01,2035-12-31,9\n"
+          "Gray Fixture 6,applicant6@home.example,IFA,2031-01-01,2035-12-31,9\n")
+    write("memberships.csv", "Name,Email,Member through\nAna Sample,ana@home.example,2036-06-30\nNo One,no@home.example,2036-06-30\n")
+    write("payments.csv", "Name,Email,Amount,Paid on\nAna Sample,ana@home.example,40.05,2035-03-01\n")
+    write("hours.csv", "Name,Email,Kind,Title,Hours,Date\nAna Sample,ana@home.example,Training,Watching first,2.5,2035-03-01\n")
+    answered = f"import endorsed endorsed.csv {HOME} --dates day-first --read Wizard=IFA --leave-out 5 --person 6=p-0006"
+    told.type(f"""+import endorsed endorsed.csv {HOME}
+        import endorsed endorsed.csv --association Atlantis
+        import endorsed absent.csv {HOME}
+        import hours hours.csv {HOME} --dates sideways
+        import hours hours.csv
+        {answered} --dry-run
+        {answered}""")
+    for wrong in ("ages old", "passed twice", "shared-address three", "renewed-until soon"):
+        told.type(f"import endorsed endorsed.csv {HOME} --{wrong}")
+    for kind in ("memberships", "payments", "hours"):
+        command = f"import {kind} {kind}.csv {HOME}" + " --read 'which-renewal/paid in 2035-03, due 2035-12-31=import'" * (kind == "payments")
+        told.type(f"{command} --dry-run --json\n{command}")
+    first, *others = [row["import"] for row in told.system.doors.ctl("import", "list")]
+    told.type(f"""+import list
+        import release {others[0]}
+        import release nothing
+        import release {first}
+        import undo {others[-1]}
+        import undo {others[-1]} --reason 'The wrong year'
+        import undo {others[-1]} --reason Again
+        import list
+        import undo {first} --reason 'The wrong list'
+        import list
+        import undo {others[1]} --reason 'The wrong list'
+        import undo {first} --reason 'The wrong list'
+        import release {first}""")
+
+
+def the_record(told):
+    robin = told.member("coordinator", "MassAIMH")
+    for query in ("", "?word=wrong&days=1", "?who=coordinator", "?about=person/p-0002", ".csv?word=asked", "?word=unheard"):
+        robin.get("/staff/MassAIMH/record" + query)
+    told.member("operations").get("/staff/ops/record?days=7")
+
+
+def main():
+    system = System()
+    os.chdir(system.state)
+    for name in ("network", "MassAIMH", "VAIMH"):
+        write(f"rules/{name}.conf", pathlib.Path(ROOT, f"deploy/policy/{name}.conf").read_text(encoding="utf-8"))
+    system.settings = f'sandbox = true\npolicy_dir = "{system.state}/rules"\n'
+    with system, Recorder(system, "terminal") as told:
+        told.mask(r"(?<=MassAIMH-)[0-9a-f]{8}\b", "<import>")
+        told.mask(r'(?<=\.conf:)\d+|(?<="line": )\d+|\b\d+\.\d+\.\d+\b(?!\.\d|:)(?<!0\.0\.1)', "N")
+        told.mask(r'"people": \["(e-\w+|p-0006)(", "(e-\w+|p-0006)){3}"', '"people": [<four>')
+        told.go_to(FIRST_DAY)
+        for scene in (applications, rules, people, staff, imports, the_record):
+            told.play(scene, told)
+
+
+if __name__ == "__main__":
+    main()
