@@ -292,6 +292,7 @@ def a_person_has_a_language(office):
 
 if __name__ == "__main__":
     with told_office("joins") as opened:
+        opened.told.mask(r"\w+ \w+(?= has a payment of \$3 )", "Someone")  # Of several, the one with the first ID is named.
         opened.play(an_ended_record_leads_to_the_one_that_goes_on, applications_follow_a_join, typed_people_are_recognized,
                     a_join_asks_about_alike_entries, a_join_shows_who_rated, a_join_asks_before_it_overrides_an_ending,
                     nobody_is_taken_for_someone_like_them, a_first_due_date_without_a_form_does_not_lower_the_rate,
