@@ -19,14 +19,18 @@ static const char *const files[] = {"forms/rating-2.conf",
 
 static bool is_read(const char *file, const char *folder, const char *path, struct wf_error *error)
 {
-    g_autofree void *into =
-        g_malloc0(MAX(sizeof(struct wf_exam_book), sizeof(struct wf_form_book)));
+    static union {
+        struct adjudicate_pack pack;
+        struct wf_exam_book exams;
+        struct wf_form_book forms;
+    } into;
+    memset(&into, 0, sizeof into);
     if (strstr(file, "rules/"))
-        return rules_file_read(path, into, error) == 0;
+        return rules_file_read(path, &into.pack, error) == 0;
     if (strstr(file, "exam/"))
-        return wf_exam_forms_read(folder, into, error) == 0;
+        return wf_exam_forms_read(folder, &into.exams, error) == 0;
     if (strstr(file, ".conf"))
-        return wf_form_read(folder, into, error) == 0;
+        return wf_form_read(folder, &into.forms, error) == 0;
     json_auto_t *lists = wf_competencies_read(folder, error);
     return lists != NULL;
 }
