@@ -332,7 +332,8 @@ def an_application_on_paper(house, robin):
     page = sees(robin.get(page.path), "$199.99", "40.5 hours", "Éarly Childhood!", "With Tatum Fixture")
     assert "Missing" not in page.text, page.text
     sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo can be submitted")
-    sees(page.follow("Submit").submit("Submit it"), "It needs a reviewer")
+    story = sees(page.follow("Submit").submit("Submit it"), "It needs a reviewer").text
+    assert story.index("submitted the application") < story.index("The rating of Jody Pattern came in"), "newest first"
     house.letter("jose@home.example", "We received")
 
 
