@@ -460,14 +460,22 @@ static void list_lack(struct standing_items *items, const Endorse__V1__JudgedRul
         list_hours(items, rule, texts[need]);
 }
 
+/* A form, signature, fee, or membership is also met if none is asked for, and then its own sentence would be untrue. */
+static const char *met_text(const Endorse__V1__JudgedRule *rule)
+{
+    enum standing_need need = standing_need_of(rule);
+    bool is_handed_in = need == STANDING_NEED_FEE ||
+                        (strcmp(rule->unit, "yes") == 0 && need != STANDING_NEED_AUDIT);
+    return is_handed_in && rule->have == 0 ? TEXT_IS_NOT_NEEDED : standing_need_rows[need].text;
+}
+
 void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
                        struct wf_buffer *out)
 {
     struct standing_items items = {0};
     struct wf_buffer lack = {0};
     if (rule->met) {
-        wf_buffer_text(out, how.is_waived ? TEXT_IS_WAIVED
-                                          : standing_need_rows[standing_need_of(rule)].text);
+        wf_buffer_text(out, how.is_waived ? TEXT_IS_WAIVED : met_text(rule));
         return;
     }
     const struct standing_doubted *doubted = &standing_cycle_of(how.at->standing, how.due)->doubted;
