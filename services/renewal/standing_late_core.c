@@ -233,11 +233,20 @@ static bool mind_old_bounce(struct standing_work *work)
     return true;
 }
 
+/* A delayed letter asks on the day that it leaves, so the next reminder keeps its distance from that day. */
+static bool has_just_asked(const struct standing_work *work)
+{
+    return work->event->is_sent && letters[work->event->letter].end == STANDING_END_RENEWAL &&
+           !is_of_old(work);
+}
+
 struct wf_verdict standing_hear_mail(struct standing_work *work)
 {
     struct wf_verdict verdict = hear_delay(work);
     if (keep_named_days(work))
         verdict = wf_applied();
+    if (verdict.step == WF_APPLIED && has_just_asked(work))
+        work->after->asked_on = work->today;
     if (mind_old_bounce(work))
         verdict = wf_applied();
     if (!work->event->is_bounced)

@@ -197,6 +197,7 @@ static void read_letter(struct standing_event *event, const char *word)
         strcpy(event->reference, word);
     }
     event->is_late |= strcmp(word, "late") == 0;
+    event->is_sent |= strcmp(word, "sent") == 0;
     event->is_bounced |= strcmp(word, "bounced") == 0;
     event->is_dropped |= strcmp(word, "dropped") == 0;
     event->days += (int32_t)strtol(word, NULL, 10);
