@@ -38,7 +38,7 @@ FAULTS = [
     Fault("a sanctioned person is told that they are active", "letters", "moves-in-vain", 1, "renewal/standing_ways_core.c",
           "tell(work, STANDING_MAIL_INACTIVE, moved, since)", "tell(work, STANDING_MAIL_REINSTATED, moved, since)"),
     Fault("the first entry of hours is lost", "once", "impatient", 1, "intake/read/person_view.c", "bytes = 0; i-- > 0;", "bytes = 0; i-- > 1;"),
-    Fault("a form that is sent twice counts twice", "doubled", "clicks-twice", 1, "staff/../../common/web/page/page_input.c",
+    Fault("a form that is sent twice counts twice", "doubled", "clicks-twice", 1, "gateway/../../common/web/page/page_input.c",
           "page_mac(page, wf_buffer_string(&text), web->form_id);", ""),
     Fault("any portal can add to a person's hours", "strangers", "strangers-hours", 1, "intake/person/person_admit_core.c",
           "return may_add(state, event);", "return PERSON_REASON_NONE;"),

@@ -49,10 +49,13 @@ def flat(value, path=""):
 
 
 def record(world, person):
-    """All that their portal can read of them."""
+    """All that their portal can read of them.  Of an application from their own pages, which it cannot read, the entries."""
     world.settle()
     paths = {"person": f"people/{person}", "hours": f"people/{person}/hours", "application": f"applications/A-{person}"}
-    return flat({name: world.portals[home_of(person)].get(f"/v1/{path}").json for name, path in paths.items()})
+    read = {name: world.portals[home_of(person)].get(f"/v1/{path}").json for name, path in paths.items()}
+    if own := world.ids.get(f"A-{person}"):
+        read["entries"] = sorted(set(re.findall(r"/do/edit-\w+\?item=([\w-]+)", world.page(home_of(person), f"/applications/{own}"))))
+    return flat(read)
 
 
 def same(what, before, after):
