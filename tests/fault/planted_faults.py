@@ -58,8 +58,8 @@ def build_and_run(folder, fault):
         copy.write_text(text)
         sources.append(copy)
     program = folder / "compared"
-    subprocess.run(["cc", "-std=gnu17", "-O1", "-w", "-D_GNU_SOURCE", f"-I{EXAM}", f"-I{EXAM / 'recheck'}", "-o", program,
-                    COMPARED, *sources, "-ljansson", "-lcheck", "-lsubunit", "-lm", "-lrt", "-lpthread"], check=True)
+    subprocess.run(["cc", "-std=gnu17", "-O1", "-w", "-D_GNU_SOURCE", "-DWF_FEWER=1", f"-I{EXAM}", f"-I{EXAM / 'recheck'}",
+                    "-o", program, COMPARED, *sources, "-ljansson", "-lcheck", "-lsubunit", "-lm", "-lrt", "-lpthread"], check=True)
     ended = subprocess.run([program], capture_output=True, text=True, timeout=120, check=False)
     return ended.returncode == 0
 

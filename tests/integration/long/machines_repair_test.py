@@ -174,7 +174,8 @@ def damage_on_the_active_machine(machines, first, second, third):
                                                  file_of(first, "secrets/portal-MA.key"))}
 
     def others_have_all():
-        return all(file_of(machine, file.relative_to(first.state)).read_bytes().startswith(good[file]) for file in good for machine in (second, third))
+        copies = [(file_of(machine, file.relative_to(first.state)), good[file]) for file in good for machine in (second, third)]
+        return all(copy.exists() and copy.read_bytes().startswith(content) for copy, content in copies)
     wait_until("the newest lines on the others", others_have_all)
     for file, content in good.items():
         with file.open("r+b") as opened:
