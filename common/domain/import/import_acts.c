@@ -198,7 +198,7 @@ static void ask_about_address(struct import_list *list, struct import_row *row,
 {
     json_t *matches = json_object_get(match->found, "matches");
     const json_t *own = json_object_get(matches, row->id);
-    bool is_anothers = match->has_email && !match->whose && strcmp(match->similar, row->id) != 0;
+    bool is_anothers = match->has_email && !match->whose && g_strcmp0(match->similar, row->id) != 0;
     if (!own || wf_flag_in(own, "hasEmail") || !has_other_address(row, wf_text_in(own, "email")))
         return;
     if (!is_anothers && !(match->asks_address && wf_email_is_valid(wf_text_in(own, "email"))))

@@ -161,7 +161,7 @@ static struct http_guard_verdict judge_target(const struct head *head)
 {
     struct slice target = head->target, host = head->values[SINGLE_HOST];
     size_t origin = http_guard_origin_length(target.at, target.length);
-    if (!origin && (!target.length || target.at[0] != '/'))
+    if (!target.at || (!origin && (!target.length || target.at[0] != '/')))
         return refuse(400, TEXT_BAD_TARGET);
     /* A proxy may go by either name, so the two must agree. */
     if (origin && host.length &&
