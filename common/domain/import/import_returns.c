@@ -439,7 +439,6 @@ static json_t *find_elsewhere(const struct import_source *source, const struct i
             is_found[place] |=
                 has_reference(source->table, rows->pdata[place], json_array_get(all, i));
     }
-    /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): the analyzer does not follow g_autofree. */
     json_auto_t *guesses = guesses_for(source, list, rows, is_found),
                 *found = import_ask_payers(source, guesses), *others = json_array(),
                 *asked = json_array(), *askers = json_array(), *their_files = NULL,

@@ -180,7 +180,7 @@ enum import_topic import_topic_read(const char *text)
     g_autofree char *words = import_words(text);
     for (size_t i = 0; i < G_N_ELEMENTS(topics); i++) {
         if (import_has_any(words, topics[i].words))
-            return topics[i].topic; // NOLINT: the analyzer does not follow g_autofree
+            return topics[i].topic;
     }
     return import_rank(words, "peer") ? IMPORT_PEER : IMPORT_NO_TOPIC;
 }
