@@ -25,8 +25,8 @@ def main():
         for run in concurrent.futures.as_completed(runs):
             print(f"Seed {runs[run]}", f"failed: {run.exception()}" if run.exception() else "passed.", flush=True)
     failed = [seed for run, seed in runs.items() if run.exception()]
-    assert not failed, f"These seeds failed: {failed}"
-    unused = tables.unused(sum((run.result() for run in runs), collections.Counter()))
+    unused = tables.unused(sum((run.result() for run in runs if not run.exception()), collections.Counter()))
+    assert not failed, f"These seeds failed: {failed}. In the others, these never took effect: {unused}"
     assert not unused, f"These never took effect. Give each a scene in random_years/scenes.txt: {unused}"
 
 

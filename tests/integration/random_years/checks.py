@@ -80,6 +80,9 @@ def restored(world, what, before, after, answer):
     if what.endswith("/reopen"):
         # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5).
         before = {key: value for key, value in before.items() if not key.startswith("/application/submission/")}
+        if "one-at-a-time" in after.values():  # It now comes after their other open applications.
+            before, after = ({key: value for key, value in values.items() if not re.match("/application/(complete|missing|requirements)", key)}
+                             for values in (before, after))
     same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
 
 
