@@ -135,7 +135,7 @@ static struct standing end_of(const struct life *life, const wf_date *told_on)
 START_TEST(order_and_delay_change_nothing)
 {
     const struct life *life = &lives[_i];
-    wf_date told_on[FACTS_MAX];
+    wf_date told_on[FACTS_MAX] = {0};
     int count = count_of(life);
     for (int i = 0; i < count; i++)
         told_on[i] = day(life->facts[i][0]);
