@@ -63,6 +63,19 @@ def same(what, before, after):
     assert not changes, f"{what} changed " + "; ".join(changes[:12])
 
 
+def without_requirement(values, name):
+    """The other requirements stand under their names, because their places shift."""
+    kept = {}
+    for key, value in values.items():
+        if row := re.match(r"/application/(requirements|missing)/\d+", key):
+            named = values.get(row[0] + "/requirement", value)
+            if named != name:
+                kept[key.replace(row[0], f"/application/{row[1]}/{named}")] = value
+        elif key != "/application/complete":
+            kept[key] = value
+    return kept
+
+
 def restored(world, what, before, after, answer):
     """After a mistake, the rules leave a person at least 30 days, and a reopened application asks its raters anew."""
     if before.get("/application/state") == "expired" and "The earlier deadline has passed" in answer:
@@ -81,8 +94,7 @@ def restored(world, what, before, after, answer):
         # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5).
         before = {key: value for key, value in before.items() if not key.startswith("/application/submission/")}
         if "one-at-a-time" in after.values():  # It now comes after their other open applications.
-            before, after = ({key: value for key, value in values.items() if not re.match("/application/(complete|missing|requirements)", key)}
-                             for values in (before, after))
+            before, after = (without_requirement(values, "one-at-a-time") for values in (before, after))
     same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
 
 
