@@ -88,10 +88,12 @@ bool wf_worker_submit(struct wf_worker *worker, const struct wf_act *act);
 /* The request side, for the gateway: asks the owner.  Texts and payload are copied. */
 struct wf_ask {
     enum wf_message message;
-    const char *to;          /* an aggregate's address, or a service's name and `partition` */
-    unsigned partition;      /* used when `to` is a service's name */
-    const char *actor;       /* "portal/MA", or "" */
-    const char *key;         /* idempotency key of an act; "" for a question */
+    const char *to;     /* an aggregate's address, or a service's name and `partition` */
+    unsigned partition; /* used when `to` is a service's name */
+    const char *actor;  /* "portal/MA", or "" */
+    const char *key;    /* idempotency key of an act; "" for a question */
+    const char *
+        after_key; /* of an unanswered event for the same aggregate, which this must follow; or NULL */
     const char *traceparent; /* or "" */
     wf_time happened;        /* as the sender says; 0 if unknown */
     struct wf_bytes payload; /* packed */
@@ -102,6 +104,9 @@ struct wf_ask {
     bool frees_context; /* it is from malloc, and goes with the request */
 };
 void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask);
+/* Reasons of WF_REPLY_BUSY that concern one aggregate, not the whole program. */
+#define WF_REASON_EARLY "early"     /* the event of `after_key` was not taken right before */
+#define WF_REASON_DAMAGED "damaged" /* it waits for its repair */
 
 /* A search for one applied message in an aggregate's journal. */
 struct wf_payload_search {

@@ -11,6 +11,7 @@ Requests:
     clock-moving: The clock is already moving. Wait until `movingTo` is null.
     clock-refused: The clock cannot move that far. Choose an earlier time.
     conflict: This ID or key was used for other content. Use a new one.
+    damaged: The record of this subject waits for an operator to repair it. Send the event again later, and go on with other subjects.
     discarded: We stored the event but could not apply it, and an operator discarded it. Send it under a new ID.
     documents-off: This installation takes no documents, because it cannot copy them to its second server. Ask an operator.
     file-lost: The document's file is missing or damaged. Repeat the upload with the same ID, name, and content, or ask an operator to repair it.

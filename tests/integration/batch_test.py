@@ -41,6 +41,8 @@ def check_each_its_own(portal):
     assert [result["receipt"] for result in again] == [results[0]["receipt"], results[6]["receipt"]], "one receipt for one event"
     assert portal.post(good[0]).json == again[0], "a single event's answer is the same"
     assert send(portal, []) == []
+    answer = portal.post(b"[" + parts[0] + b',{"id": "a stray " quote"}]', kind=BATCH)
+    assert answer.status == 400 and "event 2" in answer.json["detail"], answer
 
 
 def check_a_full_one(portal):
@@ -65,6 +67,26 @@ def check_order(system, portal):
     assert versions == sorted(versions) and len(set(versions)) == 40, versions
 
 
+def check_damaged(system, portal):
+    """A damaged record takes no name, so what follows for it must wait too.  Everyone else goes on."""
+    assert words(send(portal, [cloud_event("first", "person.name.changed", "person/damaged", displayName="Dee Example")])) == ["accepted"]
+    system.wait_quiet()
+    key = system.redis("--scan", "--pattern", "{intake:*}:a:person:damaged")
+    assert system.redis("HSET", key, "head", "garbage") == "0"
+    system.kill("intake.0")  # It has the record in memory.
+    wait_until("intake is back", lambda: portal.post(registration("b-1", "batch")).status == 200)
+    events = [cloud_event("second", "person.name.changed", "person/damaged", displayName="Dee Sample"),
+              cloud_event("third", "person.language.chosen", "person/damaged", language="es"),
+              *(training(f"other-{number}", "batch", entry=f"O-{number}") for number in range(60))]
+    results = send(portal, events, status=207)
+    assert words(results) == ["busy", "busy"] + ["accepted"] * 60, results
+    assert results[0]["reason"] == "damaged" and "operator" in results[0]["detail"], results[0]
+    assert wait_until("the operator is told", lambda: system.doors.ctl("dead", "list", may_fail=True))
+    system.doors.ctl("dead", "repair", "--all")
+    system.wait_quiet()
+    assert words(send(portal, events)) == ["accepted"] * 2 + ["duplicate"] * 60
+
+
 def check_closed(system, portal):
     service = os.path.join(system.state, "run", "service", "intake.0")
     subprocess.run(["s6-svc", "-wD", "-d", service], check=True)
@@ -82,6 +104,7 @@ def main():
         check_each_its_own(portal)
         check_a_full_one(portal)
         check_order(system, portal)
+        check_damaged(system, portal)
         check_closed(system, portal)
     print("batches: one result for each event, in order")
 

@@ -44,6 +44,11 @@ void wf_parking_queue(struct wf_worker *worker, struct wf_work *work, const stru
 /* The work that a parked message was; its bytes must live as long.  False: unreadable. */
 bool wf_parking_restore(struct wf_worker *worker, struct wf_bytes frame, struct wf_work *work);
 
+/* ---- wf_order.c ---- */
+/* False: the work has ended, or waits for the next round. */
+bool wf_order_admits(struct wf_worker *worker, struct wf_work *work);
+void wf_order_note_end(const struct wf_work *work);
+
 /* ---- wf_settle.c ---- */
 /* Whether the commit keeps the payload for later: applied or parked. */
 bool wf_settle_uses_kept(const struct wf_work *work);

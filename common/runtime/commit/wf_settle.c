@@ -259,6 +259,7 @@ struct wf_outcome wf_settle_outcome(const struct wf_work *work)
 void wf_settle_tell(struct wf_worker *worker, struct wf_work *work)
 {
     struct wf_outcome outcome = wf_settle_outcome(work);
+    wf_order_note_end(work);
     if (work->source != WF_WORK_TICK)
         count_end(worker, work);
     switch (work->tell) {

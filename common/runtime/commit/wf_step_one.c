@@ -335,6 +335,8 @@ static bool waits_for_repair(struct wf_worker *worker, struct wf_work *work,
         return false;
     wf_step_expose_damage(worker, work->entity);
     wf_work_busy(worker, work, WF_FULL_MS);
+    work->reason = WF_REASON_DAMAGED;
+    work->text = TEXT_RESULT_DAMAGED;
     return true;
 }
 
@@ -389,7 +391,8 @@ void wf_step_one(struct wf_worker *worker, struct wf_work *work)
     work->plan = NULL;
     work->commit = NULL;
     work->kept = work->result = (struct wf_bytes){0};
-    step(worker, work);
+    if (wf_order_admits(worker, work))
+        step(worker, work);
     if (work->commit)
         note_heard(worker, work);
     /* Discards before the commit, so a crash cannot leave the key of a refused event behind.  A parked

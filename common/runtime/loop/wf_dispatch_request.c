@@ -197,6 +197,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
     work->self = self;
     work->actor = request->actor;
     work->key = request->key;
+    work->after_key = request->after_key;
     work->type = row->type;
     work->message_id = request->key;
     work->traceparent = request->traceparent;

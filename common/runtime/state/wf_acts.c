@@ -179,6 +179,7 @@ bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work)
     slot->peer = work->peer;
     slot->tag = work->tag;
     memcpy(slot->traceparent, work->traceparent, strlen(work->traceparent));
+    (void)g_strlcpy(slot->after_key, work->after_key, sizeof slot->after_key);
     enter(worker, slot, address, before);
     return true;
 }

@@ -87,6 +87,8 @@ static void frame_request(struct wf_worker *worker, const struct wf_ask *ask,
         request.dry_key = (char *)ask->key;
     else
         request.key = (char *)ask->key;
+    if (ask->after_key)
+        request.after_key = (char *)ask->after_key;
     request.traceparent = (char *)ask->traceparent;
     request.partition = ask->partition;
     request.time_ms = ask->happened;

@@ -53,6 +53,7 @@ struct wf_work {
     uint64_t incarnation, sequence;
 
     const char *actor, *key; /* act; "" otherwise */
+    const char *after_key;   /* of the portal's event that it must follow; NULL or "": none */
     const char *type;
     const char *message_id, *causation, *correlation, *traceparent;
     const char *origin; /* of a lane's message; NULL or "": it brought none */
@@ -101,6 +102,8 @@ struct wf_work {
     struct wf_bytes result; /* packed EventResult, or empty */
     const char *park_cause; /* the store said that its commit never fits */
     uint32_t retry_after_ms;
+    bool has_place, has_waited; /* in the order of a portal's events: wf_order.c */
+    unsigned breaks;            /* of the entity, when it got that place */
 };
 
 /* All of its texts are empty. */

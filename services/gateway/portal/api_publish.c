@@ -92,9 +92,15 @@ static bool is_denied(const struct portal_place *place, const char *type,
     return true;
 }
 
+static bool has_reason(const struct wf_outcome *outcome, const char *reason)
+{
+    return outcome->reply == WF_REPLY_BUSY && g_strcmp0(outcome->reason, reason) == 0;
+}
+
 static struct event_end event_end_of(const struct wf_outcome *outcome)
 {
-    bool is_share = outcome->reason && strcmp(outcome->reason, WF_SHARE_REASON) == 0;
+    bool is_explained =
+        has_reason(outcome, WF_SHARE_REASON) || has_reason(outcome, WF_REASON_DAMAGED);
     struct event_end end = {.text = outcome->text, .reason = outcome->reason};
     switch (outcome->reply) {
     case WF_REPLY_OK:
@@ -116,8 +122,8 @@ static struct event_end event_end_of(const struct wf_outcome *outcome)
         break;
     }
     return (struct event_end){.receipt = EVENT_BUSY,
-                              .text = is_share ? outcome->text : TEXT_EVENT_BUSY,
-                              .reason = is_share ? WF_SHARE_REASON : "busy",
+                              .text = is_explained ? outcome->text : TEXT_EVENT_BUSY,
+                              .reason = is_explained ? outcome->reason : "busy",
                               .retry_after_ms = outcome->retry_after_ms};
 }
 
@@ -198,14 +204,19 @@ static enum mode mode_of(const struct wf_http_request *request)
     return MODE_OTHER;
 }
 
-/* Returns -1 if the body is not a list. */
-static int count_events(struct wf_bytes body)
+/* Returns -1, and says why, if the body is not a list. */
+static int count_events(struct wf_bytes body, struct wf_buffer *why)
 {
     struct wf_cloudevent_list list = {.rest = body};
     struct wf_bytes event;
     int count = 0, step;
     while ((step = wf_cloudevent_next(&list, &event)) > 0)
         count++;
+    g_autofree char *number = g_strdup_printf("%d", count + 1);
+    if (step < 0 && list.has_begun)
+        wf_say(why, TEXT_BATCH_BREAKS, {"number", number});
+    else if (step < 0)
+        wf_buffer_text(why, TEXT_BAD_BATCH);
     return step < 0 ? -1 : count;
 }
 
@@ -245,7 +256,9 @@ struct batch_event {
     struct batch *batch;
     struct wf_cloudevent event;
     struct wf_door_event door;
-    bool has_ended;
+    bool is_flying, has_ended;
+    bool is_busy;
+    bool was_early; /* intake could not tell that the one before it was taken */
 };
 
 struct batch {
@@ -255,7 +268,7 @@ struct batch {
     json_t *results; /* one for each event, in order; NULL: a single event, answered as it ends */
     bool is_dry;
     bool has_credit;
-    bool is_busy; /* events after a busy one are not sent, to keep their order */
+    bool is_busy; /* intake is, so no more events are sent */
     unsigned count, next, flying;
     unsigned ended[EVENT_BUSY + 1];
     struct batch_event events[];
@@ -383,6 +396,7 @@ static void end_event(struct batch_event *event, const struct event_end *end)
         count_end(batch, end);
     batch->ended[end->receipt]++;
     event->has_ended = true;
+    event->is_busy = end->receipt == EVENT_BUSY;
 }
 
 /* 200 if all events were stored, 503 if all were busy, and otherwise 207. */
@@ -416,22 +430,39 @@ static void ask_intake(const struct batch *batch, const char *kind, const char *
 
 static void on_done(void *context, const struct wf_outcome *outcome);
 
+/* The nearest earlier event about the same subject that is unanswered or busy, or NULL. */
+static const struct batch_event *open_before(const struct batch_event *event)
+{
+    for (const struct batch_event *other = event; other != event->batch->events;) {
+        other--;
+        if ((!other->has_ended || other->is_busy) && strcmp(other->door.id, event->door.id) == 0 &&
+            strcmp(other->door.kind, event->door.kind) == 0)
+            return other;
+    }
+    return NULL;
+}
+
 static void go_on(struct batch *batch)
 {
     static const struct event_end busy = {
         .receipt = EVENT_BUSY, .text = TEXT_AFTER_BUSY, .reason = "busy"};
-    while (batch->next < batch->count && batch->flying < BATCH_WINDOW) {
-        struct batch_event *event = &batch->events[batch->next++];
-        if (event->has_ended)
+    for (; batch->next < batch->count && batch->flying < BATCH_WINDOW; batch->next++) {
+        struct batch_event *event = &batch->events[batch->next];
+        if (event->has_ended || event->is_flying)
             continue;
-        if (batch->is_busy) {
+        const struct batch_event *before = open_before(event);
+        if (batch->is_busy || (before && before->is_busy)) {
             end_event(event, &busy);
             continue;
         }
+        if (before && event->was_early)
+            break;
+        event->is_flying = true;
         batch->flying++;
         ask_intake(batch, event->door.kind, event->door.id,
                    (struct wf_ask){.message = (enum wf_message)event->door.message,
                                    .key = event->event.id,
+                                   .after_key = before ? before->event.id : NULL,
                                    .traceparent = event->event.traceparent,
                                    .happened = event->event.time,
                                    .payload = wf_buffer_bytes(&event->door.payload),
@@ -448,11 +479,18 @@ static void go_on(struct batch *batch)
 static void on_done(void *context, const struct wf_outcome *outcome)
 {
     struct batch_event *event = context;
+    struct batch *batch = event->batch;
     struct event_end end = event_end_of(outcome);
-    event->batch->flying--;
-    event->batch->is_busy |= end.receipt == EVENT_BUSY;
-    end_event(event, &end);
-    go_on(event->batch);
+    event->is_flying = false;
+    batch->flying--;
+    if (has_reason(outcome, WF_REASON_EARLY)) {
+        event->was_early = true;
+        batch->next = MIN(batch->next, (unsigned)(event - batch->events));
+    } else {
+        batch->is_busy |= end.receipt == EVENT_BUSY && !has_reason(outcome, WF_REASON_DAMAGED);
+        end_event(event, &end);
+    }
+    go_on(batch);
 }
 
 /* ---- Idempotency-Key: bound to the request's events before any of them is sent.  GATEWAY 2.2 ---- */
@@ -575,7 +613,8 @@ static int check_request(struct gateway *gateway, const struct wf_http_request *
                          const char *key)
 {
     enum mode mode = mode_of(request);
-    int count = mode == MODE_BATCH && request->body.length ? count_events(request->body) : 1;
+    struct wf_buffer why = {0};
+    int count = mode == MODE_BATCH && request->body.length ? count_events(request->body, &why) : 1;
     if (mode == MODE_OTHER)
         gateway_send_problem(gateway, request->ticket, 415, TEXT_BAD_MEDIA_TYPE, "Content-Type",
                              NULL);
@@ -583,12 +622,14 @@ static int check_request(struct gateway *gateway, const struct wf_http_request *
         gateway_send_problem(gateway, request->ticket, 400, TEXT_EMPTY_BODY, NULL, "invalid");
     else if (count < 0 || count > BATCH_EVENTS)
         gateway_send_problem(gateway, request->ticket, 400,
-                             count < 0 ? TEXT_BAD_BATCH : TEXT_BATCH_TOO_LONG, NULL, "invalid");
+                             count < 0 ? wf_buffer_string(&why) : TEXT_BATCH_TOO_LONG, NULL,
+                             "invalid");
     else if (key && strlen(key) > REQUEST_KEY_MAX)
         gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_REQUEST_KEY, "Idempotency-Key",
                              "invalid");
     else
         return count;
+    wf_buffer_fini(&why);
     gateway_event_count(gateway, EVENT_INVALID);
     return -1;
 }
