@@ -388,6 +388,17 @@ static bool is_all_archived(const struct standing *standing)
     return true;
 }
 
+/* A deadline that was long past already has been missed in an outage, whatever event comes first after that. */
+static void note_behind(struct standing_work *work)
+{
+    wf_time long_past = work->now - WF_DAY;
+    if (wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return;
+    work->after->is_behind =
+        standing_next_deadline(work->policy, work->after) <= long_past &&
+        (work->before->is_behind || standing_next_deadline(work->policy, work->before) > long_past);
+}
+
 struct wf_verdict standing_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects)
 {
@@ -443,6 +454,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     standing_note_letters(&work);
     standing_recall(&work);
     edition_note(&work, was);
+    note_behind(&work);
     *(struct standing *)after = next;
     *(struct standing_effects *)effects = done;
     return verdict;

@@ -21,6 +21,7 @@ enum {
     STANDING_FAIR_DAYS = 30,    /* minimum days left when a deadline is reset; SPEC 2.15 */
     STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
     STANDING_HOLD_MINUTES = 30, /* time to undo a reminder */
+    STANDING_OUTAGE_DAYS = 7,   /* minimum days left after an outage of ours; SPEC 3.2 */
     STANDING_REMIND_DAYS = 7,   /* between two reminders */
     STANDING_QUIET_DAYS = 4,    /* from any other letter that asks, to a scheduled reminder */
     STANDING_UNDO_DAYS = 30,    /* time to withdraw an import */
@@ -379,6 +380,8 @@ struct standing {
     } result;
     struct standing_late late[STANDING_END_COUNT];
     bool gives_all_days; /* false: lost days end before the next due date, as in earlier releases */
+    bool
+        is_behind; /* an event has put the next deadline in the past, so it is not late by an outage */
     struct standing_aside aside;
     struct standing_before_grant before_grant;
     struct standing_before_return before_return;

@@ -444,21 +444,6 @@ static wf_time grace_ends(const struct standing_work *work)
     return midnight(work, standing_listed_until(work, work->after->cycle.due) + 1);
 }
 
-struct wf_verdict standing_cycle_time(struct standing_work *work)
-{
-    if (standing_is_paused(work->policy, work->after))
-        return wf_ignored();
-    if (work->after->phase == STANDING_CURRENT)
-        return time_current(work);
-    if (work->after->phase == STANDING_OPEN)
-        return time_open(work);
-    if (work->now < grace_ends(work))
-        return wf_ignored();
-    if (!renews_now(work))
-        lapse(work);
-    return wf_applied();
-}
-
 static wf_time cycle_deadline(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
@@ -474,6 +459,60 @@ static wf_time cycle_deadline(const struct standing_work *work)
         return due;
     wf_time reminder = reminder_at(work, standing->cycle.reminders);
     return reminder < due ? reminder : due;
+}
+
+/* How far the dates move if this deadline comes late, because we were not running.  SPEC 3.2. */
+static int32_t days_of_outage(const struct standing_work *work)
+{
+    const struct wf_event_meta *meta = &work->event->meta;
+    wf_time missed = cycle_deadline(work);
+    if (meta->happened == 0 || missed > work->now - WF_DAY || work->before->is_behind ||
+        wf_event_predates(meta, WF_REVISION_OWN_OUTAGE))
+        return 0;
+    wf_date end = standing_listed_until(work, work->after->cycle.due);
+    if (work->after->phase != STANDING_GRACE)
+        end = in_time_until(work);
+    int32_t had = end - wf_policy_local_date(work->policy->book, work->association, missed);
+    int32_t left = end - work->today;
+    if (left >= STANDING_OUTAGE_DAYS)
+        return 0;
+    return (had > STANDING_OUTAGE_DAYS ? had : STANDING_OUTAGE_DAYS) - left;
+}
+
+static struct wf_verdict time_after_outage(struct standing_work *work, int32_t days)
+{
+    struct standing *after = work->after;
+    wf_date due = after->cycle.due;
+    bool opens = after->phase == STANDING_CURRENT && standing_opens(work, due) != 0;
+    if (after->phase == STANDING_CURRENT)
+        standing_cycle_open(work);
+    if (renews_now(work))
+        return wf_applied();
+    after->gives_all_days = true;
+    standing_give_renewal(work, due, days);
+    if (after->cycle.due != due)
+        return wf_applied();
+    after->cycle.reminders = reminders_past(work);
+    (void)standing_cycle_mail(work, opens ? STANDING_MAIL_OPENED : STANDING_MAIL_REMINDER, due);
+    return wf_applied();
+}
+
+struct wf_verdict standing_cycle_time(struct standing_work *work)
+{
+    if (standing_is_paused(work->policy, work->after))
+        return wf_ignored();
+    int32_t lost = days_of_outage(work);
+    if (lost > 0)
+        return time_after_outage(work, lost);
+    if (work->after->phase == STANDING_CURRENT)
+        return time_current(work);
+    if (work->after->phase == STANDING_OPEN)
+        return time_open(work);
+    if (work->now < grace_ends(work))
+        return wf_ignored();
+    if (!renews_now(work))
+        lapse(work);
+    return wf_applied();
 }
 
 static wf_time earlier(wf_time a, wf_time b)

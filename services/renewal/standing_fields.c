@@ -133,6 +133,7 @@ static const struct record_member head[] = {
     RECORD(193, INT, standing, before_return.cut_off_on),
     RECORD(194, BOOL, standing, gives_all_days),
     RECORD(195, LONG, standing, had_bounced_at),
+    RECORD(196, BOOL, standing, is_behind),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

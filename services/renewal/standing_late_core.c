@@ -62,8 +62,7 @@ static bool is_of_old(const struct standing_work *work)
     return wf_event_predates(&work->event->meta, WF_REVISION_LOST_DAYS);
 }
 
-/* Postpones every deadline of the cycle. */
-static void give_renewal(struct standing_work *work, wf_date due, int32_t days)
+void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days)
 {
     struct standing *after = work->after;
     struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
@@ -83,7 +82,7 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
     struct standing *after = work->after;
     enum standing_end end = letters[work->event->letter].end;
     if (end == STANDING_END_RENEWAL) {
-        give_renewal(work, was->due, days);
+        standing_give_renewal(work, was->due, days);
     } else if (end == STANDING_END_AUDIT && after->audit == STANDING_AUDIT_ASKED) {
         after->audit_until += days;
         work->effects->audit_changed = true;

@@ -224,6 +224,8 @@ bool standing_waits(const struct standing *standing, enum standing_end end);
 wf_date standing_given(const struct standing_work *work, wf_date due, wf_date day);
 /* A newly chosen last day moves only by the wait from today on.  Returns the days waited so far. */
 int32_t standing_restart_wait(struct standing_work *work, enum standing_end end);
+/* Postpones every deadline of the cycle. */
+void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days);
 struct wf_verdict standing_hear_mail(struct standing_work *work);
 void standing_recall(struct standing_work *work);
 

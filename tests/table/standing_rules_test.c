@@ -115,6 +115,26 @@ START_TEST(no_hundredth_is_lost_or_doubled)
 }
 END_TEST
 
+/* This renewal counts hours from 2025 on, so an entry of that year is needed long after it is a year old. */
+START_TEST(only_hours_that_count_no_more_make_room)
+{
+    char words[100];
+    script_play("at First3Years; 2025-03-01 grant FS endorsed 2020-03-01; 2027-10-05 comes");
+    for (int i = 0; i <= STANDING_ACTIVITIES_MAX + 1; i++) {
+        const char *year = i == 0 ? "2023" : "2025";
+        (void)snprintf(words, sizeof words, "hours h%d training 0.1 imh %s-06-01..%s-06-01", i,
+                       year, year);
+        script_act(words, "2027-10-05");
+        ck_assert_int_eq(state.activity_count,
+                         i < STANDING_ACTIVITIES_MAX ? i + 1 : STANDING_ACTIVITIES_MAX);
+    }
+    script_tell(words, sizeof words);
+    ck_assert_str_eq(words, "refused activities-full");
+    ck_assert_int_eq(standing_hours_of(&policy, &state, 0, false).training,
+                     10 * STANDING_ACTIVITIES_MAX);
+}
+END_TEST
+
 int main(void)
 {
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
@@ -129,6 +149,7 @@ int main(void)
     tcase_add_loop_test(tests, what_was_wrong_is_put_right, 0, tables[1].count);
     tcase_add_loop_test(tests, no_one_loses_what_they_earned, 0, tables[2].count);
     tcase_add_test(tests, no_hundredth_is_lost_or_doubled);
+    tcase_add_test(tests, only_hours_that_count_no_more_make_room);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */

@@ -7,6 +7,9 @@
 #include <string.h>
 
 static struct wf_policy_book *book;
+static bool is_stopped;
+static bool
+    has_skipped; /* A case went past a deadline to save words, and means no outage by that. */
 struct standing_policy policy;
 const char *association = "SCIMHA";
 struct standing state;
@@ -83,6 +86,7 @@ void setup(void)
     policy = (struct standing_policy){.book = book, .ethics = &ethics};
     association = "SCIMHA";
     state = (struct standing){0};
+    is_stopped = has_skipped = false;
 }
 
 void teardown(void)
@@ -121,10 +125,23 @@ struct standing_event event_of(enum standing_kind kind, const char *on)
 
 static wf_time stepped_at;
 
+void endorse_stops(void)
+{
+    is_stopped = true;
+}
+
+void endorse_starts(const char *today)
+{
+    is_stopped = false;
+    stepped_at = noon(today);
+}
+
 struct wf_verdict step(const struct standing_event *event, wf_time now)
 {
     struct standing after = {0};
     effects = (struct standing_effects){0};
+    has_skipped |= !is_stopped && event->kind != STANDING_ON_TICK &&
+                   standing_next_deadline(&policy, &state) < now;
     struct wf_verdict verdict = standing_step(&policy, &state, event, now, &after, &effects);
     if (verdict.step == WF_APPLIED) {
         const char *broken = NULL;
@@ -158,11 +175,12 @@ void refused(enum standing_kind kind, const char *on, const char *today,
 void ticks_until(const char *today)
 {
     struct standing_event tick = event_of(STANDING_ON_TICK, NULL);
-    for (;;) {
+    while (!is_stopped) {
         wf_time due = standing_next_deadline(&policy, &state);
         if (due > noon(today))
             return;
         bool is_overdue = due < stepped_at && stepped_at <= noon(today);
+        tick.meta.happened = has_skipped ? 0 : due;
         ck_assert_int_eq(step(&tick, is_overdue ? stepped_at : due).step, WF_APPLIED);
         ck_assert_int_gt(standing_next_deadline(&policy, &state), due);
     }

@@ -38,6 +38,9 @@ void refused(enum standing_kind kind, const char *on, const char *today,
              enum standing_reason reason);
 /* Ticks at each deadline up to a day, as the runtime does. */
 void ticks_until(const char *today);
+/* Between these two, no deadline fires. */
+void endorse_stops(void);
+void endorse_starts(const char *today);
 /* From nothing to a state, by events; sets `association` where South Carolina has no such state. */
 void bring_to(enum standing_phase phase);
 

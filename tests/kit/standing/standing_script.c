@@ -496,6 +496,14 @@ static void play_one(const char *text)
     ticks_until(today);
     if (strcmp(text + sizeof today, "comes") == 0)
         return;
+    if (strcmp(text + sizeof today, "stops") == 0) {
+        endorse_stops();
+        return;
+    }
+    if (strcmp(text + sizeof today, "starts") == 0) {
+        endorse_starts(today);
+        return;
+    }
     script_act(text + sizeof today, today);
     ck_assert_msg(verdict.step == WF_APPLIED, "'%s': step %d reason %d", text, verdict.step,
                   verdict.reason);
