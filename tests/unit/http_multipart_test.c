@@ -27,6 +27,20 @@ START_TEST(fields_and_files_come_as_they_were_sent)
 }
 END_TEST
 
+START_TEST(quotes_are_optional_and_a_preamble_is_ignored)
+{
+    struct http_multipart reader;
+    struct http_part part;
+    struct wf_bytes plain = wf_bytes_of(
+        "Ignore this.\r\n--xy\r\nContent-Disposition: form-data; name=file; filename=t.pdf; "
+        "filename*=utf-8''t.pdf\r\n\r\n%PDF\r\n--xy--");
+    ck_assert(http_multipart_open(&reader, type, plain) && http_multipart_next(&reader, &part));
+    ck_assert(part.name.length == 4 && part.file_name.length == 5 && part.content.length == 4);
+    ck_assert_mem_eq(part.file_name.data, "t.pdf", 5);
+    ck_assert(!http_multipart_open(&reader, type, wf_bytes_of("within a line --xy\r\n")));
+}
+END_TEST
+
 START_TEST(a_body_that_is_cut_anywhere_is_not_whole)
 {
     for (size_t length = 0; length < sizeof body - 1; length++) {
@@ -56,6 +70,7 @@ int main(void)
     Suite *suite = suite_create("uploads");
     TCase *cases = tcase_create("uploads");
     tcase_add_test(cases, fields_and_files_come_as_they_were_sent);
+    tcase_add_test(cases, quotes_are_optional_and_a_preamble_is_ignored);
     tcase_add_test(cases, a_body_that_is_cut_anywhere_is_not_whole);
     tcase_add_test(cases, a_larger_body_passes_only_where_the_server_says_so);
     suite_add_tcase(suite, cases);

@@ -19,12 +19,20 @@ static bool take_until(struct wf_bytes *rest, const char *mark, struct wf_bytes 
     return true;
 }
 
-/* Browsers write a quote inside the value as %22. */
-static struct wf_bytes quoted(struct wf_bytes head, const char *opening)
+/* Browsers write a quote inside the value as %22.  A single word needs no quotes (RFC 2183, section 2). */
+static struct wf_bytes parameter(struct wf_bytes head, const char *opening)
 {
     struct wf_bytes before, value = {0};
-    if (take_until(&head, opening, &before))
+    if (!take_until(&head, opening, &before) || !head.length)
+        return value;
+    if (head.data[0] == '"') {
+        head = (struct wf_bytes){head.data + 1, head.length - 1};
         (void)take_until(&head, "\"", &value);
+        return value;
+    }
+    value.data = head.data;
+    while (value.length < head.length && !strchr("; \r\"", head.data[value.length]))
+        value.length++;
     return value;
 }
 
@@ -43,7 +51,9 @@ bool http_multipart_open(struct http_multipart *reader, const char *type, struct
         return false;
     (void)snprintf(reader->delimiter, sizeof reader->delimiter, "\r\n--%.*s", (int)length,
                    boundary);
-    return take_until(&reader->rest, reader->delimiter + strlen("\r\n"), &before) && !before.length;
+    /* Lines before the first boundary are ignored (RFC 2046, section 5.1.1). */
+    return take_until(&reader->rest, reader->delimiter + strlen("\r\n"), &before) &&
+           (!before.length || before.data[before.length - 1] == '\n');
 }
 
 bool http_multipart_next(struct http_multipart *reader, struct http_part *part)
@@ -53,7 +63,7 @@ bool http_multipart_next(struct http_multipart *reader, struct http_part *part)
     if (reader->is_whole || !take_until(&reader->rest, "\r\n\r\n", &head) ||
         !take_until(&reader->rest, reader->delimiter, &part->content))
         return false;
-    part->name = quoted(head, "; name=\"");
-    part->file_name = quoted(head, "; filename=\"");
+    part->name = parameter(head, "; name=");
+    part->file_name = parameter(head, "; filename=");
     return part->name.length > 0;
 }

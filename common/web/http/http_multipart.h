@@ -16,7 +16,7 @@ struct http_part {
     struct wf_bytes name, file_name, content;
 };
 
-/* False if the Content-Type, which may be NULL, is another one, or the body does not begin with its boundary. */
+/* False if the Content-Type, which may be NULL, is another one, or no line of the body begins with its boundary. */
 bool http_multipart_open(struct http_multipart *reader, const char *type, struct wf_bytes body);
 /* False after the last part, or at a malformed one; is_whole tells which. */
 bool http_multipart_next(struct http_multipart *reader, struct http_part *part);
