@@ -165,7 +165,11 @@ static void begin_workbook(void *context, const char *name, const char **attribu
     if (book->depth != 3 || !is(name, "sheet"))
         return;
     if (book->sheets->len == SHEETS_MAX) {
-        spoil(book, "has too many sheets");
+        if (!book->is_bad)
+            (void)wf_fail(
+                book->error, WF_INVALID,
+                "the spreadsheet has too many sheets; please copy the list to a new file");
+        stop(book);
         return;
     }
     for (size_t i = 0; attributes[i]; i += 2) /* "r:id", not "sheetId" */

@@ -178,11 +178,13 @@ int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, stru
         return wf_fail(error, WF_INVALID, "the file has more than %u rows; please split it",
                        table->rows_max);
     if (column >= WF_TABLE_COLUMNS_MAX)
-        return wf_fail(error, WF_INVALID, "row %u has more than %d columns", row->number,
+        return wf_fail(error, WF_INVALID,
+                       "row %u has more than %d columns; please delete the extra ones", row->number,
                        WF_TABLE_COLUMNS_MAX);
     if (text.length > table->cell_max)
-        return wf_fail(error, WF_INVALID, "row %u has a text of more than %zu characters",
-                       row->number, table->cell_max);
+        return wf_fail(error, WF_INVALID,
+                       "row %u has a text of more than %zu bytes; please shorten it", row->number,
+                       table->cell_max);
     if (column < row->count)
         return wf_fail(error, WF_INVALID, "row %u of the file names a column twice", row->number);
     if (table_spend(table, sizeof(char *) * (column - row->count), error))

@@ -86,8 +86,8 @@ int wf_conf_text_load(const char *path, const char *name, struct wf_buffer *text
     bool whole = length < WF_CONF_TEXT_MAX && !ferror(file);
     (void)fclose(file);
     if (!whole)
-        return wf_fail(error, WF_CONFIG, "%s cannot be read whole: at most %d bytes are", path,
-                       WF_CONF_TEXT_MAX - 1);
+        return wf_fail(error, WF_CONFIG, "%s cannot be read whole; it may have at most %d bytes",
+                       path, WF_CONF_TEXT_MAX - 1);
     char *begin = (char *)text->data + start;
     if (check_utf8(name, begin, length, error) != 0)
         return -1;

@@ -35,6 +35,15 @@ static int look(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
     return 0;
 }
 
+static int look_at_running(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
+{
+    if (look(ctl, quiet, error) < 0)
+        return -1;
+    return quiet->offset == WF_NEVER
+               ? wf_fail(error, WF_AGAIN, "No program answers. Is Endorse running?")
+               : 0;
+}
+
 /* Waits until all programs use `offset` and are idle. */
 static int settle(struct ctl *ctl, wf_time offset, struct wf_quiet *quiet, struct wf_error *error)
 {
@@ -48,7 +57,9 @@ static int settle(struct ctl *ctl, wf_time offset, struct wf_quiet *quiet, struc
         (void)poll(NULL, 0, QUIET_POLL_MS);
     }
     return wf_fail(error, WF_AGAIN,
-                   "The programs are still busy after a minute. See `endorsectl queues`.");
+                   "The programs are still busy after a minute, so the clock stopped at %s. "
+                   "`endorsectl status` says why, such as a paused queue.",
+                   ctl_moment(ctl_wall_clock() + offset));
 }
 
 static int send_clock(struct ctl *ctl, const Endorse__V1__ClockSet *set, struct wf_error *error)
@@ -74,10 +85,8 @@ static int advance(struct ctl *ctl, wf_time by, struct wf_error *error)
 {
     struct wf_quiet quiet;
     unsigned stops = 0;
-    if (look(ctl, &quiet, error) < 0)
+    if (look_at_running(ctl, &quiet, error) < 0)
         return -1;
-    if (quiet.offset == WF_NEVER)
-        return wf_fail(error, WF_AGAIN, "No program answers. Is Endorse running?");
     wf_time offset = quiet.offset;
     wf_time target = ctl_wall_clock() + offset + by;
     /* Ask about the whole distance first, so that a refusal leaves the clock where it was. */
@@ -168,10 +177,8 @@ int ctl_clock_show(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct wf_quiet quiet;
-    if (look(ctl, &quiet, &error) < 0)
+    if (look_at_running(ctl, &quiet, &error) < 0)
         return ctl_complain(&error);
-    if (quiet.offset == WF_NEVER)
-        quiet.offset = 0;
     json_t *value =
         json_pack("{s:s,s:I,s:s}", "now", ctl_moment(ctl_wall_clock() + quiet.offset), "offset_ms",
                   (json_int_t)quiet.offset, "next_deadline", ctl_moment(quiet.next_due));

@@ -166,6 +166,15 @@ static void print_machines(const json_t *machines)
     }
 }
 
+/* Each program counts its own messages. */
+static void print_count(const struct wf_health *health, const char *part, const char *count)
+{
+    bool is_whole = health->all.reported == health->all.instances;
+    print_part(part, is_whole               ? count
+                     : health->all.reported ? ctl_fill(TEXT_COUNT_IN_PART, {"count", count})
+                                            : "unknown");
+}
+
 static void print_status(const struct ctl *ctl, const struct wf_health *health, const json_t *value)
 {
     size_t i = 0;
@@ -188,9 +197,10 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
     print_part("starting", health->starting);
     print_part("programs", ctl_fill(TEXT_PROGRAMS, {"count", wf_number(health->all.reported)},
                                     {"total", wf_number(health->all.instances)}));
-    print_part("waiting", wf_counted(wf_number_in(value, "waiting"), "message", "messages"));
-    print_part("parked", wf_number(health->all.parked));
-    print_part("dead", wf_number(health->all.dead));
+    print_count(health, "waiting",
+                wf_counted(wf_number_in(value, "waiting"), "message", "messages"));
+    print_count(health, "parked", wf_number(health->all.parked));
+    print_count(health, "dead", wf_number(health->all.dead));
     print_part("rules", wf_text_in(value, "rules"));
     print_part("audit", wf_text_in(value, "audit"));
     print_part("durability", ctl_has_machines(ctl) ? TEXT_DURABILITY_MACHINES : TEXT_DURABILITY);
