@@ -2,12 +2,14 @@
 """The public pages by plain HTTP: what they find, prove, hide, and refuse.  The journeys are in tests/browser."""
 import base64
 import contextlib
+import ctypes
 import datetime
 import json
 import os
 import pathlib
 import re
 import signal
+import tempfile
 import urllib.parse
 
 from own_pages import switch_on_own_pages
@@ -91,6 +93,17 @@ def papers_show_any_name(house, person, unprintable):
     house.get(unprintable.path + "/certificate.pdf").says("We do not have a font", status=500)
 
 
+def colors_of(png, *points):
+    cairo = ctypes.CDLL("libcairo.so.2")
+    cairo.cairo_image_surface_create_from_png.restype = ctypes.c_void_p
+    cairo.cairo_image_surface_get_data.restype = ctypes.POINTER(ctypes.c_uint32)
+    with tempfile.NamedTemporaryFile() as file:
+        pathlib.Path(file.name).write_bytes(png)
+        surface = ctypes.c_void_p(cairo.cairo_image_surface_create_from_png(file.name.encode()))
+    pixels, width = cairo.cairo_image_surface_get_data(surface), cairo.cairo_image_surface_get_width(surface)
+    return [f"{pixels[y * width + x]:08x}" for x, y in points]
+
+
 def pages_wear_the_face(house, person):
     logo = house.get(person.path + "/badge.png").body
     robin = Workspace(house.system).add("coordinator", person.association)
@@ -103,6 +116,8 @@ def pages_wear_the_face(house, person):
         assert house.get(re.search(r'<img src="([^"]*)', page)[1]).body == logo
     certificate = house.get(person.path + "/certificate.pdf").body
     assert "Invented Circle" in house.read_pdf(certificate)[0] and b"/Subtype /Image" in certificate
+    colors = colors_of(house.get(person.path + "/badge.png").body, (5, 5), (40, 210), (70, 215), (100, 238))
+    assert colors == ["00000000", "ff6a2c70", "ffffffff", "ff6a2c70"], f"corner, rim, ground, and band: {colors}"
 
 
 def credentials_are_checked(house, person):

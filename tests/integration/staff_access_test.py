@@ -151,6 +151,8 @@ def main(relay):
     with System("--workers", "intake=2", settings=relay.settings() + f'staff_url = "{ADDRESS}"\n') as system:
         workspace = Workspace(system)
         robin, lee = workspace.add("coordinator", "MassAIMH"), workspace.add("coordinator", "MassAIMH", name="Lee Mockup")
+        today = "/staff/MassAIMH/today"
+        assert "First steps" in robin.get(today).text and "First steps" not in workspace.add("auditor", "MassAIMH").get(today).text
         check_links(workspace, relay, robin)
         check_nothing(workspace, robin)
         check_kept_input(robin)

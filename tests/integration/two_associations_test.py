@@ -5,6 +5,7 @@ import contextlib
 import itertools
 import json
 import pathlib
+import subprocess
 import types
 
 from portals import HttpPortal, cloud_event, day
@@ -93,6 +94,8 @@ def check_every_order(system, relay, east, west):
     assert "Aardvark" not in west.reads("/people/order1") and "order1@home.example" in east.reads("/people/order1")
     assert "people-mixed" not in system.conditions()
     assert {(row["finding"], row["portal"]) for row in system.doors.ctl("people", "mixed")} == {("refused", "west")}
+    table = subprocess.check_output([system.doors.endorsectl, "--state", system.state, "people", "mixed"], text=True)
+    assert "sent another name and address" in table, table
 
 
 def check_confirmation_and_the_way_back(system, relay, _east, west):

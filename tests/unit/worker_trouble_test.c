@@ -223,6 +223,35 @@ START_TEST(a_dry_run_is_judged_and_leaves_neither_state_nor_key)
 }
 END_TEST
 
+static wf_time slept;
+
+static int note_sleep(struct wf_bus *bus, wf_time timeout, struct wf_error *error)
+{
+    (void)bus, (void)error;
+    slept = timeout;
+    return 0;
+}
+
+START_TEST(a_worker_wakes_in_time_to_say_that_no_answer_came)
+{
+    enum wf_reply reply = WF_REPLY_OK;
+    struct wf_error error = {0};
+    wf_worker_ask(intake->worker, &(struct wf_ask){.message = WF_MESSAGE_STATUS,
+                                                   .to = "renewal",
+                                                   .actor = "",
+                                                   .key = "",
+                                                   .traceparent = "",
+                                                   .timeout = 3,
+                                                   .done = take_reply,
+                                                   .context = &reply});
+    bus_ops.wait = note_sleep;
+    ck_assert_int_eq(wf_worker_turn(intake->worker, WF_MINUTE, &error), 0);
+    ck_assert_int_le(slept, 3);
+    pass(20);
+    ck_assert_int_eq(reply, WF_REPLY_BUSY);
+}
+END_TEST
+
 static wf_time first_deadline;
 
 static wf_time same_deadline(const void *policy, const void *state)
@@ -278,6 +307,7 @@ int main(void)
     tcase_add_test(tests, a_dead_letter_says_who_sent_what_to_whom);
     tcase_add_loop_test(tests, a_signal_asks_for_a_stop_or_a_reload_and_only_once, 0, 3);
     tcase_add_test(tests, a_dry_run_is_judged_and_leaves_neither_state_nor_key);
+    tcase_add_test(tests, a_worker_wakes_in_time_to_say_that_no_answer_came);
     tcase_add_test(tests, a_deadline_that_leads_to_itself_slows_to_once_a_minute);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
