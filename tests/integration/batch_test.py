@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Batches of events over HTTP: one result for each, in order; a bad one harms no other; 500 usual events fit; the same
 batch again changes nothing; a batch that meets a closed intake says which events to send again.  GATEWAY 2.2."""
+import concurrent.futures
 import json
 import os
 import subprocess
@@ -67,6 +68,24 @@ def check_order(system, portal):
     assert versions == sorted(versions) and len(set(versions)) == 40, versions
 
 
+def send_until_stored(portal, events):
+    body = json.dumps(events).encode()
+    return wait_until("the whole batch", lambda: (answer := portal.post(body, kind=BATCH)).status == 200 and answer.json["results"])
+
+
+def check_twice_at_once(portal):
+    """A portal that has given up waiting sends its batch again, while the first is still being worked on."""
+    for run in range(4):
+        names = [cloud_event(f"twice-{run}-{number}-{person}", "person.name.changed", f"person/twice-{run}-{person}",
+                             displayName=f"Name {number}") for number in range(12) for person in range(20)]
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            first, second = pool.map(send_until_stored, [portal] * 2, [names] * 2)
+        assert [result["receipt"] for result in first] == [result["receipt"] for result in second]
+        for person in range(20):
+            versions = [int(result["receipt"].split("-")[1]) for result in first[person::20]]
+            assert versions == sorted(versions), versions
+
+
 def check_damaged(system, portal):
     """A damaged record takes no name, so what follows for it must wait too.  Everyone else goes on."""
     assert words(send(portal, [cloud_event("first", "person.name.changed", "person/damaged", displayName="Dee Example")])) == ["accepted"]
@@ -98,12 +117,13 @@ def check_closed(system, portal):
 
 
 def main():
-    with System() as system:
+    with System(settings='portal_rate = "100000"\n') as system:
         system.add_portal("batches", "MassAIMH")
         portal = HttpPortal(system, "batches")
         check_each_its_own(portal)
         check_a_full_one(portal)
         check_order(system, portal)
+        check_twice_at_once(portal)
         check_damaged(system, portal)
         check_closed(system, portal)
     print("batches: one result for each event, in order")

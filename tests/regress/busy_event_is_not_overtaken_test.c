@@ -93,6 +93,32 @@ START_TEST(a_duplicate_holds_up_nothing)
 }
 END_TEST
 
+/* After a second, the worker waits for the first batch alone.  The third event comes in that turn. */
+START_TEST(none_passes_one_that_was_built_on_a_duplicate)
+{
+    pay("a", "", 100);
+    answers_are("a taken", 1);
+    mem_store_set_slow(intake->store);
+    pay("a", "", 100);
+    toy_world_turn(&world, 1);
+    pay("b", "a", 100);
+    toy_world_turn(&world, WF_SECOND);
+    pay("c", "b", 100);
+    answers_are("a duplicate, b taken, c taken", 3);
+}
+END_TEST
+
+START_TEST(none_passes_one_that_came_in_while_it_waited)
+{
+    pay("a", "", 100);
+    answers_are("a taken", 1);
+    pay("c", "b", 100);
+    pay("a", "", 100);
+    pay("b", "a", 100);
+    answers_are("a duplicate, c early, b taken", 2);
+}
+END_TEST
+
 START_TEST(none_passes_one_that_must_come_again)
 {
     pay("a", "", 100);
@@ -140,6 +166,8 @@ int main(void)
     TCase *tests = tcase_create("order");
     tcase_add_checked_fixture(tests, open_world, close_world);
     tcase_add_test(tests, a_duplicate_holds_up_nothing);
+    tcase_add_test(tests, none_passes_one_that_was_built_on_a_duplicate);
+    tcase_add_test(tests, none_passes_one_that_came_in_while_it_waited);
     tcase_add_test(tests, none_passes_one_that_must_come_again);
     tcase_add_test(tests, none_passes_one_that_met_a_full_store);
     tcase_add_test(tests, none_passes_one_that_was_lost);

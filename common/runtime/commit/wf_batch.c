@@ -290,6 +290,8 @@ static size_t settle_arrived(struct wf_worker *worker, size_t first, bool *is_op
         struct wf_flight *flight = flight_at(worker, landed);
         if (last_commit(flight)->result == WF_COMMIT_UNKNOWN)
             break;
+        for (size_t i = 0; i < flight->commit_count; i++)
+            *is_open = *is_open || flight->commits[i].result != WF_COMMIT_OK;
         exchange(worker, flight);
         settle(worker);
         *is_open = *is_open || has_open(worker);
@@ -306,7 +308,8 @@ int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait, struct wf
     if (collect(worker, wait, error))
         return -1;
     size_t landed = settle_arrived(worker, 0, &is_open);
-    /* A rejected commit is decided again only after all later batches have landed. */
+    /* A rejected commit is decided again only after all later batches have landed.  Even a duplicate waits for them:
+     * what they built on it will be rejected, and new work must not get in ahead of that. */
     if (is_open && landed < worker->flight_count) {
         if (collect(worker, WF_FLIGHT_ALL, error))
             return -1;

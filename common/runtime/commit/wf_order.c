@@ -17,8 +17,9 @@ bool wf_order_admits(struct wf_worker *worker, struct wf_work *work)
 {
     if (work->source != WF_WORK_ACT || work->is_from_parked || !wf_actor_portal(work->actor))
         return true;
-    if (!is_next(work)) {
-        /* It may be a repetition, whose answer must not overtake that of the original.  So it waits for one round. */
+    if (work->has_waited || !is_next(work)) {
+        /* It may be a repetition, whose answer must not overtake that of the original.  So it waits for one round, but
+         * gets no second chance: a predecessor that came meanwhile stands behind it in the batch. */
         if (work->has_waited)
             wf_work_end(worker, work, WF_END_BUSY, WF_REASON_EARLY,
                         "an earlier event has not been taken");
