@@ -4,6 +4,7 @@
 #include "http_guard.h"
 
 #include <check.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -41,6 +42,30 @@ START_TEST(quotes_are_optional_and_a_preamble_is_ignored)
 }
 END_TEST
 
+static const char *const dispositions[][3] = {
+    {"name=file; filename=\"a; name=b.pdf\"", "file", "a; name=b.pdf"},
+    {"filename=\"x; name=file\"; name=other", "other", "x; name=file"},
+    {"NAME=file ;FILENAME=my scan.pdf\r\nContent-Type: a/b; charset=c", "file", "my scan.pdf"},
+    {"name=\"file\"; filename=\"\"", "file", ""}};
+
+START_TEST(each_parameter_is_found_by_its_own_name)
+{
+    char text[200];
+    struct http_multipart reader;
+    struct http_part part;
+    (void)snprintf(text, sizeof text,
+                   "--xy\r\nContent-Disposition: form-data; %s\r\n\r\n\r\n--xy--",
+                   dispositions[_i][0]);
+    ck_assert(http_multipart_open(&reader, type, wf_bytes_of(text)) &&
+              http_multipart_next(&reader, &part));
+    ck_assert_ptr_nonnull(part.file_name.data);
+    ck_assert_uint_eq(part.name.length, strlen(dispositions[_i][1]));
+    ck_assert_mem_eq(part.name.data, dispositions[_i][1], part.name.length);
+    ck_assert_uint_eq(part.file_name.length, strlen(dispositions[_i][2]));
+    ck_assert_mem_eq(part.file_name.data, dispositions[_i][2], part.file_name.length);
+}
+END_TEST
+
 START_TEST(a_body_that_is_cut_anywhere_is_not_whole)
 {
     for (size_t length = 0; length < sizeof body - 1; length++) {
@@ -71,6 +96,8 @@ int main(void)
     TCase *cases = tcase_create("uploads");
     tcase_add_test(cases, fields_and_files_come_as_they_were_sent);
     tcase_add_test(cases, quotes_are_optional_and_a_preamble_is_ignored);
+    tcase_add_loop_test(cases, each_parameter_is_found_by_its_own_name, 0,
+                        sizeof dispositions / sizeof dispositions[0]);
     tcase_add_test(cases, a_body_that_is_cut_anywhere_is_not_whole);
     tcase_add_test(cases, a_larger_body_passes_only_where_the_server_says_so);
     suite_add_tcase(suite, cases);

@@ -19,21 +19,40 @@ static bool take_until(struct wf_bytes *rest, const char *mark, struct wf_bytes 
     return true;
 }
 
-/* Browsers write a quote inside the value as %22.  A single word needs no quotes (RFC 2183, section 2). */
-static struct wf_bytes parameter(struct wf_bytes head, const char *opening)
+/* Takes the bytes up to one of `ends`, without spaces around them. */
+static struct wf_bytes take_word(struct wf_bytes *rest, const char *ends)
 {
-    struct wf_bytes before, value = {0};
-    if (!take_until(&head, opening, &before) || !head.length)
-        return value;
-    if (head.data[0] == '"') {
+    struct wf_bytes word = {rest->data, 0};
+    while (word.length < rest->length && !strchr(ends, word.data[word.length]))
+        word.length++;
+    *rest = (struct wf_bytes){rest->data + word.length, rest->length - word.length};
+    while (word.length && word.data[0] == ' ')
+        word = (struct wf_bytes){word.data + 1, word.length - 1};
+    while (word.length && word.data[word.length - 1] == ' ')
+        word.length--;
+    return word;
+}
+
+/* Browsers write a quote inside a value as %22.  Other clients leave the quotes out where they can (RFC 2183, section 2). */
+static struct wf_bytes parameter(struct wf_bytes head, const char *wanted)
+{
+    struct wf_bytes skipped;
+    while (take_until(&head, ";", &skipped)) {
+        struct wf_bytes name = take_word(&head, "=;\r");
+        if (!head.length || head.data[0] != '=')
+            continue;
         head = (struct wf_bytes){head.data + 1, head.length - 1};
-        (void)take_until(&head, "\"", &value);
-        return value;
+        struct wf_bytes value = take_word(&head, "\";\r");
+        if (!value.length && head.length && head.data[0] == '"') {
+            head = (struct wf_bytes){head.data + 1, head.length - 1};
+            if (!take_until(&head, "\"", &value))
+                break;
+        }
+        if (name.length == strlen(wanted) &&
+            strncasecmp((const char *)name.data, wanted, name.length) == 0)
+            return value;
     }
-    value.data = head.data;
-    while (value.length < head.length && !strchr("; \r\"", head.data[value.length]))
-        value.length++;
-    return value;
+    return (struct wf_bytes){0};
 }
 
 bool http_multipart_open(struct http_multipart *reader, const char *type, struct wf_bytes body)
@@ -63,7 +82,7 @@ bool http_multipart_next(struct http_multipart *reader, struct http_part *part)
     if (reader->is_whole || !take_until(&reader->rest, "\r\n\r\n", &head) ||
         !take_until(&reader->rest, reader->delimiter, &part->content))
         return false;
-    part->name = parameter(head, "; name=");
-    part->file_name = parameter(head, "; filename=");
+    part->name = parameter(head, "name");
+    part->file_name = parameter(head, "filename");
     return part->name.length > 0;
 }
