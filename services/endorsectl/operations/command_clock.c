@@ -136,8 +136,9 @@ static int accept_jump(struct ctl *ctl, struct wf_error *error)
 {
     char detail[JUMP_TEXT];
     Endorse__V1__ClockSet set = ENDORSE__V1__CLOCK_SET__INIT;
+    struct wf_quiet quiet;
     set.accepts = true;
-    if (look_for_jump(ctl, detail, error) < 0)
+    if (look_at_running(ctl, &quiet, error) < 0 || look_for_jump(ctl, detail, error) < 0)
         return -1;
     if (!*detail)
         return ctl_done(ctl, "The machine's clock has not jumped; there is nothing to accept.");
