@@ -391,7 +391,7 @@ static bool is_all_archived(const struct standing *standing)
 /* A deadline that was long past already has been missed in an outage, whatever event comes first after that. */
 static void note_behind(struct standing_work *work)
 {
-    wf_time long_past = work->now - WF_DAY;
+    wf_time long_past = work->now - STANDING_OUTAGE_HOURS * WF_HOUR;
     if (wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
         return;
     work->after->is_behind =

@@ -21,11 +21,13 @@ enum {
     STANDING_FAIR_DAYS = 30,    /* minimum days left when a deadline is reset; SPEC 2.15 */
     STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
     STANDING_HOLD_MINUTES = 30, /* time to undo a reminder */
-    STANDING_OUTAGE_DAYS = 7,   /* minimum days left after an outage of ours; SPEC 3.2 */
-    STANDING_REMIND_DAYS = 7,   /* between two reminders */
-    STANDING_QUIET_DAYS = 4,    /* from any other letter that asks, to a scheduled reminder */
-    STANDING_UNDO_DAYS = 30,    /* time to withdraw an import */
-    STANDING_LEAVE_DAYS = 30,   /* from the reminder to the end of a leave */
+    STANDING_OUTAGE_HOURS =
+        1, /* a last day whose end is noticed this late was missed in an outage */
+    STANDING_OUTAGE_DAYS = 7, /* minimum days left after an outage of ours; SPEC 3.2 */
+    STANDING_REMIND_DAYS = 7, /* between two reminders */
+    STANDING_QUIET_DAYS = 4,  /* from any other letter that asks, to a scheduled reminder */
+    STANDING_UNDO_DAYS = 30,  /* time to withdraw an import */
+    STANDING_LEAVE_DAYS = 30, /* from the reminder to the end of a leave */
     STANDING_EDITION_MAX = 31,
     STANDING_VERSION_MAX = 32, /* of the Code of Ethics */
     STANDING_TYPE_MAX = 64     /* a name of messages.def */
@@ -284,7 +286,9 @@ struct standing_cycle {
     wf_date member_from;    /* a membership that it lacked began only on this day; 0: not known */
     int32_t reminders;      /* sent or skipped */
     int32_t given;          /* days added to its deadlines for delayed letters; SPEC 3.1 */
-    struct {                /* what the last extension replaced */
+    int32_t
+        late_given; /* those that more time has replaced; they still move the end of the late period */
+    struct {        /* what the last extension replaced */
         bool is_possible, extended_late;
         wf_date extended_until;
         int32_t given;
@@ -633,6 +637,9 @@ const struct standing_exception *standing_waiver(const struct standing *standing
 /* Minor units that count for its renewal. */
 int64_t standing_paid(const struct standing_policy *policy, const struct standing *standing,
                       int32_t designation);
+/* How much of that the rules ask for, once nothing is missing. */
+int64_t standing_fee_settled(const struct standing_policy *policy, const struct standing *standing,
+                             int32_t designation);
 /* The facts of the cycle that ends on a day: the running one, the one before, or empty ones. */
 const struct standing_cycle *standing_cycle_of(const struct standing *standing, wf_date due);
 /* How far the renewal form of a designation has come. */

@@ -461,21 +461,28 @@ static wf_time cycle_deadline(const struct standing_work *work)
     return reminder < due ? reminder : due;
 }
 
-/* How far the dates move if this deadline comes late, because we were not running.  SPEC 3.2. */
+static wf_date running_end(const struct standing_work *work)
+{
+    return work->after->phase == STANDING_GRACE
+               ? standing_listed_until(work, work->after->cycle.due)
+               : in_time_until(work);
+}
+
+/* How many days the person gets if this deadline comes late, because we were not running.  SPEC 3.2. */
 static int32_t days_of_outage(const struct standing_work *work)
 {
     const struct wf_event_meta *meta = &work->event->meta;
-    wf_time missed = cycle_deadline(work);
-    if (meta->happened == 0 || missed > work->now - WF_DAY || work->before->is_behind ||
+    if (meta->happened == 0 || work->before->is_behind ||
         wf_event_predates(meta, WF_REVISION_OWN_OUTAGE))
         return 0;
-    wf_date end = standing_listed_until(work, work->after->cycle.due);
-    if (work->after->phase != STANDING_GRACE)
-        end = in_time_until(work);
-    int32_t had = end - wf_policy_local_date(work->policy->book, work->association, missed);
+    /* New rules can put the deadline before the time for which its timer was set. */
+    wf_time missed = cycle_deadline(work) > meta->happened ? cycle_deadline(work) : meta->happened;
+    wf_date end = running_end(work);
     int32_t left = end - work->today;
-    if (left >= STANDING_OUTAGE_DAYS)
+    if (left >= STANDING_OUTAGE_DAYS ||
+        missed > work->now - (left < 0 ? STANDING_OUTAGE_HOURS * WF_HOUR : WF_DAY))
         return 0;
+    int32_t had = end - wf_policy_local_date(work->policy->book, work->association, missed);
     return (had > STANDING_OUTAGE_DAYS ? had : STANDING_OUTAGE_DAYS) - left;
 }
 
@@ -489,7 +496,10 @@ static struct wf_verdict time_after_outage(struct standing_work *work, int32_t d
     if (renews_now(work))
         return wf_applied();
     after->gives_all_days = true;
-    standing_give_renewal(work, due, days);
+    bool is_late = after->phase == STANDING_GRACE;
+    if (is_late)
+        standing_extend_late(work, running_end(work) + days);
+    standing_give_renewal(work, due, is_late ? 0 : days);
     if (after->cycle.due != due)
         return wf_applied();
     after->cycle.reminders = reminders_past(work);

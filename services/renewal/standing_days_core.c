@@ -48,18 +48,24 @@ static wf_date extended_until(const struct standing_work *work, wf_date due)
     return standing_cycle_of(work->after, due)->extended_until;
 }
 
+/* `end` is the policy's.  It is the due date where there is no late period. */
+static wf_date late_end(const struct standing_work *work, wf_date due, wf_date end)
+{
+    if (end > due)
+        end += standing_cycle_of(work->after, due)->late_given;
+    return standing_given(work, due, later(end, extended_until(work, due)));
+}
+
 wf_date standing_listed_until(const struct standing_work *work, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(work->association, due);
-    return standing_given(work, due,
-                          later(wf_policy_listed_until(edition, due), extended_until(work, due)));
+    return late_end(work, due, wf_policy_listed_until(edition, due));
 }
 
 wf_date standing_last_day(const struct standing_work *work, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(work->association, due);
-    return standing_given(work, due,
-                          later(wf_policy_grace_end(edition, due), extended_until(work, due)));
+    return late_end(work, due, wf_policy_grace_end(edition, due));
 }
 
 bool standing_is_in_late_period(const struct standing_work *work, wf_date due, wf_date next)
@@ -150,6 +156,14 @@ static void keep_from_undo(struct standing_work *work, bool is_late)
     cycle->undo.given = 0;
 }
 
+void standing_replace_given(struct standing_work *work)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        cycle->late_given += cycle->given;
+    cycle->given = 0;
+}
+
 void standing_give_time(struct standing_work *work, wf_date from)
 {
     struct standing_cycle *cycle = &work->after->cycle;
@@ -167,7 +181,7 @@ void standing_give_time(struct standing_work *work, wf_date from)
     cycle->extended_until = work->today + later(left, STANDING_FAIR_DAYS);
     cycle->extended_late = false;
     cycle->undo.is_possible = false;
-    cycle->given = 0;
+    standing_replace_given(work);
 }
 
 bool standing_take_time(struct standing_work *work, wf_date until)
@@ -180,6 +194,16 @@ bool standing_take_time(struct standing_work *work, wf_date until)
     return true;
 }
 
+void standing_extend_late(struct standing_work *work, wf_date until)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    cycle->on_time_until = standing_in_time_until(work, cycle->due);
+    cycle->extended_until = until;
+    cycle->extended_late = true;
+    cycle->undo.is_possible = false;
+    standing_replace_given(work);
+}
+
 void standing_give_late_time(struct standing_work *work, wf_date from)
 {
     struct standing_cycle *cycle = &work->after->cycle;
@@ -189,11 +213,7 @@ void standing_give_late_time(struct standing_work *work, wf_date from)
         keep_from_undo(work, true);
         return;
     }
-    cycle->on_time_until = standing_in_time_until(work, cycle->due);
-    cycle->extended_until = work->today + later(until - from, STANDING_FAIR_DAYS);
-    cycle->extended_late = true;
-    cycle->undo.is_possible = false;
-    cycle->given = 0;
+    standing_extend_late(work, work->today + later(until - from, STANDING_FAIR_DAYS));
 }
 
 void standing_give_time_back(struct standing_work *work, wf_date from)

@@ -134,6 +134,9 @@ static const struct record_member head[] = {
     RECORD(194, BOOL, standing, gives_all_days),
     RECORD(195, LONG, standing, had_bounced_at),
     RECORD(196, BOOL, standing, is_behind),
+    RECORD(197, INT, standing, cycle.late_given),
+    RECORD(198, INT, standing, last.late_given),
+    RECORD(199, INT, standing, aside.last.late_given),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

@@ -239,6 +239,7 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     sum->paid_until = later(sum->paid_until, one->paid_until);
     sum->reminders = later(sum->reminders, one->reminders);
     sum->given = later(sum->given, one->given);
+    sum->late_given = later(sum->late_given, one->late_given);
 }
 
 enum { CYCLES = 4 };

@@ -97,7 +97,8 @@ struct judging {
     const struct standing_case *at;
     int32_t place;
     bool gives_rsc;
-    bool needs_no_form;       /* never for the journal, whose judgements must replay the same */
+    bool needs_no_form; /* never for the journal, whose judgements must replay the same */
+    bool is_of_old;     /* those of earlier releases asked for nothing once the fee was paid */
     const char *submitted_by; /* the ID of the event that is the form, or NULL */
     const char *renewed_by;   /* the ID of the event that completed the renewal, or NULL */
 };
@@ -189,7 +190,9 @@ static void judge(const struct judging *judging)
     unsigned missing = standing_missing(at->policy, at->standing, judging->place, at->today, &fee);
     add_form(judging);
     add_hours(judging);
-    add_need(judging, STANDING_NEED_FEE, fee > 0 ? paid + fee : 0, paid, NULL);
+    int64_t settled =
+        judging->is_of_old ? 0 : standing_fee_settled(at->policy, at->standing, judging->place);
+    add_need(judging, STANDING_NEED_FEE, fee > 0 ? paid + fee : settled, paid, NULL);
     add_fact(judging, STANDING_NEED_ETHICS, missing & WF_NEED_ETHICS, cycle->ethics_on != 0);
     add_fact(judging, STANDING_NEED_NO_SANCTION, missing & WF_NEED_NO_SANCTION,
              cycle->no_sanction_on != 0);
@@ -322,6 +325,7 @@ static void add_grounds(const struct deciding *deciding, int32_t place, bool is_
                               .at = &at,
                               .place = place,
                               .gives_rsc = standing_gives_rsc(&with_form, NULL),
+                              .is_of_old = wf_event_predates(&event->meta, WF_REVISION_OWN_OUTAGE),
                               .renewed_by = is_renewed ? event->meta.message_id : NULL};
     if (event->kind == STANDING_ON_SUBMITTED) {
         standing_date_form(&with_form.designations[place].term, event);

@@ -712,10 +712,10 @@ struct wf_verdict standing_extend(struct standing_work *work)
     after->cycle.undo.is_possible = true;
     after->cycle.undo.extended_until = after->cycle.extended_until;
     after->cycle.undo.extended_late = after->cycle.extended_late;
-    after->cycle.undo.given =
-        after->cycle.given + standing_restart_wait(work, STANDING_END_RENEWAL);
+    after->cycle.given += standing_restart_wait(work, STANDING_END_RENEWAL);
+    after->cycle.undo.given = after->cycle.given;
     after->cycle.extended_until = until;
-    after->cycle.given = 0;
+    standing_replace_given(work);
     after->cycle.extended_late = is_late;
     if (is_late)
         after->phase = STANDING_GRACE;
@@ -736,11 +736,15 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
     struct standing_cycle *cycle = &after->cycle;
     if (cycle->due == 0 || !cycle->undo.is_possible)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_UNKNOWN);
-    if (work->event->gives_back)
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE) && work->event->gives_back)
+        after->withdrawn_until = cycle->extended_until + cycle->given;
+    else if (work->event->gives_back)
         after->withdrawn_until = cycle->extended_until;
     cycle->extended_until = cycle->undo.extended_until;
     cycle->extended_late = cycle->undo.extended_late;
     cycle->given += cycle->undo.given;
+    cycle->late_given -=
+        cycle->late_given < cycle->undo.given ? cycle->late_given : cycle->undo.given;
     memset(&cycle->undo, 0, sizeof cycle->undo);
     for (int32_t i = 0; i < after->designation_count; i++) {
         if (standing_is_open(&after->designations[i], cycle->due))

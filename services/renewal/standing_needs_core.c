@@ -273,6 +273,21 @@ int64_t standing_paid(const struct standing_policy *policy, const struct standin
     return work.association != NULL ? fee_of(&work, &standing->designations[designation]).paid : 0;
 }
 
+int64_t standing_fee_settled(const struct standing_policy *policy, const struct standing *standing,
+                             int32_t designation)
+{
+    struct standing_work work = standing_view(policy, standing, 0);
+    const struct standing_designation *one = &standing->designations[designation];
+    if (work.association == NULL)
+        return 0;
+    unsigned free = standing_first_free(one, standing_edition(work.association, one->term.due));
+    if (((free | waived(standing, one->term.due)) & WF_NEED_FEE) != 0)
+        return 0;
+    struct fee fee = fee_of(&work, one);
+    int64_t asked = fee.owed + (is_paid_in_time(one, &fee) ? 0 : fee.late);
+    return asked < fee.paid ? asked : fee.paid;
+}
+
 enum standing_form standing_form_of(const struct standing_policy *policy,
                                     const struct standing *standing, int32_t designation)
 {

@@ -74,6 +74,10 @@ void standing_give_time(struct standing_work *work, wf_date from);
 bool standing_take_time(struct standing_work *work, wf_date until);
 /* Like standing_give_time, for a renewal that was late already.  It stays late. */
 void standing_give_late_time(struct standing_work *work, wf_date from);
+/* Lets the late period run through that day, and leaves what was late as it is. */
+void standing_extend_late(struct standing_work *work, wf_date until);
+/* Before a new last day is set: the days given back are part of that day, and stay with the late period. */
+void standing_replace_given(struct standing_work *work);
 /* The same for someone who was inactive by mistake, and so owes one renewal for all that time. */
 void standing_give_time_back(struct standing_work *work, wf_date from);
 /* Gives that time back, and opens the renewal if its window has begun. */

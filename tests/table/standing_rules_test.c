@@ -135,6 +135,20 @@ START_TEST(only_hours_that_count_no_more_make_room)
 }
 END_TEST
 
+START_TEST(a_shorter_late_period_is_no_outage)
+{
+    struct standing_event tick = event_of(STANDING_ON_TICK, NULL);
+    script_play("2026-03-01 grant FS endorsed 2022-06-01; 2027-01-20 comes");
+    tick.meta.happened = standing_next_deadline(&policy, &state);
+    struct wf_association *own =
+        (struct wf_association *)wf_policy_association(policy.book, association);
+    for (int32_t i = 0; i < own->edition_count; i++)
+        own->editions[i].grace_until.day = 15;
+    ck_assert_int_eq(step(&tick, tick.meta.happened).step, WF_APPLIED);
+    ck_assert_int_eq(state.phase, STANDING_LAPSED);
+}
+END_TEST
+
 int main(void)
 {
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
@@ -150,6 +164,7 @@ int main(void)
     tcase_add_loop_test(tests, no_one_loses_what_they_earned, 0, tables[2].count);
     tcase_add_test(tests, no_hundredth_is_lost_or_doubled);
     tcase_add_test(tests, only_hours_that_count_no_more_make_room);
+    tcase_add_test(tests, a_shorter_late_period_is_no_outage);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */

@@ -1,0 +1,63 @@
+#!/usr/bin/python3
+"""All queues are paused over the last reminders and the due date, and later over the end of the late period.  The person
+stays endorsed, and the letter and the credential name the new days.  Renewal SPEC 3.2."""
+import base64
+import datetime
+import json
+import pathlib
+
+from association import Association
+from portals import fetch
+from system import System, wait_until
+
+
+def pause_until(association, day):
+    system, days = association.system, (day - association.today()).days
+    system.doors.ctl("queues", "pause", "--all", "--reason", "Moving")
+    system.redis("INCRBY", "wf:clock", str(days * 24 * 3600 * 1000))
+    wait_until("the new day", lambda: association.today() == day)
+    count = len(association.letters())
+    system.doors.ctl("queues", "resume", "--all")
+    wait_until("a letter", lambda: association.letters()[count:])
+    system.wait_quiet()
+    letter, = association.letters()[count:]
+    return letter
+
+
+def valid_through(association):
+    entry, = association.registry()
+    claims = json.loads(base64.urlsafe_b64decode(fetch(association.system.http + entry["credential"]).body.split(b".")[1] + b"=="))
+    return datetime.date.fromisoformat(claims["validUntil"][:10]) - datetime.timedelta(days=1)
+
+
+def main():
+    with System() as system:
+        association = Association(system, "SCIMHA", "portal")
+        due = datetime.date(association.today().year + 1, 12, 31)
+        association.advance_to(due.replace(month=3))
+        people = pathlib.Path(system.state, "people.csv")
+        people.write_text(f"Name,Email,Endorsement,Date endorsed,Renewed through\nMara Example,mara@home.example,IFS,2020-03-04,{due}\n")
+        system.doors.ctl("import", "endorsed", str(people), "--association", "SCIMHA")
+        system.doors.ctl("import", "release", system.doors.ctl("import", "list")[0]["import"])
+
+        def after(days):
+            return due + datetime.timedelta(days=days)
+
+        def is_named(day, letter):
+            return letter.template == "renewal-reminder" and f"{day:%B} {day.day}, {day.year}" in letter.subject
+
+        association.advance_to(after(-35))
+        letter = pause_until(association, after(10))
+        assert is_named(after(40), letter), f"30 days were left at the missed reminder: {letter}"
+        assert valid_through(association) == after(40)
+        association.advance_to(after(45))
+        assert valid_through(association) == after(40 + 31), "the late period is as long as ever"
+        letter = pause_until(association, after(80))
+        assert is_named(after(87), letter) and "$50" in letter.text, f"a week, and still late: {letter}"
+        assert valid_through(association) == after(87)
+        association.advance_to(after(88))
+        wait_until("the lapse", lambda: not association.registry())
+
+
+if __name__ == "__main__":
+    main()
