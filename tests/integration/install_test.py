@@ -30,8 +30,7 @@ class Installed:
         subprocess.run(["cmake", "--install", BUILD, "--prefix", self.prefix], stdout=subprocess.DEVNULL, check=True)
         self.home.mkdir()
         shutil.chown(self.home, NOBODY.get("user", os.geteuid()))
-        self.environment = {"PATH": f"{self.prefix}/bin:/usr/bin:/bin", "SYSTEMD_UNIT_PATH": f"{self.units}:",
-                            "PLANTED_BOARD": os.environ.get("PLANTED_BOARD", "")}  # for tests/fault/plant
+        self.environment = {"PATH": f"{self.prefix}/bin:/usr/bin:/bin", "SYSTEMD_UNIT_PATH": f"{self.units}:"}
         self.programs = re.findall(r"^[a-z]+", (self.share / "programs").read_text(), re.M)
 
     def start(self, script, **options):

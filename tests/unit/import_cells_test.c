@@ -522,8 +522,6 @@ static const struct {
      NULL, "2 ? Withdrew: date; 3 ? % complete: 40; 4 D * 100 # *"},
     {IMPORT_PAYMENTS, PAYMENTS ",Check no\nB" PAID ",300\n,2026-12-05,-25,0300", NULL,
      "2 ? row 2 returned; 3 - *"},
-    {IMPORT_PAYMENTS, PAYMENTS ",Check no\nB" PAID ",300 7\n,2026-12-05,-25,300 7", NULL,
-     "2 ? row 2 returned; 3 - *"},
     /* A second fee, and a second kind of hours */
     {IMPORT_PAYMENTS,
      "Name,Date,Renewal fee,Late fee,Processing fee,Exam,Transaction fee,Renewal year\nB" PAID

@@ -236,6 +236,12 @@ START_TEST(a_worker_wakes_in_time_to_say_that_no_answer_came)
 {
     enum wf_reply reply = WF_REPLY_OK;
     struct wf_error error = {0};
+    bus_ops.wait = note_sleep;
+    for (int turn = 0; turn < 100 && slept <= 3; turn++) { /* until nothing else is due */
+        toy_world_turn(&world, 1);
+        ck_assert_int_eq(wf_worker_turn(intake->worker, WF_MINUTE, &error), 0);
+    }
+    ck_assert_int_gt(slept, 3);
     wf_worker_ask(intake->worker, &(struct wf_ask){.message = WF_MESSAGE_STATUS,
                                                    .to = "renewal",
                                                    .actor = "",
@@ -244,7 +250,6 @@ START_TEST(a_worker_wakes_in_time_to_say_that_no_answer_came)
                                                    .timeout = 3,
                                                    .done = take_reply,
                                                    .context = &reply});
-    bus_ops.wait = note_sleep;
     ck_assert_int_eq(wf_worker_turn(intake->worker, WF_MINUTE, &error), 0);
     ck_assert_int_le(slept, 3);
     pass(20);

@@ -8,6 +8,7 @@ cd "$1"
 ip link set lo up
 mount -t tmpfs tmpfs /tmp
 mount -t tmpfs tmpfs /var/tmp
+[ -z "${PLANTED_BOARD:-}" ] || ln -s "$PLANTED_BOARD" /tmp/planted.board
 mkdir -p "$1"
 mount --no-canonicalize --bind . "$1"
 mount -o remount,bind,ro /

@@ -1,8 +1,7 @@
-/* The switches of planted faults.  All processes of a test share them in the file that PLANTED_BOARD names, so what
- * was reached is known even after a kill -9.  Its first word is a counter.  Each fault then has two: whether it is on,
+/* The switches of planted faults.  All processes of a test share them in one file, so what was reached is known
+ * even after a kill -9.  isolate.sh links it into the test's own /tmp, because some programs get no environment.  Its first word is a counter.  Each fault then has two: whether it is on,
  * and as which it was reached. */
 #include <fcntl.h>
-#include <stdlib.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -15,8 +14,7 @@ static unsigned *planted_board;
 
 __attribute__((constructor)) static void planted_open(void)
 {
-    const char *path = getenv("PLANTED_BOARD");
-    int file = path ? open(path, O_RDWR) : -1;
+    int file = open("/tmp/planted.board", O_RDWR);
     if (file < 0)
         return;
     void *board =
