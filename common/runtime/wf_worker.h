@@ -88,12 +88,11 @@ bool wf_worker_submit(struct wf_worker *worker, const struct wf_act *act);
 /* The request side, for the gateway: asks the owner.  Texts and payload are copied. */
 struct wf_ask {
     enum wf_message message;
-    const char *to;     /* an aggregate's address, or a service's name and `partition` */
-    unsigned partition; /* used when `to` is a service's name */
-    const char *actor;  /* "portal/MA", or "" */
-    const char *key;    /* idempotency key of an act; "" for a question */
-    const char *
-        after_key; /* of an unanswered event for the same aggregate, which this must follow; or NULL */
+    const char *to;          /* an aggregate's address, or a service's name and `partition` */
+    unsigned partition;      /* used when `to` is a service's name */
+    const char *actor;       /* "portal/MA", or "" */
+    const char *key;         /* idempotency key of an act; "" for a question */
+    const char *after_key;   /* of the unanswered event that this must follow, or NULL */
     const char *traceparent; /* or "" */
     wf_time happened;        /* as the sender says; 0 if unknown */
     struct wf_bytes payload; /* packed */

@@ -286,9 +286,8 @@ struct standing_cycle {
     wf_date member_from;    /* a membership that it lacked began only on this day; 0: not known */
     int32_t reminders;      /* sent or skipped */
     int32_t given;          /* days added to its deadlines for delayed letters; SPEC 3.1 */
-    int32_t
-        late_given; /* those that more time has replaced; they still move the end of the late period */
-    struct {        /* what the last extension replaced */
+    int32_t late_given;     /* those that more time replaced, which still move the late period */
+    struct {                /* what the last extension replaced */
         bool is_possible, extended_late;
         wf_date extended_until;
         int32_t given;
@@ -384,8 +383,7 @@ struct standing {
     } result;
     struct standing_late late[STANDING_END_COUNT];
     bool gives_all_days; /* false: lost days end before the next due date, as in earlier releases */
-    bool
-        is_behind; /* an event has put the next deadline in the past, so it is not late by an outage */
+    bool is_behind;      /* an event, not an outage, has put the next deadline in the past */
     struct standing_aside aside;
     struct standing_before_grant before_grant;
     struct standing_before_return before_return;

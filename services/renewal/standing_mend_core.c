@@ -736,10 +736,9 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
     struct standing_cycle *cycle = &after->cycle;
     if (cycle->due == 0 || !cycle->undo.is_possible)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_UNKNOWN);
-    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE) && work->event->gives_back)
-        after->withdrawn_until = cycle->extended_until + cycle->given;
-    else if (work->event->gives_back)
-        after->withdrawn_until = cycle->extended_until;
+    bool is_of_old = wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE);
+    if (work->event->gives_back)
+        after->withdrawn_until = cycle->extended_until + (is_of_old ? 0 : cycle->given);
     cycle->extended_until = cycle->undo.extended_until;
     cycle->extended_late = cycle->undo.extended_late;
     cycle->given += cycle->undo.given;

@@ -36,9 +36,8 @@ struct wf_entity {
     size_t lane_count, lane_capacity;
 
     /* For wf_order.c.  They stay when the state is loaded again. */
-    char
-        last_key[WF_ID_MAX + 1]; /* of the last portal's event that was decided; "" after a break */
-    unsigned breaks;             /* how often such an event was then answered BUSY */
+    char last_key[WF_ID_MAX + 1]; /* of the last portal's event; "" after a break */
+    unsigned breaks;              /* how often such an event was then answered BUSY */
 
     size_t cost;
     struct wf_entity *newer, *older;
