@@ -122,11 +122,13 @@ class Traffic:
         """The sharpest moment of a mail: it has been received, and its sender dies before it knows."""
         for turn in range(rounds):
             unlucky = cast.Application(8900 + turn, (ASSOCIATION, PORTAL, REGION), "plain")
+            self.relay.put("silent", "")  # On a busy machine, the kill can come later than the relay's usual pause.
             before = sum(self.relay.received().values())
             sender = threading.Thread(target=self.send_all, args=(unlucky.opening(),))
             sender.start()
             kit.wait_until("a mail", lambda: sum(self.relay.received().values()) > before, self.patience, 0.01)
             self.system.kill("courier.0")
+            os.remove(os.path.join(self.relay.folder, "silent"))
             sender.join()
 
     def send_all(self, events):

@@ -9,7 +9,7 @@ for each recipient that was named, accepted or not.  FOLDER/maildir, if it is th
   drop...    accepts the message, then closes the connection without an answer
   full...    554 5.6.0 after DATA       slow...    never answers RCPT
   once...    as drop, the first time    slowonce... as slow, the first time
-  silent...  accepts the message and never says so
+  silent...  accepts the message and never says so; so is every message treated while FOLDER/silent is there
   blocked... 550 5.7.1 at RCPT
 A sender at closed.example is refused at MAIL (550 5.7.1); one at worn.example may send one letter on each connection.
 
@@ -87,7 +87,8 @@ class Handler:
         to = envelope.rcpt_tos[0]
         if to.startswith("drop") or (to.startswith("once") and self.is_first(to)):
             server.transport.abort()
-        await asyncio.sleep(600 if to.startswith("silent") else self.pause)
+        is_silent = to.startswith("silent") or os.path.exists(os.path.join(self.folder, "silent"))
+        await asyncio.sleep(600 if is_silent else self.pause)
         return "250 2.0.0 taken"
 
 
