@@ -239,7 +239,6 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     sum->paid_until = later(sum->paid_until, one->paid_until);
     sum->reminders = later(sum->reminders, one->reminders);
     sum->given = later(sum->given, one->given);
-    sum->late_given = later(sum->late_given, one->late_given);
 }
 
 enum { CYCLES = 4 };
@@ -260,6 +259,38 @@ static void gather(const struct standing_cycle *const all[static CYCLES], wf_dat
     }
 }
 
+static wf_date held_until(const struct standing_cycle *cycle)
+{
+    return later(cycle->due, cycle->extended_until) + cycle->given;
+}
+
+/* Each deadline is the later of the two.  The days that one record was given are not added to the other's more time. */
+static void keep_later_days(const struct standing_cycle *const all[static CYCLES],
+                            struct standing_cycle *sum)
+{
+    const struct standing_cycle *longest = NULL;
+    wf_date on_time = 0;
+    int32_t late_days = 0;
+    for (int i = 0; i < CYCLES && sum->due != 0; i++) {
+        const struct standing_cycle *one = all[i];
+        if (one->due != sum->due)
+            continue;
+        wf_date chosen = one->extended_late ? one->on_time_until : one->extended_until;
+        on_time = later(on_time, later(one->due, chosen) + one->given);
+        late_days = later(late_days, one->given + one->late_given);
+        if (longest == NULL || held_until(one) > held_until(longest))
+            longest = one;
+    }
+    if (longest == NULL || late_days == 0)
+        return;
+    sum->extended_until = longest->extended_until;
+    sum->extended_late = longest->extended_late;
+    sum->on_time_until = longest->extended_late ? on_time - longest->given : 0;
+    sum->undo = longest->undo;
+    sum->given = longest->given;
+    sum->late_given = late_days - longest->given;
+}
+
 static void take_cycles(struct standing_work *work, const struct standing *theirs)
 {
     struct standing *after = work->after;
@@ -274,9 +305,14 @@ static void take_cycles(struct standing_work *work, const struct standing *their
     gather(all, due, &after->cycle);
     if (last_due != 0)
         gather(all, last_due, &after->last);
+    bool has_longer = theirs->cycle.extended_until > own->cycle.extended_until;
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE)) {
+        keep_later_days(all, &after->cycle);
+        keep_later_days(all, &after->last);
+        has_longer = held_until(&theirs->cycle) > held_until(&own->cycle);
+    }
     if (due != 0 && due == theirs->cycle.due &&
-        (due != own->cycle.due || after->phase == STANDING_CURRENT ||
-         theirs->cycle.extended_until > own->cycle.extended_until)) {
+        (due != own->cycle.due || after->phase == STANDING_CURRENT || has_longer)) {
         after->phase = theirs->phase;
         after->phase_since = theirs->phase_since;
     }

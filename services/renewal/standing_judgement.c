@@ -97,8 +97,9 @@ struct judging {
     const struct standing_case *at;
     int32_t place;
     bool gives_rsc;
-    bool needs_no_form; /* never for the journal, whose judgements must replay the same */
-    bool is_of_old;     /* those of earlier releases asked for nothing once the fee was paid */
+    bool needs_no_form;   /* never for the journal, whose judgements must replay the same */
+    bool is_of_old;       /* those of earlier releases asked for nothing once the fee was paid */
+    int64_t last_payment; /* minor units, if a payment completed the renewal */
     const char *submitted_by; /* the ID of the event that is the form, or NULL */
     const char *renewed_by;   /* the ID of the event that completed the renewal, or NULL */
 };
@@ -190,6 +191,9 @@ static void judge(const struct judging *judging)
     unsigned missing = standing_missing(at->policy, at->standing, judging->place, at->today, &fee);
     add_form(judging);
     add_hours(judging);
+    /* A payment that is dated in time completes the renewal without the late fee, though that was missing until now. */
+    if (judging->last_payment > 0 && judging->last_payment < fee)
+        fee = judging->last_payment;
     int64_t settled =
         judging->is_of_old ? 0 : standing_fee_settled(at->policy, at->standing, judging->place);
     add_need(judging, STANDING_NEED_FEE, fee > 0 ? paid + fee : settled, paid, NULL);
@@ -327,6 +331,8 @@ static void add_grounds(const struct deciding *deciding, int32_t place, bool is_
                               .gives_rsc = standing_gives_rsc(&with_form, NULL),
                               .is_of_old = wf_event_predates(&event->meta, WF_REVISION_OWN_OUTAGE),
                               .renewed_by = is_renewed ? event->meta.message_id : NULL};
+    if (is_renewed && !judging.is_of_old && event->kind == STANDING_ON_FEE)
+        judging.last_payment = event->amount_minor;
     if (event->kind == STANDING_ON_SUBMITTED) {
         standing_date_form(&with_form.designations[place].term, event);
         at.standing = &with_form;

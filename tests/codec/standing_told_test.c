@@ -4,6 +4,7 @@
 #include "case_table.h"
 #include "plan_recorder.h"
 #include "standing_history.h"
+#include "standing_judgement.h"
 #include "standing_log.h"
 #include "standing_registry.h"
 #include "standing_script.h"
@@ -147,6 +148,31 @@ START_TEST(spec_4_a_refusal_lists_what_was_judged_and_fits)
     ck_assert_str_eq(json_string_value(json_object_get(json_array_get(rows, 0), "why")),
                      "provider");
     json_decref(rows);
+}
+END_TEST
+
+/* The late fee was missing until the payment turned out to be in time. */
+START_TEST(spec_4_2_a_judgement_names_no_more_money_than_came)
+{
+    script_play("2026-03-01 grant FA endorsed 2022-06-01; 2026-11-01 member 2030-06-30; "
+                "2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 ethics; "
+                "2026-11-01 attest; 2026-11-01 submit FA; 2027-01-10 comes");
+    const struct standing before = state;
+    struct standing_event payment = event_of(STANDING_ON_FEE, "2026-12-20");
+    ck_assert_int_eq(step(&payment, noon("2027-01-10")).step, WF_APPLIED);
+    Endorse__V1__Judgement *judgement =
+        standing_judge_event(&policy, &before, &payment, &state, noon("2027-01-10"));
+    ck_assert_str_eq(judgement->result, "renewed");
+    int64_t needed = 0, have = 0;
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        if (strcmp(judgement->rules[i]->requirement, "renewal-fee") == 0) {
+            needed = judgement->rules[i]->needed;
+            have = judgement->rules[i]->have;
+        }
+    }
+    ck_assert_int_eq(needed, payment.amount_minor);
+    ck_assert_int_eq(have, payment.amount_minor);
+    wf_judgement_free(judgement);
 }
 END_TEST
 
@@ -484,6 +510,7 @@ int main(void)
     tcase_add_test(cases, spec_2_1_no_state_is_left_out);
     tcase_add_loop_test(cases, spec_1_everything_is_stored, 0, waits.count);
     tcase_add_test(cases, spec_4_a_refusal_lists_what_was_judged_and_fits);
+    tcase_add_test(cases, spec_4_2_a_judgement_names_no_more_money_than_came);
     tcase_add_test(cases, spec_4_operations_see_each_requirement);
     tcase_add_test(cases, spec_4_an_unmet_requirement_says_what_is_missing);
     tcase_add_test(cases, spec_4_every_reason_fits);

@@ -172,6 +172,23 @@ START_TEST(reminders_follow_the_deadline_that_goes_on)
 }
 END_TEST
 
+/* One has 25 days of more time.  The other got 12 days back, which also moved its late period to February 12. */
+START_TEST(more_time_and_lost_days_are_not_added_up)
+{
+    struct standing both[] = {live(FA "; 2026-12-28 extend 2027-01-25", "2027-01-05"),
+                              live(FA "; 2026-12-28 stops; 2027-01-05 starts", "2027-01-05")};
+    (void)join(&both[_i], &both[1 - _i], "2027-01-05", false);
+    ticks_until("2027-01-25");
+    ck_assert_int_eq(state.phase, STANDING_OPEN);
+    ticks_until("2027-01-26");
+    ck_assert_int_eq(state.phase, STANDING_GRACE);
+    ticks_until("2027-02-12");
+    ck_assert_int_eq(state.phase, STANDING_GRACE);
+    ticks_until("2027-02-13");
+    ck_assert_int_eq(state.phase, STANDING_LAPSED);
+}
+END_TEST
+
 START_TEST(a_letter_about_missing_items_outlasts_a_join)
 {
     struct standing stays = live(VA FA, "2026-11-02"), ends = stays;
@@ -289,6 +306,7 @@ int main(void)
     tcase_add_loop_test(tests, any_two_states_can_be_joined, 0,
                         STANDING_STATE_COUNT * STANDING_STATE_COUNT);
     tcase_add_loop_test(tests, reminders_follow_the_deadline_that_goes_on, 0, 2);
+    tcase_add_loop_test(tests, more_time_and_lost_days_are_not_added_up, 0, 2);
     tcase_add_test(tests, a_letter_about_missing_items_outlasts_a_join);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     tcase_add_test(tests, a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back);
