@@ -307,6 +307,7 @@ def an_account_is_erased(house, robin):
 
 def main():
     with told_house("own_case") as house:
+        house.told.mask(r"^(?!2035)\d{4}-\d\d-\d\d(?=,)", "<day>")  # of what was recorded before the clock reached the story
         case, others = house.submitted("Cora Ownfile", against=True), house.submitted("Wren Instance", against=True)
         cora, person, val, ola = house.play(a_sole_coordinator_hands_over, house, case, others)
         house.play(no_one_settles_it_alone, house, cora, val, ola)
