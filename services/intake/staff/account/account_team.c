@@ -57,6 +57,8 @@ static int take(void *context, const struct wf_load *loads, size_t count, struct
         struct account_member *member = g_new0(struct account_member, 1);
         (void)g_strlcpy(member->card.id, loads[i].id, sizeof member->card.id);
         bool is_whole = account_read(&loads[i].fields, &member->state, NULL) == 0;
+        if (!is_whole)
+            wf_mirror_doubt(intake->accounts->mirror, loads[i].id);
         result = is_whole ? open_texts(intake, member, error) : 0;
         if (is_whole && result == 0)
             (void)g_hash_table_replace(intake->accounts->members, member->card.id, member);
