@@ -133,6 +133,8 @@ void wf_worker_report(struct wf_worker *worker);
 void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, const char *detail);
 bool wf_worker_is_busy(const struct wf_worker *worker); /* the doors answer BUSY */
 wf_time wf_worker_now(const struct wf_worker *worker);  /* business time of this turn */
+/* In a sandbox, a program at rest takes no work by an offset that it read this long ago.  SPEC 10. */
+enum { WF_OFFSET_FRESH_MS = 10 };
 /* One more of a counter of wf_metrics.def: in the heartbeat row, and so on /metrics. */
 void wf_worker_count(struct wf_worker *worker, enum wf_metric metric);
 struct wf_store *wf_worker_store(struct wf_worker *worker); /* for reading only */

@@ -98,7 +98,7 @@ static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     if (wf_store_set_clock_offset(worker->store, set->offset_ms, error))
         return -1;
     wf_log(WF_LOG_CLOCK, "actor=%s offset_ms=%lld", ask->actor, (long long)set->offset_ms);
-    worker->next_offset = 0;
+    worker->offset = set->offset_ms;
     return 0;
 }
 

@@ -1,6 +1,7 @@
 #include "wf_advance.h"
 
 #include "wf_member.h"
+#include "wf_worker.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +20,12 @@ void wf_quiet_add(struct wf_quiet *quiet, const json_t *row)
 bool wf_quiet_holds(const struct wf_quiet *quiet, wf_time offset, wf_time wall)
 {
     return quiet->is_quiet && quiet->offset == offset && quiet->next_due > wall + offset;
+}
+
+/* Asking often would slow down programs that have much to do. */
+wf_time wf_quiet_pause(wf_time waited)
+{
+    return WF_OFFSET_FRESH_MS + waited / 100;
 }
 
 /* Programs pick up the new time one by one.  All must reach a deadline before any passes it, or an

@@ -22,6 +22,8 @@ enum { WF_QUIET_ROUNDS = 2 };
 void wf_quiet_add(struct wf_quiet *quiet, const json_t *row);
 /* True if all programs use `offset` and are idle. */
 bool wf_quiet_holds(const struct wf_quiet *quiet, wf_time offset, wf_time wall);
+/* The pause before the next look, `waited` after the clock was set. */
+wf_time wf_quiet_pause(wf_time waited);
 /* The distance from `now` to the next stop on the way to `target`. */
 wf_time wf_advance_step(const struct wf_quiet *quiet, wf_time now, wf_time target);
 /* Parses "30d", "12h", or "45m"; 0 for anything else. */

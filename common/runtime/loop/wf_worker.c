@@ -190,17 +190,21 @@ static wf_time wait_time(const struct wf_worker *worker, wf_time patience)
         wake = sooner(wake, wf_flight_wake(worker));
         wake = sooner(wake, wf_outbox_wake(&worker->outbox, worker->monotonic));
         wake = sooner(wake, sooner(wf_resume_wake(worker), worker->next_beat));
-        wake = worker->is_sandbox ? sooner(wake, worker->next_offset) : wake;
+        wake = worker->is_sandbox ? sooner(wake, worker->offset_read_at + offset_every) : wake;
     }
     wf_time wait = wake <= worker->monotonic ? 0 : wake - worker->monotonic;
     return sooner(sooner(wait, patience), longest_wait);
 }
 
+/* Whoever moves a sandbox's clock waits for every program, so one that is woken looks at once.  With commits in flight it
+ * looks less often, because a reading would wait for them. */
 static int read_offset(struct wf_worker *worker, struct wf_error *error)
 {
-    if (!worker->is_sandbox || worker->monotonic < worker->next_offset)
+    wf_time good_for = worker->flight_count ? offset_every : WF_OFFSET_FRESH_MS;
+    if (!worker->is_sandbox || worker->is_store_lost ||
+        worker->monotonic < worker->offset_read_at + good_for)
         return 0;
-    worker->next_offset = worker->monotonic + offset_every;
+    worker->offset_read_at = worker->monotonic;
     if (wf_store_clock_offset(worker->store, &worker->offset, error))
         return -1;
     wf_hold_read(worker);
@@ -229,9 +233,8 @@ static int work_with_store(struct wf_worker *worker, struct wf_error *error)
     wf_settle_acks(worker);
     wf_outbox_relay(&worker->outbox, worker->monotonic);
     wf_questions_run(worker);
-    if (wf_resume_sweep(worker, error) || read_offset(worker, error) ||
-        wf_hold_turn(worker, error) || wf_watch_turn(worker, error) ||
-        wf_flow_turn(worker, error) || wf_mend_turn(worker, error))
+    if (wf_resume_sweep(worker, error) || wf_hold_turn(worker, error) ||
+        wf_watch_turn(worker, error) || wf_flow_turn(worker, error) || wf_mend_turn(worker, error))
         return -1;
     return wf_beat_turn(worker, error);
 }
@@ -258,7 +261,7 @@ int wf_worker_turn(struct wf_worker *worker, wf_time patience, struct wf_error *
     wf_hold_read(worker);
     if (wf_resume_try(worker, error))
         return -1;
-    if (land(worker, &lost))
+    if (land(worker, &lost) || read_offset(worker, &lost))
         wf_resume_lost(worker, &lost);
     wf_pool_clear(&worker->pool);
     wf_arena_clear(&worker->frames);

@@ -100,7 +100,7 @@ struct wf_worker {
     uint8_t fingerprint_key[32];
 
     /* time */
-    wf_time monotonic, business, offset, next_offset;
+    wf_time monotonic, business, offset, offset_read_at;
     bool is_sandbox;
     bool is_held;            /* the machine's clock jumped: no deadline fires (SPEC 10) */
     struct wf_moment anchor; /* when it was last believed */

@@ -48,13 +48,14 @@ static int look_at_running(struct ctl *ctl, struct wf_quiet *quiet, struct wf_er
 static int settle(struct ctl *ctl, wf_time offset, struct wf_quiet *quiet, struct wf_error *error)
 {
     int calm = 0;
-    for (int waited = 0; waited < QUIET_MS_MAX; waited += QUIET_POLL_MS) {
+    for (wf_time began = ctl_monotonic_ms(), waited = 0; waited < QUIET_MS_MAX;
+         waited = ctl_monotonic_ms() - began) {
+        (void)poll(NULL, 0, (int)wf_quiet_pause(waited));
         if (look(ctl, quiet, error) < 0)
             return -1;
         calm = wf_quiet_holds(quiet, offset, ctl_wall_clock()) ? calm + 1 : 0;
         if (calm == WF_QUIET_ROUNDS)
             return 0;
-        (void)poll(NULL, 0, QUIET_POLL_MS);
     }
     return wf_fail(error, WF_AGAIN,
                    "The programs are still busy after a minute, so the clock stopped at %s. "

@@ -10,7 +10,7 @@
 
 #include "developer_texts.def"
 
-enum { POLL_MS = 25, WATCH_MS = 10, MOVE_COST = 25 };
+enum { WATCH_MS = 10, MOVE_COST = 25 };
 #define STUCK_AFTER WF_MINUTE
 
 /* The programs that have deadlines.  The gateway is never idle while it asks them. */
@@ -122,7 +122,7 @@ static void go_on(struct page *page)
         set_clock(page, move);
     if (move->is_moving && !page_is_waiting(page)) {
         page_forget(page);
-        page_pause(page, POLL_MS);
+        page_pause(page, wf_quiet_pause(page->gateway->monotonic - move->stopped_at));
     }
 }
 
