@@ -70,10 +70,11 @@ typedef void wf_act_done_f(void *context, const struct wf_outcome *outcome);
 struct wf_act {
     enum wf_message message;
     struct wf_address to;
-    const char *actor; /* "portal/MA", "operator/ann"; part of the idempotency key */
-    const char *key;   /* idempotency key; empty: none (our own, e.g. the result of a job).  The
-                          same key with another content (HMAC over type, address and canonical
-                          packing) is a CONFLICT */
+    const char *actor;     /* "portal/MA", "operator/ann"; part of the idempotency key */
+    const char *key;       /* idempotency key; empty: none (our own, e.g. the result of a job).  The
+                              same key with another content (HMAC over type, address and canonical
+                              packing) is a CONFLICT */
+    const char *after_key; /* of the unanswered event that this must follow, or NULL */
     const char *message_id; /* what the journal and the outcomes call it */
     wf_time happened;
     struct wf_bytes payload; /* packed; copied.  Unpacked, validated and packed canonically here */

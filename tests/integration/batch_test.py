@@ -101,7 +101,13 @@ def check_damaged(system, portal):
     assert words(results) == ["busy", "busy"] + ["accepted"] * 60, results
     assert results[0]["reason"] == "damaged" and "operator" in results[0]["detail"], results[0]
     assert wait_until("the operator is told", lambda: system.doors.ctl("dead", "list", may_fail=True))
-    system.doors.ctl("dead", "repair", "--all")
+    # The same holds for a file that goes through the other door.
+    lines = [event | {"id": f"line-{number}"} for number, event in enumerate([events[0], *[events[1]] * 20, events[2]])]
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        publishing = pool.submit(system.doors.publish, "batches", lines)
+        wait_until("the last line", lambda: portal.get("/v1/events/line-21?subject=application/batch").status == 200)
+        system.doors.ctl("dead", "repair", "--all")
+    assert [receipt["id"] for receipt in publishing.result()] == [line["id"] for line in (lines[-1], *lines[:-1])], publishing.result()
     system.wait_quiet()
     assert words(send(portal, events)) == ["accepted"] * 2 + ["duplicate"] * 60
 

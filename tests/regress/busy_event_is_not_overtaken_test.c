@@ -151,6 +151,16 @@ START_TEST(none_passes_one_that_was_lost)
 }
 END_TEST
 
+START_TEST(none_passes_behind_a_repetition_that_was_turned_back)
+{
+    pay("a", "", 100);
+    answers_are("a taken", 1);
+    pay("a", "b", 100);
+    pay("c", "a", 100);
+    answers_are("a early, c early", 1);
+}
+END_TEST
+
 START_TEST(a_repetition_is_answered_after_its_original)
 {
     pay("a", "", 100);
@@ -171,6 +181,7 @@ int main(void)
     tcase_add_test(tests, none_passes_one_that_must_come_again);
     tcase_add_test(tests, none_passes_one_that_met_a_full_store);
     tcase_add_test(tests, none_passes_one_that_was_lost);
+    tcase_add_test(tests, none_passes_behind_a_repetition_that_was_turned_back);
     tcase_add_test(tests, a_repetition_is_answered_after_its_original);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

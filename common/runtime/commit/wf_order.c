@@ -24,6 +24,9 @@ bool wf_order_admits(struct wf_worker *worker, struct wf_work *work)
             wf_work_end(worker, work, WF_END_BUSY, WF_REASON_EARLY,
                         "an earlier event has not been taken");
         work->has_waited = true;
+        /* Whatever names this one must not get in behind an earlier sending of it. */
+        if (strcmp(work->key, work->entity->last_key) == 0)
+            work->entity->last_key[0] = '\0';
         return false;
     }
     if (!work->has_place) {

@@ -88,7 +88,7 @@ static void take_act(struct wf_worker *worker, struct wf_act_slot *slot)
     work->self = slot->act.to;
     work->actor = slot->act.actor;
     work->key = slot->act.key;
-    work->after_key = slot->after_key;
+    work->after_key = slot->act.after_key;
     work->type = wf_message_row(slot->act.message)->type;
     work->message_id = slot->act.message_id;
     work->happened = slot->act.happened;

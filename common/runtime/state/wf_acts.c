@@ -22,14 +22,17 @@ static struct wf_act_slot *enqueue(struct wf_worker *worker, const struct wf_act
 {
     const char *actor = act->actor ? act->actor : "";
     const char *key = act->key ? act->key : "";
+    const char *after_key = act->after_key ? act->after_key : "";
     const char *message_id = act->message_id ? act->message_id : "";
-    struct wf_act_slot *slot = malloc(sizeof *slot + strlen(actor) + strlen(key) +
-                                      strlen(message_id) + 3 + act->payload.length);
+    struct wf_act_slot *slot =
+        malloc(sizeof *slot + strlen(actor) + strlen(key) + strlen(after_key) + strlen(message_id) +
+               4 + act->payload.length);
     WF_ASSERT(slot);
     *slot = (struct wf_act_slot){.act = *act};
     char *at = (char *)(slot + 1);
     at = copy_text(at, actor, &slot->act.actor);
     at = copy_text(at, key, &slot->act.key);
+    at = copy_text(at, after_key, &slot->act.after_key);
     at = copy_text(at, message_id, &slot->act.message_id);
     if (act->payload.length)
         memcpy(at, act->payload.data, act->payload.length);
@@ -171,6 +174,7 @@ bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work)
                          .to = work->self,
                          .actor = work->actor,
                          .key = work->key,
+                         .after_key = work->after_key,
                          .message_id = work->message_id,
                          .happened = work->happened,
                          .payload = work->payload};
@@ -179,7 +183,6 @@ bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work)
     slot->peer = work->peer;
     slot->tag = work->tag;
     memcpy(slot->traceparent, work->traceparent, strlen(work->traceparent));
-    (void)g_strlcpy(slot->after_key, work->after_key, sizeof slot->after_key);
     enter(worker, slot, address, before);
     return true;
 }

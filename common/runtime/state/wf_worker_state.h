@@ -46,7 +46,6 @@ struct wf_act_slot {
     struct wf_peer peer;
     uint64_t tag;
     char traceparent[65];
-    char after_key[WF_ID_MAX + 1];
 };
 
 /* Acknowledgements and replies of a turn, by peer. */

@@ -1,13 +1,15 @@
 /* endorsectl publish and outcomes: a reference client for the ZeroMQ door.
  *
  * It keeps as many events in flight as the door allows.  It resends a BUSY event after the given delay, and
- * an unanswered one after five seconds.  The ID stays the same, so nothing is applied twice. */
+ * an unanswered one after five seconds.  The ID stays the same, so nothing is applied twice.  The events about
+ * one subject keep their order (proto/SPEC.md 4.9). */
 #include "ctl_installation.h"
 
 #include "wf_cloudevent.h"
 #include "wf_table.h"
 #include "zmq_portal.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +21,7 @@ struct flight {
     uint64_t request; /* 0: free */
     wf_time again;    /* monotonic ms when it is to be sent again */
     int tries;
+    const struct flight *before; /* the nearest earlier one about its subject, or NULL */
     char *id, *subject, *traceparent;
     enum wf_message type;
     wf_time time;
@@ -35,6 +38,7 @@ struct publisher {
     uint64_t next;
     unsigned lines, counts[8];
     json_t *receipts;
+    GHashTable *stuck; /* the subjects of events that stayed busy */
 };
 
 static const char *status_word(int status)
@@ -61,6 +65,10 @@ static void note(struct publisher *publisher, const char *id, int status, const 
 
 static void land(struct publisher *publisher, struct flight *flight)
 {
+    for (unsigned i = 0; i < WINDOW_MAX; i++) {
+        if (publisher->flights[i].before == flight)
+            publisher->flights[i].before = flight->before;
+    }
     free(flight->id);
     free(flight->subject);
     free(flight->traceparent);
@@ -74,7 +82,16 @@ static void send_flight(struct publisher *publisher, struct flight *flight)
     Endorse__V1__Publish publish = ENDORSE__V1__PUBLISH__INIT;
     Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
     struct wf_error error;
+    if (g_hash_table_contains(publisher->stuck, flight->subject)) {
+        note(publisher, flight->id, ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY, "",
+             "An earlier event about its subject stayed busy. Publish the same file again later.",
+             "");
+        land(publisher, flight);
+        return;
+    }
     publish.id = flight->id;
+    if (flight->before)
+        publish.after_id = flight->before->id;
     publish.type = (char *)(uintptr_t)wf_message_row(flight->type)->type;
     publish.subject = flight->subject;
     publish.traceparent = flight->traceparent;
@@ -101,6 +118,8 @@ static void take_receipt(struct publisher *publisher, uint64_t request,
                 ctl_monotonic_ms() + (receipt->retry_after_ms ? receipt->retry_after_ms : 200);
             return;
         }
+        if (busy)
+            (void)g_hash_table_add(publisher->stuck, g_strdup(flight->subject));
         note(publisher, flight->id, (int)receipt->status, receipt->field, receipt->text,
              receipt->receipt);
         land(publisher, flight);
@@ -129,7 +148,7 @@ static int resend(struct publisher *publisher, struct wf_error *error)
     wf_time now = ctl_monotonic_ms();
     for (unsigned i = 0; i < WINDOW_MAX; i++) {
         struct flight *flight = &publisher->flights[i];
-        if (!flight->request || flight->again > now)
+        if (!flight->request || flight->before || flight->again > now)
             continue;
         if (flight->tries >= TRIES_MAX)
             return wf_fail(error, WF_AGAIN,
@@ -150,6 +169,18 @@ static struct flight *free_flight(struct publisher *publisher)
     return NULL;
 }
 
+static const struct flight *latest_about(const struct publisher *publisher, const char *subject)
+{
+    const struct flight *latest = NULL;
+    for (unsigned i = 0; i < WINDOW_MAX; i++) {
+        const struct flight *flight = &publisher->flights[i];
+        if (flight->request > (latest ? latest->request : 0) &&
+            strcmp(flight->subject, subject) == 0)
+            latest = flight;
+    }
+    return latest;
+}
+
 static void take_line(struct publisher *publisher, const char *line, size_t length)
 {
     struct wf_cloudevent event;
@@ -167,6 +198,7 @@ static void take_line(struct publisher *publisher, const char *line, size_t leng
     } else {
         struct flight *flight = free_flight(publisher);
         *flight = (struct flight){.request = ++publisher->next,
+                                  .before = latest_about(publisher, event.subject),
                                   .id = strdup(event.id),
                                   .subject = strdup(event.subject),
                                   .traceparent = strdup(event.traceparent),
@@ -262,7 +294,10 @@ int ctl_publish(struct ctl *ctl)
         (void)fprintf(stderr, "endorsectl: Cannot read %s.\n", ctl->words[0]);
         return CTL_USAGE;
     }
-    publisher = (struct publisher){.ctl = ctl, .receipts = json_array()};
+    publisher =
+        (struct publisher){.ctl = ctl,
+                           .receipts = json_array(),
+                           .stuck = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
     wf_arena_init(&publisher.arena, 64 * WF_KIB);
     int failed = open_portal(ctl, id, &publisher.portal, &error) < 0 ||
                  say_hello(&publisher, &error) < 0 || publish_all(&publisher, in, &error) < 0;
@@ -284,6 +319,7 @@ int ctl_publish(struct ctl *ctl)
     zmq_portal_close(&publisher.portal);
     wf_arena_fini(&publisher.arena);
     json_decref(publisher.receipts);
+    g_hash_table_destroy(publisher.stuck);
     if (in != stdin)
         (void)fclose(in);
     wf_buffer_fini(&text);
