@@ -39,8 +39,8 @@ static void amend(const struct walk *walk, struct wf_policy_figure *figure)
     figure->file = "";
     figure->line = 0;
     wf_date_format(fee.by->from, figure->edition);
-    (void)g_snprintf(figure->value, sizeof figure->value, "%s %s", fee.by->currency,
-                     wf_hundredths(fee.minor, "", ""));
+    (void)g_snprintf(figure->value, sizeof figure->value, "%s %.*f", fee.by->currency,
+                     fee.minor % 100 ? 2 : 0, (double)fee.minor / 100);
     (void)g_snprintf(figure->source, sizeof figure->source, "set in the workspace; change %d",
                      fee.by->number);
 }
