@@ -1,8 +1,10 @@
-/* links: wf_policy */
+/* links: wf_policy wf_port */
 /* Figures with their places: value, file, edition, line and source, and that they are what decides. */
+#include "wf_fees.h"
 #include "wf_policy_figures.h"
 
 #include <check.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -261,6 +263,64 @@ START_TEST(unknown_association_is_not_found)
 }
 END_TEST
 
+START_TEST(a_figure_may_equal_the_one_that_limits_it)
+{
+    open_own(OWN_HEAD "edition \"2024-06-01\" {\n exam_part1_items = 60\n exam_part1_pass = 60\n"
+                      " category FS {\n rsc_months_min = 12\n rsc_months_max = 12\n }\n}\n");
+    ck_assert_str_eq(find("Own", "2025-01-01", "exam_part1_pass", 0).file, "Own.conf");
+}
+END_TEST
+
+START_TEST(a_fee_of_the_workspace_is_told_from_its_first_day)
+{
+    static struct wf_fees fees;
+    g_autofree char *line =
+        g_strdup_printf("7 %d %d 0 USD 1/2=1250 1/1=3000", day("2025-06-01"), day("2025-05-01"));
+    open_own(OWN_HEAD);
+    ck_assert(wf_fees_take(&fees, line));
+    wf_policy_files_amend(files, "Own", &fees);
+    ck_assert(!find("Own", "2025-05-31", "registration_fee", 2).found.is_of_workspace);
+    struct wanted fee = find("Own", "2025-06-01", "registration_fee", 2);
+    ck_assert(fee.found.is_of_workspace && !fee.file[0] && !fee.found.line);
+    ck_assert_str_eq(fee.found.value, "USD 12.50");
+    ck_assert_str_eq(fee.found.edition, "2025-06-01");
+    ck_assert_str_eq(fee.found.source, "set in the workspace; change 7");
+    ck_assert_str_eq(find("Own", "2025-06-01", "registration_fee", 1).found.value, "USD 30");
+}
+END_TEST
+
+static void list_value(void *context, const struct wf_policy_figure *figure)
+{
+    g_string_append_printf(context, "%s %d %s\n", figure->key, figure->category, figure->value);
+}
+
+static char *values_of(const char *own)
+{
+    GString *values = g_string_new(NULL);
+    wf_policy_files_close(&files);
+    open_own(own);
+    ck_assert_int_eq(wf_policy_figures(files, "Own", day("2026-06-01"), list_value, values, &error),
+                     0);
+    return g_string_free(values, FALSE);
+}
+
+START_TEST(a_new_file_decides_the_same_with_its_commented_figures_switched_on)
+{
+    struct wf_buffer out = {0};
+    open_own(OWN_HEAD);
+    ck_assert_int_eq(wf_policy_template(files, "Own", day("2026-06-01"), &out, &error), 0);
+    g_autofree char *text = g_strndup((const char *)out.data, out.length);
+    wf_buffer_fini(&out);
+    g_autoptr(GRegex) comment = g_regex_new("^ +# (?=\\w+ = )", G_REGEX_MULTILINE, 0, NULL);
+    g_autofree char *all = g_regex_replace_literal(comment, text, -1, 0, "", 0, NULL);
+    g_autofree char *inherited = values_of(text), *own = values_of(all);
+    ck_assert(strcmp(inherited, own) == 0);
+    ck_assert_str_eq(find("Own", "2026-06-01", "reviewers", 0).file, "Own.conf");
+    ck_assert_str_eq(find("Own", "2026-06-01", "rater_roles", 2).file, "Own.conf");
+    ck_assert_str_eq(find("Own", "2026-06-01", "redaction_check", 0).found.value, "always");
+}
+END_TEST
+
 int main(void)
 {
     TCase *cases = tcase_create("figures");
@@ -273,6 +333,9 @@ int main(void)
     tcase_add_test(cases, a_figure_without_a_source_is_found);
     tcase_add_test(cases, digest_follows_the_bytes_of_both_files);
     tcase_add_test(cases, unknown_association_is_not_found);
+    tcase_add_test(cases, a_figure_may_equal_the_one_that_limits_it);
+    tcase_add_test(cases, a_fee_of_the_workspace_is_told_from_its_first_day);
+    tcase_add_test(cases, a_new_file_decides_the_same_with_its_commented_figures_switched_on);
     Suite *suite = suite_create("policy_figures");
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

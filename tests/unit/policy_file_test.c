@@ -159,6 +159,18 @@ static const struct {
      "Own.conf: edition 2024-01-01: an annual renewal has cycle_years = 1"},
     {OWN_HEAD "edition \"2024-01-01\" {\n renewal_reminder_days = {7, 30}\n}\n",
      "Own.conf: edition 2024-01-01: renewal_reminder_days must fall"},
+    {OWN_HEAD "edition \"2024-01-01\" {\n renewal_reminder_days = {7, 7}\n}\n",
+     "Own.conf: edition 2024-01-01: renewal_reminder_days must fall"},
+    {OWN_HEAD "edition \"2024-01-01\" {\n exam_part1_items = 60\n exam_part1_pass = 61\n}\n",
+     "Own.conf: edition 2024-01-01: exam_part1_pass is more than exam_part1_items"},
+    {OWN_HEAD "edition \"2024-01-01\" {\n review_windows = dates\n review_dates = none\n}\n",
+     "Own.conf: edition 2024-01-01: review_windows = dates needs review_dates"},
+    {OWN_HEAD "edition \"2024-01-01\" {\n category FS {\n ratings = 1\n rater_roles = {TEACHER, "
+              "PARENT}\n }\n}\n",
+     "Own.conf: edition 2024-01-01: category FS has more rater_roles than ratings"},
+    {OWN_HEAD "edition \"2024-01-01\" {\n category FS {\n rsc_months_min = 13\n rsc_months_max = "
+              "12\n }\n}\n",
+     "Own.conf: edition 2024-01-01: category FS has rsc_months_min above rsc_months_max"},
     {"edition \"2024-01-01\" {\n}\n", "Own.conf: there is no association"},
     {"association \"Other\" {\n}\n", "Own.conf:"},
     {"association \"Own\" {\n name = \"Own\"\n}\n", "Own.conf: time_zone is missing"},
