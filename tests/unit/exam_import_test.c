@@ -326,6 +326,43 @@ START_TEST(a_file_beyond_a_limit_is_refused_and_the_others_go_on)
 }
 END_TEST
 
+START_TEST(essays_need_exactly_one_form_of_their_category)
+{
+    exam_files_add(&files, "APP-1.txt", wf_bytes_of(BOTH));
+    wf_put_number(json_array_get(forms, 0), "categories", 2);
+    expect("-There is no exam form for the category of Ada Sample*");
+    wf_put_number(json_array_get(forms, 0), "categories", 3);
+    wf_put_number(json_array_get(forms, 1), "categories", 3);
+    expect("?Which exam form*");
+    answer_all("form-1");
+    expect(ADAS);
+}
+END_TEST
+
+START_TEST(an_answer_of_an_earlier_attempt_is_a_question)
+{
+    char mark[WF_EXAM_MARK + 1];
+    wf_exam_answer_mark(TWO, mark);
+    exam_files_add(&files, "APP-1.txt", wf_bytes_of(BOTH));
+    wf_put(json_array_get(examinees, 0), "earlierMarks", json_pack("[s]", "another"));
+    expect(ADAS);
+    wf_put(json_array_get(examinees, 0), "earlierMarks", json_pack("[s]", mark));
+    expect("?*earlier*");
+    wf_put(json_array_get(examinees, 0), "answerMarks", json_pack("[s s]", "another", mark));
+    expect(ADAS);
+}
+END_TEST
+
+START_TEST(a_hidden_sheet_counts_only_if_someone_says_so)
+{
+    exam_files_add(&files, "s.csv", wf_bytes_of("Name,Correct\nAda Sample,52"));
+    wf_put_flag(json_array_get(files.list, 0), "isHidden", true);
+    expect("?This sheet is hidden*");
+    answer_all("import");
+    expect("APP-1=52");
+}
+END_TEST
+
 int main(void)
 {
     TCase *imports = tcase_create("imports");
@@ -337,6 +374,9 @@ int main(void)
     tcase_add_test(imports, a_text_on_record_for_someone_else_is_a_question);
     tcase_add_test(imports, only_the_visible_body_of_a_document_is_read);
     tcase_add_test(imports, a_file_beyond_a_limit_is_refused_and_the_others_go_on);
+    tcase_add_test(imports, essays_need_exactly_one_form_of_their_category);
+    tcase_add_test(imports, an_answer_of_an_earlier_attempt_is_a_question);
+    tcase_add_test(imports, a_hidden_sheet_counts_only_if_someone_says_so);
     Suite *suite = suite_create("exam_import");
     suite_add_tcase(suite, imports);
     SRunner *runner = srunner_create(suite);

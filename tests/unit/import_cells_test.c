@@ -116,6 +116,10 @@ static GString *read_list(const char *association, enum import_kind kind, const 
          ",\nE,IFS" DAYS ",2027-11-15"
 #define PAID ",2026-12-01,25"
 #define TAKEN " 2026-12-01 2500"
+#define CHECKED(reference)                                                                         \
+    PAYMENTS ",Reference,Status,Notes\nBo Sample" PAID "," reference ",Paid,\n"
+#define MAY_BE_BACK "2 ? row 2 returned*"
+#define STAYS "2 Bo Sample *"
 
 static const struct {
     enum import_kind kind;
@@ -676,6 +680,46 @@ static const struct {
      NULL,
      "2 ? Clinical supervision; 3 C Reflective supervision 2026-12-01 150; 4 ? number-invalid; 5 ? "
      "number-invalid"},
+    /* A reference is a whole cell or one of its words, but never the amount or the date. */
+    {IMPORT_PAYMENTS, CHECKED("check 300 301") "Cy Mock,2026-12-05,10,check 300 301,Returned,",
+     NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "Cy Mock,2026-12-05,10,,Returned,was #0300 (bank)", NULL,
+     MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("check 300") "Cy Mock,2026-12-05,10,300,Returned,", NULL,
+     MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("T300") "Cy Mock,2026-12-05,10,300,Returned,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "Cy Mock,2026-12-05,300,,Returned,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("2026-12-05") "Cy Mock,2026-12-05,10,,Returned,", NULL, STAYS},
+    /* Only a later return with the same person, reference, and amount is certain. */
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-12-02,25,300,Returned,", NULL,
+     "2 - Row 3 pays this payment back.*"},
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-12-01,25,300,Returned,", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-12-02,20,300,Returned,", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "Cy Mock,2026-12-02,25,300,Returned,", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-12-02,25,300,Returned,reversed", NULL,
+     MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("cash") "Bo Sample,2026-12-02,25,cash,Returned,", NULL, MAY_BE_BACK},
+    /* A good payment often follows one that failed or went back. */
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-11-30,25,300,Failed,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-12-01,25,300,Failed,", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-12-02,25,301,Failed,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-11-30,25,299,Returned,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "Bo Sample,2026-12-01,25,299,Returned,", NULL, MAY_BE_BACK},
+    /* A bank shortens the name or leaves it out, and a treasurer adds a footnote. */
+    {IMPORT_PAYMENTS, CHECKED("300") "B. Sample,2026-12-01,25,,Returned,", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "B. Sample,2026-11-30,25,,Returned,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "B. Sample,2026-12-01,20,,Returned,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "C. Sample,2026-12-01,25,,Returned,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "Returned item,2026-12-05,25,,,", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "Returned item,2026-12-05,20,,,", NULL, STAYS},
+    {IMPORT_PAYMENTS, CHECKED("300") "* Check 300 bounced", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "* The check from Sample bounced", NULL, MAY_BE_BACK},
+    {IMPORT_PAYMENTS, CHECKED("300") "* Check 301 bounced", NULL, STAYS},
+    /* A column of ages fills in what the endorsement leaves open, and must not contradict it. */
+    {IMPORT_ENDORSEMENTS,
+     HEAD ",Ages\nB,Family Specialist" DAYS ",0\nC,Family Specialist" DAYS ",3\nD,IFS" DAYS
+          ",3-6\nE,Family Specialist" DAYS ",7",
+     NULL, "2 B IFS" READ "; 3 C ECFS" READ "; 4 ? *; 5 ? *"},
 };
 
 START_TEST(a_list_is_read_or_asks)

@@ -390,6 +390,26 @@ START_TEST(a_form_for_hours_names_each_fault)
 }
 END_TEST
 
+START_TEST(a_column_can_be_unused_or_have_a_meaning_of_its_kind_of_list)
+{
+    static const char csv[] = HEADER "Blake Sample,,IFS,2014-05-03,2026-12-31\n";
+    static const char *const answers[][2] = {
+        {"Email=unused", "2 " BLAKE_READ},
+        {"Email=email", "2 " BLAKE_READ},
+        {"Name=unused", "! The list needs a column for the name."},
+        {"Email", "! Write `--column"},
+        {"Email=", "! Write `--column"},
+        {"Email=shirt", "! Write `--column"},
+        {"Email=amount", "! Write `--column"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(answers); i++) {
+        g_autoptr(GPtrArray) columns = words(answers[i][0]);
+        ck_assert_msg(g_str_has_prefix(read_list(csv, (struct import_answers){.columns = columns}),
+                                       answers[i][1]),
+                      "%s: %s", answers[i][0], said);
+    }
+}
+END_TEST
+
 int main(void)
 {
     TCase *lists = tcase_create("lists");
@@ -400,6 +420,7 @@ int main(void)
     Suite *suite = suite_create("import_list");
     tcase_add_test(lists, a_form_for_hours_names_each_fault);
     tcase_add_test(lists, amounts_and_kinds_of_hours_are_read_or_asked_about);
+    tcase_add_test(lists, a_column_can_be_unused_or_have_a_meaning_of_its_kind_of_list);
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

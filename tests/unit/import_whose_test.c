@@ -1,5 +1,6 @@
 /* links: import_witness wf_import */
 /* Whose a row is and what it brings, given what the owners answer.  Only an exact match goes through unasked. */
+#include "import_bulk.h"
 #include "import_entries.h"
 
 #include <check.h>
@@ -59,7 +60,7 @@ static const struct test {
     const char *what;
     enum import_kind kind;
     const char *csv, *outcome;
-    const char *matches, *standing, *entries, *payments;
+    const char *matches, *standing, *entries, *payments, *provider, *fees;
     const char *person, *on_record, *fee, *reading; /* answers */
     struct import_row row;                          /* what the cells above do not say */
 } tests[] = {
@@ -394,7 +395,10 @@ static json_t *ask(void *context, enum wf_message owner, const char *view, json_
     const char *each = strcmp(view, "match") == 0      ? match
                        : strcmp(view, "entries") == 0  ? test->entries
                        : strcmp(view, "payments") == 0 ? test->payments
+                       : test->fees                    ? test->fees
                                                        : "{'isTaken':true}";
+    if (strcmp(view, "provider") == 0 && test->provider)
+        return parsed(test->provider);
     json_t *answer = parsed("{'rows':[]}");
     (void)owner;
     for (size_t i = 0; i < json_array_size(json_object_get(asked, "rows")); i++) {
@@ -482,6 +486,8 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
               import_judge_standings(&source, &answers, &list) &&
               import_judge_entries(&source, &answers, &list) &&
               import_judge_fees(&source, &answers, &list));
+    import_judge_overlaps(&list);
+    import_ask_corrections(&list);
     for (guint i = 0; i < list.rows->len; i++) {
         g_string_append(said, i ? "; " : "");
         const struct import_row *row = import_row_at(&list, i);
@@ -491,6 +497,11 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
         memcpy(entry, import_row_at(&list, i)->whose.entry, WF_ID_MAX + 1);
     }
     (void)g_strlcpy(first_note, first->note ? first->note : "", sizeof first_note);
+    if (first->is_held)
+        g_string_append(said, first->is_outdated ? " (outdated)" : " (held)");
+    if (first->whose.replaces.import)
+        g_string_append_printf(said, " (replaces %d %d %d)", first->whose.replaces.endorsed,
+                               first->whose.replaces.until, (int)first->whose.replaces.standing);
     if (first->note && strstr(first->note, "death is on record"))
         g_string_append(said, " (died)");
     if (first->note && strstr(first->note, "This ends their lapse"))
@@ -882,6 +893,168 @@ START_TEST(a_form_may_be_the_sum_of_payments_or_the_last_part_of_one)
 }
 END_TEST
 
+/* The row was endorsed on day 18036, and is renewed through day 20818. */
+#define HERS_AGAIN ENDORSED("ana@home.example"), .matches = ANA_AT
+#define HELD_AS(on, until, more)                                                                   \
+    .standing = HOLDS("'endorsedOn':" #on ",'heldUntil':" #until "," more)
+#define BESIDE(more) .standing = "{'endorsements':[{'category':2,'ageLine':1," more "}]}"
+#define GRANTED(category, line, on)                                                                \
+    BESIDE("'status':1,'granted':{'category':" #category ",'ageLine':" #line ",'endorsedOn':" #on  \
+           "}")
+#define AS_LAPSED .row.standing = IMPORT_LAPSED
+#define COMES "p1 standing.imported*"
+#define SUPERVISED(second)                                                                         \
+    IMPORT_HOURS,                                                                                  \
+        "Name,Kind,Hours,From,Until,Supervisor\nAna Sample,RSC,2,2026-11-10,2026-11-20,Sue "       \
+        "Mock\nAna Sample,RSC,3," second ",Sue Mock"
+#define SUE .provider = "{'count':1,'id':'p9'}"
+
+/* Here `what` is a pattern for "outcome | question | note". */
+static const struct test against_records[] = {
+    {"p1 *(held)*", HERS_AGAIN, HELD_AS(18036, 20818, "'status':1")},
+    {"p1 *(outdated)*", HERS_AGAIN, HELD_AS(18036, 20819, "'status':1")},
+    {"- *with other days*", HERS_AGAIN, HELD_AS(18036, 20817, "'status':1")},
+    {"- *with other days*", HERS_AGAIN, HELD_AS(18035, 20818, "'status':1")},
+    {"- *with other days*", HERS_AGAIN, HELD_AS(18035, 20819, "'status':1")},
+    {"- *another status*", HERS_AGAIN, HELD_AS(18036, 20817, "'status':2")},
+    {"- *another status*", HERS_AGAIN, HELD_AS(18036, 20819, "'status':1"), AS_LAPSED},
+    {COMES "(replaces 18035 20817 0)*", HERS_AGAIN,
+     HELD_AS(18035, 20817, "'status':1,'isReplaceable':true")},
+    {COMES "(replaces 18036 20818 1)*", HERS_AGAIN,
+     HELD_AS(18036, 20818, "'status':2,'isReplaceable':true")},
+    {COMES "(replaces 18036 20818 3)*", HERS_AGAIN,
+     HELD_AS(18036, 20818, "'status':6,'isReplaceable':true")},
+    {"- *the correction stays*", HERS_AGAIN, GRANTED(1, 1, 18036)},
+    {COMES "the others stay.", HERS_AGAIN, GRANTED(1, 1, 18035)},
+    {COMES, HERS_AGAIN, GRANTED(1, 2, 18036)},
+    {COMES, HERS_AGAIN, GRANTED(3, 1, 18036)},
+    /* Another category may be a correction. */
+    {"? on-record skip take |*", HERS_AGAIN, BESIDE("'status':1,'endorsedOn':18036")},
+    {"? on-record skip take |*", HERS_AGAIN, BESIDE("'status':1,'isReplaceable':true")},
+    {"- a correction*", HERS_AGAIN, BESIDE("'status':1,'endorsedOn':18036"), .on_record = "2=skip"},
+    {COMES, HERS_AGAIN, BESIDE("'status':1,'endorsedOn':18036"), .on_record = "2=take"},
+    /* These follow the table "Other endings" of the SPEC. */
+    {"*| *resigned*", HERS_AGAIN, BESIDE("'status':5,'endedBy':2,'since':18035")},
+    {"*| *retired*", HERS_AGAIN, BESIDE("'status':5,'endedBy':3,'since':18036"), AS_LAPSED},
+    {COMES, HERS_AGAIN, BESIDE("'status':5,'endedBy':3,'since':18035"), AS_LAPSED},
+    {"*| *moved away*", HERS_AGAIN, BESIDE("'status':5,'endedBy':4,'since':18035")},
+    {"*| *transferred*", HERS_AGAIN, BESIDE("'status':5,'hasMoved':true,'since':18035")},
+    {"*| *went on leave*", HERS_AGAIN, BESIDE("'status':3,'since':18035")},
+    {COMES, HERS_AGAIN, BESIDE("'status':3,'since':18036"), AS_LAPSED},
+    {COMES, HERS_AGAIN, BESIDE("'status':3},{'category':5,'ageLine':1,'status':1")},
+    {"*| *became emeritus*", HERS_AGAIN, BESIDE("'status':6,'since':18035")},
+    {"*| * lapsed *", HERS_AGAIN, BESIDE("'status':2,'since':18036")},
+    {COMES, HERS_AGAIN, BESIDE("'status':2,'since':18035")},
+    {COMES, HERS_AGAIN, BESIDE("'status':2,'since':18036,'isReplaceable':true"),
+     .on_record = "2=take"},
+    {"*| *that ended*", HERS_AGAIN, BESIDE("'status':5,'since':18036")},
+    {COMES, HERS_AGAIN, BESIDE("'status':5,'since':18035")},
+    {"*| *went on leave*", HERS_AGAIN,
+     BESIDE("'status':3,'since':19001},{'category':5,'ageLine':1,'status':2,'since':19000")},
+    {COMES, HERS_AGAIN, BESIDE("'status':3"), .reading = "row 2 after an ending=import"},
+    /* A list is no way around a reinstatement. */
+    {COMES "inactive*", HERS_AGAIN, BESIDE("'status':3"), .entries = "{'isSanctioned':true}"},
+    {"? status-unclear*", HERS_AGAIN, BESIDE("'status':4"), .entries = "{'sanctionEnded':18036}"},
+    {COMES, HERS_AGAIN, BESIDE("'status':4"), .entries = "{'sanctionEnded':18035}"},
+    {"p1 standing.imported 1 |*", HERS_AGAIN, BESIDE("'status':4"),
+     .entries = "{'sanctionEnded':18036}", .reading = "row 2 after a sanction=lapsed"},
+    {"p1 standing.imported |*", HERS_AGAIN, BESIDE("'status':4"),
+     .entries = "{'sanctionEnded':18036}", .reading = "row 2 after a sanction=active"},
+    /* Hours with one supervisor cannot share a day. */
+    {ADDED "; " ADDED "*", SUPERVISED("2026-11-21,2026-11-30"), SUE},
+    {ADDED "; - row 2 has hours*", SUPERVISED("2026-11-20,2026-11-30"), SUE},
+    {ADDED "; - row 2 has hours*", SUPERVISED("2026-11-01,2026-11-10"), SUE},
+    {ADDED "; " ADDED "*", SUPERVISED("2026-11-01,2026-11-09"), SUE},
+    {"*| Several endorsed*", SUPERVISED("2026-12-01,"), .provider = "{'count':2,'id':'p9'}"},
+    {"*| *If you mean Su Mock,*", SUPERVISED("2026-12-01,"), .provider = "{'similar':'Su Mock'}"},
+    {"*| No endorsed person has this*", SUPERVISED("2026-12-01,"), .provider = "{}"},
+    /* Renewal has the last word on a payment. */
+    {"- We cannot record this payment. Too late. |*", PAYMENT, .fees = "{'text':'Too late.'}"},
+    {"- already on record |*", PAYMENT, .fees = "{}"},
+};
+
+START_TEST(a_row_is_compared_with_what_is_on_record)
+{
+    char entry[WF_ID_MAX + 1];
+    last_question[0] = '\0';
+    g_autofree char *said = judged(&against_records[_i], entry),
+                    *all = g_strjoin(" | ", said, last_question, first_note, NULL);
+    ck_assert_msg(g_pattern_match_simple(against_records[_i].what, all), "%s", all);
+}
+END_TEST
+
+/* The members are described at import_histories().  Runs that began before time 100 are too old for an Undo. */
+#define BULK(id, kind, at, more)                                                                   \
+    "{'import':'i1','id':'" #id "','kind':'" #kind "','begunAt':" #at ",'isDone':true" more "}"
+#define RUN BULK(a, hours, 100, ",'done':5,'refused':1,'unanswered':2")
+#define RUN_AGAIN BULK(b, hours, 300, ",'done':2")
+#define UNDONE_IN_PART BULK(u, undo, 200, ",'refused':1")
+static const struct {
+    const char *bulks, *has;
+    bool can_undo;
+} histories[] = {
+    {RUN, "{'kind':'hours','rows':4,'unanswered':2,'isRunning':false,'isUndone':false}", true},
+    {BULK(a, hours, 99, ""), "{'runs':[],'last':'a'}", false},
+    {RUN "," RUN_AGAIN, "{'runs':['a','b'],'at':100,'lastAt':300,'rows':6,'unanswered':0}", true},
+    {RUN "," BULK(r, release, 200, ""), "{'isReleased':true,'runs':['a'],'last':'r'}", true},
+    {RUN "," BULK(r, release, 200, "") "," RUN_AGAIN, "{'isReleased':false}", true},
+    {RUN "," BULK(u, undo, 200, ""), "{'isUndone':true,'undos':[{'id':'u','at':200}]}", false},
+    {RUN "," UNDONE_IN_PART, "{'rest':'u','runs':[],'unanswered':0}", true},
+    {RUN "," UNDONE_IN_PART "," BULK(v, undo, 250, ""), "{'last':'v'}", false},
+    {BULK(a, hours, 99, "") "," UNDONE_IN_PART, "{'isUndone':true}", false},
+    {RUN "," UNDONE_IN_PART "," RUN_AGAIN, "{'isUndone':false,'at':300,'rows':2}", true},
+    {"{'import':'i1','id':'a','kind':'hours','done':3,'items':9}," RUN_AGAIN,
+     "{'isRunning':true,'last':'a','done':3,'items':9}", true},
+};
+
+START_TEST(an_import_s_history_says_what_is_left_to_undo)
+{
+    json_auto_t *kept = json_array();
+    lent = kept;
+    g_autofree char *bulks = g_strdup_printf("[{'id':'no-import'},%s]", histories[_i].bulks);
+    json_auto_t *all = import_histories(parsed(bulks), 100);
+    json_t *history = json_object_get(all, "i1"), *has = parsed(histories[_i].has);
+    ck_assert_uint_eq(json_object_size(all), 1);
+    ck_assert_int_eq(import_can_undo(history), histories[_i].can_undo);
+    for (void *at = json_object_iter(has); at; at = json_object_iter_next(has, at)) {
+        const char *name = json_object_iter_key(at);
+        ck_assert_msg(json_equal(json_object_get(history, name), json_object_iter_value(at)), "%s",
+                      name);
+    }
+}
+END_TEST
+
+START_TEST(renewal_lags_without_the_newest_hours_or_an_edit)
+{
+    json_auto_t *kept = json_array();
+    lent = kept;
+    const json_t *hours = parsed("[{'id':'new'},{'id':'old','isEdited':true,'training':10000,'rsc':"
+                                 "2000,'from':300,'until':40,'topic':5}]");
+    ck_assert(!import_hours_lag(hours, parsed("{'new':7,'old':12345}")));
+    ck_assert(!import_hours_lag(hours, parsed("{'new':7}")));
+    ck_assert(import_hours_lag(hours, parsed("{'old':12345}")));
+    ck_assert(import_hours_lag(hours, parsed("{'new':7,'old':12344}")));
+}
+END_TEST
+
+START_TEST(an_entry_of_one_kind_fills_the_form_for_hours)
+{
+    json_auto_t *kept = json_array();
+    lent = kept;
+    json_auto_t *day =
+        import_hours_typed(parsed("{'topic':1,'training':125,'from':20797,'until':20797}"));
+    json_auto_t *days =
+        import_hours_typed(parsed("{'peer':true,'rsc':200,'from':20797,'until':20798}"));
+    ck_assert_str_eq(wf_text_in(day, "topic"), import_topic_name(IMPORT_TRAINING));
+    ck_assert_str_eq(wf_text_in(day, "amount"), "1.25");
+    ck_assert_str_eq(wf_text_in(day, "until"), "");
+    ck_assert_str_eq(wf_text_in(days, "topic"), import_topic_name(IMPORT_PEER));
+    ck_assert_str_eq(wf_text_in(days, "amount"), "2");
+    ck_assert_str_eq(wf_text_in(days, "until"), "2026-12-11");
+    ck_assert_ptr_null(import_hours_typed(parsed("{'training':1,'rsc':1}")));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("import_whose");
@@ -903,6 +1076,12 @@ int main(void)
     tcase_add_test(tcase, a_form_is_asked_about_unless_it_is_the_one_on_record);
     tcase_add_test(tcase, a_form_may_be_the_sum_of_payments_or_the_last_part_of_one);
     tcase_add_test(tcase, the_question_says_how_one_check_pays_two_fees);
+    tcase_add_loop_test(tcase, a_row_is_compared_with_what_is_on_record, 0,
+                        sizeof against_records / sizeof against_records[0]);
+    tcase_add_loop_test(tcase, an_import_s_history_says_what_is_left_to_undo, 0,
+                        sizeof histories / sizeof histories[0]);
+    tcase_add_test(tcase, renewal_lags_without_the_newest_hours_or_an_edit);
+    tcase_add_test(tcase, an_entry_of_one_kind_fills_the_form_for_hours);
     suite_add_tcase(suite, tcase);
     SRunner *runner = srunner_create(suite);
     srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
