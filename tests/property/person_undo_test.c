@@ -189,6 +189,44 @@ START_TEST(a_portal_cannot_pass_its_event_off_as_an_import)
 }
 END_TEST
 
+/* Redaction and conflict tokens use a phone number and a mailing address, as they use the name.  SPEC 3.16. */
+START_TEST(a_paper_hears_of_each_restored_text)
+{
+    state = (struct person_state){
+        .state = PERSON_KNOWN, .link_count = 1, .links = {{"paper-1", "One", LINKED_PAPER}}};
+    for (int part = 1; part < PARTS; part++) {
+        int touched = 0;
+        set(part, 1, 0);
+        set(part, 2, 2);
+        ck_assert_int_eq(undo(part, 2), WF_APPLIED);
+        for (int32_t i = 0; i < effects.count; i++)
+            touched += effects.list[i].kind == PERSON_TOUCHED;
+        ck_assert_int_eq(touched, part != PERSON_PART_MEMBERSHIP);
+    }
+}
+END_TEST
+
+START_TEST(a_change_is_kept_for_exactly_32_days)
+{
+    for (int late = 0; late < 2; late++) {
+        set(PERSON_PART_PHONE, 1, 1);
+        rules.now += 32 * WF_DAY - WF_SECOND + late; /* A step takes a second. */
+        set(PERSON_PART_POSTAL, 2 + late, 0);
+        ck_assert_int_eq(undo(PERSON_PART_PHONE, 1), late ? WF_REFUSED : WF_APPLIED);
+    }
+}
+END_TEST
+
+START_TEST(the_seventeenth_change_replaces_the_first)
+{
+    state.state = PERSON_KNOWN;
+    for (int number = 1; number <= 17; number++)
+        set(PERSON_PART_PHONE, number, number);
+    ck_assert_int_eq(undo(PERSON_PART_PHONE, 1), WF_REFUSED);
+    ck_assert_int_eq(undo(PERSON_PART_PHONE, 2), WF_APPLIED);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("what imports replaced");
@@ -200,6 +238,9 @@ int main(void)
     tcase_add_test(tests, someone_new_stays_once_anyone_has_worked_on_them);
     tcase_add_test(tests, what_stays_for_its_age_is_not_just_called_changed);
     tcase_add_test(tests, a_portal_cannot_pass_its_event_off_as_an_import);
+    tcase_add_test(tests, a_paper_hears_of_each_restored_text);
+    tcase_add_test(tests, a_change_is_kept_for_exactly_32_days);
+    tcase_add_test(tests, the_seventeenth_change_replaces_the_first);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

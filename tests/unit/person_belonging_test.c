@@ -3,6 +3,7 @@
 #include "application_script.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
+#include "person_staff_core.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -437,6 +438,204 @@ START_TEST(many_mistaken_portals_do_not_overflow_the_record)
 }
 END_TEST
 
+/* What Two may know of someone.  SPEC 3.11. */
+enum {
+    MEMBER_ONE = 1,
+    MEMBER_TWO = 2,
+    ENDORSED = 4,
+    RATES = 8,
+    REVIEWS = 16,
+    HELD = 32,
+    PROVEN = 64,
+    SAME = 128,
+    DIFFERENT = 256,
+    ERASED = 512
+};
+static const struct {
+    const char *keeper;
+    int facts;
+    bool shows_name, is_in_doubt;
+} sights[] = {
+    {"", 0, false, false},
+    {"", MEMBER_ONE, false, true},
+    {WEST, 0, true, false},
+    {BOTH, MEMBER_ONE, true, false},
+    {EAST, 0, false, true},
+    {EAST, MEMBER_TWO, true, false},
+    {EAST, ENDORSED, true, false},
+    {EAST, ENDORSED | HELD, true, true},
+    {EAST, ENDORSED | DIFFERENT, false, false},
+    {EAST, ENDORSED | ERASED, false, false},
+    {EAST, RATES, true, true},
+    {EAST, RATES | PROVEN, true, false},
+    {EAST, RATES | SAME, true, false},
+    {EAST, REVIEWS, true, false},
+};
+
+static void put_facts(const char *keeper, int facts)
+{
+    memset(state, 0, sizeof *state);
+    state->state = PERSON_KNOWN;
+    strcpy(state->keeper, keeper);
+    if (facts & MEMBER_ONE)
+        strcpy(state->memberships[state->membership_count++].association, "One");
+    if (facts & MEMBER_TWO)
+        strcpy(state->memberships[state->membership_count++].association, "Two");
+    if (facts & ENDORSED)
+        strcpy(state->standings[state->standing_count++].association, "One");
+    if (facts & RATES)
+        state->links[state->link_count++] = (struct person_link){"Two-1", "Two", LINKED_RATER};
+    if (facts & REVIEWS)
+        strcpy(state->enrolments[state->enrolment_count++].association, "Two");
+    if (facts & HELD)
+        strcpy(state->known.holds[state->known.hold_count++].association, "Two");
+    if (facts & ERASED)
+        strcpy(state->erasures[state->erasure_count++].association, "Two");
+    if (facts & (SAME | DIFFERENT))
+        state->known.claims[state->known.claim_count++] =
+            (struct person_claim){"Two", .finding = facts & SAME ? PERSON_SAME : PERSON_DIFFERENT};
+}
+
+START_TEST(a_stranger_s_name_needs_a_reason)
+{
+    struct person_associations serves = served_by(sights[_i].keeper),
+                               proven = served_by(sights[_i].facts & PROVEN ? WEST : "");
+    put_facts(sights[_i].keeper, sights[_i].facts);
+    ck_assert_int_eq(person_shows_name(state, "Two", &serves), sights[_i].shows_name);
+    ck_assert_int_eq(person_name_is_in_doubt(state, "Two", &serves, &proven),
+                     sights[_i].is_in_doubt);
+}
+END_TEST
+
+START_TEST(only_a_portal_that_has_nothing_but_the_id_has_not_described_them)
+{
+    struct person_associations east = served_by(EAST), both = served_by(BOTH);
+    ck_assert(!person_is_undescribed(state, WEST, "Two", &east));
+    put_facts(BOTH, MEMBER_ONE);
+    ck_assert(!person_is_undescribed(state, WEST, "Two", &both));
+    put_facts(EAST, MEMBER_TWO);
+    ck_assert(!person_is_undescribed(state, WEST, "Two", &east));
+    put_facts(EAST, MEMBER_ONE);
+    ck_assert(person_is_undescribed(state, WEST, "Two", &east));
+    ck_assert(!person_is_undescribed(state, EAST, "Two", &east));
+    ck_assert(!person_is_undescribed(state, STAFF_TWO, "Two", &east));
+    (void)tell_both(EAST, ALICE);
+    (void)tell(PERSON_EVENT_NAME, WEST, ALICE);
+    ck_assert(!person_is_undescribed(state, WEST, "Two", &east));
+}
+END_TEST
+
+/* SPEC 3.8: only these associations find the person by the name that the record had. */
+START_TEST(a_joined_record_was_known_where_it_had_a_case_or_was_named)
+{
+    struct person_associations east = served_by(EAST), both = served_by(BOTH);
+    ck_assert(person_was_known_at(state, "One", &east) &&
+              !person_was_known_at(state, "Two", &east));
+    ck_assert(!person_was_known_at(state, "One", &both));
+    put_facts(BOTH, ENDORSED);
+    strcpy(state->portals[state->portal_count++].association, "Two");
+    strcpy(state->known.named[state->known.named_count++].association, "Row");
+    ck_assert(person_was_known_at(state, "One", &both) &&
+              person_was_known_at(state, "Two", &both) && person_was_known_at(state, "Row", &both));
+    ck_assert(!person_was_known_at(state, "Four", &both));
+}
+END_TEST
+
+START_TEST(old_journal_lines_let_staff_end_only_a_record_that_is_theirs_alone)
+{
+    begin(PERSON_EVENT_JOINING, "");
+    strcpy(event->is.join.portal, STAFF_TWO);
+    for (int facts = 0; facts <= (MEMBER_ONE | MEMBER_TWO); facts++) {
+        put_facts(EAST, facts);
+        ck_assert_int_eq(person_staff_may(state, event), facts == MEMBER_TWO);
+    }
+}
+END_TEST
+
+START_TEST(a_held_association_inherits_the_record_without_what_the_keeper_said)
+{
+    (void)tell_both(EAST, ALICE);
+    (void)send(PERSON_EVENT_MEMBERSHIP_VERIFIED, EAST);
+    (void)tell(PERSON_EVENT_NAME, WEST, ALICE);
+    (void)send(PERSON_EVENT_MEMBERSHIP_VERIFIED, WEST);
+    ck_assert(person_is_held_at(state, "Two"));
+    strcpy(state->region, "US-MA");
+    strcpy(state->country, "US");
+    strcpy(state->language, "es");
+    state->profile.length = 1;
+    ck_assert_str_eq(send(PERSON_EVENT_ERASURE, EAST), "none");
+    ck_assert(!state->email.length && !state->profile.length && !state->region[0] &&
+              !state->country[0] && !state->language[0]);
+    ck_assert(!person_is_held_at(state, "Two"));
+    ck_assert_int_eq(person_portal_finding(state, WEST), PERSON_SAME);
+    ck_assert_int_eq(person_association_finding(state, "Two"), PERSON_SAME);
+    ck_assert_str_eq(tell(PERSON_EVENT_ADDRESS, WEST, BOB), "none");
+}
+END_TEST
+
+static bool has_effect(enum person_effect_id kind)
+{
+    bool has = false;
+    for (int32_t i = 0; i < effects.count; i++)
+        has |= effects.list[i].kind == kind;
+    return has;
+}
+
+static const char *invite(const char *actor, bool is_first, uint8_t name, uint8_t email)
+{
+    begin(PERSON_EVENT_INVITED, actor);
+    strcpy(event->is.reader.name, "reader-1");
+    event->is.reader.size = is_first;
+    event->is.reader.known_as = (struct person_sealed){1, {name}};
+    event->is.reader.email = (struct person_sealed){1, {email}};
+    return step();
+}
+
+/* SPEC 12.4. */
+START_TEST(an_invited_reader_belongs_to_the_office_that_invited_them)
+{
+    ck_assert_str_eq(invite(STAFF_ONE, true, ALICE, ALICE), "none");
+    ck_assert(person_only_reads(state) && has_effect(PERSON_PUT_READER));
+    ck_assert_str_eq(invite(STAFF_ONE, true, BOB, BOB), "other-association");
+    ck_assert_str_eq(invite(STAFF_TWO, false, BOB, BOB), "other-association");
+    ck_assert_str_eq(invite(STAFF_ONE, false, BOB, ALICE), "none");
+    ck_assert(has_effect(PERSON_TOUCH_READER) && !has_effect(PERSON_TELL_FORMER));
+    ck_assert_str_eq(invite("staff/network/kit", false, BOB, CAROL), "none");
+    ck_assert(has_effect(PERSON_TELL_FORMER));
+    ck_assert(state->name.bytes[0] == BOB && state->email.bytes[0] == CAROL);
+    event->is.reader.erases = true;
+    ck_assert_str_eq(step(), "none");
+    ck_assert(state->state == PERSON_ERASED && has_effect(PERSON_DESTROY_KEY));
+}
+END_TEST
+
+static const struct {
+    struct person_amendment amendment;
+    enum person_effect_id effect;
+} amendments[] = {{{.confirms_address = true}, PERSON_TOUCH_READER},
+                  {{.enroller = WEST}, PERSON_TOUCH_READER},
+                  {{.sets_active = true}, PERSON_PUT_READER},
+                  {{.sets_capacity = true}, PERSON_PUT_READER}};
+
+START_TEST(exam_staff_amend_only_what_they_name)
+{
+    const struct person_amendment *amendment = &amendments[_i].amendment;
+    (void)tell_both(EAST, ALICE);
+    begin(PERSON_EVENT_READER_AMENDED, OPERATOR);
+    event->is.amendment = *amendment;
+    ck_assert_str_eq(step(), person_reasons[PERSON_REASON_OPERATOR_ROLE].code);
+    event->is.amendment.is_by_exam_staff = true;
+    ck_assert_str_eq(step(), person_reasons[PERSON_REASON_READER_UNKNOWN].code);
+    strcpy(state->reader, "reader-1");
+    strcpy(state->enroller, EAST);
+    state->sign_in = (struct person_sealed){2, {BOB}};
+    ck_assert_str_eq(step(), "none");
+    ck_assert(effects.count == 1 && has_effect(amendments[_i].effect));
+    ck_assert_str_eq(state->enroller, amendment->enroller[0] ? WEST : EAST);
+    ck_assert_int_eq(state->sign_in.length, amendment->confirms_address ? 0 : 2);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("belonging");
@@ -460,6 +659,15 @@ int main(void)
     tcase_add_loop_test(tests, an_accepted_transfer_brings_the_person_along, 0, 2);
     tcase_add_test(tests, a_portal_of_two_associations_enters_a_rater_for_one);
     tcase_add_test(tests, many_mistaken_portals_do_not_overflow_the_record);
+    tcase_add_loop_test(tests, a_stranger_s_name_needs_a_reason, 0,
+                        sizeof sights / sizeof sights[0]);
+    tcase_add_test(tests, only_a_portal_that_has_nothing_but_the_id_has_not_described_them);
+    tcase_add_test(tests, a_joined_record_was_known_where_it_had_a_case_or_was_named);
+    tcase_add_test(tests, old_journal_lines_let_staff_end_only_a_record_that_is_theirs_alone);
+    tcase_add_test(tests, a_held_association_inherits_the_record_without_what_the_keeper_said);
+    tcase_add_test(tests, an_invited_reader_belongs_to_the_office_that_invited_them);
+    tcase_add_loop_test(tests, exam_staff_amend_only_what_they_name, 0,
+                        sizeof amendments / sizeof amendments[0]);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -781,6 +781,76 @@ START_TEST(spec_3_12_a_record_entered_by_hand_is_the_association_s)
 }
 END_TEST
 
+START_TEST(spec_3_4_only_an_ended_membership_makes_room)
+{
+    wf_date today = wf_time_to_utc_date(rules.now);
+    say_address("portal/A", 1);
+    for (int i = 0; i < PERSON_MEMBERSHIPS; i++) {
+        struct person_membership *one = &state->memberships[state->membership_count++];
+        (void)snprintf(one->association, sizeof one->association, "A%02d", i);
+        one->until = today + (i != 5);
+    }
+    say_membership("One", today + 100);
+    assert_refused(PERSON_REASON_MEMBERSHIPS_FULL);
+    rules.now += WF_DAY;
+    say_membership("One", today + 100);
+    ck_assert(person_membership_at(state, "One") && person_membership_at(state, "A15"));
+    ck_assert_ptr_null(person_membership_at(state, "A05"));
+}
+END_TEST
+
+START_TEST(spec_3_4_only_ended_enrollments_make_room)
+{
+    wf_date today = wf_time_to_utc_date(rules.now);
+    say_address("portal/A", 1);
+    for (int i = 0; i < PERSON_ENROLMENTS; i++) {
+        struct person_enrolment *one = &state->enrolments[state->enrolment_count++];
+        (void)snprintf(one->association, sizeof one->association, "A%03d", i);
+        one->until = i == 9 ? WF_NO_DATE : today + (i == 5);
+    }
+    say_enrolled("One", WF_NO_DATE);
+    assert_refused(PERSON_REASON_ENROLMENTS_FULL);
+    rules.now += WF_DAY;
+    say_enrolled("One", WF_NO_DATE);
+    ck_assert_int_eq(state->enrolment_count, 3);
+    ck_assert(person_enrolment_at(state, "One") && person_enrolment_at(state, "A005") &&
+              person_enrolment_at(state, "A009"));
+}
+END_TEST
+
+START_TEST(spec_3_4_only_an_ended_standing_makes_room)
+{
+    say_address("portal/A", 1);
+    for (int i = 0; i < PERSON_STANDINGS; i++) {
+        struct person_standing *one = &state->standings[state->standing_count++];
+        (void)snprintf(one->association, sizeof one->association, "A%02d", i);
+        one->status = STANDING_ACTIVE;
+    }
+    say_standing("One", 1, STANDING_ACTIVE);
+    assert_refused(PERSON_REASON_STANDINGS_FULL);
+    state->standings[5].status = PERSON_LAPSED;
+    say_standing("One", 1, STANDING_ACTIVE);
+    ck_assert_str_eq(state->standings[PERSON_STANDINGS - 1].association, "One");
+    for (int i = 0; i < PERSON_STANDINGS; i++)
+        ck_assert_int_eq(state->standings[i].status, STANDING_ACTIVE);
+}
+END_TEST
+
+START_TEST(spec_3_6_the_period_that_ended_first_makes_room)
+{
+    say_address("portal/A", 1);
+    for (int i = 0; i < PERSON_SPANS; i++) {
+        struct person_span *one = &state->spans[state->span_count++];
+        (void)snprintf(one->association, sizeof one->association, "A%02d", i);
+        one->until = i % 2 ? 15000 + abs(i - 5) : WF_NO_DATE;
+    }
+    say_standing("One", 1, STANDING_ACTIVE);
+    ck_assert_str_eq(state->spans[PERSON_SPANS - 1].association, "One");
+    for (int i = 0; i < PERSON_SPANS; i++)
+        ck_assert_str_ne(state->spans[i].association, "A05");
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("person");
@@ -814,6 +884,10 @@ int main(void)
     tcase_add_test(tests, spec_3_2_an_import_waits_for_the_portal_of_its_association);
     tcase_add_test(tests, spec_3_12_staff_change_only_their_own_people);
     tcase_add_test(tests, spec_3_12_a_record_entered_by_hand_is_the_association_s);
+    tcase_add_test(tests, spec_3_4_only_an_ended_membership_makes_room);
+    tcase_add_test(tests, spec_3_4_only_ended_enrollments_make_room);
+    tcase_add_test(tests, spec_3_4_only_an_ended_standing_makes_room);
+    tcase_add_test(tests, spec_3_6_the_period_that_ended_first_makes_room);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
