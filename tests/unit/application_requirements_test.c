@@ -593,6 +593,39 @@ START_TEST(a_fact_accepted_for_tomorrow_counts_at_once)
 }
 END_TEST
 
+/* SPEC 2.28: staff have seen the transcript of the degree as it was. */
+START_TEST(an_applicant_s_change_of_a_degree_makes_its_transcript_unofficial)
+{
+    static struct application_event edit;
+    application_script_play(&script, "A: checked register FA One p1 2026-03-01; A: education edu1; "
+                                     "A: education edu2; S: transcript edu1; S: transcript edu2");
+    ck_assert(application_script_event(&script,
+                                       _i ? "A: checked education edu2 master 2016-06-30"
+                                          : "S: checked education edu2 master 2016-06-30",
+                                       &edit));
+    edit.is.entry.replaces = true;
+    application_script_step(&script, &edit);
+    ck_assert_int_eq(script.verdict.step, WF_APPLIED);
+    ck_assert(script.state.transcripts[0].official);
+    ck_assert_int_eq(script.state.transcripts[1].official, !_i);
+    ck_assert_int_eq(script.state.noticed_at[NOTICE_TRANSCRIPTS], _i ? script.now : 0);
+}
+END_TEST
+
+/* SPEC 2.23: the ID of a payment may be a bank's reference. */
+START_TEST(a_removed_file_keeps_amounts_without_their_references)
+{
+    static struct application_event removal;
+    application_script_play(&script, "register; fee bank-77 registration 1500; withdraw");
+    ck_assert(application_script_event(&script, "remove file", &removal));
+    removal.is.removal.keeps_amounts = true;
+    application_script_step(&script, &removal);
+    ck_assert_int_eq(script.state.fee_count, 1);
+    ck_assert_int_eq(script.state.fees[0].amount_minor, 1500);
+    ck_assert_str_eq(script.state.fees[0].payment, "payment.001");
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("application: requirements");
@@ -631,6 +664,9 @@ int main(void)
     tcase_add_test(tests, scenario_9_with_and_without_an_exam);
     tcase_add_loop_test(tests, a_fact_accepted_for_tomorrow_counts_at_once, 0,
                         sizeof tomorrows / sizeof tomorrows[0]);
+    tcase_add_loop_test(tests, an_applicant_s_change_of_a_degree_makes_its_transcript_unofficial, 0,
+                        2);
+    tcase_add_test(tests, a_removed_file_keeps_amounts_without_their_references);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
