@@ -96,6 +96,8 @@ def no_one_settles_it_alone(house, cora, val, ola):
     second = house.workspace.add("stand-in", MASS, email="second@home.example")
     sees(second.get(file.url), NAMESAKE, status=403)
     sees(second.post(f"{BASE}/namesakes", account=cora.account, record=person, answer="other"), "not open to you", status=422)
+    alone = sees(second.get(f"{BASE}/my-records").submit("No, someone else"), f"staff untie {second.email} --person {person}")
+    assert "invite a stand-in" not in alone.text
     ctl("staff", "end", second.email, "--reason", "Not a colleague")
     val = house.workspace.add("stand-in", MASS, email=val.email)
     sees(val.get(file.url), "Jo Elsewise")
