@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { CHAINS = 20000, WARM_UP = 2000, LIGHT_PER_S = 600 };
+enum { CHAINS = 20000, WARM_UP = 2000, LIGHT_PER_S = 600, READ_P99_MS = 20 };
 
 /* A fresh server for each part, so that none pays for the data of another.  The limit is without
  * users, ours with those that programs have. */
@@ -166,13 +166,28 @@ static void run_assign(size_t chains)
     bench_print(line);
 }
 
+static void print_judged(json_t *line, bool is_kept, const char *promise)
+{
+    bench_print(line);
+    if (is_kept)
+        return;
+    (void)fprintf(stderr, "This run misses its promise for %s; see tests/bench/README.md.\n",
+                  promise);
+    exit(EXIT_FAILURE);
+}
+
+static double figure(const json_t *line, const char *name)
+{
+    return json_number_value(json_object_get(line, name));
+}
+
 /* `chains` is the number of standings: 20,000, if nothing is said. */
 static void run_deadline(size_t chains)
 {
     json_t *line = begin_line("deadline"), *figures = bench_deadline(chains);
     (void)json_object_update(line, figures);
     json_decref(figures);
-    bench_print(line);
+    print_judged(line, figure(line, "read_p99_ms") < READ_P99_MS, "read_p99_ms");
 }
 
 /* By one core, without any server; `chains` says nothing here. */
@@ -182,7 +197,8 @@ static void run_policy(size_t chains)
     (void)chains;
     (void)json_object_update(line, figures);
     json_decref(figures);
-    bench_print(line);
+    print_judged(line, figure(line, "evaluations_per_s") >= figure(line, "target_per_s"),
+                 "evaluations_per_s");
 }
 
 /* `chains` is the number of pairs; 10,000 are those of the brief. */
