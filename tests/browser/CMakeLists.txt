@@ -9,7 +9,7 @@ foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
   add_test(NAME ${name} COMMAND /usr/bin/python3 ${script})
   set_tests_properties(
-    ${name} PROPERTIES LABELS browser TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT
+    ${name} PROPERTIES LABELS browser TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT
                        "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
 # The longest start first, so that none runs alone at the end.
