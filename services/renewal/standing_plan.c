@@ -14,15 +14,33 @@
 
 /* ---- reports to intake (SPEC 4) ---- */
 
+/* While no date has moved, the text stays empty and intake goes by the policy, since no report follows a change of that. */
+static void format_listed_until(const struct standing_case *at, int32_t index,
+                                char text[static WF_DATE_TEXT])
+{
+    const struct standing_designation *one = &at->standing->designations[index];
+    wf_date held_until = standing_held_until(at->standing, index);
+    if (at->association == NULL || one->status != STANDING_IS_ACTIVE ||
+        (held_until == one->term.due &&
+         standing_cycle_of(at->standing, one->term.due)->late_given == 0))
+        return;
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    wf_date listed_until = standing_listed_until(&view, one->term.due);
+    wf_date_format(MAX(listed_until, held_until), text);
+}
+
 /* `mistaken` is the designation as it was before this step corrected it, or NULL. */
-static void report(const struct standing *standing, const struct standing_event *event,
+static void report(const struct standing_case *at, const struct standing_event *event,
                    int32_t index, const struct standing_designation *mistaken, struct wf_plan *plan)
 {
+    const struct standing *standing = at->standing;
     const struct standing_designation *one = &standing->designations[index];
     char since[WF_DATE_TEXT];
     char due[WF_DATE_TEXT] = "";
     char held_from[WF_DATE_TEXT] = "";
+    char listed_until[WF_DATE_TEXT] = "";
     wf_date_format(one->since, since);
+    format_listed_until(at, index, listed_until);
     bool is_put_back = event->kind == STANDING_ON_MISTAKEN && event->is_undone &&
                        one->category == event->category && one->age_line == event->age_line;
     if ((event->imported_as && one->status == event->imported_as) ||
@@ -38,6 +56,7 @@ static void report(const struct standing *standing, const struct standing_event 
     message.status = (Endorse__V1__StandingStatus)one->status;
     message.since_on = since;
     message.renewal_due_on = due;
+    message.listed_until_on = listed_until;
     message.held_from_on = held_from;
     message.application_id = (char *)(one->imported_on == 0 ? one->application : "");
     message.ended_by = (Endorse__V1__EndingCause)one->ended.by;
@@ -65,18 +84,18 @@ static void report(const struct standing *standing, const struct standing_event 
 }
 
 /* A corrected designation goes first, so that it takes over the periods of the mistaken one. */
-static void report_all(const struct standing *before, const struct standing *after,
+static void report_all(const struct standing_case *at, const struct standing *before,
                        const struct standing_event *event, const struct standing_effects *done,
                        struct wf_plan *plan)
 {
     for (int32_t i = 0; done->corrected != 0 && i < before->designation_count; i++) {
         const struct standing_designation *was = &before->designations[i];
         if (was->category == event->category && was->age_line == event->age_line)
-            report(after, event, __builtin_ctz(done->corrected), was, plan);
+            report(at, event, __builtin_ctz(done->corrected), was, plan);
     }
-    for (int32_t i = 0; i < after->designation_count; i++) {
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
         if (((done->reports & ~done->corrected) >> i & 1) != 0)
-            report(after, event, i, NULL, plan);
+            report(at, event, i, NULL, plan);
     }
 }
 
@@ -377,7 +396,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         standing_tell_applications(&at, before, event, verdict, plan);
         return 0;
     }
-    report_all(before, standing, event, done, plan);
+    report_all(&at, before, event, done, plan);
     move_away(&at, before, event, done->moves, plan);
     if (done->hands_on)
         hand_on(what->handed.person[0] != '\0' ? what->handed.all : before, standing,

@@ -30,15 +30,30 @@ def valid_through(association):
     return datetime.date.fromisoformat(claims["validUntil"][:10]) - datetime.timedelta(days=1)
 
 
-def main():
+def endorse_one(system):
+    association = Association(system, "SCIMHA", "portal")
+    due = datetime.date(association.today().year + 1, 12, 31)
+    association.advance_to(due.replace(month=3))
+    people = pathlib.Path(system.state, "people.csv")
+    people.write_text(f"Name,Email,Endorsement,Date endorsed,Renewed through\nMara Example,mara@home.example,IFS,2020-03-04,{due}\n")
+    system.doors.ctl("import", "endorsed", str(people), "--association", "SCIMHA")
+    system.doors.ctl("import", "release", system.doors.ctl("import", "list")[0]["import"])
+    return association, due
+
+
+def short_outage():
+    """The new due date falls within the usual late period, so it does not show that this has moved too."""
     with System() as system:
-        association = Association(system, "SCIMHA", "portal")
-        due = datetime.date(association.today().year + 1, 12, 31)
-        association.advance_to(due.replace(month=3))
-        people = pathlib.Path(system.state, "people.csv")
-        people.write_text(f"Name,Email,Endorsement,Date endorsed,Renewed through\nMara Example,mara@home.example,IFS,2020-03-04,{due}\n")
-        system.doors.ctl("import", "endorsed", str(people), "--association", "SCIMHA")
-        system.doors.ctl("import", "release", system.doors.ctl("import", "list")[0]["import"])
+        association, due = endorse_one(system)
+        association.advance_to(due - datetime.timedelta(days=2))
+        pause_until(association, due + datetime.timedelta(days=3))
+        association.advance_to(due + datetime.timedelta(days=12))
+        assert valid_through(association) == due + datetime.timedelta(days=10 + 31), valid_through(association)
+
+
+def long_outages():
+    with System() as system:
+        association, due = endorse_one(system)
 
         def after(days):
             return due + datetime.timedelta(days=days)
@@ -60,4 +75,5 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    short_outage()
+    long_outages()

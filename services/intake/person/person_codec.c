@@ -72,7 +72,7 @@ static const struct record_member standing_rows[] = {
     RECORD(3, INT, person_standing, age_line),     RECORD(4, INT, person_standing, status),
     RECORD(5, DATE, person_standing, since),       RECORD(6, DATE, person_standing, renewal_due),
     RECORD(7, TEXT, person_standing, application), RECORD(8, INT, person_standing, ended),
-    RECORD(20, INT, person_standing, ended_by),
+    RECORD(20, INT, person_standing, ended_by),    RECORD(21, INT, person_standing, listed_until),
 };
 static const struct record_member death_rows[] = {
     RECORD(1, TEXT, person_death, association),
@@ -373,6 +373,8 @@ static void decode_standing(struct wf_payload_reader *reader, const ProtobufCMes
     PAYLOAD_DATE(reader, event->is.standing.since, from, since_on);
     PAYLOAD_DATE(reader, event->is.standing.renewal_due, from, renewal_due_on);
     PAYLOAD_TEXT(reader, event->is.standing.application, from, application_id);
+    if (from->listed_until_on[0])
+        PAYLOAD_DATE(reader, event->is.standing.listed_until, from, listed_until_on);
     if (from->held_from_on[0])
         PAYLOAD_DATE(reader, event->held_from, from, held_from_on);
     event->is.standing.ended_by = (int32_t)from->ended_by;

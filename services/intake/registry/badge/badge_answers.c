@@ -82,23 +82,25 @@ static const struct person_standing *active_standing(const struct person_state *
     return NULL;
 }
 
-/* Days given back can move a due date past the calendar day on which grace periods end.  That must not add a year.  A leap
- * day can make one grace period a day longer than the next. */
-static wf_date grace_end(const struct wf_edition *edition, wf_date due)
+/* Renewal reports the day once it has moved a date.  Until then, the policy gives it. */
+static wf_date listed_until(const struct wf_association *association,
+                            const struct person_standing *standing)
 {
-    wf_date end = wf_policy_grace_end(edition, due), usual_due = wf_policy_next_due(edition, due);
-    int32_t usual_days = wf_policy_grace_end(edition, usual_due) - usual_due;
-    return end - due > usual_days + 1 ? due + usual_days : end;
+    if (standing->listed_until != 0)
+        return standing->listed_until;
+    wf_date due = standing->renewal_due;
+    const struct wf_edition *edition = wf_policy_edition_of_due(association, due);
+    return wf_policy_listed_until(edition ? edition : wf_policy_edition(association, due), due);
 }
 
-/* The end of the due date in the association's time zone, or of the grace period once that has begun.
+/* The end of the due date in the association's time zone, or of the listing once that has passed.
  * Whoever is still active after both waits for staff, as an import does for its release.  That can end on any day. */
 static wf_time valid_until(const struct intake *intake, const struct wf_association *association,
-                           wf_date due, wf_time now)
+                           const struct person_standing *standing, wf_time now)
 {
     wf_date today = wf_policy_local_date(intake->policy.book, association, now);
-    wf_date grace = grace_end(wf_policy_edition(association, due), due);
-    wf_date last = today <= due ? due : today <= grace ? grace : today;
+    wf_date due = standing->renewal_due, listed = listed_until(association, standing);
+    wf_date last = today <= due ? due : today <= listed ? listed : today;
     return wf_policy_midnight(intake->policy.book, association, last + 1);
 }
 
@@ -183,7 +185,7 @@ int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
         .category = standing->category,
         .age_line = standing->age_line,
         .from = valid_from(intake, association, standing->since, wf_worker_now(worker)),
-        .until = valid_until(intake, association, standing->renewal_due, wf_worker_now(worker)),
+        .until = valid_until(intake, association, standing, wf_worker_now(worker)),
         .partition = partition,
         .number = number};
     bool is_whole =
