@@ -36,6 +36,11 @@ wf_date standing_opens(const struct standing_work *work, wf_date due)
     return opens == WF_NO_DATE ? 0 : opens;
 }
 
+wf_date standing_moved_due(const struct standing_cycle *cycle, wf_date due)
+{
+    return later(due, cycle->extended_until) + cycle->given;
+}
+
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due)
 {
     const struct standing_cycle *cycle = standing_cycle_of(work->after, due);

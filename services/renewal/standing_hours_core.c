@@ -359,8 +359,7 @@ static enum standing_reason first_lack(const struct standing_hours *hours)
 /* Hours count through the due date or its extension. */
 static wf_date last_day(const struct standing *standing, wf_date due)
 {
-    const struct standing_cycle *cycle = standing_cycle_of(standing, due);
-    return (cycle->extended_until > due ? cycle->extended_until : due) + cycle->given;
+    return standing_moved_due(standing_cycle_of(standing, due), due);
 }
 
 /* `part` is what falls within the period.  Like any entry, it must end by the date of the form. */

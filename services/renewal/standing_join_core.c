@@ -259,9 +259,9 @@ static void gather(const struct standing_cycle *const all[static CYCLES], wf_dat
     }
 }
 
-static wf_date held_until(const struct standing_cycle *cycle)
+static bool runs_longer(const struct standing_cycle *one, const struct standing_cycle *other)
 {
-    return later(cycle->due, cycle->extended_until) + cycle->given;
+    return standing_moved_due(one, one->due) > standing_moved_due(other, other->due);
 }
 
 /* Each deadline is the later of the two.  The days that one record was given are not added to the other's more time. */
@@ -278,7 +278,7 @@ static void keep_later_days(const struct standing_cycle *const all[static CYCLES
         wf_date chosen = one->extended_late ? one->on_time_until : one->extended_until;
         on_time = later(on_time, later(one->due, chosen) + one->given);
         late_days = later(late_days, one->given + one->late_given);
-        if (longest == NULL || held_until(one) > held_until(longest))
+        if (longest == NULL || runs_longer(one, longest))
             longest = one;
     }
     if (longest == NULL || late_days == 0)
@@ -309,7 +309,7 @@ static void take_cycles(struct standing_work *work, const struct standing *their
     if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE)) {
         keep_later_days(all, &after->cycle);
         keep_later_days(all, &after->last);
-        has_longer = held_until(&theirs->cycle) > held_until(&own->cycle);
+        has_longer = runs_longer(&theirs->cycle, &own->cycle);
     }
     if (due != 0 && due == theirs->cycle.due &&
         (due != own->cycle.due || after->phase == STANDING_CURRENT || has_longer)) {

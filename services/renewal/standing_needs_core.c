@@ -302,8 +302,7 @@ enum standing_form standing_form_of(const struct standing_policy *policy,
 wf_date standing_held_until(const struct standing *standing, int32_t designation)
 {
     wf_date due = standing->designations[designation].term.due;
-    const struct standing_cycle *cycle = standing_cycle_of(standing, due);
-    wf_date until = (cycle->extended_until > due ? cycle->extended_until : due) + cycle->given;
+    wf_date until = standing_moved_due(standing_cycle_of(standing, due), due);
     wf_date brought = standing->designations[designation].time_brought;
     return brought > until ? brought : until;
 }

@@ -47,6 +47,8 @@ static inline bool standing_passes_on(const struct standing *standing,
 const struct wf_edition *standing_cycle_edition(const struct standing_work *work);
 /* The first day of the renewal due on a day; 0: any day. */
 wf_date standing_opens(const struct standing_work *work, wf_date due);
+/* That due date, with the more time and the days that its cycle was given. */
+wf_date standing_moved_due(const struct standing_cycle *cycle, wf_date due);
 /* The last day to renew without being late: the due date, or its extension. */
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
 /* The last day on the registry without a renewal. */
