@@ -291,6 +291,7 @@ struct standing_cycle {
         bool is_possible, extended_late;
         wf_date extended_until;
         int32_t given;
+        wf_date on_time_until; /* 0: the cycle's own stays */
     } undo;
     struct standing_doubted doubted;
 };

@@ -496,10 +496,8 @@ static struct wf_verdict time_after_outage(struct standing_work *work, int32_t d
     if (renews_now(work))
         return wf_applied();
     after->gives_all_days = true;
-    bool is_late = after->phase == STANDING_GRACE;
-    if (is_late)
-        standing_extend_late(work, running_end(work) + days);
-    standing_give_renewal(work, due, is_late ? 0 : days);
+    standing_give_outage_days(work, days);
+    standing_give_renewal(work, due, 0); /* This reports the new dates, and tries the renewal. */
     if (after->cycle.due != due)
         return wf_applied();
     after->cycle.reminders = reminders_past(work);

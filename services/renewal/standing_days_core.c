@@ -199,7 +199,8 @@ bool standing_take_time(struct standing_work *work, wf_date until)
     return true;
 }
 
-void standing_extend_late(struct standing_work *work, wf_date until)
+/* Lets the late period run through that day, and leaves what was late as it is. */
+static void extend_late(struct standing_work *work, wf_date until)
 {
     struct standing_cycle *cycle = &work->after->cycle;
     cycle->on_time_until = standing_in_time_until(work, cycle->due);
@@ -218,7 +219,45 @@ void standing_give_late_time(struct standing_work *work, wf_date from)
         keep_from_undo(work, true);
         return;
     }
-    standing_extend_late(work, work->today + later(until - from, STANDING_FAIR_DAYS));
+    extend_late(work, work->today + later(until - from, STANDING_FAIR_DAYS));
+}
+
+/* The last day that would be on time after an Undo of the more time. */
+static wf_date on_time_if_undone(const struct standing_cycle *cycle)
+{
+    wf_date chosen = cycle->undo.extended_until;
+    if (cycle->undo.extended_late)
+        chosen = cycle->undo.on_time_until != 0 ? cycle->undo.on_time_until : cycle->on_time_until;
+    return later(cycle->due, chosen) + cycle->undo.given + cycle->given;
+}
+
+static void give_late_outage_days(struct standing_work *work, int32_t days)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    const struct standing_cycle was = *cycle;
+    extend_late(work, standing_listed_until(work, cycle->due) + days);
+    if (!was.undo.is_possible)
+        return;
+    cycle->undo.is_possible = cycle->undo.extended_late = true;
+    cycle->undo.extended_until = work->today + STANDING_OUTAGE_DAYS;
+    cycle->undo.on_time_until = on_time_if_undone(&was);
+    cycle->undo.given = 0;
+}
+
+void standing_give_outage_days(struct standing_work *work, int32_t days)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    if (work->after->phase == STANDING_GRACE) {
+        give_late_outage_days(work, days);
+        return;
+    }
+    cycle->given += days;
+    wf_date promised = work->today + STANDING_OUTAGE_DAYS;
+    if (!cycle->undo.is_possible || on_time_if_undone(cycle) >= promised)
+        return;
+    /* The Undo adds all given days to this date. */
+    cycle->undo.extended_until = promised - cycle->given - cycle->undo.given;
+    cycle->undo.extended_late = false;
 }
 
 void standing_give_time_back(struct standing_work *work, wf_date from)

@@ -137,6 +137,9 @@ static const struct record_member head[] = {
     RECORD(197, INT, standing, cycle.late_given),
     RECORD(198, INT, standing, last.late_given),
     RECORD(199, INT, standing, aside.last.late_given),
+    RECORD(200, INT, standing, cycle.undo.on_time_until),
+    RECORD(201, INT, standing, last.undo.on_time_until),
+    RECORD(202, INT, standing, aside.last.undo.on_time_until),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

@@ -712,6 +712,7 @@ struct wf_verdict standing_extend(struct standing_work *work)
     after->cycle.undo.is_possible = true;
     after->cycle.undo.extended_until = after->cycle.extended_until;
     after->cycle.undo.extended_late = after->cycle.extended_late;
+    after->cycle.undo.on_time_until = 0;
     after->cycle.given += standing_restart_wait(work, STANDING_END_RENEWAL);
     after->cycle.undo.given = after->cycle.given;
     after->cycle.extended_until = until;
@@ -741,10 +742,15 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
         after->withdrawn_until = cycle->extended_until + (is_of_old ? 0 : cycle->given);
     cycle->extended_until = cycle->undo.extended_until;
     cycle->extended_late = cycle->undo.extended_late;
+    if (cycle->undo.on_time_until != 0)
+        cycle->on_time_until = cycle->undo.on_time_until;
     cycle->given += cycle->undo.given;
     cycle->late_given -=
         cycle->late_given < cycle->undo.given ? cycle->late_given : cycle->undo.given;
     memset(&cycle->undo, 0, sizeof cycle->undo);
+    /* The letter must not take back a day that still holds, as one that an outage gave does. */
+    if (!is_of_old && after->withdrawn_until == standing_moved_due(cycle, cycle->due))
+        after->withdrawn_until = 0;
     for (int32_t i = 0; i < after->designation_count; i++) {
         if (standing_is_open(&after->designations[i], cycle->due))
             standing_report(work, &after->designations[i]);

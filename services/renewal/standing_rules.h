@@ -76,8 +76,8 @@ void standing_give_time(struct standing_work *work, wf_date from);
 bool standing_take_time(struct standing_work *work, wf_date until);
 /* Like standing_give_time, for a renewal that was late already.  It stays late. */
 void standing_give_late_time(struct standing_work *work, wf_date from);
-/* Lets the late period run through that day, and leaves what was late as it is. */
-void standing_extend_late(struct standing_work *work, wf_date until);
+/* Moves the running deadline after an outage.  An Undo of more time then leaves STANDING_OUTAGE_DAYS.  SPEC 3.2. */
+void standing_give_outage_days(struct standing_work *work, int32_t days);
 /* Before a new last day is set: the days given back are part of that day, and stay with the late period. */
 void standing_replace_given(struct standing_work *work);
 /* The same for someone who was inactive by mistake, and so owes one renewal for all that time. */

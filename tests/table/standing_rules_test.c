@@ -149,6 +149,17 @@ START_TEST(a_shorter_late_period_is_no_outage)
 }
 END_TEST
 
+START_TEST(an_undo_corrects_no_day_that_stays)
+{
+    script_play(
+        "at MassAIMH; 2026-03-01 grant FS endorsed 2022-06-01; 2026-12-20 extend 2027-02-15; "
+        "2027-02-10 stops; 2027-02-20 starts; 2027-02-21 no-extend");
+    ck_assert_int_eq(effects.mail_count, 1);
+    ck_assert_int_eq(effects.mails[0].due, day("2027-02-27"));
+    ck_assert_int_eq(effects.mails[0].corrects, 0);
+}
+END_TEST
+
 int main(void)
 {
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
@@ -165,6 +176,7 @@ int main(void)
     tcase_add_test(tests, no_hundredth_is_lost_or_doubled);
     tcase_add_test(tests, only_hours_that_count_no_more_make_room);
     tcase_add_test(tests, a_shorter_late_period_is_no_outage);
+    tcase_add_test(tests, an_undo_corrects_no_day_that_stays);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */
