@@ -545,8 +545,9 @@ struct standing_effects {
     uint16_t reports; /* bits by index of designations: status, due or application changed */
     int32_t mail_count;
     struct standing_mail mails[STANDING_MAILS_MAX + 1]; /* the last one is never sent */
-    uint16_t told;       /* why a stored fact has no effect yet; reported to the portal */
-    bool told_unchanged; /* report that reason as "unchanged", not as a refusal */
+    wf_date outage_until; /* the new last day that an outage gave; 0: none.  SPEC 3.2 */
+    uint16_t told;        /* why a stored fact has no effect yet; reported to the portal */
+    bool told_unchanged;  /* report that reason as "unchanged", not as a refusal */
     uint16_t moves; /* bits by index of designations that go to another standing; SPEC 2.14, 2.18 */
     uint16_t corrected; /* the bit of the designation that staff corrected */
     bool audit_changed; /* the portals are told; SPEC 4 */

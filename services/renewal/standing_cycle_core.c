@@ -501,6 +501,7 @@ static struct wf_verdict time_after_outage(struct standing_work *work, int32_t d
     if (after->cycle.due != due)
         return wf_applied();
     after->cycle.reminders = reminders_past(work);
+    work->effects->outage_until = running_end(work);
     (void)standing_cycle_mail(work, opens ? STANDING_MAIL_OPENED : STANDING_MAIL_REMINDER, due);
     return wf_applied();
 }

@@ -149,6 +149,9 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     json_auto_t *letters = json_array();
     struct wf_buffer text = {0};
     say_fact(at, before, event, &text);
+    if (effects->outage_until != 0)
+        wf_say(&text, TEXT_LOG_OUTAGE,
+               {"until", wf_day(at->association->locale, effects->outage_until)});
     add_sentence(sentences, &text);
     for (int32_t i = 0; i < before->designation_count; i++) {
         struct wf_buffer change = {0};

@@ -499,6 +499,24 @@ START_TEST(the_history_has_the_associations_own_names)
 }
 END_TEST
 
+START_TEST(the_history_says_that_an_outage_moved_the_last_day)
+{
+    struct standing_event tick = event_of(STANDING_ON_TICK, NULL);
+    struct wf_buffer said = {0};
+    script_play("2026-03-01 grant FS endorsed 2022-06-01");
+    ticks_until(_i == 0 ? "2026-12-31" : "2027-01-31");
+    tick.meta.happened = standing_next_deadline(&policy, &state);
+    const struct standing before = state;
+    ck_assert_int_eq(step(&tick, noon("2027-02-10")).step, WF_APPLIED);
+    const struct standing_case at = standing_case_at(&policy, &state, noon("2027-02-10"));
+    standing_log_plan(&at, &before, &tick, &effects, &plan);
+    for (size_t i = 0; i < 3; i++)
+        wf_buffer_text(&said, wf_buffer_string(&plan.memory[0][i]));
+    ck_assert_ptr_nonnull(strstr(wf_buffer_string(&said), "February 17, 2027, because Endorse"));
+    wf_buffer_fini(&said);
+}
+END_TEST
+
 int main(void)
 {
     case_table_read(&waits, WF_SOURCE_DIR "/tests/table/standing_waiting.cases");
@@ -525,6 +543,7 @@ int main(void)
     tcase_add_loop_test(cases, spec_2_14_a_return_can_be_taken_back_after_moving_back, 0, 2);
     tcase_add_test(cases, spec_2_12_the_draw_is_told_with_its_seed);
     tcase_add_test(cases, the_history_has_the_associations_own_names);
+    tcase_add_loop_test(cases, the_history_says_that_an_outage_moved_the_last_day, 0, 2);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
