@@ -160,6 +160,19 @@ START_TEST(an_undo_corrects_no_day_that_stays)
 }
 END_TEST
 
+START_TEST(an_outage_begins_an_hour_after_the_last_day)
+{
+    bool is_outage = _i == 1;
+    struct standing_event tick = event_of(STANDING_ON_TICK, NULL);
+    script_play("at MassAIMH; 2026-03-01 grant FS endorsed 2022-06-01; 2026-12-31 comes");
+    tick.meta.happened = standing_next_deadline(&policy, &state);
+    wf_time now = tick.meta.happened + (is_outage ? WF_HOUR : WF_HOUR - 1);
+    ck_assert_int_eq(step(&tick, now).step, WF_APPLIED);
+    ck_assert_int_eq(state.phase, is_outage ? STANDING_OPEN : STANDING_LAPSED);
+    ck_assert_int_eq(standing_held_until(&state, 0), day(is_outage ? "2027-01-08" : "2026-12-31"));
+}
+END_TEST
+
 int main(void)
 {
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
@@ -176,6 +189,7 @@ int main(void)
     tcase_add_test(tests, no_hundredth_is_lost_or_doubled);
     tcase_add_test(tests, only_hours_that_count_no_more_make_room);
     tcase_add_test(tests, a_shorter_late_period_is_no_outage);
+    tcase_add_loop_test(tests, an_outage_begins_an_hour_after_the_last_day, 0, 2);
     tcase_add_test(tests, an_undo_corrects_no_day_that_stays);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
