@@ -78,16 +78,22 @@ bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
     return false;
 }
 
-int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event)
+static int32_t place_of_form(const struct standing *standing, const struct standing_event *event,
+                             enum standing_status status)
 {
     for (int32_t i = 0; event->kind == STANDING_ON_SUBMITTED && i < standing->designation_count;
          i++) {
         const struct standing_designation *one = &standing->designations[i];
         if (one->category == event->category && one->age_line == event->age_line &&
-            one->status == STANDING_IS_ACTIVE)
+            one->status == status)
             return i;
     }
     return -1;
+}
+
+int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event)
+{
+    return place_of_form(standing, event, STANDING_IS_ACTIVE);
 }
 
 /* ---- the requirements of one designation ---- */
@@ -378,9 +384,14 @@ Endorse__V1__Judgement *standing_judge_event(const struct standing_policy *polic
     if (after != NULL)
         add_changes(&deciding, after);
     int32_t place = standing_place_of_form(before, event);
+    /* Older journal lines have no judgement of a form after a lapse, and must replay the same. */
+    if (place < 0 && !wf_event_predates(&event->meta, WF_REVISION_OWN_OUTAGE))
+        place = place_of_form(before, event, STANDING_IS_LAPSED);
     if (deciding.judgement == NULL && place >= 0) {
-        add_result(&deciding, &before->designations[place], after != NULL ? "received" : "refused");
-        add_grounds(&deciding, place, false);
+        const struct standing_designation *one = &before->designations[place];
+        add_result(&deciding, one, after != NULL ? "received" : "refused");
+        if (one->status == STANDING_IS_ACTIVE || one->overdue)
+            add_grounds(&deciding, place, false);
     }
     return deciding.judgement;
 }

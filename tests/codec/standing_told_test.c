@@ -176,6 +176,26 @@ START_TEST(spec_4_2_a_judgement_names_no_more_money_than_came)
 }
 END_TEST
 
+START_TEST(spec_4_2_a_form_after_a_lapse_is_judged)
+{
+    const char *today = _i == 0 ? "2027-01-10" : "2027-03-10";
+    script_play("at MI-AIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2027-01-10 comes");
+    ck_assert_int_eq(state.phase, STANDING_LAPSED);
+    const struct standing before = state;
+    struct standing_event form = event_of(STANDING_ON_SUBMITTED, today);
+    form.category = state.designations[0].category;
+    const struct standing *after = step(&form, noon(today)).step == WF_APPLIED ? &state : NULL;
+    Endorse__V1__Judgement *judgement =
+        standing_judge_event(&policy, &before, &form, after, noon(today));
+    ck_assert_ptr_nonnull(judgement);
+    ck_assert_str_eq(judgement->result, _i == 0 ? "received" : "refused");
+    ck_assert_uint_gt(judgement->n_rules, 0);
+    wf_judgement_free(judgement);
+    form.meta.revisions_behind = WF_REVISIONS - WF_REVISION_OWN_OUTAGE;
+    ck_assert_ptr_null(standing_judge_event(&policy, &before, &form, after, noon(today)));
+}
+END_TEST
+
 START_TEST(spec_4_operations_see_each_requirement)
 {
     struct wf_buffer json = {0};
@@ -529,6 +549,7 @@ int main(void)
     tcase_add_loop_test(cases, spec_1_everything_is_stored, 0, waits.count);
     tcase_add_test(cases, spec_4_a_refusal_lists_what_was_judged_and_fits);
     tcase_add_test(cases, spec_4_2_a_judgement_names_no_more_money_than_came);
+    tcase_add_loop_test(cases, spec_4_2_a_form_after_a_lapse_is_judged, 0, 2);
     tcase_add_test(cases, spec_4_operations_see_each_requirement);
     tcase_add_test(cases, spec_4_an_unmet_requirement_says_what_is_missing);
     tcase_add_test(cases, spec_4_every_reason_fits);
