@@ -233,6 +233,8 @@ def main():
         told.mask(r"(?<=MassAIMH-)[0-9a-f]{8}\b", "<import>")
         told.mask(r'(?<=\.conf:)\d+|(?<="line": )\d+|\b\d+\.\d+\.\d+\b(?!\.\d|:)(?<!0\.0\.1)', "N")
         told.mask(r'"people": \["(e-\w+|p-0006)(", "(e-\w+|p-0006)){3}"', '"people": [<four>')
+        # These include the lines of programs that work at their own pace.
+        told.mask(r'(?<=Journal lines read: )\d{3}|(?<="lines": )\d{3}', "<hundreds>")
         told.go_to(FIRST_DAY)
         for scene in (applications, rules, people, staff, imports, the_record):
             told.play(scene, told)

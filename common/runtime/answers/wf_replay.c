@@ -459,7 +459,7 @@ static struct replay_case *find_case(struct slice *slice, const char *aggregate)
     found->machine = wf_work_machine(slice->worker, self.kind);
     g_ptr_array_add(replay->order, found);
     (void)g_hash_table_insert(replay->cases, key, found);
-    replay->aggregates++;
+    replay->aggregates += found->machine && (replay->one.kind[0] || found->machine->is_ruled);
     return found;
 }
 
