@@ -11,6 +11,7 @@ from applicant import Applicant
 from files_house import MASS
 from own_pages import switch_on_own_pages
 from story import application
+from system import wait_until
 from told_house import told_house
 
 import cast
@@ -89,6 +90,10 @@ class Player:
 
     def staff(self, path, *buttons, **fields):
         path = f"/staff/{self.case.association}{path}" if path.startswith("/") else f"{self.case.url}/{path}".rstrip("/")
+        if path.endswith("/today"):  # It learns of failed emails from the courier's heartbeat.
+            with self.told.looking_away():
+                has_failed = "Last tried" in self.robin.get(path.replace("/today", "/undelivered")).text
+                wait_until("the failed emails", lambda: not has_failed or "did not arrive" in self.robin.get(path).text)
         page = self.robin.get(path)
         if fields and not buttons:
             self.robin.post(path, **fields)
