@@ -99,6 +99,11 @@ class Planting(unittest.TestCase):
                      "without a fault: unit/b", "2 of 5 planted"):
             self.assertIn(said, report)
 
+    def test_sanitizers_get_only_what_is_left_and_are_named(self):
+        sample = Sample("--seed 1", PLACES, {"unit/a": Verdict([0], [1, 2]), "unit/b": Verdict([], [0]), "asan/a": Verdict([1], [2])})
+        self.assertEqual([name for name in "abc" if sample.may_reach_survivor(name)], ["a", "c"])
+        self.assertIn("Noticed only under the sanitizers: faults [1]", list(sample.report([])))
+
 
 if __name__ == "__main__":
     unittest.main()

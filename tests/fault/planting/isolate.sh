@@ -13,6 +13,8 @@ mkdir -p "$1"
 mount --no-canonicalize --bind . "$1"
 mount -o remount,bind,ro /
 cd "$here"
-ulimit -c 0 -d $((4 << 20)) -f $((4 << 20))
+ulimit -c 0 -f $((4 << 20))
+# AddressSanitizer reserves terabytes, and has a limit of its own.
+[[ ${ASAN_OPTIONS:-} == *hard_rss_limit_mb* ]] || ulimit -d $((4 << 20))
 # This shell stays, to collect the orphans.  A run in the background or under nohup would pass on ignored signals.
 env --default-signal TMPDIR=/tmp "${@:2}" || exit

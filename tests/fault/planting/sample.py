@@ -3,7 +3,7 @@ import json
 import random
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 
 from .faults import Fault
@@ -52,6 +52,10 @@ class Sample:
                    for number in verdict.noticed}
         return [number for number in range(len(self.faults)) if number not in noticed]
 
+    def may_reach_survivor(self, name: str) -> bool:
+        runs = [verdict for test, verdict in self.verdicts.items() if test.endswith("/" + name) and verdict and verdict.stage == "done"]
+        return not runs or any(set(verdict.missed).intersection(self.survivors()) for verdict in runs)
+
     def misses(self) -> Counter[int]:
         return Counter(number for verdict in self.verdicts.values() if verdict for number in verdict.missed)
 
@@ -73,6 +77,9 @@ class Sample:
         for test, verdict in self.verdicts.items():
             if verdict and verdict.noticed and verdict.stage == "unproven":
                 yield f"Not counted until {test} has passed without them: faults {verdict.noticed}"
+        plain = replace(self, verdicts={test: verdict for test, verdict in self.verdicts.items() if not test.startswith("asan/")})
+        if sanitized := sorted(set(plain.survivors()).difference(survivors)):
+            yield f"Noticed only under the sanitizers: faults {sanitized}"
         if not self.is_fresh:
             yield "This sample is not fresh: tests were brought in after it was drawn."
         yield f"{len(self.faults) - len(survivors)} of {len(self.faults)} planted faults noticed ({self.options})"

@@ -20,7 +20,8 @@ ROOT = HERE.parents[2]
 USUAL_BUILD = Path(os.environ.get("ENDORSE_BUILD") or ROOT / "build")
 # What a test of each layer is taken to cost in seconds, unless the usual build has timed it.
 LAYERS = {"unit": 1, "codec": 1, "table": 2, "regress": 1, "property": 5, "conformance": 5, "sim": 8, "integration": 25,
-          "browser": 30, "fault": 50, "long": 300}
+          "browser": 30, "fault": 50, "asan": 5, "long": 300}
+SANITIZED = ("unit", "table", "property", "codec", "conformance", "sim", "regress")  # as in deploy/test
 SCRIPTS_NEED = ["programs", "sample_pages", "sync_recorder", "intake-without-redactor", "exam-with-wrong-recheck",
                 "endorse-bench"]
 
@@ -45,12 +46,12 @@ class Workshop:
     def __init__(self, folder: Path, jobs: int) -> None:
         self.folder, self.jobs = folder, jobs
         self.source = folder / "source"
-        self.build = self.source / "build"
+        self.build, self.sanitized = self.source / "build", self.source / "build-asan"
         self.header = str(self.source / HERE.relative_to(ROOT) / "switch.h")
         self.isolated = ["bash", str(HERE / "isolate.sh"), str(folder)]
         self.compilations: dict[str, str] = {}
         self.building = threading.Lock()
-        self.made: set[str] = set()
+        self.made: dict[Path, set[str]] = {self.build: set(), self.sanitized: set()}
         self.withdrawn: set[int] = set()
 
     def copy(self, part: str) -> None:
@@ -70,19 +71,21 @@ class Workshop:
             if (USUAL_BUILD / name).exists():
                 (self.build / name).mkdir(parents=True, exist_ok=True)
                 output("cp", "-auT", (USUAL_BUILD / name).resolve(), self.build / name)
-        output("cmake", "-S", self.source, "-B", self.build, "-G", "Ninja", "-DCMAKE_SUPPRESS_REGENERATION=ON",
-               "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG -Wno-format-truncation",
-               "-DCMAKE_EXE_LINKER_FLAGS=" + ("-fuse-ld=mold" if shutil.which("mold") else ""))
+        for build, options in ((self.build, []), (self.sanitized, ["-DWF_SANITIZE=address,undefined", "-DWF_WERROR=OFF"])):
+            output("cmake", "-S", self.source, "-B", build, "-G", "Ninja", "-DCMAKE_SUPPRESS_REGENERATION=ON", *options,
+                   "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG -Wno-format-truncation",
+                   "-DCMAKE_EXE_LINKER_FLAGS=" + ("-fuse-ld=mold" if shutil.which("mold") else ""))
         output("/usr/bin/python3", "-m", "compileall", "-q",
                *(self.source / name for name in ("tests/kit", "services/admin", "deploy/demo")))
         self.compilations = {os.path.relpath(row["file"], self.source): row["command"]
                              for row in json.loads((self.build / "compile_commands.json").read_text())}
 
-    def make(self, *targets: str) -> None:
-        if not self.made.issuperset(targets):
+    def make(self, *targets: str, is_sanitized: bool = False) -> None:
+        build = self.sanitized if is_sanitized else self.build
+        if not self.made[build].issuperset(targets):
             with self.building:
-                output("ninja", "-C", self.build, f"-j{self.jobs}", *targets)
-                self.made.update(targets)
+                output("ninja", "-C", build, f"-j{self.jobs}", *targets)
+                self.made[build].update(targets)
 
     def compiles(self, file: str, text: str) -> bool:
         """Whether `text` would compile as this file, with the project's warnings as errors."""
@@ -102,7 +105,13 @@ class Workshop:
             tests.append(Test(row["name"], layer, command, said["WORKING_DIRECTORY"],
                               dict(item.split("=", 1) for item in said.get("ENVIRONMENT", [])),
                               float(timed.get(row["name"], LAYERS[layer]))))
-        return tests
+        return tests + [self.sanitize(test) for test in tests
+                        if test.layer in SANITIZED and Path(test.command[0]).is_relative_to(self.build)]
+
+    def sanitize(self, test: Test) -> Test:
+        program = self.sanitized / Path(test.command[0]).relative_to(self.build)
+        return test._replace(layer="asan", command=[str(program), *test.command[1:]],
+                             environment=test.environment | {"CK_FORK": "no", "ASAN_OPTIONS": "hard_rss_limit_mb=4096"})
 
     def command_of(self, name: str) -> list[str]:
         lists = [self.build / "tests/CTestTestfile.cmake", *self.build.glob("tests/*/CTestTestfile.cmake")]
@@ -112,9 +121,9 @@ class Workshop:
     def prepare(self, test: Test) -> bytes | None:
         """Builds what the test needs.  Returns its program, or None if it may start any of ours."""
         program = Path(test.command[0])
-        is_ours = program.is_relative_to(self.build)
+        is_ours = any(map(program.is_relative_to, self.made))
         if is_ours:
-            self.make(program.name)
+            self.make(program.name, is_sanitized=test.layer == "asan")
         if is_ours and test.layer not in ("integration", "fault", "long"):
             return program.read_bytes()
         self.make(*SCRIPTS_NEED)
