@@ -2,6 +2,7 @@
 /* What comes in is bounded and checked; what is stored comes back as it was; what is stored wrongly
  * is said to be broken. */
 #include "courier.h"
+#include "courier_json.h"
 #include "effect_codec.h"
 #include "endpoint_codec.h"
 #include "mail_template.h"
@@ -9,6 +10,7 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #include <check.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -143,7 +145,7 @@ START_TEST(a_faulty_request_is_refused_with_its_field)
         request.association = (char *)"";
         break;
     case FAULTS:
-        break;
+        return;
     }
     ck_assert_int_eq(decode(&request, &event), -1);
     ck_assert_int_eq(error.code, WF_INVALID);
@@ -396,6 +398,92 @@ START_TEST(stories_hold_references_only)
 }
 END_TEST
 
+/* Reads format 1 from "name|value|name|value", in which ' stands for a quotation mark. */
+static bool reads_format_1(const char *text, struct effect *effect, struct endpoint *hook)
+{
+    g_auto(GStrv) parts = g_strsplit(text, "|", 0);
+    struct wf_fields fields = {0};
+    for (char **part = parts; *part; part += 2)
+        wf_fields_add(&fields, wf_bytes_of(part[0]), wf_bytes_of(g_strdelimit(part[1], "'", '"')));
+    int status = effect ? courier_read_json_mail(&fields, effect, &error)
+                        : courier_read_json_endpoint(&fields, hook, &error);
+    wf_fields_fini(&fields);
+    return !status;
+}
+
+START_TEST(format_1_needs_each_member_and_bounds_each_text)
+{
+    static const char *const texts[] = {
+        "h|{'state':'sent','attempt':3,'missing':1,'possiblyTwice':2,'requestedMs':4,'dueMs':5,'"
+        "detail':'d'}|m|{'template':'t','to':'p','about':'q','association':'a','linkApplication':'"
+        "l','linkRequest':6,'linkGeneration':7,'linkPurpose':1,'hold':true,'asker':'','arguments':["
+        "['n','v']]}",
+        "h|{'state':'idle','url':'u','attempt':1,'failures':2,'failingSinceMs':3,'dueMs':4,'"
+        "delivered':5,'unreported':6,'detail':'d'}"};
+    static const char *const items[] = {"|i00000000000000000005|", "|i0000000000000000007x|",
+                                        "|i00000000000000000007||i00000000000000000007|"};
+    g_autofree char *padding = g_strnfill(5000, 'x');
+    struct effect effect = {0};
+    struct endpoint hook = {0};
+    ck_assert(reads_format_1(texts[0], &effect, NULL) && reads_format_1(texts[1], NULL, &hook));
+    ck_assert(effect.attempt == 3 && effect.missing == 1 && effect.possibly_twice == 2 &&
+              effect.requested == 4 && effect.due == 5);
+    ck_assert(effect.mail.link_request == 6 && effect.mail.link_generation == 7 &&
+              effect.mail.link_purpose == 1 && effect.mail.hold);
+    ck_assert(hook.attempt == 1 && hook.failures == 2 && hook.failing_since == 3 && hook.due == 4 &&
+              hook.delivered == 5 && hook.unreported == 6);
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        for (const char *at = texts[i]; (at = strchr(at + 1, '\''));) {
+            g_autoptr(GString) text =
+                g_string_insert(g_string_new(texts[i]), at - texts[i], padding);
+            ck_assert_msg(!reads_format_1(text->str, i ? NULL : &effect, &hook), "%s", at);
+        }
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(items); i++) {
+        g_autofree char *text = g_strconcat(texts[1], items[i], NULL);
+        ck_assert(!reads_format_1(text, NULL, &(struct endpoint){0}));
+    }
+    g_autoptr(GString) text = g_string_new(texts[0]);
+    for (int count = 2; count <= EFFECT_ARGUMENTS_MOST + 1; count++) {
+        (void)g_string_insert(text, (gssize)text->len - 2, ",['n','v']");
+        ck_assert(reads_format_1(text->str, &effect, NULL) == (count <= EFFECT_ARGUMENTS_MOST));
+    }
+}
+END_TEST
+
+#define LETTER(how) .state = EFFECT_##how, .mail.template_name = "t", .mail.to_person = "p"
+START_TEST(each_invariant_is_checked_alone)
+{
+    static const struct effect fullest = {
+        LETTER(SENT),  .attempt = 10,        .uncounted = 1,
+        .missing = 10, .possibly_twice = 10, .mail.argument_count = EFFECT_ARGUMENTS_MOST};
+    static const struct effect effects[] = {
+        {LETTER(STATE_COUNT), .attempt = 1},
+        {LETTER(NONE), .attempt = 1},
+        {LETTER(SENT)},
+        {LETTER(SENT), .attempt = 10},
+        {LETTER(HELD), .uncounted = UINT32_MAX},
+        {LETTER(HELD), .mail.argument_count = EFFECT_ARGUMENTS_MOST + 1},
+        {LETTER(HELD), .missing = 1},
+        {LETTER(HELD), .possibly_twice = 1},
+        {LETTER(HELD), .unwanted = true},
+        {.state = EFFECT_HELD, .mail.to_person = "p"},
+        {.state = EFFECT_WITHDRAWN, .attempt = 1, .mail.template_name = "t"},
+    };
+    static const struct endpoint endpoints[] = {{.state = ENDPOINT_STATE_COUNT},
+                                                {.state = ENDPOINT_SENDING, .attempt = 1},
+                                                {.state = ENDPOINT_IDLE, .latest = 1},
+                                                {.state = ENDPOINT_WAITING, .latest = 1}};
+    const char *broken = "";
+    for (size_t i = 0; i < G_N_ELEMENTS(endpoints); i++)
+        ck_assert_msg(!endpoint_holds(&endpoints[i], &broken), "row %zu", i);
+    ck_assert(endpoint_holds(&(struct endpoint){.state = ENDPOINT_IDLE}, &broken));
+    for (size_t i = 0; i < G_N_ELEMENTS(effects); i++)
+        ck_assert_msg(!effect_holds(&effects[i], &broken), "row %zu", i);
+    ck_assert(effect_holds(&fullest, &broken));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("courier_codec");
@@ -414,6 +502,8 @@ int main(void)
     tcase_add_test(cases, format_1_of_an_endpoint_is_still_read);
     tcase_add_test(cases, a_stored_endpoint_of_another_shape_is_broken);
     tcase_add_test(cases, stories_hold_references_only);
+    tcase_add_test(cases, format_1_needs_each_member_and_bounds_each_text);
+    tcase_add_test(cases, each_invariant_is_checked_alone);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

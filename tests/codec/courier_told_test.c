@@ -22,6 +22,10 @@ static void job(struct told *told, const struct wf_address *aggregate, const voi
             return; /* It only asks whether the person was erased. */
         told_say(told, "mail, attempt %u: %s to %s", effect->attempt, effect->mail.template_name,
                  effect->mail.to_person);
+        for (int32_t i = 0; i < effect->mail.argument_count; i++)
+            if (strcmp(effect->mail.arguments[i].name, "until_on") == 0)
+                told_say(told, "its link lasts until %s, day %u", effect->mail.arguments[i].value,
+                         effect->mail.link_request);
         return;
     }
     const struct endpoint_job *push = job;

@@ -138,6 +138,42 @@ START_TEST(every_rank_names_a_letter)
 }
 END_TEST
 
+START_TEST(each_limit_delays_from_its_edge)
+{
+    struct pace pace = _i ? pace_of(10, 0) : pace_of(0, 10);
+    pace_advance(&pace, AT);
+    pace.paused_until = AT + WF_MINUTE;
+    ck_assert(pace_is_limited(&pace));
+    ck_assert(!pace_delays(&pace, PACE_BULK, 7) && pace_delays(&pace, PACE_BULK, 8));
+    pace.paused_until++;
+    ck_assert(pace_delays(&pace, PACE_BULK, 0));
+    pace.paused_until = 0;
+    pace.under_way[PACE_BULK] = 1;
+    ck_assert(pace_estimate(&pace, (unsigned[]){0, 0, 0, 8}, PACE_BULK) ==
+              (_i ? WF_MINUTE : WF_DAY));
+}
+END_TEST
+
+START_TEST(a_named_limit_holds_for_its_time)
+{
+    struct pace pace = pace_of(0, 0);
+    pace_advance(&pace, AT);
+    pace_refused(&pace, PACE_TOO_MANY_AT_ONCE);
+    pace_shorten_pause(&pace, WF_SECOND);
+    pace_accepted(&pace);
+    ck_assert(pace.paused_until == AT + WF_SECOND && pace.learned.connections == 2 &&
+              pace.closed == 2);
+    pace_advance(&pace, AT + WF_SECOND);
+    ck_assert(pace_next_change(&pace) == WF_NEVER);
+    pace_accepted(&pace);
+    ck_assert(!pace.refusals && !pace.paused_until && pace.closed == 1);
+    pace_advance(&pace, AT + 15 * WF_MINUTE - 1);
+    ck_assert(pace_is_limited(&pace));
+    pace_advance(&pace, AT + 15 * WF_MINUTE);
+    ck_assert(!pace_is_limited(&pace));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("pace");
@@ -149,6 +185,8 @@ int main(void)
     tcase_add_loop_test(cases, a_relay_that_always_refuses_is_asked_rarely, PACE_OTHER,
                         PACE_DAY_IS_FULL + 1);
     tcase_add_test(cases, every_rank_names_a_letter);
+    tcase_add_loop_test(cases, each_limit_delays_from_its_edge, 0, 2);
+    tcase_add_test(cases, a_named_limit_holds_for_its_time);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

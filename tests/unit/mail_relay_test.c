@@ -1,11 +1,15 @@
 /* links: wf_courier wf_courier_core wf_runtime wf_port wf_wire wf_base */
 /* services/courier/SPEC-mail.md 5.2, 5.4: what the settings of the relay mean.  Nothing connects. */
 #include "courier.h"
+#include "mail_check.h"
+#include "mail_hosted.h"
 #include "mail_login.h"
+#include "mail_probe_report.h"
 #include "mail_provider.h"
 #include "mail_relay.h"
 
 #include <check.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -173,6 +177,153 @@ START_TEST(a_mistake_in_the_login_names_its_fix)
 }
 END_TEST
 
+/* The settings are separated by spaces. */
+static struct wf_config *config_with(const char *settings)
+{
+    static struct wf_domain domain = {
+        .service = WF_COURIER, .program = "endorse-courier", .settings = courier_settings};
+    g_autofree char *line =
+        g_strconcat("courier --config=/dev/null --secrets-file=/dev/null ", settings, NULL);
+    g_auto(GStrv) words = g_strsplit(line, " ", 0);
+    struct wf_config *config = NULL;
+    struct wf_error error = {0};
+    domain.setting_count = courier_setting_count;
+    ck_assert_msg(!wf_config_read(&config, &domain, (int)g_strv_length(words), words, &error), "%s",
+                  error.text);
+    return config;
+}
+
+START_TEST(settings_pass_or_name_their_mistake)
+{
+    static const char *const rows[][2] = {
+        {"--smtp-tls=always", ""},
+        {"--smtp-tls=sometimes", "smtp_tls must *"},
+        {"--smtp-url=http://r.example", "smtp_url must *"},
+        {"--smtp-url=smtps://r.example", "mail_from must *"},
+        {"--smtp-url=smtp://r.example --mail-from=a@b.example --mail-provider=other "
+         "--mail-ca-file=/dev/null",
+         ""},
+        {"--imap-url=imap://r.example --smtp-user=ann --mail-ca-file=.", "mail_ca_file must *"},
+        {"--imap-url=imap://r.example --smtp-user=ann", "* no smtp-password*"},
+        {"--imap-url=imap://r.example --imap-user=ann", "*imap-password VALUE*"},
+        {"--imap-url=imap://r.example/", "imap_url needs a login*"},
+        {"--imap-url=imap://r.example/a%22b", "imap_url must *"},
+        {"--imap-url=imap://ann@r.example", "imap_url must *"},
+        {"--imap-url=imap://r.example --smtp-user=ann --oauth-client-id=c "
+         "--oauth-token-url=https://t.example",
+         "*smtp-client-secret VALUE*"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        struct wf_error error = {0};
+        struct wf_config *config = config_with(rows[i][0]);
+        bool fails = mail_relay_check(config, &error) || mail_hosted_check(config, &error);
+        ck_assert_msg(g_pattern_match_simple(rows[i][1], fails ? error.text : ""), "row %zu: %s", i,
+                      error.text);
+        wf_config_destroy(&config);
+    }
+    struct wf_config *config = config_with("--imap-url=imap://r.example/ --smtp-tls=never");
+    struct curl_mailbox_settings box = mail_hosted_of(config);
+    ck_assert(box.tls == CURL_MAILER_TLS_NEVER && !box.login_needs_tls &&
+              !strcmp(box.folder, "INBOX"));
+    wf_config_destroy(&config);
+}
+END_TEST
+
+static struct wf_mail_answer answer_to_login;
+
+static struct wf_mail_answer probe(const struct curl_mailer_settings *settings)
+{
+    return settings->login.user ? answer_to_login
+                                : (struct wf_mail_answer){.fault = WF_FAULT_LOGIN_WITHHELD};
+}
+
+#define CHECKED                                                                                    \
+    "--check-config=yes --check-relay=yes --smtp-url=smtp://r.example "                            \
+    "--public-url=https://p.example --desk-url=https://d.example --staff-url=https://s.example"
+START_TEST(spec_5_2_the_check_before_an_upgrade)
+{
+    static const struct {
+        const char *settings, *said;
+        struct wf_mail_answer answer;
+    } rows[] = {
+        {CHECKED, "", {0}},
+        {CHECKED " --smtp-user=ann --check-relay=no", "", {0}},
+        {CHECKED " --smtp-user=ann --check-config=no", "", {0}},
+        {CHECKED " --smtp-user=ann", "", {.result = WF_MAIL_ACCEPTED}},
+        {CHECKED " --smtp-user=ann", "note: the relay could not * it can\n", {0}},
+        {CHECKED " --smtp-user=ann", "note: signing in *\n", {.step = WF_MAIL_STEP_LOGIN}},
+        {CHECKED " --smtp-user=ann",
+         "the relay * its password *",
+         {.fault = WF_FAULT_LOGIN_WITHHELD}},
+        {CHECKED " --oauth-client-id=c",
+         "note: signing in * its token would *",
+         {.step = WF_MAIL_STEP_TOKEN, .fault = WF_FAULT_NO_TOKEN}},
+        {CHECKED " --desk-url=http://localhost", "note: emails link to desk_url*", {0}},
+        {CHECKED " --mail-provider=google", "", {0}},
+        {CHECKED " --mail-bounce-domain=b --mail-provider=google", "note: this provider *", {0}},
+        {CHECKED " --mail-bounce-domain=b --mail-provider=microsoft", "note: this provider *", {0}},
+        {CHECKED " --mail-bounce-domain=b", "* nothing reads bounces*", {0}},
+        {CHECKED " --mail-bounce-domain=b --bounce-maildir=m", "", {0}},
+        {CHECKED " --mail-bounce-domain=b --imap-url=i", "", {0}},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        char said[2000] = "";
+        struct wf_error error = {0};
+        struct wf_config *config = config_with(rows[i].settings);
+        struct courier courier = {.config = config,
+                                  .bounce_domain = wf_config_text(config, "mail_bounce_domain")};
+        FILE *real = stdout;
+        answer_to_login = rows[i].answer;
+        stdout = fmemopen(said, sizeof said, "w");
+        if (mail_check_relay(&courier, probe, &error))
+            (void)fputs(error.text, stdout);
+        (void)fclose(stdout);
+        stdout = real;
+        ck_assert_msg(g_pattern_match_simple(rows[i].said, said), "row %zu: %s", i, said);
+        wf_config_destroy(&config);
+    }
+}
+END_TEST
+
+#define ANSWER(how, ...) .stage = MAIL_PROBE_ANSWERED, .answer = {WF_MAIL_##how, __VA_ARGS__}
+START_TEST(spec_6_the_report_of_a_test_email)
+{
+    static const struct {
+        struct mail_probe_facts facts;
+        const char *report;
+    } rows[] = {
+        {{.stage = MAIL_PROBE_WAITING}, "*'underway','summary':'Waiting for a free*'advice':[]}"},
+        {{.stage = MAIL_PROBE_SENDING}, "*'underway','summary':'Waiting for the mail*'advice':[]}"},
+        {{.stage = MAIL_PROBE_CROWDED_OUT, .is_paused = true},
+         "*'busy'*other emails held*['The mail server is slow*is paused*restart Endorse.']}"},
+        {{ANSWER(ACCEPTED, .detail = ""), .file = "f"},
+         "*'no-relay'*no mail server is set*['It is in the file `f`.','Set `smtp_url`*'file':'f'}"},
+        {{ANSWER(FAILED, .detail = "full"), .file = "f"}, "*'no-relay'*either (full)*]}"},
+        {{ANSWER(ACCEPTED, .detail = "250"), .has_login = true, .is_relay_here = true},
+         "*accepted the email*'Login','state':'skipped','note':'we did*'code':'250'*['The setting "
+         "`smtp_user`*`mailq`*If it is missing*"},
+        {{ANSWER(ACCEPTED, .detail = "250", .passed = ~0u), .has_login = true},
+         "*'passed','note':'250'}]*['If it is missing*"},
+        {{ANSWER(ACCEPTED, .detail = "250"), .has_returned = true, .returned = "5.1.1"},
+         "*'returned'*says 5.1.1*'code':'5.1.1'*['This code*Check the spelling*"},
+        {{ANSWER(ACCEPTED, .detail = "250"), .has_returned = true}, "*Check the address. If*"},
+        {{ANSWER(REFUSED_US, .detail = "tls", .step = WF_MAIL_STEP_CERTIFICATE)},
+         "*'Greeting','state':'untried'*'TLS','state':'unfinished'*'failed','note':'tls'*'Login','"
+         "state':'untried'*'failedStep':'certificate'*"},
+        {{ANSWER(UNCERTAIN, .detail = "timeout", .step = WF_MAIL_STEP_MESSAGE)},
+         "*'uncertain'*confirm it (timeout)*'TLS','state':'skipped'*'unfinished'*is slow*"},
+        {{ANSWER(REFUSED_US, .detail = "token: tls: certificate refused",
+                 .step = WF_MAIL_STEP_TOKEN, .fault = WF_FAULT_NO_TOKEN)},
+         "*'meaning':'*.','advice':['*','The token server's certificate*"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        json_auto_t *report = mail_probe_report(&rows[i].facts);
+        g_autofree char *text = g_strdelimit(json_dumps(report, JSON_COMPACT), "\"", '\'');
+        ck_assert_msg(g_pattern_match_simple(rows[i].report, text), "row %zu: %s", i, text);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("mail_relay");
@@ -184,6 +335,9 @@ int main(void)
     tcase_add_test(cases, spec_5_4_an_unknown_provider);
     tcase_add_test(cases, oauth_follows_from_the_provider);
     tcase_add_test(cases, a_mistake_in_the_login_names_its_fix);
+    tcase_add_test(cases, settings_pass_or_name_their_mistake);
+    tcase_add_test(cases, spec_5_2_the_check_before_an_upgrade);
+    tcase_add_test(cases, spec_6_the_report_of_a_test_email);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -194,6 +194,58 @@ START_TEST(spec_5_3_depth_and_size_have_bounds)
 }
 END_TEST
 
+#define TO "To: " ID "@x.example\n"
+#define STATUS(blocks)                                                                             \
+    TO "Content-Type: multipart/report; boundary=b\n\n--b\nContent-Type: "                         \
+       "message/delivery-status\n\n" blocks "\n\n--b"
+#define SAID(reply) STATUS("Action: failed\nDiagnostic-Code: smtp; " reply) "--\n"
+#define DEAD(who, to)                                                                              \
+    STATUS("Action: failed\nStatus: 5.1.1\nFinal-Recipient: " who)                                 \
+    "\nContent-Type: message/rfc822\n\nTo: " to "\n\n--b--\n"
+START_TEST(spec_5_3_each_sign_decides_alone)
+{
+    static const char *const kinds[] = {"none", "no news", "failed"};
+    static const char *const rows[][2] = {
+        {"To: 00112233445566778899AABBCCDDEEFF@x.example\n\n", "none " ID " "},
+        {"To: F" ID "@x.example\n\n", "none  "},
+        {"To: 00112233445566778899aabbccddeefg@x.example\n\n", "none  "},
+        {"X-Failed-Recipients: a\nIn-Reply-To: <" ID "@x>\n\n", "none " ID " "},
+        {"From: postmaster@x\nIn-Reply-To: <" ID "@x>\n\n", "none " ID " "},
+        {TO "From: postmaster@x\n\nSender address rejected\n", "none " ID " "},
+        {TO "Content-Type: message/disposition-notification\n\nA: b\n", "no news " ID " "},
+        {SAID("399"), "failed " ID " "},
+        {SAID("400"), "failed " ID " 400"},
+        {SAID("599 5.123.456"), "failed " ID " 599 5.123.456"},
+        {SAID("600"), "failed " ID " "},
+        {SAID("550 4.1.1"), "failed " ID " 550"},
+        {SAID("550 5-1.1"), "failed " ID " 550"},
+        {SAID("550 5..1"), "failed " ID " 550"},
+        {SAID("550 5.1-1"), "failed " ID " 550"},
+        {SAID("550 5.1."), "failed " ID " 550"},
+        {SAID("550 5.1234.1"), "failed " ID " 550"},
+        {SAID("550 5.1.1234"), "failed " ID " 550"},
+        {SAID("55A"), "failed " ID " "},
+        {SAID("4A0"), "failed " ID " "},
+        {SAID("550\n\nAction: delayed"), "failed " ID " 550"},
+        {DEAD("unknown", "wren@x"), "failed " ID " 5.1.1"},
+        {DEAD("other@x", "wren"), "failed " ID " 5.1.1"},
+        {DEAD("other@x", "wrén@x"), "failed " ID " 5.1.1"},
+        {DEAD("other@x", "wren@x"), "none " ID " 5.1.1"},
+    };
+    static const char *const headers[] = {"From: wren@x", "From: MAILER-DAEMON",
+                                          "Content-Type: multipart/report",
+                                          "X-Failed-Recipients: a"};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char said[300];
+        struct wf_mail_return found = read_text(rows[i][0]);
+        (void)snprintf(said, sizeof said, "%s %s %s", kinds[found.kind], found.id, found.detail);
+        ck_assert_msg(strcmp(said, rows[i][1]) == 0, "row %zu: %s", i, said);
+    }
+    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++)
+        ck_assert(wf_mail_return_is_likely(wf_bytes_of(headers[i])) == (i > 0));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("mail_return");
@@ -207,6 +259,7 @@ int main(void)
     tcase_add_loop_test(cases, spec_5_3_addresses_are_not_parsed, 0, 3);
     tcase_add_test(cases, spec_5_3_only_a_servers_answer_names_a_letter);
     tcase_add_test(cases, spec_5_3_a_report_has_one_key);
+    tcase_add_test(cases, spec_5_3_each_sign_decides_alone);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
