@@ -43,6 +43,7 @@ static const struct {
 static const char *mail_from = "office@endorse.example";
 static const char *recipient = "";
 static bool has_own_pages;
+static struct news_verdict news;
 static struct wf_ethics_book ethics;
 static struct mail_templates *shipped;
 static char folder[] = "/tmp/endorse-letter-XXXXXX";
@@ -82,7 +83,7 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
         courier.templates = shipped;
     struct mail_look look;
     struct mail_letter letter = {"e",   effect, "a@mail.example", recipient, "", NULL, &look, NULL,
-                                 false, {0}};
+                                 false, news};
     mail_look_standard(&courier, &effect->mail, &look);
     look.branding.has_own_pages = has_own_pages;
     ck_assert(mail_letter_write(&courier, &letter, &message));
@@ -423,6 +424,25 @@ static void run_on_folder(const char *command)
     WF_ASSERT(system(whole) == 0);
 }
 
+START_TEST(a_late_letter_begins_with_a_note)
+{
+    static const struct {
+        struct news_verdict news;
+        const char *note;
+    } notes[] = {
+        {{.is_overtaken = true}, "the later date.\r\n"},
+        {{.lacks_original = true}, "You do not need that one.\r\n"},
+        {{.is_old = true}, "changes made since then.\r\n"},
+        {{.is_changed = true}, "We wrote this email on January 1, 1970,"},
+        {{.has_passed = true}, "what you can do now.\r\n"},
+        {{.missed_on = 1}, "names January 2, 1970, which passed"},
+    };
+    news = notes[_i].news;
+    check_letter(&thanks, "", "x", notes[_i].note);
+    news = (struct news_verdict){0};
+}
+END_TEST
+
 int main(void)
 {
     WF_ASSERT(mkdtemp(folder));
@@ -448,6 +468,7 @@ int main(void)
     tcase_add_loop_test(cases, a_letter_is_dated_the_day_of_what_it_tells, 0, 3);
     tcase_add_loop_test(cases, an_older_letter_reads_whole, 0, G_N_ELEMENTS(older));
     tcase_add_loop_test(cases, a_name_in_mail_from_wins, 0, 5);
+    tcase_add_loop_test(cases, a_late_letter_begins_with_a_note, 0, 6);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
