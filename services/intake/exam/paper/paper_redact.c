@@ -101,8 +101,7 @@ static bool add_hit(struct redact_result *result, const struct paper_hit *hit)
 /* With too many hits to store, the whole answer is removed. */
 static void remove_whole(struct redact_result *result, const struct answer *answer)
 {
-    while (result->hit_count > 0 && (result->hits[result->hit_count - 1].prompt == answer->prompt ||
-                                     result->hit_count == PAPER_HITS))
+    while (result->hit_count > 0 && result->hits[result->hit_count - 1].prompt == answer->prompt)
         result->hit_count--;
     struct paper_hit whole = {.prompt = answer->prompt,
                               .end = answer->length,
@@ -151,6 +150,8 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
     for (int32_t i = 0; i < form->prompt_count; i++) /* an answer may speak of another vignette */
         allow_names(allowed, &form->prompts[i]);
     uint32_t count = redact_propose(allowed, &text, spans, found);
+    /* Each later answer needs one row, so that it can be removed whole. */
+    int32_t room = PAPER_HITS - (form->prompt_count - 1 - answer->prompt);
     for (uint32_t i = 0; i < count; i++) {
         if (result->unattended && spans[i].rule == REDACT_BY_AS_WORD)
             continue;
@@ -159,7 +160,7 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
             proposals->hits[proposals->count++] = hit;
         } else if (i >= found) {
             result->crowded = true;
-        } else if (!add_hit(result, &hit)) {
+        } else if (result->hit_count >= room || !add_hit(result, &hit)) {
             remove_whole(result, answer);
             break;
         }
