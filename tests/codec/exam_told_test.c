@@ -58,7 +58,8 @@ static void teardown(void)
     exam_service_fini(&service);
 }
 
-static const char *const stories[] = {"exam", "exam_longest", "exam_calibration"};
+static const char *const stories[] = {"exam", "exam_longest", "exam_calibration",
+                                      "exam_late_email"};
 START_TEST(spec_6_a_story_is_told_as_it_was)
 {
     char path[200];

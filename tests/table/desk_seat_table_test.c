@@ -389,6 +389,52 @@ START_TEST(a_list_full_of_work_waits_and_one_with_locked_sheets_goes_on)
 }
 END_TEST
 
+static void expect_broken(const struct seat_state *one, const struct reader_state *other,
+                          const char *words)
+{
+    const char *broken = "stale";
+    const char *said = seat_holds(one, &broken) && reader_holds(other, &broken) ? "sound" : broken;
+    ck_assert_msg(strstr(said, words), "%s: %s", words, said);
+}
+
+START_TEST(each_invariant_fails_alone)
+{
+    const struct seat_state locked = {.state = SEAT_LOCKED,
+                                      .reader = "R",
+                                      .form = "f",
+                                      .sheet_version = 1,
+                                      .text_version = 1,
+                                      .text.length = 1,
+                                      .sheet.length = 1,
+                                      .locked_at = 1};
+    const struct reader_state known = {.state = READER_KNOWN};
+    struct seat_state one;
+    struct reader_state other;
+#define AFTER(words, ...)                                                                          \
+    (one = locked, other = known, __VA_ARGS__, expect_broken(&one, &other, words))
+    AFTER("has a state", one.state = SEAT_UNKNOWN);
+    AFTER("has a state", one.state = SEAT_STATE_COUNT);
+    AFTER("has a reader", one.reader[0] = 0);
+    AFTER("has a reader", one.form[0] = 0);
+    AFTER("has a reader", one.sheet_version = 0);
+    AFTER("has a reader", one.text_version = 0);
+    AFTER("a text is there", one.text.length = 0);
+    AFTER("a sheet and a time", one.sheet.length = 0);
+    AFTER("a sheet and a time", one.locked_at = 0);
+    AFTER("no time of locking", one.state = SEAT_OPENED);
+    AFTER("only after locking", one.state = SEAT_OPENED, one.locked_at = 0,
+          one.known = SEAT_KNOWN_NO);
+    AFTER("is wiped", one.wipe_at = 1);
+    AFTER("stored is known", other.state = 0);
+    AFTER("by code", other.seats[1].code[0] = 'A');
+    AFTER("by code", other.seats[0].code[0] = other.seats[1].code[0] = 'A');
+    AFTER("oldest first", other.sessions[1].until = 1);
+    AFTER("oldest first", other.sessions[0].until = 2, other.sessions[1].until = 1);
+    AFTER("sound", other.sessions[0].until = other.sessions[1].until = 1);
+    AFTER("highest link", other.link_highest = 1);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("desk");
@@ -404,6 +450,7 @@ int main(void)
     tcase_add_loop_test(tests, a_new_address_ends_earlier_links_and_all_sessions, 0, 3);
     tcase_add_test(tests, four_sessions_and_a_day);
     tcase_add_test(tests, a_list_full_of_work_waits_and_one_with_locked_sheets_goes_on);
+    tcase_add_test(tests, each_invariant_fails_alone);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -229,6 +229,100 @@ START_TEST(a_member_with_a_mark_of_the_paper_has_no_vote)
 }
 END_TEST
 
+static struct paper was, is;
+static struct paper_event came;
+static struct paper_effects did;
+
+static void begin(enum paper_state_id state, enum paper_event_kind kind)
+{
+    memset(&came, 0, sizeof came);
+    paper_in(state, kind, &was);
+    fill(&came, state, kind);
+}
+
+static bool applies(void)
+{
+    did = (struct paper_effects){0};
+    return paper_step(&policy, &was, &came, (BEGUN_DAY + 30) * WF_DAY, &is, &did).step ==
+           WF_APPLIED;
+}
+
+static void chooses(int32_t place, const char *reader, const char *why)
+{
+    came.slots->place = place;
+    (void)snprintf(came.slots->reader, sizeof came.slots->reader, "%s", reader);
+    (void)snprintf(came.slots->why, sizeof came.slots->why, "%s", why);
+}
+
+/* A cell, how this case differs from it, and what must then be true. */
+#define CASE(state, kind, ...) ck_assert((begin(PAPER_##state, PAPER_EVENT_##kind), __VA_ARGS__))
+#define OF_OLD (came.meta.revisions_behind = WF_REVISIONS)
+
+START_TEST(each_guard_decides_alone)
+{
+    CASE(UNKNOWN, SEALED, came.pack.criteria_count = 0, !applies());
+    CASE(IN_REVIEW, OPENED, was.seats->state = PAPER_SEAT_OPENED, !applies());
+    CASE(IN_REVIEW, SUBMITTED, came.scores.points[0] = 7, !applies());
+    CASE(IN_REVIEW, SUBMITTED, was.round = 2, !applies());
+    CASE(IN_REVIEW, QUESTIONED, came.meta.from.id[0] = 'X', !applies());
+    CASE(IN_REVIEW, CORRECTION, came.meta.from.id[1] = '1', !applies());
+    CASE(IN_REVIEW, ASKED, came.meta.from.id[1] = '1', !applies());
+    CASE(IN_REVIEW, ALLOWED, came.meta.from.id[1] = '1', !applies());
+    CASE(IN_REVIEW, KEPT, came.meta.from.id[1] = '1', !applies());
+    CASE(IN_REVIEW, ASKED, was.seats[1].asking = true, !applies());
+    CASE(IN_REVIEW, EXCLUDED, was.excluded_count = PAPER_EXCLUDED_MAX, !applies());
+    CASE(RELEASED, ASKED, was.seats->doubts = true, !applies());
+    CASE(RELEASED, ALLOWED, was.seats->told_late = true, !applies());
+    CASE(RELEASED, RESCORE, was.seats->told_late = false, !applies());
+    CASE(RELEASED, KNOWN, was.forgotten = true, applies() && !is.seats->doubts);
+    CASE(RELEASED, KNOWN, was.seats->known = KNOWN_YES, applies() && !is.seats->doubts);
+    CASE(RELEASED, LENT, came.why[0] = 'x', came.reader[1] = '8',
+         applies() && did.order_count == 1);
+    CASE(RESOLVED, GATED, was.gate_at = 0, !applies());
+    CASE(RESOLVED, GATED, came.resolution = 2, !applies());
+    CASE(COMMITTEE, VOTED, came.by.roles = COORDINATOR_BIT, !applies());
+    CASE(COMMITTEE, VOTED, was.paused = true, !applies());
+    CASE(COMMITTEE, VOTED, came.scores.count = 0, !applies());
+    was.proposal.stands = true;
+    (void)strcpy(was.votes[was.vote_count++].id, "ann");
+    ck_assert(!applies());
+    came.quorum = 1;
+    ck_assert(applies() && is.result.by_committee);
+}
+END_TEST
+
+START_TEST(a_choice_that_is_out_of_date_moves_no_one)
+{
+    CASE(IN_REVIEW, CHOSEN, chooses(2, "", "moved"), applies() && !did.order_count && did.needs);
+    CASE(IN_REVIEW, CHOSEN, chooses(1, "R9", "left"), applies() && !did.order_count);
+    CASE(IN_REVIEW, CHOSEN, chooses(2, "R2", "left"), applies() && !did.order_count);
+    CASE(IN_REVIEW, CHOSEN, chooses(1, "R1", "left"), applies() && did.order_count == 1);
+    CASE(IN_REVIEW, CHOSEN, chooses(1, "R9", "avoids"), applies() && !is.seats->avoids);
+    CASE(IN_REVIEW, CHOSEN, chooses(1, "R1", "avoids"), applies() && is.seats->avoids);
+    CASE(IN_REVIEW, CHOSEN, chooses(3, "R9", ""), applies() && !did.opened_count);
+    CASE(ASSIGNING, CHOSEN, chooses(2, "R1", ""), applies() && !did.opened_count);
+    CASE(ASSIGNING, CHOSEN, was.paused = true, applies() && !did.opened_count);
+}
+END_TEST
+
+START_TEST(old_journals_keep_their_rules)
+{
+    CASE(RELEASED, KNOWN, OF_OLD, applies() && !is.seats->doubts);
+    CASE(RELEASED, QUESTIONED, OF_OLD, was.forgotten = true, !applies());
+    CASE(IN_REVIEW, QUESTIONED, OF_OLD, applies() && did.order_count == 1);
+    CASE(IN_REVIEW, TEXT, OF_OLD, was.round = was.seats->round = 2,
+         applies() && did.order_count == 1);
+    CASE(RESOLVED, KNOWN, OF_OLD, was.recounted = true,
+         applies() && is.seats->state == PAPER_SEAT_ASIDE);
+    CASE(RESOLVED, KNOWN, OF_OLD, was.seats[1].known = KNOWN_YES,
+         applies() && did.order_count == 1);
+    CASE(IN_REVIEW, KNOWN, OF_OLD, was.seats[1].state = PAPER_SEAT_OPENED,
+         applies() && !did.order_count);
+    CASE(RESOLVED, CHOSEN, OF_OLD, was.recounted = true, was.seats[1].known = KNOWN_YES,
+         chooses(1, "", "conflict"), applies() && did.order_count == 1);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("papers");
@@ -237,6 +331,9 @@ int main(void)
     tcase_add_test(tests, void_closes_the_seats_of_every_round);
     tcase_add_loop_test(tests, a_member_with_a_mark_of_the_paper_has_no_vote, 0,
                         sizeof barred / sizeof barred[0]);
+    tcase_add_test(tests, each_guard_decides_alone);
+    tcase_add_test(tests, a_choice_that_is_out_of_date_moves_no_one);
+    tcase_add_test(tests, old_journals_keep_their_rules);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

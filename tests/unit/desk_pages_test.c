@@ -202,6 +202,56 @@ START_TEST(stored_fields_come_back)
 }
 END_TEST
 
+/* A draft has `count` values of `length` zeros.  A name that ends in a colon gets their numbers. */
+static int findings_of(const char *name, int count, int length)
+{
+    const struct wf_exam_form *form = wf_exam_form_named(book, seat.form);
+    json_auto_t *post = json_object();
+    struct desk_sheet sheet;
+    struct desk_findings found = {0};
+    for (int i = 1; i <= count; i++) {
+        char key[40];
+        (void)snprintf(key, sizeof key, "%s%.0d", name, name[strlen(name) - 1] == ':' ? i : 0);
+        (void)json_object_set_new(post, key, json_pack("[o]", json_sprintf("%.*d", length, 0)));
+    }
+    desk_sheet_from_post(form, post, &sheet, &found);
+    desk_sheet_check(form, &sheet, true, &found);
+    return (int)found.count;
+}
+
+START_TEST(a_sheet_may_reach_each_limit_and_pass_none)
+{
+    for (int over = 0; over < 2; over++) {
+        ck_assert_int_eq(findings_of("score:trait1", 1, 4 + over), over);
+        ck_assert_int_eq(findings_of("score:trait1", 1, 1 - over), over);
+        ck_assert_int_eq(findings_of("note:trait1", 1, WF_EXAM_REMARK_MAX + over), over);
+        ck_assert_int_eq(findings_of("remarks", 1, WF_EXAM_REMARKS_MAX + over), over);
+        ck_assert_int_eq(findings_of("passage:", 1, WF_EXAM_REMARK_MAX + over), over);
+        ck_assert_int_eq(findings_of("mark:", 1, 400 + over), over);
+        ck_assert_int_eq(findings_of("mark:", DESK_MARKS_MAX + over, 1), over);
+        ck_assert_int_eq(findings_of("mark:", 50 + over, 400), over);
+    }
+    ck_assert_int_eq(findings_of("mark:0", 1, 1) + findings_of("mark:1x", 1, 1), 2);
+    ck_assert_int_eq(findings_of("odd:", DESK_FINDINGS_MAX + 1, 1), DESK_FINDINGS_MAX);
+}
+END_TEST
+
+START_TEST(the_first_and_last_parts_of_a_sheet_come_back)
+{
+    const struct wf_exam_form *form = wf_exam_form_named(book, seat.form);
+    struct desk_sheet sheet, back;
+    struct desk_sheet_message message;
+    desk_sheet_from_message(form, NULL, &sheet);
+    sheet.comments = 1;
+    sheet.marks[0].note = "first";
+    sheet.marks[DESK_MARKS_MAX - 1].ranges = "1-2";
+    desk_sheet_to_message(form, &sheet, &message);
+    desk_sheet_from_message(form, &message.sheet, &back);
+    ck_assert_uint_eq(back.comments, 1);
+    ck_assert_mem_eq(back.marks, sheet.marks, sizeof back.marks);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("desk pages");
@@ -211,6 +261,8 @@ int main(void)
     tcase_add_test(tests, text_is_paragraphs_and_an_empty_answer_is_one);
     tcase_add_test(tests, what_is_posted_is_judged);
     tcase_add_test(tests, stored_fields_come_back);
+    tcase_add_test(tests, a_sheet_may_reach_each_limit_and_pass_none);
+    tcase_add_test(tests, the_first_and_last_parts_of_a_sheet_come_back);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -5,6 +5,7 @@
 
 #include <check.h>
 #include <jansson.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -199,6 +200,44 @@ START_TEST(SPEC_7_3_a_split_decides_where_the_sheets_do_not)
 }
 END_TEST
 
+static bool is_sound(const char *old, const char *new)
+{
+    json_auto_t *said = said_of(old, new);
+    return json_is_true(json_object_get(said, "sound"));
+}
+
+START_TEST(SPEC_7_1_each_member_is_needed_and_has_its_limits)
+{
+    char keys[] =
+        "least most weight floor core total_most unit_criterion unit_total "
+        "criterion_tolerance total_tolerance cusp cusp_level within third_unasked "
+        "committee_span pass_percent never_lower paper type code events place round reader scores";
+    char text[200];
+    for (char *rest = keys, *key; (key = strsep(&rest, " "));) {
+        (void)snprintf(text, sizeof text, "'%s':", key);
+        ck_assert_msg(!is_sound(text, "'other':"), "%s", key);
+    }
+    for (int over = 0; over < 2; over++) {
+        for (int sign = -1; sign <= 1; sign += 2) {
+            (void)snprintf(text, sizeof text, "'floor':%d", sign * (1000000 + over));
+            ck_assert(is_sound("'floor':-1", text) == !over);
+        }
+        (void)snprintf(text, sizeof text, "'%0*d'", 79 + over, 0);
+        ck_assert(is_sound("'Ra'", text) == !over);
+    }
+    ck_assert(!is_sound("'Ra'", "''") && !is_sound("'name':'one',", ""));
+    ck_assert(!is_sound("'round':1", "'round':0"));
+    ck_assert(is_sound("'least':0,'most':5", "'least':3,'most':3"));
+    ck_assert(!is_sound("'sealed'}", "'sealed'}" VOTE("a")));
+    ck_assert(!is_sound("'sealed'}", "'sealed'}" PROPOSAL("a") ",{'type':'voted','quorum':2}"));
+    ck_assert(!is_sound("'sealed'}", "'sealed'}" PROPOSAL("a") ",{'type':'voted','member':'b'}"));
+    ck_assert(is_sound("'sealed'}",
+                       "'sealed'}" PROPOSAL("a") ",{'type':'voted','member':'b','quorum':1}"));
+    ck_assert(
+        !is_sound("'sealed'}", "'sealed'},{'type':'voted','member':'b','quorum':1,'scores':{}}"));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("recheck, soundness");
@@ -213,6 +252,7 @@ int main(void)
     tcase_add_test(tests, SPEC_7_2_a_sheet_under_correction_does_not_count);
     tcase_add_test(tests, SPEC_7_3_a_split_decides_where_the_sheets_do_not);
     tcase_add_loop_test(tests, SPEC_7_1_a_reread_round_counts_only_as_it_was_released, 0, 2);
+    tcase_add_test(tests, SPEC_7_1_each_member_is_needed_and_has_its_limits);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

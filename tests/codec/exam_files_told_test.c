@@ -1,0 +1,133 @@
+/* links: told_kit wf_exam */
+/* What is read from a score file or an assignment problem, or why it is refused.  Exam SPEC 2 and 4.6. */
+#include "assignment_problem.h"
+#include "scores_file.h"
+#include "told_words.h"
+
+#include <check.h>
+#include <glib.h>
+#include <unistd.h>
+
+static void tell_points(GString *told, const int32_t *points, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        g_string_append_printf(told, points[i] == SCORES_MISSING ? "-" : "%d,", points[i]);
+    g_string_append(told, "/");
+}
+
+static int tell_scores(const char *path, GString *told, struct wf_error *error)
+{
+    struct scores_file file;
+    if (scores_file_read(path, &file, error))
+        return -1;
+    if (file.crossed)
+        tell_points(told, file.crossed_scores, file.count * file.readers);
+    for (size_t i = 0; !file.crossed && i < file.count; i++) {
+        const struct scores_row *row = &file.rows[i];
+        g_string_append_printf(told, "row %u %s set %d ", row->line, row->essay, row->set);
+        for (size_t reader = 0; reader < 3; reader++) {
+            tell_points(told, row->domain[reader], 2);
+            tell_points(told, row->trait[reader], SCORES_TRAITS);
+        }
+        tell_points(told, row->recorded, 2);
+    }
+    g_string_append(told, wf_buffer_string(&file.warnings));
+    scores_file_free(&file);
+    return 0;
+}
+
+static void tell_list(GString *told, const char *name, struct assignment_list list)
+{
+    for (uint32_t i = 0; i < list.count; i++)
+        g_string_append_printf(told, "%s %u", i ? "" : name, list.items[i]);
+}
+
+static int tell_problem(const char *path, GString *told, struct wf_error *error)
+{
+    struct assignment_problem problem;
+    int result = assignment_problem_read(path, &problem, error);
+    for (uint32_t i = 0; !result && i < problem.reviewer_count; i++) {
+        g_string_append_printf(told, " capacity %u reads %lld", problem.reviewers[i].capacity,
+                               (long long)problem.reviewers[i].qualifications);
+        if (problem.severity_given)
+            g_string_append_printf(told, " severity %d", problem.severities[i]);
+        tell_list(told, " tokens", problem.reviewers[i].tokens);
+    }
+    for (uint32_t i = 0; !result && i < problem.exam_count; i++) {
+        const struct assignment_exam *exam = &problem.exams[i];
+        g_string_append_printf(told, " exam %04x demand %u category %u%s", (uint16_t)exam->handle,
+                               exam->demand, exam->category, exam->listed ? " listed" : "");
+        tell_list(told, " eligible", exam->eligible);
+        tell_list(told, " excluded", exam->excluded);
+        tell_list(told, " tokens", exam->tokens);
+    }
+    assignment_problem_free(&problem);
+    return result;
+}
+
+static gboolean repeat(const GMatchInfo *match, GString *text, gpointer unused)
+{
+    g_autofree char *count = g_match_info_fetch(match, 1), *part = g_match_info_fetch(match, 2);
+    (void)unused;
+    for (long i = 1; i <= strtol(count, NULL, 10); i++) {
+        g_autofree char *number = g_strdup_printf("%ld", i);
+        g_autoptr(GString) one = g_string_new(part);
+        (void)g_string_replace(one, "$", number, 0);
+        g_string_append(text, one->str);
+    }
+    return false;
+}
+
+static void tell_file(const char *path, const char *frame, const char *value, GString *told)
+{
+    struct wf_error error = {0};
+    g_autoptr(GRegex) repeated = g_regex_new("<(\\d+) (.*?)>", 0, 0, NULL);
+    g_autoptr(GString) filled = g_string_new(frame), said = g_string_new("");
+    (void)g_string_replace(filled, "%", value, 0);
+    g_autofree char *text =
+        g_regex_replace_eval(repeated, filled->str, -1, 0, 0, repeat, NULL, NULL);
+    ck_assert(g_file_set_contents_full(path, g_strdelimit(text, "~", '\n'), -1,
+                                       G_FILE_SET_CONTENTS_NONE, 0600, NULL));
+    if ((*frame == '{' ? tell_problem : tell_scores)(path, said, &error))
+        g_string_append_printf(said, "refused: %s", error.text);
+    ck_assert_int_eq(unlink(path), 0);
+    (void)g_string_replace(said, path, "FILE", 0);
+    g_string_append_printf(told, "  %s: %s\n", value,
+                           g_strstrip(g_strdelimit(said->str, "\n", ' ')));
+}
+
+START_TEST(each_value_is_read_or_refused)
+{
+    const char *transcript = WF_SOURCE_DIR "/tests/codec/told/exam_files.txt";
+    char folder[] = "/tmp/endorse-exam-files-XXXXXX";
+    ck_assert_ptr_nonnull(g_mkdtemp(folder));
+    g_autofree char *kept = NULL, *path = g_strconcat(folder, "/file", NULL);
+    g_autoptr(GString) told = g_string_new("");
+    ck_assert(g_file_get_contents(transcript, &kept, NULL, NULL));
+    g_auto(GStrv) lines = g_strsplit(kept, "\n", 0);
+    for (char **line = lines; *line; line++) {
+        if (!**line || **line == ' ')
+            continue;
+        g_auto(GStrv) parts = g_strsplit(*line, "|", 0);
+        g_string_append_printf(told, "%s\n", *line);
+        for (size_t i = 1; parts[i]; i++)
+            tell_file(path, parts[0], parts[i], told);
+    }
+    ck_assert_int_eq(rmdir(folder), 0);
+    ck_assert(told_is_as_kept(transcript, told->str));
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("exam files told");
+    TCase *cases = tcase_create("all");
+    tcase_set_timeout(cases, 60);
+    tcase_add_test(cases, each_value_is_read_or_refused);
+    suite_add_tcase(suite, cases);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed != 0;
+}
