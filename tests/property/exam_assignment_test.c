@@ -299,6 +299,22 @@ START_TEST(spec_4_7_severity_changes_nothing_else)
 }
 END_TEST
 
+/* A sample of so many misses the four who have room. */
+START_TEST(spec_4_1_a_sample_that_is_too_small_gives_way_to_the_least_loaded)
+{
+    enum { MANY = 20000 };
+    static struct assignment_reviewer many[MANY];
+    static const uint32_t token = 1, capacities[] = {2, 9, 5, 5};
+    const struct assignment_exam exam = {.demand = 2, .tokens = {&token, 1}};
+    for (uint32_t i = 0; i < MANY; i++)
+        many[i] = (struct assignment_reviewer){1, i < 4 ? capacities[i] : 50, {&token, i >= 4}};
+    struct assignment_plan *plan = assignment_new(many, MANY, 1, (uint8_t[ASSIGNMENT_SEED]){0});
+    ck_assert_uint_eq(assignment_add(plan, &exam), 0);
+    ck_assert(assignment_readers(plan, 0)[0] == 1 && assignment_readers(plan, 0)[1] == 2);
+    assignment_free(plan);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("exam_assignment");
@@ -308,6 +324,7 @@ int main(void)
     tcase_add_test(tests, spec_4_1_the_seed_decides_in_a_small_hall);
     tcase_add_test(tests, spec_4_2_opened_is_not_moved);
     tcase_add_test(tests, spec_4_7_severity_changes_nothing_else);
+    tcase_add_test(tests, spec_4_1_a_sample_that_is_too_small_gives_way_to_the_least_loaded);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -283,6 +283,26 @@ START_TEST(what_was_stored_is_read)
 }
 END_TEST
 
+START_TEST(a_full_pool_replaces_no_one_whom_a_paper_names)
+{
+    pool->reader_count = POOL_READERS_MAX;
+    pool->paper_count = 1;
+    pool->papers[0] = (struct pool_paper){
+        .handle = "H",
+        .slots = {{.reader = POOL_NOBODY}, {.reader = POOL_NOBODY}, {.opened = true}},
+        .held_count = 1,
+        .held = {{1}, {6}},
+        .pinned_count = 1,
+        .pinned = {{2}},
+        .passed_count = 1,
+        .passed = {{.reader = 3}}};
+    pool->readers[4].seats = 1;
+    pool->readers[5].card.active = true;
+    ck_assert_int_eq(give_card(1, true), WF_APPLIED);
+    ck_assert_str_eq(pool->readers[6].id, "R1");
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("limits of the pool");
@@ -294,6 +314,7 @@ int main(void)
     tcase_add_test(cases, two_read_for_ten_years);
     tcase_add_test(cases, a_long_window_is_kept);
     tcase_add_test(cases, what_was_stored_is_read);
+    tcase_add_test(cases, a_full_pool_replaces_no_one_whom_a_paper_names);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -1,7 +1,6 @@
 /* links: wf_exam_service */
 /* The random histories rely on the invariants of exam SPEC 5.5, so each of them must be able to fail. */
-#include "paper_core.h"
-#include "pool_core.h"
+#include "exam_service.h"
 
 #include <check.h>
 #include <string.h>
@@ -76,12 +75,29 @@ START_TEST(each_invariant_fails_alone)
 }
 END_TEST
 
+START_TEST(the_gate_says_why_it_disagrees)
+{
+    static struct exam_service without_recheck;
+    struct wf_buffer said = {0};
+    char why[EXAM_CERTIFICATE_MAX + 1];
+    make_sound();
+    ck_assert(!exam_gate_compare(&paper, "{\"why\":\"a lost sheet\"}", &said));
+    ck_assert(strstr(wf_buffer_string(&said), "a lost sheet") &&
+              !strchr(wf_buffer_string(&said), '`'));
+    ck_assert(!exam_gate_compare(&paper, "{\"sound\":true}", &said));
+    ck_assert(strstr(wf_buffer_string(&said), "`path`"));
+    ck_assert(!exam_gate_agrees(&without_recheck, "H", &paper, why) && strstr(why, "no second"));
+    wf_buffer_fini(&said);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("exam invariants");
     TCase *cases = tcase_create("all");
     tcase_set_timeout(cases, 60);
     tcase_add_test(cases, each_invariant_fails_alone);
+    tcase_add_test(cases, the_gate_says_why_it_disagrees);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
