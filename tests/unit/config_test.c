@@ -1,12 +1,17 @@
 /* links: wf_runtime wf_wire */
 /* Settings: file, then environment, then flags; a mistake is named with its place. */
 #include "wf_config.h"
+#include "wf_keyring.h"
+#include "wf_ready.h"
 
 #include <check.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 static const struct wf_setting own[] = {
@@ -135,6 +140,95 @@ START_TEST(instances_are_counted)
 }
 END_TEST
 
+static const struct {
+    const char *flag, *value;
+    bool is_good;
+} flags[] = {
+    {"--credit=1", NULL, true},
+    {"--credit=0", NULL, false},
+    {"--credit", "100", true},
+    {"--credit", "101", false},
+    {"--credit", "1x", false},
+    {"--drain-ms=", NULL, false},
+    {"--smtp-url", NULL, false},
+    {"--smtp-url", "--a", true},
+    {"--sandbox", NULL, true},
+    {"--sandbox", "--credit=5", true},
+    {"--sandbox", "0", true},
+    {"--sandbox", "2", false},
+    {"--instances", "intake=1,exam=16", true},
+    {"--instances", "exam=17", false},
+    {"--instances", "exams=0", true},
+};
+
+START_TEST(a_flag_is_taken_up_to_its_bounds)
+{
+    struct wf_config *config = NULL;
+    write_file(secrets, "\n");
+    int failed = read_with("\n", (char *)flags[_i].flag, (char *)flags[_i].value, &config,
+                           &(struct wf_error){0});
+    ck_assert_int_eq(!failed, flags[_i].is_good);
+    wf_config_destroy(&config);
+}
+END_TEST
+
+START_TEST(a_secret_is_taken_up_to_its_length)
+{
+    struct wf_config *config = NULL;
+    g_autofree char *line =
+        g_strdup_printf("%0*d %0*d\n", 31 + (_i == 1), 0, WF_KEYRING_TEXT - (_i != 2), 0);
+    write_file(secrets, line);
+    ck_assert_int_eq(read_with("\n", NULL, NULL, &config, &(struct wf_error){0}), _i ? -1 : 0);
+    wf_config_destroy(&config);
+}
+END_TEST
+
+START_TEST(only_mail_secrets_go_by_their_last_line_and_bad_keys_are_refused)
+{
+    struct wf_config *config = NULL;
+    uint8_t key[32];
+    g_autofree char *lines = g_strdup_printf(
+        "smtp-a 1\nimap-a 1\nkey 1\nsmtp-a 2\nimap-a 2\nkey 2\n"
+        "a %065d\nb %063dx\nc %064d\nc.signs 00\nd %064d\nd.wraps \ne %064d\ne.seals %064dx\n",
+        1, 2, 3, 4, 5, 6);
+    write_file(secrets, lines);
+    ck_assert_int_eq(read_with("\n", NULL, NULL, &config, NULL), 0);
+    ck_assert_str_eq(wf_config_secret(config, "smtp-a"), "2");
+    ck_assert_str_eq(wf_config_secret(config, "imap-a"), "2");
+    ck_assert_str_eq(wf_config_secret(config, "key"), "1");
+    for (char name[] = "a"; *name <= 'e'; ++*name)
+        ck_assert_int_eq(wf_config_key(config, name, key, NULL), -1);
+    wf_config_destroy(&config);
+}
+END_TEST
+
+/* The socket is the test's own: a file, or an abstract name. */
+START_TEST(the_supervisor_hears_of_start_life_and_stop)
+{
+    struct sockaddr_un address = {.sun_family = AF_UNIX};
+    char heard[64] = "";
+    int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK, 0);
+    int length =
+        snprintf(address.sun_path, sizeof address.sun_path, "%s%s.sock", _i ? "@" : "", path);
+    (void)setenv("NOTIFY_SOCKET", address.sun_path, 1);
+    address.sun_path[0] = _i ? '\0' : '/';
+    ck_assert(
+        !bind(fd, (struct sockaddr *)&address, (socklen_t)(sizeof(sa_family_t) + (size_t)length)));
+    wf_ready_tell(-1);
+    (void)setenv("WATCHDOG_USEC", "1", 1);
+    wf_ready_tell_alive(-1);
+    (void)unsetenv("WATCHDOG_USEC");
+    wf_ready_tell_alive(-1);
+    wf_ready_tell_stopping();
+    (void)unsetenv("NOTIFY_SOCKET");
+    (void)unlink(address.sun_path);
+    while (read(fd, heard + strlen(heard), sizeof heard - 1 - strlen(heard)) > 0)
+        continue;
+    (void)close(fd);
+    ck_assert_str_eq(heard, "READY=1WATCHDOG=1STOPPING=1");
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("config");
@@ -145,6 +239,10 @@ int main(void)
     tcase_add_test(tests, another_programs_setting_is_no_mistake);
     tcase_add_test(tests, secrets_are_read_and_checked);
     tcase_add_test(tests, instances_are_counted);
+    tcase_add_loop_test(tests, a_flag_is_taken_up_to_its_bounds, 0, G_N_ELEMENTS(flags));
+    tcase_add_loop_test(tests, a_secret_is_taken_up_to_its_length, 0, 3);
+    tcase_add_test(tests, only_mail_secrets_go_by_their_last_line_and_bad_keys_are_refused);
+    tcase_add_loop_test(tests, the_supervisor_hears_of_start_life_and_stop, 0, 2);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -5,13 +5,18 @@
 #include "toy_machines.h"
 
 #include "wf_arena.h"
+#include "wf_config.h"
+#include "wf_worker_state.h"
 
+#include "endorse/v1/archive.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
 
 #include <check.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { REASON_TOO_MUCH = 1, SLICE_STEPS = 64 };
 
@@ -397,6 +402,222 @@ START_TEST(what_cannot_be_replayed_is_refused)
 }
 END_TEST
 
+START_TEST(a_deadline_comes_that_only_the_other_rules_would_have_set)
+{
+    wf_time due = world.clock.wall_now + WF_HOUR;
+    ck_assert_int_eq(pay("MA-1", "e1", 2000), WF_REPLY_REFUSED);
+    struct replayed all = replay("2000", "");
+    ck_assert_ptr_null(strstr(all.last, "\"ticked\":1"));
+    toy_world_turn(&world, due - world.clock.wall_now);
+    all = replay("2000", "");
+    ck_assert_ptr_nonnull(strstr(all.last, "\"paid\":1,\"ticked\":1"));
+    toy_world_turn(&world, WF_HOUR);
+    ck_assert_int_eq(pay("MA-1", "e2", 2000), WF_REPLY_REFUSED);
+    toy_world_turn(&world, WF_HOUR);
+    all = replay("2000", "");
+    ck_assert_ptr_nonnull(strstr(all.last, "\"paid\":2,\"ticked\":2"));
+}
+END_TEST
+
+static const void *ask(enum wf_message message, const ProtobufCMessage *wanted,
+                       const ProtobufCMessageDescriptor *type)
+{
+    toy_ask(&world, asker, message, "intake", "", wanted, &answer);
+    ck_assert_msg(answer.reply == WF_REPLY_OK, "%s", answer.text);
+    return wf_unpack(type, wf_buffer_bytes(&answer.payload), &arena);
+}
+
+/* The version of each row, and the problem that it has. */
+static const char *rows_of(const char *id, const char *folder, const char *association)
+{
+    Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;
+    g_autoptr(GString) rows = g_string_new("");
+    wanted.kind = (char *)(id[0] ? "application" : "");
+    wanted.id = (char *)id;
+    wanted.folder = (char *)folder;
+    wanted.association = (char *)association;
+    do {
+        const Endorse__V1__ReplayPage *page =
+            ask(WF_MESSAGE_REPLAY, &wanted.base, &endorse__v1__replay_page__descriptor);
+        for (size_t i = 0; i < page->n_told; i++)
+            g_string_append_printf(rows, "%s%u%s", rows->len ? " " : "",
+                                   (unsigned)page->told[i]->version, page->told[i]->problem);
+        wanted.session = page->session;
+    } while (wanted.session[0]);
+    return g_intern_string(rows->str);
+}
+
+START_TEST(a_case_belongs_to_the_association_in_its_state_or_in_its_id)
+{
+    g_autofree char *longest = g_strnfill(WF_ID_MAX, 'a');
+    ck_assert_int_eq(pay("Other~1", "e1", 100), WF_REPLY_OK);
+    ck_assert_str_eq(rows_of("", "50", "MassAIMH"), "1 0");
+    ck_assert_str_eq(rows_of("", "50", "Other"), "1 0");
+    ck_assert_str_eq(rows_of("", "50", "Othe"), "");
+    ck_assert_str_eq(rows_of("", "50", "Third"), "");
+    ck_assert_str_eq(rows_of("", "50", longest), "");
+}
+END_TEST
+
+/* ---- lines that have left the store (audit SPEC 5.5) ---- */
+
+/* Each of four lines is in the [s]tore, [p]roved or [u]nproved in the copy, in [b]oth, or lost. */
+static const struct history {
+    const char *places, *story, *explained, *compared, *trial;
+    int refusal;
+} histories[] =
+    {
+        {"pbss", "1 2 3 4", "1 2 3 4", "", "\"repaired\":true", 0},
+        {"upus", "1 2 3 4", "1 2 3 4", "", "\"repaired\":true", 0},
+        {"ppuu", "1 2 3 4", "1 2 3 4", "", "\"repaired\":true", 0},
+        {"-pps", "1(1) 2 3 4", "1missing 2 3 4", "1missing 0gaps", "journal-broken", 0},
+        {"p--s", "1 2(2) 4", "1 2missing 4", "2missing 0gaps", "journal-broken", 0},
+        {"pu-s", "1 2(2) 4", "1 2 2missing 4", "2missing 0gaps", "journal-broken", 0},
+        {"-u-p", "1(3) 4", "1missing 2 1missing 4", "1missing 1missing 0gaps", "journal-broken", 0},
+        {"ppp-", "1 2 3 4(1)", "1 2 3 4missing", "4missing 0gaps", "journal-broken", 0},
+        {"----", "1(4)", "1missing", "0gaps", "journal-broken", 0},
+        {"ppss", "1(?) 3 4", NULL, NULL, "audit-away", WF_INVALID},
+        {"ppss", "3 4", NULL, NULL, "journal-broken", WF_DENIED},
+},
+  *history;
+enum { LINES = 4, LINES_MS = 7 };
+static struct wf_buffer lines[LINES];
+
+static bool keep_line(void *count, uint64_t ms, uint64_t n, struct wf_bytes line)
+{
+    (void)ms, (void)n;
+    wf_buffer_append(&lines[*(int *)count], line.data, line.length);
+    return ++*(int *)count < LINES;
+}
+
+static int trimmed_journal(struct wf_store *store, unsigned partition, uint64_t ms,
+                           wf_store_journal_f *each, void *context, struct wf_error *error)
+{
+    (void)store, (void)ms, (void)error;
+    for (unsigned i = 0; i < LINES && partition == wf_partition("MA-1"); i++) {
+        if (strchr("sb", history->places[i]))
+            (void)each(context, LINES_MS, i, wf_buffer_bytes(&lines[i]));
+    }
+    return 0;
+}
+
+/* Each page has one line. */
+static int read_copy(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                     const char *id, const void *state, struct wf_buffer *reply,
+                     struct wf_error *error)
+{
+    const Endorse__V1__LinesWanted *wanted = (const void *)payload;
+    Endorse__V1__LinesGiven page = ENDORSE__V1__LINES_GIVEN__INIT;
+    Endorse__V1__LinesPlace next = ENDORSE__V1__LINES_PLACE__INIT;
+    ProtobufCBinaryData line;
+    (void)service, (void)worker, (void)id, (void)state;
+    page.lines = &line;
+    page.unproved = &(uint32_t){0};
+    page.has_gaps = strchr(history->places, '-') != NULL;
+    page.through_ms = LINES_MS;
+    page.through_n = strcspn(history->places, "s") - 1;
+    ck_assert(!wanted->after || wanted->after->aggregate == wanted->after->line);
+    for (int64_t n = wanted->after ? wanted->after->line : 0; n < LINES; n++) {
+        int64_t i = wanted->newest_first ? LINES - 1 - n : n;
+        if (wanted->partition != wf_partition("MA-1") || strchr("s-", history->places[i]))
+            continue;
+        if (page.n_lines) {
+            next.aggregate = next.line = n;
+            page.next = &next;
+            break;
+        }
+        page.lines[page.n_lines++] = (ProtobufCBinaryData){lines[i].length, lines[i].data};
+        page.n_unproved = history->places[i] == 'u';
+    }
+    wf_pack(&page.base, reply);
+    return history->refusal ? wf_fail(error, history->refusal, "no") : 0;
+}
+
+static struct wf_config *config_with_archive(void)
+{
+    struct wf_config *config = NULL;
+    int ends[2];
+    ck_assert(!pipe(ends) &&
+              dprintf(ends[1], "fingerprint-key %064d\narchive-intake %064d\n", 1, 2) &&
+              !close(ends[1]));
+    g_autofree char *flag = g_strdup_printf("--secrets-fd=%d", ends[0]);
+    ck_assert(!wf_config_read(&config, &domain, 2, (char *[]){flag, flag}, NULL));
+    return config;
+}
+
+/* The versions, and after a gap how many lines it lacks. */
+static const char *story_of(uint32_t limit)
+{
+    Endorse__V1__Show show = ENDORSE__V1__SHOW__INIT;
+    g_autoptr(GString) rows = g_string_new("");
+    show.id = (char *)"application/MA-1";
+    show.limit = limit;
+    const Endorse__V1__Story *story =
+        ask(WF_MESSAGE_SHOW, &show.base, &endorse__v1__story__descriptor);
+    for (size_t i = 0; i < story->n_lines; i++) {
+        const char *count = strpbrk(story->lines[i]->text, "1234");
+        g_string_append_printf(rows, " %u", (unsigned)story->lines[i]->version);
+        if (strcmp(story->lines[i]->result, "missing") == 0)
+            g_string_append_printf(rows, "(%c)", count ? *count : '?');
+        ck_assert_int_gt(story->lines[i]->time_ms, 0);
+    }
+    return g_intern_string(g_strchug(rows->str));
+}
+
+static const char *trial_after_damage(void)
+{
+    Endorse__V1__DeadList list = ENDORSE__V1__DEAD_LIST__INIT;
+    Endorse__V1__DeadMend mend = ENDORSE__V1__DEAD_MEND__INIT;
+    struct wf_entity *entity = wf_cache_get(&intake->worker->cache, "application", "MA-1");
+    struct wf_field put = {wf_bytes_of("head"), wf_bytes_of("no state of ours")};
+    struct wf_commit commit = {"application", "MA-1",       entity->stamp,
+                               entity->stamp, .puts = &put, .put_count = 1};
+    ck_assert(!wf_store_commit(world.anchor, &commit, 1, NULL));
+    wf_entity_forget(entity);
+    ck_assert_int_eq(pay("MA-1", "parked", 100), WF_REPLY_OK);
+    const Endorse__V1__DeadPage *page =
+        ask(WF_MESSAGE_DEAD_LIST, &list.base, &endorse__v1__dead_page__descriptor);
+    mend.id = page->letters[0]->id;
+    mend.step = ENDORSE__V1__MEND_STEP__MEND_TRIAL;
+    toy_ask(&world, asker, WF_MESSAGE_DEAD_MEND, "intake", "k", &mend.base, &answer);
+    return wf_buffer_string(&answer.payload);
+}
+
+START_TEST(every_reader_of_old_lines_says_which_are_missing)
+{
+    static const struct wf_question question = {WF_MESSAGE_LINES_WANTED, .answer = read_copy};
+    static const struct wf_domain audit = {.service = WF_AUDIT,
+                                           .program = "endorse-audit",
+                                           .policy = policy,
+                                           .questions = &question,
+                                           .question_count = 1};
+    struct wf_config *config = config_with_archive();
+    history = &histories[_i];
+    toy_world_kill(intake);
+    toy_world_kill(intake + 1); /* Reports of reference would add lines. */
+    intake = toy_world_add(&world, &domain, config, 0);
+    (void)toy_world_add(&world, &audit, NULL, 0);
+    for (int i = 0; i < LINES; i++)
+        (void)pay("MA-1", &"keys"[i], i == 2 ? TOY_AMOUNT_REFUSED : 100);
+    ck_assert(!wf_store_journal(world.anchor, wf_partition("MA-1"), 0, keep_line, &(int){0}, NULL));
+    struct wf_store_ops trimmed = *intake->store->ops;
+    trimmed.journal = trimmed_journal;
+    intake->store->ops = &trimmed;
+    ck_assert_str_eq(story_of(0), history->story);
+    ck_assert(g_str_has_suffix(history->story, story_of(1)));
+    if (!history->refusal) {
+        ck_assert_str_eq(rows_of("MA-1", "", ""), history->explained);
+        ck_assert_str_eq(rows_of("", "1000", ""), history->compared);
+    }
+    const char *trial = trial_after_damage();
+    ck_assert_msg(strstr(trial, history->trial), "%s", trial);
+    toy_world_kill(intake);
+    wf_config_destroy(&config);
+    for (int i = 0; i < LINES; i++)
+        wf_buffer_fini(&lines[i]);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("replay");
@@ -413,6 +634,10 @@ int main(void)
     tcase_add_test(tests, a_replay_comes_in_slices_and_the_program_goes_on_between_them);
     tcase_add_test(tests, one_replay_at_a_time_and_one_that_nobody_asks_for_is_given_up);
     tcase_add_test(tests, what_cannot_be_replayed_is_refused);
+    tcase_add_test(tests, a_deadline_comes_that_only_the_other_rules_would_have_set);
+    tcase_add_test(tests, a_case_belongs_to_the_association_in_its_state_or_in_its_id);
+    tcase_add_loop_test(tests, every_reader_of_old_lines_says_which_are_missing, 0,
+                        G_N_ELEMENTS(histories));
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
