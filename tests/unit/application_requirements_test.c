@@ -7,6 +7,7 @@
 #include "wf_fees.h"
 
 #include <check.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -626,6 +627,101 @@ START_TEST(a_removed_file_keeps_amounts_without_their_references)
 }
 END_TEST
 
+/* Each applicant has a degree of June 30, 2015.  `told` is how much they have, the entries that count, and all doubts. */
+static const struct {
+    const char *events;
+    enum requirement_id id;
+    const char *told;
+} edges[] = {
+    /* Work, SPEC 4.6. */
+    {"work a 2020-01-01 2020-01-15; work b 2020-01-16 2020-01-31", REQUIREMENT_WORK, "1 a b"},
+    {"work a 2020-01-01 2020-01-15; work b 2020-01-17 2020-01-31", REQUIREMENT_WORK, "0 a b"},
+    {"work a 2020-01-01 2020-01-30; work b 2020-01-31 2020-01-31", REQUIREMENT_WORK, "1 a b"},
+    {"work a 2020-01-01 2020-06-30; work b 2020-01-01 2020-12-31", REQUIREMENT_WORK, "12 b"},
+    {"work a 2020-01-01 2020-12-31; work b 2020-01-01 2020-12-31 paid s1", REQUIREMENT_WORK,
+     "12 a"},
+    {"work a 2014-01-01 2015-06-29", REQUIREMENT_WORK, "0 a:work-before-degree"},
+    {"work a 2014-01-01 2015-06-30", REQUIREMENT_WORK, "0 a"},
+    {"work a 2014-01-01 2014-12-31; except x - a", REQUIREMENT_WORK, "12 a"},
+    {"work a 2014-01-01 2014-12-31; education f master 2014-07-01", REQUIREMENT_WORK, "6 a"},
+    {"work a 2014-01-01 2014-12-31; education f cda 2014-07-01; except x - f", REQUIREMENT_WORK,
+     "6 a"},
+    {"work a 2020-01-01 - unpaid; drop a", REQUIREMENT_WORK, "0"},
+    {"work a 2020-01-01 - volunteer", REQUIREMENT_WORK, "0 a:volunteer"},
+    {"work a 2020-01-01 - internship", REQUIREMENT_WORK, "0 a:internship"},
+    {"work a 2020-01-01 - internship s1; was provider s1 FS", REQUIREMENT_WORK, "6 a"},
+    {"work a 2020-01-01 2020-12-31 giving", REQUIREMENT_RSC_GIVEN, "12 met a"},
+    {"work a 2020-01-01 2020-12-30 leading", REQUIREMENT_LEADERSHIP, "11 a"},
+    {"work a 2026-03-02 - paid s1 10; work b", REQUIREMENT_FAMILIES, "10 met a"},
+    {"work a 2020-01-01 - paid s1 9; work b 2020-01-01 - giving s1 1", REQUIREMENT_FAMILIES, "9 a"},
+    /* Supervision, SPEC 4.1. */
+    {"rsc a s1 100 2024-07-01; rsc b s1 100 2024-01-01 2024-01-01", REQUIREMENT_RSC_MONTHS,
+     "12 met a b"},
+    {"rsc a s1 200 2024-07-01; rsc b s2 100 2024-01-01 2024-01-01", REQUIREMENT_RSC_MONTHS,
+     "12 met a b"},
+    {"rsc a s1 100 2024-07-01; rsc b s2 200 2024-01-01 2024-01-01", REQUIREMENT_RSC_MONTHS,
+     "12 met a b"},
+    {"rsc a s1 200; rsc b s1 100 2025-06-01 2026-01-01", REQUIREMENT_RSC, "200 a b:outside-window"},
+    {"rsc a s1 200; rsc b s1 200 2020-01-01 2020-12-31", REQUIREMENT_RSC, "200 a b:outside-window"},
+    {"rsc a s1 2500; rsc b s1 2400 2020-01-01 2021-01-31", REQUIREMENT_RSC,
+     "2400 met b a:outside-window"},
+    {"rsc b s1 2400 2020-01-01 2021-01-31; rsc a s1 2500", REQUIREMENT_RSC,
+     "2400 met b a:outside-window"},
+    {"rsc a s1 800; rsc b s2 800; rsc c s3 800", REQUIREMENT_RSC_PROVIDERS,
+     "3 a b c:provider-beyond"},
+    {"rsc a s1 800; rsc b s2 800; rsc c s3 799", REQUIREMENT_RSC_PROVIDERS,
+     "3 met a b c:provider-beyond"},
+    {"rsc a s1 100 2015-06-30 2015-12-31; rsc b s1 50 2015-06-29", REQUIREMENT_RSC,
+     "100 a b:before-degree"},
+    {"rsc a; rsc b", REQUIREMENT_RSC, "2400 met a b:twice"},
+    {"rsc a; rsc b; drop a", REQUIREMENT_RSC, "2400 met b"},
+    {"rsc a s1 100 2024-01-01 2024-12-31 own none", REQUIREMENT_RSC, "0 a:provider-unknown"},
+    {"rsc a; was provider s1 FS 2024-01-01 2024-12-31", REQUIREMENT_RSC, "2400 met a"},
+    {"rsc a; was provider s1 FS 2024-01-02", REQUIREMENT_RSC, "0 a:provider-not-endorsed"},
+    {"rsc a; was provider s1 FS 2024-01-01 2024-12-30", REQUIREMENT_RSC,
+     "0 a:provider-not-endorsed"},
+    {"rsc a s1 100 2024-12-31; was provider s1 FS", REQUIREMENT_RSC, "100 a"},
+    {"rsc a s1 9 2024-01-01 2024-12-31 own none; was provider s1 vetted 2024-01-02",
+     REQUIREMENT_RSC, "0 a:provider-not-endorsed"},
+    {"rsc a s1 9 2024-01-01 2024-12-31 own none; rsc b s2; was provider s2 vetted", REQUIREMENT_RSC,
+     "2400 met b a:provider-unknown"},
+    /* What is dated today is not ahead. */
+    {"@2026-03-09; training a 3000 imh 2026-03-05; training b 1 imh 2026-03-09; @2026-03-05",
+     REQUIREMENT_TRAINING, "3000 met a b:ahead"},
+};
+
+START_TEST(entries_count_exactly_to_their_edges)
+{
+    struct wf_edition *edition = &script.book->associations[0].editions[0];
+    struct wf_category_policy *category = &edition->categories[2];
+    edition->rsc_endorsed_from = 1;
+    category->education_levels = 1 << 4;
+    category->work_after_degree = category->rsc_after_degree = true;
+    category->rsc_given_months = category->leadership_months = 12;
+    category->internship_months = 6;
+    category->families = 10;
+    for (size_t i = 0; i < sizeof edges / sizeof edges[0]; i++) {
+        char told[200];
+        again("register FS; education e");
+        application_script_play(&script, edges[i].events);
+        const struct application_entry *entries = script.state.entries;
+        struct requirement_result found = result(edges[i].id, 0);
+        FILE *out = fmemopen(told, sizeof told, "w");
+        (void)fprintf(out, "%d%s", (int)found.have, found.met ? " met" : "");
+        for (int32_t n = 0; n < script.state.entry_count; n++) {
+            if (requirement_set_has(&found.by, n))
+                (void)fprintf(out, " %s", entries[n].id);
+        }
+        for (int32_t n = 0; n < script.state.entry_count; n++) {
+            if (doubt_of(entries[n].id)[0])
+                (void)fprintf(out, " %s:%s", entries[n].id, doubt_of(entries[n].id));
+        }
+        (void)fclose(out);
+        ck_assert_msg(strcmp(told, edges[i].told) == 0, "%s: %s", edges[i].events, told);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("application: requirements");
@@ -667,6 +763,7 @@ int main(void)
     tcase_add_loop_test(tests, an_applicant_s_change_of_a_degree_makes_its_transcript_unofficial, 0,
                         2);
     tcase_add_test(tests, a_removed_file_keeps_amounts_without_their_references);
+    tcase_add_test(tests, entries_count_exactly_to_their_edges);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -294,6 +294,35 @@ START_TEST(the_workspace_cannot_go_around_intake)
 }
 END_TEST
 
+/* In these questions, @ stands for the coordinator whose case the stand-in handles. */
+START_TEST(a_stand_in_asks_only_what_the_pages_of_their_case_need)
+{
+    static const struct {
+        enum wf_message message;
+        const char *json, *said;
+    } rows[] = {
+        {WF_MESSAGE_PEOPLE_READ, "{'view':'provider'}", "admitted"},
+        {WF_MESSAGE_PEOPLE_READ, "{'view':'rows','ids':'@ '}", "admitted"},
+        {WF_MESSAGE_PEOPLE_READ, "{'view':'rows','ids':'@ P-other'}", "denied"},
+        {WF_MESSAGE_PEOPLE_READ, "{'view':'entries','rows':[{'person':'@'}]}", "admitted"},
+        {WF_MESSAGE_PEOPLE_READ, "{'view':'entries','rows':[{'person':'@'},{'person':'P'}]}",
+         "denied"},
+        {WF_MESSAGE_PEOPLE_READ, "{'view':'joined','person':'@','other':'P-other'}", "denied"},
+        {WF_MESSAGE_PEOPLE_READ, "{'view':'one','application':'A-1'}", "admitted"},
+        {WF_MESSAGE_BULKS_READ, "{'isOwn':true}", "admitted"},
+        {WF_MESSAGE_BULKS_READ, "{}", "denied"},
+    };
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(GString) json = g_string_new(rows[i].json);
+        g_string_replace(json, "@", applicant, 0);
+        question.json = g_strdelimit(json->str, "'", '"');
+        expect(rows[i].said,
+               (struct asked){rows[i].message, HERE(STAND_IN), "intake", &question.base, false});
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("own_gate");
@@ -306,6 +335,7 @@ int main(void)
     tcase_add_test(tests, only_those_who_work_on_a_case_are_passed_on);
     tcase_add_test(tests, operations_opens_no_way_to_files);
     tcase_add_test(tests, the_workspace_cannot_go_around_intake);
+    tcase_add_test(tests, a_stand_in_asks_only_what_the_pages_of_their_case_need);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

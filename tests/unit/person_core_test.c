@@ -3,6 +3,7 @@
 #include "application_script.h"
 #include "links_core.h"
 #include "person_codec.h"
+#include "person_rules.h"
 #include "wf_messages.h"
 
 #include <check.h>
@@ -851,6 +852,99 @@ START_TEST(spec_3_6_the_period_that_ended_first_makes_room)
 }
 END_TEST
 
+static struct person_event said_by_other(void)
+{
+    struct person_event event = event_of(PERSON_EVENT_SAID, "");
+    memset(&event.is, 0, sizeof event.is);
+    strcpy(event.is.said.joined, "p1");
+    say_address("portal/A", 1);
+    return event;
+}
+
+START_TEST(a_join_keeps_the_later_end_and_each_period_once)
+{
+    static const wf_date ends[][3] = {{30000, 30001, 30001},
+                                      {30001, 30000, 30001},
+                                      {WF_NO_DATE, 30000, WF_NO_DATE},
+                                      {30000, WF_NO_DATE, WF_NO_DATE}};
+    static const struct person_span spans[] = {
+        {"One", 1, 1, 9, 99, false}, {"Two", 1, 1, 9, 99, false}, {"One", 2, 1, 9, 99, false},
+        {"One", 1, 2, 9, 99, false}, {"One", 1, 1, 8, 99, false}, {"One", 1, 1, 9, 99, true}};
+    struct person_event event = said_by_other();
+    struct person_state *said = &event.is.said;
+    for (int32_t i = 0; i < 4; i++) {
+        state->enrolments[state->enrolment_count++] =
+            (struct person_enrolment){"One", 1 + i / 2, 1 + i % 2, ends[i][0]};
+        said->enrolments[said->enrolment_count++] = state->enrolments[i];
+        said->enrolments[i].until = ends[i][1];
+        ck_assert_ptr_eq(person_enrolment_at(state, "One"), &state->enrolments[i < 2 ? i : 2]);
+    }
+    said->enrolments[said->enrolment_count++] = (struct person_enrolment){"Two", 1, 1, 30002};
+    memcpy(state->spans, spans, 2 * sizeof spans[0]);
+    memcpy(said->spans, spans, sizeof spans);
+    state->span_count = 2;
+    said->span_count = 6;
+    strcpy(state->country, "AU");
+    strcpy(said->country, "US");
+    strcpy(state->reader, "R1");
+    strcpy(said->reader, "R2");
+    step(&event);
+    for (int i = 0; i < 4; i++)
+        ck_assert_int_eq(state->enrolments[i].until, ends[i][2]);
+    ck_assert(state->enrolment_count == 5 && state->span_count == 6);
+    ck_assert_str_eq(state->country, "AU");
+    ck_assert_uint_eq(count_effects(PERSON_END_READER), 1);
+}
+END_TEST
+
+START_TEST(a_join_takes_no_more_than_fits)
+{
+    struct person_event event = said_by_other();
+    struct person_state *said = &event.is.said;
+#define FILL(name, most)                                                                           \
+    for (int i = 0; i <= (most); i++) {                                                            \
+        struct person_state *to = i < (most)-1 ? state : said;                                     \
+        (void)snprintf(to->name##s[to->name##_count++].association, 32, "A%d", i);                 \
+    }
+    FILL(membership, PERSON_MEMBERSHIPS)
+    FILL(enrolment, PERSON_ENROLMENTS)
+    FILL(span, PERSON_SPANS)
+    FILL(contact, PERSON_CONTACTS)
+    state->other_count = PERSON_OTHERS - 1;
+    for (int i = 0; i < 2; i++)
+        person_try_join(&rules.policy, &event, rules.now, state, &effects);
+    ck_assert_int_eq(state->membership_count, PERSON_MEMBERSHIPS);
+    ck_assert_int_eq(state->enrolment_count, PERSON_ENROLMENTS);
+    ck_assert_int_eq(state->span_count, PERSON_SPANS);
+    ck_assert_int_eq(state->contact_count, PERSON_CONTACTS);
+    ck_assert_int_eq(state->other_count, PERSON_OTHERS);
+}
+END_TEST
+
+START_TEST(any_one_use_keeps_an_imported_record_from_its_undo)
+{
+    struct person_event event = event_of(PERSON_EVENT_IMPORT_UNDONE, "");
+    int32_t *uses[] = {&state->link_count,   &state->standing_count,   &state->activity_count,
+                       &state->span_count,   &state->membership_count, &state->contact_count,
+                       &state->portal_count, (int32_t *)&state->pages, NULL};
+    strcpy(event.is.fact.association, "One");
+    event.is.fact.part = PERSON_PART_RECORD;
+    for (size_t i = 0; i < sizeof uses / sizeof uses[0]; i++) {
+        state->state = PERSON_KNOWN;
+        state->changes[state->change_count++] =
+            (struct person_change){.association = "One", .part = PERSON_PART_RECORD};
+        if (uses[i])
+            *uses[i] = 1;
+        effects.count = 0;
+        (void)person_rule_import_undone(
+            &(struct person_work){&rules.policy, &event, rules.now, state, &effects});
+        ck_assert_int_eq(state->state, uses[i] ? PERSON_KNOWN : PERSON_NONE);
+        ck_assert_uint_eq(count_effects(PERSON_DROP_KEY), !uses[i]);
+        memset(state, 0, sizeof *state);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("person");
@@ -888,6 +982,9 @@ int main(void)
     tcase_add_test(tests, spec_3_4_only_ended_enrollments_make_room);
     tcase_add_test(tests, spec_3_4_only_an_ended_standing_makes_room);
     tcase_add_test(tests, spec_3_6_the_period_that_ended_first_makes_room);
+    tcase_add_test(tests, a_join_keeps_the_later_end_and_each_period_once);
+    tcase_add_test(tests, a_join_takes_no_more_than_fits);
+    tcase_add_test(tests, any_one_use_keeps_an_imported_record_from_its_undo);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -366,6 +366,35 @@ START_TEST(a_changed_secret_overlaps_and_a_revoked_one_does_not)
 }
 END_TEST
 
+/* The backup has the keys and the tokens B and A.  Each letter stands for one, the newest first in what is left. */
+START_TEST(keys_from_after_a_backup_only_push_older_ones_out)
+{
+    static const struct {
+        char keys[3], tokens[3], keys_left[3], tokens_left[3];
+    } rows[] = {{"", "", "BA", "BA"}, {"B", "B", "BA", "BA"}, {"C", "", "B", "BA"},
+                {"", "C", "BA", "B"}, {"CD", "CA", "", "A"},  {"AC", "CD", "A", ""}};
+    put("One", 'A', "");
+    rotate(0, 'A');
+    rotate('B', 'B');
+    const struct portal_state backup = state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        state = backup;
+        begin(PORTAL_EVENT_REPLACED);
+        for (const char *key = rows[i].keys; *key; key++)
+            memset(event->is.later.keys[event->is.later.key_count++].z85, *key, PORTAL_KEY);
+        for (const char *token = rows[i].tokens; *token; token++)
+            memset(event->is.later.tokens[event->is.later.token_count++].sha256, *token,
+                   PORTAL_TOKEN);
+        step();
+        for (int n = 0; n < PORTAL_GOOD; n++)
+            ck_assert(state.keys[n].z85[0] == rows[i].keys_left[n] &&
+                      state.tokens[n].sha256[0] == (uint8_t)rows[i].tokens_left[n]);
+        ck_assert_int_eq(verdict.step, i < 2 ? WF_IGNORED : WF_APPLIED);
+        ck_assert_int_eq(effects.count, i >= 2);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("portal");
@@ -383,6 +412,7 @@ int main(void)
     tcase_add_test(tests, what_will_never_be_called_is_refused);
     tcase_add_test(tests, a_portal_changes_only_its_own_webhook);
     tcase_add_test(tests, a_changed_secret_overlaps_and_a_revoked_one_does_not);
+    tcase_add_test(tests, keys_from_after_a_backup_only_push_older_ones_out);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
