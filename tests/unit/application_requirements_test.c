@@ -722,6 +722,44 @@ START_TEST(entries_count_exactly_to_their_edges)
 }
 END_TEST
 
+START_TEST(fees_raters_and_recent_hours_count_exactly_to_their_edges)
+{
+    struct wf_edition *edition = &script.book->associations[0].editions[0];
+    again("register; @2026-03-09; fee a registration 900 USD 2026-03-05; fee b registration 600 "
+          "USD 2026-03-09; @2026-03-05");
+    assert_result(REQUIREMENT_REGISTRATION_FEE, 1500, 900, false);
+    strcpy(edition->currency, "AUD");
+    ck_assert_int_eq(judge().doubt_count, 2);
+    ck_assert(wf_date_parse("2026-03-02", &edition->rater_vetted_until));
+    again("register; rater; report; vet");
+    assert_result(REQUIREMENT_ENDORSED_RATERS, 1, 1, true);
+    edition->categories[1].endorsed_rater_categories = 1 << 2;
+    again("register; rater r1 supervisor endorsed; report");
+    for (int claimed = 0; claimed <= WF_CATEGORIES; claimed++) {
+        script.state.raters[0].endorsed_category = claimed;
+        ck_assert_int_eq(result(REQUIREMENT_ENDORSED_RATERS, 0).met,
+                         claimed == 0 || claimed == 2 || claimed == WF_CATEGORIES);
+    }
+    edition->reinstate_provider = true;
+    edition->categories[1].renewal_rsc_hundredths = 1;
+    again("return; rsc a s1 100 2025-01-01 2025-03-02");
+    assert_result(REQUIREMENT_RETURN_PROVIDER, 1, 0, false);
+    again("return; rsc a s1 100 2025-01-01 2025-03-03");
+    assert_result(REQUIREMENT_RETURN_PROVIDER, 1, 1, true);
+}
+END_TEST
+
+START_TEST(the_letter_that_all_is_there_names_the_first_day_to_submit)
+{
+    script.book->associations[0].editions[0].register_lead_days = 10;
+    again("A: register FA One p1 2026-03-01; member; A: ethics; A: agreement; A: training; A: "
+          "rater; S: vet; known; report; S: fee");
+    const struct application_effect *last = &script.effects.list[script.effects.count - 1];
+    ck_assert_int_eq(last->mail, APPLICATION_MAIL_READY);
+    ck_assert_int_eq(last->day, script.state.registration.on + 10);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("application: requirements");
@@ -764,6 +802,8 @@ int main(void)
                         2);
     tcase_add_test(tests, a_removed_file_keeps_amounts_without_their_references);
     tcase_add_test(tests, entries_count_exactly_to_their_edges);
+    tcase_add_test(tests, fees_raters_and_recent_hours_count_exactly_to_their_edges);
+    tcase_add_test(tests, the_letter_that_all_is_there_names_the_first_day_to_submit);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -2,6 +2,7 @@
 /* Intake's records with their lists full, and the states that must never be stored. */
 #include "application_exam.h"
 #include "application_rules.h"
+#include "application_script.h"
 #include "links_core.h"
 #include "person_rules.h"
 #include "portal_core.h"
@@ -213,6 +214,25 @@ START_TEST(endorsements_cover_a_period_only_without_a_gap)
 }
 END_TEST
 
+/* Data format 1 did not store the state before a withdrawal. */
+START_TEST(an_old_withdrawal_is_reopened_where_it_was)
+{
+    static const char *const scenes[] = {"in registered", "in under-review", "in exam-eligible",
+                                         "failed two"};
+    static struct application_script script;
+    for (size_t i = 0; i < sizeof scenes / sizeof scenes[0]; i++) {
+        application_script_open(&script);
+        application_script_play(&script, scenes[i]);
+        enum application_state_id was = script.state.state;
+        application_script_play(&script, "withdraw");
+        script.state.left.state = APPLICATION_NONE;
+        application_script_play(&script, "reopen");
+        ck_assert_int_eq(script.state.state, was);
+        application_script_close(&script);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("intake: limits");
@@ -226,6 +246,7 @@ int main(void)
     tcase_add_test(tests, the_oldest_attempt_makes_room_and_leaves_its_pass);
     tcase_add_test(tests, hours_are_plausible_up_to_whole_days_and_tomorrow);
     tcase_add_test(tests, endorsements_cover_a_period_only_without_a_gap);
+    tcase_add_test(tests, an_old_withdrawal_is_reopened_where_it_was);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
