@@ -29,6 +29,7 @@ struct viewing {
     struct person_state *state; /* room to read one record */
     const char *account;
     const Endorse__V1__StaffQuestion *question;
+    struct wf_error *unread; /* set if the store did not answer, which voids the view */
 };
 
 /* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
@@ -60,6 +61,8 @@ static int load_state(const struct viewing *viewing, const char *id, struct wf_e
     memset(viewing->state, 0, sizeof *viewing->state);
     if (result == 0)
         result = person_read(&load.fields, viewing->state, error);
+    else if (error->code == WF_AGAIN)
+        *viewing->unread = *error;
     wf_fields_fini(&load.fields);
     return result;
 }
@@ -747,11 +750,16 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
     if (person_directory_refresh(service, error))
         return -1;
     struct person_state *room = g_new(struct person_state, 1);
+    struct wf_error unread = {0};
     struct viewing viewing = {
         service, question->association, question->account[0] || question->role,
-        room,    question->account,     question};
+        room,    question->account,     question,
+        &unread};
     int result =
         wf_view_answer(viewing.is_staff ? views + 1 : views, &viewing, question, reply, error);
     g_free(room);
-    return result;
+    if (unread.code != WF_AGAIN)
+        return result;
+    wf_buffer_clear(reply);
+    return wf_fail(error, WF_AGAIN, "%s", unread.text);
 }
