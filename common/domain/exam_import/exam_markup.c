@@ -2,7 +2,9 @@
  * anything else may hide words or stand for some. */
 #include "exam_reading.h"
 
-#define ATTRIBUTES "(?:\\s++[\\w:-]++=(?:\"[^\"<>]*+\"|'[^'<>]*+'|[^\\s<>]++)){0,20}+\\s*+/?>"
+/* Only "hidden" may lack a value, since "a<b and c>d" is no tag. */
+#define ATTRIBUTES                                                                                 \
+    "(?:\\s++[\\w:-]++=(?:\"[^\"<>]*+\"|'[^'<>]*+'|[^\\s<>]++)|\\s++hidden){0,20}+\\s*+/?>"
 #define ENTITY "&(#\\d{1,7}|#x[0-9a-f]{1,6}|[a-z]{2,8});"
 
 static const GRegex *markup(void)
