@@ -68,6 +68,11 @@ START_TEST(an_association_may_have_its_own)
 END_TEST
 
 static const char *const mistakes[][2] = {
+    {"Version: 1", "network.txt:1: this line"},
+    {"Version: 1\nTitle: \n\nText.\n", "network.txt:2: 1 to"},
+    {"Version: 1\nTitle: Code\nEarlier: \n\nText.\n", "network.txt:3: 1 to"},
+    {"Version: 1\nTitle: Code\nEarlier: 0\n\n", "network.txt:4: an empty line"},
+    {"Version: 1\nTitle: Code\nEarlier: 0\n\n\a\n", "network.txt:5:"},
     {"Title: Code\n\nText.\n", "network.txt:1:"},
     {"Version: 2026-01\nCode\n\nText.\n", "network.txt:2:"},
     {"Version: two words\nTitle: Code\n\nText.\n", "network.txt:1:"},

@@ -98,7 +98,57 @@ START_TEST(a_wrong_file_is_refused)
     is_refused("criterion = \"trait1\"", "criterion = \"trait9\"", "no such criterion");
     is_refused("most = 5", "most = 4", "levels: one sentence for each of 0 to 4");
     is_refused("\"mentor-clinical-1\"", "\"Mentor Clinical\"", "a-z, 0-9");
+    is_refused("\"MHM_C\"", "CATEGORY_UNSPECIFIED", "there is no");
+    is_refused("language = \"en\"", "language = \"e\\t\"", "control character");
+    is_refused("prompt \"", "prompt \"-", "prompt: 1 to 40");
+    is_refused("criterion \"", "criterion \"a ", "criterion: 1 to 40");
+    is_refused("comment \"", "comment \"A", "comment: 1 to 40");
     is_refused("question = ", "questions = ", "questions");
+}
+END_TEST
+
+enum { PROMPTS, NAMES, CRITERIA, LEVELS, MOST, COMMENTS, ID, TITLE, SIZES };
+
+static bool is_read_with(const int sizes[static SIZES])
+{
+    struct wf_error error = {0};
+    FILE *file = fopen(path, "w");
+    ck_assert_ptr_nonnull(file);
+    (void)fprintf(
+        file,
+        "name=\"%.*d\" title=\"%.*d\" rule_pack=a language=en introduction=a categories={MHS}\n",
+        sizes[ID], 0, sizes[TITLE], 0);
+    for (int i = 0; i < sizes[PROMPTS]; i++) {
+        (void)fprintf(file, "prompt p%d { title=a vignette=a question=a names={", i);
+        for (int k = 0; k < sizes[NAMES]; k++)
+            (void)fputs(k ? ",a" : "a", file);
+        (void)fputs("} }\n", file);
+    }
+    for (int i = 0; i < sizes[CRITERIA]; i++) {
+        (void)fprintf(file, "criterion c%d { title=a guidance=a least=%d most=%d levels={a", i,
+                      sizes[MOST] - sizes[LEVELS] + 1, sizes[MOST]);
+        for (int k = 1; k < sizes[LEVELS]; k++)
+            (void)fputs(",a", file);
+        (void)fputs("} }\n", file);
+    }
+    for (int i = 0; i < sizes[COMMENTS]; i++)
+        (void)fprintf(file, "comment c%d { criterion=c0 text=a }\n", i);
+    (void)fclose(file);
+    return wf_exam_forms_read(folder, book, &error) == 0;
+}
+
+START_TEST(a_form_may_reach_each_limit_and_pass_none)
+{
+    int least[SIZES] = {1, 0, 1, 2, 1, 0, 1, 1};
+    int most[SIZES] = {
+        WF_EXAM_PROMPTS_MAX,  WF_EXAM_NAMES_MAX, WF_EXAM_CRITERIA_MAX, WF_EXAM_LEVELS_MAX, 1000,
+        WF_EXAM_COMMENTS_MAX, WF_EXAM_ID_MAX,    WF_EXAM_TITLE_MAX};
+    ck_assert_int_eq(wf_exam_forms_read(folder, book, NULL), -1);
+    ck_assert(is_read_with(least) && is_read_with(most));
+    most[_i]++;
+    least[_i]--;
+    ck_assert(!is_read_with(most));
+    ck_assert(least[_i] < 0 || !is_read_with(least));
 }
 END_TEST
 
@@ -110,6 +160,7 @@ int main(void)
     tcase_add_test(tests, the_shipped_forms_are_read);
     tcase_add_test(tests, the_rubric_is_the_one_of_the_rule_pack);
     tcase_add_test(tests, a_wrong_file_is_refused);
+    tcase_add_loop_test(tests, a_form_may_reach_each_limit_and_pass_none, 0, SIZES);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

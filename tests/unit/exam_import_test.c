@@ -188,6 +188,11 @@ static const struct {
     READS("Lee Done.txt", BOTH, ""),
     {"Lee Done.txt", BOTH " More.", "?Other essays are on record*", "replace", "APP-6 en*"},
 
+    {"APP-1.txt", ONE "\nVignette 2\n" TWO, "?Which prompt*", "1", ADAS},
+    {"e.csv", "ID,Q1,Q2,Form\nAPP-1," ONE "," TWO ",form-2", "?This names*", "import", ADAS},
+    {"e.csv", "ID,Q1,Q2,Language\nAPP-1," ONE "," TWO ",pt-BR", "?In which*", "pt-BR",
+     "APP-1 pt-BR[*"},
+
     READS("a.docx", "%PDF-1.7", "!a.docx: This is a PDF*(.docx)*"),
     READS("a.doc", "\xd0\xcf\x11\xe0", "!a.doc: This is an older*"),
     READS("a.txt", "{\\rtf1{\\author Ada}}", "!a.txt: This is a rich*"),
@@ -229,6 +234,7 @@ static const struct {
     {"{\"hasOne\":true,\"isEndorsed\":true}", SCORE("40/60"), "?Ada Sample is endorsed*", "?*"},
     {"{\"hasOne\":true,\"isEarlier\":true}", SCORE("40/60"), "?*retake*Replace it?*", "?*"},
     {"{\"hasOne\":true,\"canCorrect\":false}", SCORE("40/60"), "-*cannot be changed*", "-*"},
+    {"{\"wantsOne\":false}", SCORE("52/60"), "-*", "-*"},
     {"{\"name\":\"Ada A4\"}", "Ada A4.txt", BOTH, ADAS, ADAS},
 };
 
@@ -363,6 +369,144 @@ START_TEST(a_hidden_sheet_counts_only_if_someone_says_so)
 }
 END_TEST
 
+#define ESSAYS(first) "e.csv", "ID,Q1,Q2\nAPP-1,\"" first "\"," TWO
+#define FIRST_IS(text) "APP-1 en[" text "][" TWO "]"
+#define WORDS_12 "a b c d e f g h i j k l"
+
+/* Each of the texts takes the place of the tilde in the name, the content, and the result. */
+static const struct {
+    const char *name, *content, *texts, *result;
+} variants[] = {
+    {SCORE("~"), "52 of 60|52 de 60|52 correct|52 points|52 pts|52.0/60", "APP-1=52"},
+    {SCORE("~"), "52.|52 or so|x", "?The score*"},
+    {SCORE("~"), "DNS|ausente", "-The file says*"},
+    {"s.csv", "ID,Percent\nAPP-1,~", "1|100", "APP-1=60"},
+    {"s.csv", "ID,Correct,Result\nAPP-1,~", "48,Pass|47,Fail", "APP-1=4?"},
+    {"s.csv", "ID,~\nAPP-1,52/60", "Part One|Multiple choice|Result", "APP-1=52"},
+    {"s.csv", "ID,Score,Items\nAPP-1,~,60", "2|60", "APP-1=~"},
+    {"s.csv", "ID,Score,Items\nAPP-1,~,60", "1|61", "?What is under*"},
+    {"s.csv", "ID,~\nAPP-1,50\nAPP-2,50\nAPP-3,50\nAPP-4,50\nAPP-5,50", "Score|Result",
+     "APP-1=50*APP-5=50"},
+    {"s.csv", "ID,Correct,~",
+     "Score\nAPP-1,48,80%|Notes\nAPP-1,48,none|Notes\nAPP-1,48,-|Percent\nAPP-1,48,n/"
+     "a|Site\nAPP-1,48,Hall|Q1\nAPP-1,48,B|Misc\nAPP-1,48," WORDS_12 " " WORDS_12,
+     "APP-1=48"},
+    {"s.csv", "ID,Correct,~",
+     "Score\nAPP-1,48,80|Percent,Score\nAPP-1,48,80,80%|Misc\nAPP-1,48,a " WORDS_12 " " WORDS_12,
+     "?What is under*"},
+    {"s.csv", "ID,Correct,~", "Notes\nAPP-1,48,ill|\nAPP-1,48,ill|Site\nAPP-1,48,void",
+     "?The row for Ada*"},
+    {"s.csv", "ID,Correct,Status\nAPP-1,48,~", "no|1", "?Some rows have*"},
+    {"s.csv", "ID,Correct,~\nAPP-1,0,absent", "Notes|Percent", "-The file says*"},
+    {"s.csv", "~,Surname,Correct\nAda,Sample,48", "Name|First", "APP-1=48"},
+    {"s.csv", "Last,First,Correct\nSample,Ada,48\n~", "Printed today|Last,First,Correct|,Total,48",
+     "APP-1=48 -This row names no*"},
+    {"s.~", "ID,Correct\nAPP-1,48", "tsv|xls", "APP-1=48"},
+    {"s.csv", "~", "ID,Correct", "!s.csv: *"},
+    {"e.csv", "ID,Q1,Q2,~",
+     "\nAPP-1," ONE "," TWO ",so|Q6\nAPP-1," ONE "," TWO ",so|Misc\nAPP-1," ONE "," TWO
+     ",a b c d e f",
+     "?What is under*"},
+    {"e.csv", "ID,Q1,Q2,More\nAPP-1," ONE "," TWO ",~", "x|n/a|12", ADAS},
+    {"e.csv", "ID,Q1,Q2,Form\nAPP-1," ONE "," TWO ",~", "FORM-1|B", ADAS},
+
+    {"APP-1~", BOTH, ".text|.md||.d/essays", ADAS},
+    {"a.~", BOTH, "docx|xlsx|zip", "!a.~: This file is damaged*"},
+    {"APP-1/my ~.txt", TWO, "essay (2)|11-2|draft 2|2 final", "?Which prompt*"},
+    {"Ada Sample ~.txt", TWO, "Q2 final|essay 2 final", "?The files have no answer*"},
+    {"7731.txt", "~\n" BOTH,
+     "Ada Sample|ID: APP-1|Email\np1@example.org|Candidate: 7731\nAda Sample", ADAS},
+    {"APP-1.txt", "~\n" BOTH,
+     WORDS_12 "|My own work.|a b c d e f\ng|a b c d e f g\nH|Site: It was in the hall.|Endorsement "
+              "examination of the association in fall 2026",
+     ADAS},
+    {"APP-1.txt", "~\n" BOTH,
+     WORDS_12 " m|All my own work.|a b c d e f g\nh|Endorsement examinations of the association in "
+              "fall 2026",
+     "?Which prompt*"},
+    {"APP-1.txt", "~\n" ONE "\n2\n" TWO, "1|uno", ADAS},
+    {ESSAYS("~\n" ONE), "Question 1|Date: today|page 2|Página 1 de 2", ADAS},
+    {ESSAYS("~\n" ONE),
+     "Question 2|1|Date:|Site: It was in the hall.|Question 1 2|On biting|1. Listen",
+     FIRST_IS("~\n" ONE)},
+    {ESSAYS(ONE "\n~"), "ID: 7731|Candidate: 7731", ADAS},
+    {ESSAYS(ONE "\n~"), "Date: today|Question 1|Page one|_x000G_|_x000B|_y000B_",
+     FIRST_IS(ONE "\n~")},
+    {"APP-1.txt", "Q1\n" ONE "~So.\nQ2\n" TWO, "\r|\r\n|\xc2\x85|\u2028", FIRST_IS(ONE "\nSo.")},
+    {"APP-1.txt", "Q1\n" ONE "~So.\nQ2\n" TWO, "\r\r|\u2029", FIRST_IS(ONE "\n\nSo.")},
+    {"APP-1.txt", "Q1\n" ONE " ~\nQ2\n" TWO, "a\u0300|\u00adà|\u200bà", FIRST_IS(ONE " à")},
+    {ESSAYS(ONE "~"),
+     "<p hidden>a</p>|<span style='display:none'>a</span>|<span "
+     "style='text-decoration:line-through'>a</span>|<b>&#1;</b>|<b>&#55296;</b>",
+     "?*web page*"},
+    {"APP-1.txt", "Q1\nthe and b c d\nQ2\nb c d e ~", "to|to of el", "APP-1 en[*"},
+    {"APP-1.txt", "Q1\nthe and b c d\nQ2\nb c d e ~", "baby|to el", "?In which language*"},
+};
+
+static GString *with(const char *pattern, const char *text)
+{
+    GString *whole = g_string_new(pattern);
+    (void)g_string_replace(whole, "~", text, 0);
+    return whole;
+}
+
+START_TEST(files_that_mean_the_same_are_read_alike)
+{
+    g_auto(GStrv) texts = g_strsplit(variants[_i].texts, "|", 0);
+    for (char **text = texts; *text; text++) {
+        g_autoptr(GString) name = with(variants[_i].name, *text),
+                           content = with(variants[_i].content, *text),
+                           result = with(variants[_i].result, *text);
+        (void)json_array_clear(files.list);
+        exam_files_add(&files, name->str, wf_bytes_of(content->str));
+        ck_assert_msg(g_pattern_match_simple(result->str, try()) && said[0] == result->str[0],
+                      "%s: %s", *text, said);
+    }
+}
+END_TEST
+
+#define ENDS_WITH(run)                                                                             \
+    "APP-1.docx", "word/document.xml",                                                             \
+        PARAGRAPH(RUN("Q1: " ONE) "<w:r>" run                                                      \
+                                  "<w:t>So.</w:t></w:r><w:r><w:br/></w:r>" RUN("Q2: " TWO))
+static const struct {
+    const char *name, *entry, *content, *result;
+} archives[] = {
+    {"a.zip", "content.xml", "a", "!a.zip: This is an OpenDocument*"},
+    {"a.odt", "a", "a", "!a.odt: This is an OpenDocument*"},
+    {"a.zip", "Index/Document.iwa", "a", "!a.zip: *Pages*"},
+    {"a.pages", "a", "a", "!a.pages: *Pages*"},
+    {"a.zip", "xl/workbook.xml", "a", "!a.zip: *spreadsheet is damaged*"},
+    {"a.xlsx", "a", "a", "!a.xlsx: *no workbook*"},
+    {"a.zip", "[Content_Types].xml", "a", "!a.zip: This kind*"},
+    {"a.zip", "~$a.docx", "a", "!a.zip: This file is empty*"},
+    {"a.zip", "b/Thumbs.db", "a", "!a.zip: This file is empty*"},
+    {ENDS_WITH("<w:strike/>"), ADAS},
+    {ENDS_WITH("<w:dstrike/>"), ADAS},
+    {ENDS_WITH("<w:cr/>"), FIRST_IS(ONE "\nSo.")},
+    {ENDS_WITH("<w:tab/>"), FIRST_IS(ONE " So.")},
+    {ENDS_WITH("<w:sym/>"), FIRST_IS(ONE " So.")},
+    {ENDS_WITH("<w:noBreakHyphen/>"), FIRST_IS(ONE "-So.")},
+};
+
+START_TEST(an_archive_is_known_by_its_name_or_its_parts)
+{
+    exam_files_add(&files, archives[_i].name,
+                   zipped(archives[_i].entry, wf_bytes_of(archives[_i].content)));
+    expect(archives[_i].result);
+}
+END_TEST
+
+START_TEST(the_last_file_that_an_upload_may_have_is_read)
+{
+    exam_files_add(&files, "APP-1 Q1.txt", wf_bytes_of(ONE));
+    files.unpacking.files = WF_UNPACK_FILES_MAX - 3;
+    exam_files_add(&files, "a.zip", zipped("APP-1 Q2.txt", wf_bytes_of(TWO)));
+    exam_files_add(&files, "APP-2.txt", wf_bytes_of(BOTH));
+    expect(ADAS " !APP-2.txt: *");
+}
+END_TEST
+
 int main(void)
 {
     TCase *imports = tcase_create("imports");
@@ -377,6 +521,11 @@ int main(void)
     tcase_add_test(imports, essays_need_exactly_one_form_of_their_category);
     tcase_add_test(imports, an_answer_of_an_earlier_attempt_is_a_question);
     tcase_add_test(imports, a_hidden_sheet_counts_only_if_someone_says_so);
+    tcase_add_loop_test(imports, files_that_mean_the_same_are_read_alike, 0,
+                        G_N_ELEMENTS(variants));
+    tcase_add_loop_test(imports, an_archive_is_known_by_its_name_or_its_parts, 0,
+                        G_N_ELEMENTS(archives));
+    tcase_add_test(imports, the_last_file_that_an_upload_may_have_is_read);
     Suite *suite = suite_create("exam_import");
     suite_add_tcase(suite, imports);
     SRunner *runner = srunner_create(suite);

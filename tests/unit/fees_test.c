@@ -143,6 +143,29 @@ START_TEST(no_act_changes_an_answer_of_its_own_day_or_an_earlier_one)
 }
 END_TEST
 
+START_TEST(a_damaged_line_of_the_index_and_one_too_many_are_refused)
+{
+    char line[40] = "1 2 3 0 USD 3/1=5 3/2=5";
+    for (char *at = line; (at = strpbrk(at, "0123456789/=")); at++) {
+        char good = *at;
+        *at = 'x';
+        ck_assert_msg(!wf_fees_take(&fees, line), "%s", line);
+        *at = good;
+    }
+    ck_assert(!wf_fees_take(&fees, "1 2 3 0 USD") && !wf_fees_take(&fees, "1 2 3 0 USDX 3/1=5"));
+    for (int i = 0; i < 3; i++) {
+        (void)g_snprintf(line, sizeof line, "0 2 3 0 USD %d/%d=5", WF_FEE_KINDS - (i != 0),
+                         WF_CATEGORIES - (i != 1));
+        ck_assert_int_eq(wf_fees_take(&fees, line), i == 2);
+    }
+    for (int number = WF_FEE_CHANGES_MAX; number > 0; number--) {
+        (void)g_snprintf(line, sizeof line, "%d 2 3 0 USD 3/1=5", number);
+        ck_assert_int_eq(wf_fees_take(&fees, line), number > 1);
+    }
+    ck_assert_int_eq(fees.changes[1].number, 2);
+}
+END_TEST
+
 int main(void)
 {
     (void)shipped_policies();
@@ -152,6 +175,7 @@ int main(void)
     tcase_add_test(tests, a_withdrawn_change_asks_no_one_for_more);
     tcase_add_test(tests, what_cannot_be_is_refused);
     tcase_add_loop_test(tests, no_act_changes_an_answer_of_its_own_day_or_an_earlier_one, 0, 20);
+    tcase_add_test(tests, a_damaged_line_of_the_index_and_one_too_many_are_refused);
     Suite *suite = suite_create("fees");
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static struct wf_form_book *book;
@@ -90,6 +91,16 @@ static const struct {
     {"choice \"2\"", "choice \"0\"", "choice \"0\""},
     {"choice \"5\"", "choice \"3\"", "3"},
     {"choice \"4\"", "choice \"7\"", "choice \"5\""},
+    {"choice \"5\"", "choice \"101\"", "choice \"101\""},
+    {"choice \"5\"", "choice \"5x\"", "choice \"5x\""},
+    {"choice \"5\"", "choice \"04\"", "choice \"04\""},
+    {"choice \"1\"", "choice \"0\"", "choice \"0\""},
+    {"title = \"Thinking\"", "", "title is missing"},
+    {"watches-closely", "", "an id is"},
+    {"watches-closely", "-a", "an id is"},
+    {"watches-closely", "a b", "an id is"},
+    {"watches-closely", "an-id-of-thirty-three-letters-xyz", "an id is"},
+    {"remarks_max = 4000", "remarks_max = 9601", "all remarks together"},
     {"domain \"thinking\"", "domain \"feeling\"", "no domain \"feeling\""},
     {"item \"watches-closely\"", "item \"Watches closely\"", "item \"Watches closely\""},
     {"item \"watches-closely\"", "item \"keeps-promises\"", "keeps-promises"},
@@ -140,6 +151,11 @@ START_TEST(look_up_by_category_line_and_date)
     ck_assert_int_eq(version_on(5, 1, "2027-01-01"), 2);
     ck_assert_int_eq(version_on(5, 2, "2017-01-01"), 1);
 
+    ck_assert_int_eq(version_on(0, 0, "2027-01-01"), 2);
+    ck_assert_int_eq(version_on(15, 7, "2027-01-01"), 2);
+    ck_assert(!wf_form_for(book, 16, 1, 0) && !wf_form_for(book, 1, 8, 0) &&
+              !wf_form_for(book, 1, -1, 0));
+
     book->forms[1].categories = 1u << 5; /* version 2 is for MHS alone */
     ck_assert_int_eq(version_on(5, 1, "2027-01-01"), 2);
     ck_assert_int_eq(version_on(5, 1, "2026-12-31"), 1);
@@ -153,6 +169,35 @@ START_TEST(look_up_by_category_line_and_date)
 }
 END_TEST
 
+/* Each is a good form, often at a limit, but none is a translation of the shipped one. */
+static const char *const changes[][2] = {
+    {"watches-closely", "an-id-of-thirty-two-letters-wxyz"},
+    {"choice \"5\"", "choice \"100\""},
+    {"domain \"reflection\"", "choice 6 {label=a} choice 7 {label=b} domain reflection"},
+    {"domain = \"reflection\"", "domain = thinking"},
+    {"remarks_max = 4000", "remarks_max = 9600"},
+    {"item_remark_max = 800", "item_remark_max = 1"},
+    {"item_remarks = true", "item_remarks = false"},
+    {"version = 1", "version = 1 privacy_nothing = a"},
+    {"version = 1", "version = 1 privacy_form = \"a\\nb\""},
+};
+
+START_TEST(a_translation_may_differ_only_in_words)
+{
+    struct wf_error error = {0};
+    char path[128], inner[128], spanish[128];
+    (void)snprintf(path, sizeof path, "%s/1.conf", folder);
+    (void)snprintf(inner, sizeof inner, "%s/es", folder);
+    (void)snprintf(spanish, sizeof spanish, "%s/es/1.conf", folder);
+    put_changed(1, changes[_i][0], changes[_i][1]);
+    ck_assert(mkdir(inner, 0700) == 0 && rename(path, spanish) == 0);
+    put(1, shipped);
+    int result = wf_form_read(folder, book, &error);
+    ck_assert(unlink(spanish) == 0 && rmdir(inner) == 0);
+    ck_assert_msg(result && strstr(error.text, "only its words may differ"), "%s", error.text);
+}
+END_TEST
+
 int main(void)
 {
     TCase *file = tcase_create("file");
@@ -162,6 +207,8 @@ int main(void)
                         (int)(sizeof refusals / sizeof refusals[0]));
     tcase_add_test(file, the_same_version_twice_and_an_empty_folder_are_refused);
     tcase_add_test(file, look_up_by_category_line_and_date);
+    tcase_add_loop_test(file, a_translation_may_differ_only_in_words, 0,
+                        (int)(sizeof changes / sizeof changes[0]));
     Suite *suite = suite_create("form_file");
     suite_add_tcase(suite, file);
     SRunner *runner = srunner_create(suite);

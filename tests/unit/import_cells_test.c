@@ -1009,6 +1009,148 @@ START_TEST(no_used_column_swallows_words)
 }
 END_TEST
 
+#define NAMED IMPORT_ENDORSEMENTS, HEAD "\n\"~\",IFS" DAYS
+#define GIVEN IMPORT_MEMBERSHIPS, "First name,Last name,Until\n\"~\",Mock,2026-12-31"
+#define DATED IMPORT_PAYMENTS, PAYMENTS "\nB,\"~\",25"
+#define AMOUNT IMPORT_PAYMENTS, PAYMENTS "\nB,2026-12-01,\"~\""
+#define LASTS IMPORT_HOURS, "Name,Kind,Date,Hours\nB,RSC,2026-12-01,~"
+#define HOLDS IMPORT_ENDORSEMENTS, HEAD "\nB,\"~\"" DAYS
+#define BY_PAYMENT(heading, cell) IMPORT_PAYMENTS, PAYMENTS "," heading "\nB" PAID "," cell
+#define BY_HOURS(heading, cell)                                                                    \
+    IMPORT_HOURS, "Name,Kind,Date,Hours," heading "\nB,RSC,2026-12-01,2," cell
+#define BY_MEMBER(heading, cell) IMPORT_MEMBERSHIPS, "Name,Until," heading "\nB,2026-12-31," cell
+#define BY_ENDORSED(heading, cell) IMPORT_ENDORSEMENTS, HEAD "," heading "\nB,IFS" DAYS "," cell
+
+/* Each of the texts takes the place of the tilde, both in the list and in what is read. */
+static const struct {
+    enum import_kind kind;
+    const char *csv, *texts, *read;
+} variants[] = {
+    {NAMED,
+     "Bo Mock, Lcsw|Bo, LCSW|Bo Mock; MA|BO MOCK, MA|Bo Mock MA|Bo Mock MSW/MPH|Bo Mock LPC-S|Bo "
+     "Mock - MSW|Bo Mock, Jr.|Bo (AJ) Mock|Bo Mock A.J.|Bo Al Cy Di Mock|Bo No|Ola Rip|OLA RIP|bo "
+     "cy mock|Bo van Mock|Bo Cy van Mock|BO CY MOCK",
+     "2 ~ IFS" READ},
+    {NAMED, "Bo Mock, XYZ|Bo Mock, ABCDEFGHIJ|Bo Mock, XYz", "2 ? letters *"},
+    {NAMED,
+     "Bo Mock, ABCDEFGHIJK|Bo Mock, XY|Bo Mock, XYzz|BO MOCK, XYZ|Bo Mock, Ma|Bo Mock XYZ|Bo & Cy "
+     "Mock|Bo and Cy Mock|Bo / Cy Mock|Bo Cy Di Ed Mock|Bo Mock Not|Bo Mock ask|Bo - Mock|*Bo Mock",
+     "2 ? ~*"},
+    {NAMED, "#REF!", "2 ? name-invalid"},
+    {NAMED, "Mock, Bo|Mock,Bo|Bo Mock -|Bo Mock –", "2 Bo Mock IFS" READ},
+    {NAMED, "Mock, Bo Jr.", "2 Bo Mock Jr. IFS" READ},
+    {NAMED, "Bo Mock – ask|Bo Mock—ask|Bo Mock/ask|Bo Mock: ask|Bo - ask", "2 ? Name: ask"},
+    {NAMED, "Bo deceased|bo deceased|Bo Mock deceased|Bo Mock, deceased|Bo – deceased",
+     "2 - * says \"deceased\"."},
+    {IMPORT_ENDORSEMENTS, HEAD "\nBo ~ Mock,IFS" DAYS, "(XYZ)|(ask)|[Al]|(Al B)", "2 ? Name: ~"},
+    {GIVEN, "Bo MA|BO MSW|Bo Msw|MSW|Jr.|Bo XYZ", "2 ~ Mock 2026-12-31"},
+    {GIVEN, "Bo, MA", "2 Bo Mock, MA 2026-12-31"},
+    {GIVEN, "Bo MSW", "2 Bo Mock MSW 2026-12-31"},
+    {IMPORT_MEMBERSHIPS, "~,Until\n\"Van Mock, Bo\",2026-12-31", "Name (Last First)",
+     "2 Bo Van Mock *"},
+    {IMPORT_MEMBERSHIPS, "Name,Until\n\"~\",2026-12-31\n\"Test, Cy\",2026-12-31", "Van Mock, Bo",
+     "2 ? ~; 3 Cy Test *"},
+    {BY_ENDORSED("Email", "~"), "mailto:b@x.example|B <b@x.example>", "2 B b@x.example IFS" READ},
+    {BY_ENDORSED("Email", "~"), "b@x.example old|b@", "2 ? *"},
+    {BY_ENDORSED("Email", "~"), "?|none", "2 B IFS" READ " # *"},
+    {BY_ENDORSED("Address,City", ",~"), "Elmton", "2 B IFS" READ " # *"},
+
+    /* Midnight in Massachusetts is 5:00 in UTC. */
+    {DATED,
+     "2026-12-01T05:00Z|2026-12-01T00:00Z|2026-12-01 10:30+05:30|2026-12-01 10:30+0530|2026-12-01 "
+     "10:30+530|2026-12-01 19:00+14|2026-12-01 13:00 GMT+0800 (Perth)|2026-12-01 8:59 p.m. "
+     "PST|2026-11-30 9:00\u202fPM PST|2026-12-01 12:00 AM EST|2026-12-01 15:00 AEST|Tue, 1st of "
+     "Dec 26|2026 Dec 1|1.12.2026|46357",
+     "2 B" TAKEN},
+    {DATED,
+     "2026-12-01T04:59Z|2026-12-01 10:29+05:30|2026-12-01 10:29+0530|2026-12-01 0:00+01|2026-12-01 "
+     "14:59 AEST",
+     "2 B 2026-11-30 2500"},
+    {IMPORT_PAYMENTS, PAYMENTS "\nB,2026-12-01 10:00 ~,25", "ABCDE|XT", "2 ? zone ~"},
+    {IMPORT_PAYMENTS, PAYMENTS "\nB,2026-12-01 10:00 ~,25",
+     "ABCDEF|late|+14:01|+00100|+|EST+1|+01:3|+01 x|+01.30", "2 ? no-such-day"},
+    {DATED,
+     "Nov Dec 1 2026|2026-12-01-5|2026-12-01?|19999|80000|Dec "
+     "46357|46357.|0/2026|13/2026|12/26|:30|2026-12-01 1:5|Dec 1 2 2026",
+     "2 ? no-such-day"},
+    {DATED, "20000|1979-12-31|Jan 1 70", "2 ? day-implausible"},
+    {DATED, "1980-01-01", "2 B ~ 2500"},
+    {DATED, "12/2026|2026-12|Dec 2026", "2 ? *month*"},
+    {DATED, "-|", "2 ? day-missing"},
+    {IMPORT_MEMBERSHIPS, "Name,Until,ID\nB,~,7", "-", "2 ? day-missing"},
+
+    {AMOUNT, "-25|(25)|−25|$-25|0.00", "2 - *"},
+    {AMOUNT, "1,025|$1,025.00", "2 B 2026-12-01 102500"},
+    {AMOUNT, "0,025|1,0250", "2 ? *"},
+    {BY_PAYMENT("Currency", "~"), "|$|usd", "2 B" TAKEN},
+    {BY_PAYMENT("Amount Refunded", "~"), "|-|0.00|no", "2 B" TAKEN},
+    {BY_PAYMENT("Status", "~"), "✓|✔", "2 B" TAKEN},
+    {BY_PAYMENT("Notes", "~"), "-|none", "2 B" TAKEN "*"},
+    {BY_PAYMENT("Misc", "~"), "17|0|1.234|A-1204|ABC-1|10:30 AM|Check no. 104|cash",
+     "2 B" TAKEN "*"},
+    {BY_PAYMENT("Misc", "~"),
+     "$17|17.50|25|ABCD-1|A 1204|due-1|No check|No check 104|check no|ask b@x.example", "2 ? *"},
+    {BY_PAYMENT("~", "17.50"), "Batch ID|Transfer|Net|Net total", "2 B" TAKEN "*"},
+    {BY_PAYMENT("~", "17"), "Balance|Open amount|Arrears|Exam|Extra", "2 ? *"},
+    {BY_PAYMENT("~", "0"), "Total deposited|Deposited", "2 ? *"},
+    {BY_PAYMENT("~", "0"), "Late fee deposited|Extra|Balance|Qty", "2 B" TAKEN "*"},
+    {BY_PAYMENT("Penalty", "~"), "x|25", "2 ? without Penalty #*"},
+    {BY_PAYMENT("Deposited", "~"), "25.00|17", "2 B" TAKEN "*"},
+    {LASTS, "1:59|1:59:00|1 h 59 min", "2 B *2026-12-01 198"},
+    {LASTS, "1:60|1:5|0001:30|1 h 2 h", "2 ? *"},
+    {BY_HOURS("Total minutes", "~"), "120|0", "2 B *2026-12-01 200*"},
+    {BY_HOURS("~", "3"), "Total minutes|DEI|Day 2", "2 ? without ~ #*"},
+    {BY_HOURS("~", "2"), "Group hours", "2 ? without ~ #*"},
+    {BY_HOURS("~", "0"), "Minutes attended|Sessions", "2 ? *"},
+    {BY_HOURS("~", "3"), "Training no|Group code|Balance", "2 B *"},
+    {BY_MEMBER("~", "$17"), "Balance|Arrears", "2 ? *"},
+    {BY_MEMBER("~", "17"), "Misc|Arrears", "2 B 2026-12-31*"},
+    {BY_MEMBER("~", "2026-01-15"), "Last payment|Last renewal", "2 B 2026-12-31*"},
+    {BY_MEMBER("~", "tea"), "[Misc]|Username|Shirt size", "2 B 2026-12-31*"},
+    {BY_MEMBER("~", "tea"), "[Misc|Misc]", "2 ? *words*"},
+    {BY_MEMBER("Misc", "~"), "1.2.2026|1/2/2026", "2 ? *date*"},
+    {BY_MEMBER("Misc", "~"), "-|46357|1.5", "2 B 2026-12-31*"},
+    {BY_MEMBER("Misc", "~"), "1|✓|✔|x", "2 ? Misc: ~ #*"},
+    {HOLDS, "IFS?|IFS*|IFA > IFS|IFA → IFS|IFS Clinical|Clinical", "2 ? *"},
+    {HOLDS, "Infant Family Specialists|IFS (Infant Family Specialist)|IFS Level 2|IFS Lvl 2",
+     "2 B IFS" READ},
+};
+
+START_TEST(cells_that_mean_the_same_are_read_alike)
+{
+    g_auto(GStrv) texts = g_strsplit(variants[_i].texts, "|", 0);
+    g_autoptr(GString) wrong = g_string_new(NULL);
+    for (char **text = texts; *text; text++) {
+        g_autoptr(GString) csv = g_string_new(variants[_i].csv),
+                           read = g_string_new(variants[_i].read);
+        (void)g_string_replace(csv, "~", *text, 0);
+        (void)g_string_replace(read, "~", *text, 0);
+        g_autoptr(GString) said = read_list("MassAIMH", variants[_i].kind, csv->str, NULL);
+        if (!g_pattern_match_simple(read->str, said->str))
+            g_string_append_printf(wrong, "\n%s: %s", *text, said->str);
+    }
+    ck_assert_msg(!wrong->len, "not %s%s", variants[_i].read, wrong->str);
+}
+END_TEST
+
+static const struct {
+    const char *text;
+    int32_t minutes;
+    bool is_sure; /* of the half of the day */
+} clocks[] = {{"9", 540, false},      {" 9 pm", 1260, true},    {"9:05 a.m.", 545, true},
+              {"09:05", 545, true},   {"12:59", 779, false},    {"13", 780, true},
+              {"24:00", 1440, true},  {"9:05 PST", 545, false}, {"24:01", -1, false},
+              {"9 or so", -1, false}, {"905", -1, false},       {":05", -1, false},
+              {"a:05", -1, false},    {"9:5", -1, false}};
+
+START_TEST(a_time_of_day_is_read)
+{
+    bool is_sure = false;
+    ck_assert_int_eq(import_clock_read(clocks[_i].text, &is_sure), clocks[_i].minutes);
+    ck_assert_int_eq(is_sure, clocks[_i].is_sure);
+}
+END_TEST
+
 int main(void)
 {
     if (wf_policy_read(WF_SOURCE_DIR "/deploy/policy", &book, NULL))
@@ -1024,6 +1166,8 @@ int main(void)
                         G_N_ELEMENTS(alike));
     tcase_add_loop_test(lists, no_cell_takes_the_key_of_another_question, 0, 5);
     tcase_add_test(lists, a_question_writes_dates_as_the_association_does);
+    tcase_add_loop_test(lists, cells_that_mean_the_same_are_read_alike, 0, G_N_ELEMENTS(variants));
+    tcase_add_loop_test(lists, a_time_of_day_is_read, 0, G_N_ELEMENTS(clocks));
     Suite *suite = suite_create("import_cells");
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);

@@ -384,11 +384,16 @@ static json_t *answer_for_cora(const char *view, const json_t *asked, const json
     return parsed(alike);
 }
 
+/* The question with this number, counted from 1, gets no answer. */
+static unsigned questions, unanswered;
+
 /* Every row gets the same answer, unless it is about Cora. */
 static json_t *ask(void *context, enum wf_message owner, const char *view, json_t *arguments)
 {
     const struct test *test = context;
     json_auto_t *asked = arguments;
+    if (++questions == unanswered)
+        return NULL;
     const char *standing = test->standing ? test->standing : HOLDS("'status':1");
     g_autofree char *match =
         g_strdup_printf("{'id':'e-1','matches':{%s}}", test->matches ? test->matches : ANA);
@@ -482,13 +487,15 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
     first->member_until = test->row.member_until;
     first->purpose = test->row.purpose;
     struct import_source source = {ask, (void *)(uintptr_t)test, NULL, "USD", table};
-    ck_assert(import_judge_people(&source, &answers, &list) &&
-              import_judge_standings(&source, &answers, &list) &&
-              import_judge_entries(&source, &answers, &list) &&
-              import_judge_fees(&source, &answers, &list));
+    questions = 0;
+    bool is_judged = import_judge_people(&source, &answers, &list) &&
+                     import_judge_standings(&source, &answers, &list) &&
+                     import_judge_entries(&source, &answers, &list) &&
+                     import_judge_fees(&source, &answers, &list);
+    ck_assert_msg(is_judged == !unanswered, "%s, question %u", test->what, unanswered);
     import_judge_overlaps(&list);
     import_ask_corrections(&list);
-    for (guint i = 0; i < list.rows->len; i++) {
+    for (guint i = 0; is_judged && i < list.rows->len; i++) {
         g_string_append(said, i ? "; " : "");
         const struct import_row *row = import_row_at(&list, i);
         say_row(said, &list, row, test->kind);
@@ -908,6 +915,18 @@ END_TEST
         "Name,Kind,Hours,From,Until,Supervisor\nAna Sample,RSC,2,2026-11-10,2026-11-20,Sue "       \
         "Mock\nAna Sample,RSC,3," second ",Sue Mock"
 #define SUE .provider = "{'count':1,'id':'p9'}"
+#define RENEWS "p1 renewal.fee.paid 3 |*"
+#define ALIKE(entries) .payments = "{'alike':[" entries "]}"
+#define AFTER_MISSED(until)                                                                        \
+    .payments =                                                                                    \
+        "{'payable':[{'kind':3,'due':21152,'until':21183},{'kind':3,'due':20600,'until':" #until   \
+        "}]}"
+#define LATE_AFTER(entry)                                                                          \
+    PAYMENT, .row = {.purpose = IMPORT_FOR_LATE, .title = "302"}, ALIKE("{'id':'list-x'," entry "}")
+#define PAYS(amount, owed)                                                                         \
+    PAYMENTS("Ana Sample,," #amount ",2026-12-10"), .payments = DUE(",'owed':" #owed)
+#define REFUND PAYMENTS("Ana Sample,,-25,2026-12-10")
+#define TEN_BACK(before) PAYMENTS(before "\nAna Sample,a@x.example,-10,2026-12-10")
 
 /* Here `what` is a pattern for "outcome | question | note". */
 static const struct test against_records[] = {
@@ -968,6 +987,64 @@ static const struct test against_records[] = {
     {"*| Several endorsed*", SUPERVISED("2026-12-01,"), .provider = "{'count':2,'id':'p9'}"},
     {"*| *If you mean Su Mock,*", SUPERVISED("2026-12-01,"), .provider = "{'similar':'Su Mock'}"},
     {"*| No endorsed person has this*", SUPERVISED("2026-12-01,"), .provider = "{}"},
+    {"- *supervis*", SUPERVISED("2026-12-01,"), SUE,
+     .entries = "{'alike':[{'id':'x','isSameProvider':true}]}"},
+    {"? on-record take correct skip |*Joy*", HOURS("Ana Sample,RSC,6,2026-12-10"),
+     .entries = "{'alike':[{'id':'x','on':20797,'amount':600" JOY "}]}"},
+    /* A payment of day 20797 is at the edge of each period, or one day beside it. */
+    {"? which-renewal*", PAYMENT, AFTER_MISSED(20737)},
+    {RENEWS, PAYMENT, AFTER_MISSED(20736)},
+    {RENEWS, PAYMENT, AFTER_MISSED(20797)},
+    {"? which-renewal*", PAYMENT, .payments = AFTER_COMPLETE(20737)},
+    {RENEWS, PAYMENT, .payments = AFTER_COMPLETE(20736)},
+    {RENEWS, PAYMENT, .payments = DUE(",'isComplete':true")},
+    {"? which-renewal*", FOR("Renewal 2025"), .payments = DUE(",'from':20797")},
+    {"? which-renewal*", PAYMENT, .row.purpose = IMPORT_FOR_LATE,
+     .payments = "{'payable':[{'kind':3,'due':20797,'until':20797}]}"},
+    {"- dated within a leave*", PAYMENT,
+     .payments = RETURNS(",'isByApplication':true,'leaveEndedOn':20797")},
+    {ASKED "*", LATE_AFTER("'on':20797,'amount':2500,'kind':3")},
+    {ASKED "*", LATE_AFTER("'on':20796,'amount':2500,'kind':4")},
+    {ASKED "*", LATE_AFTER("'on':20796,'amount':2450,'kind':3")},
+    {ASKED "*December 9*", PAYMENT,
+     ALIKE(PAID(x, 20796, 2500) "," PAID(y, 20798, 2450) "," PAID(z, 20795, 2500))},
+    /* Far too much is over three times the debt, and at least $100 more. */
+    {RENEWS, PAYS(124.99, 2500)},
+    {"? amount-high*$25*", PAYS(125, 2500)},
+    {RENEWS, PAYS(180, 6000)},
+    {"? amount-high*", PAYS(180.01, 6000)},
+    {RENEWS, PAYS(249, 0)},
+    {"? amount-high*", PAYS(249.01, 0)},
+    {"? unit-unclear*", PAYMENTS("Ana Sample,,4000,2026-12-10"), .standing = "{}", .entries = OWES},
+    {"? paid-twice*", PAYMENT,
+     .payments = "{'payable':[{'kind':3,'due':20818,'until':20849,'owed':0}],'last':{'isUnused':"
+                 "true,'on':20700,'amount':2500}}"},
+    {RENEWS, PAYMENT, .payments = DUE(""),
+     .entries = "{'fees':[{'application':'A1','kind':2,'owed':0}]}"},
+    /* A refund finds a payment of the last 366 days. */
+    {"*entry=x*", REFUND, ALIKE(PAID(x, 20797, 2500))},
+    {"*entry=x*", REFUND, ALIKE(PAID(x, 20431, 2500))},
+    {"*no such payment*", REFUND,
+     ALIKE(PAID(x, 20430, 2500) "," PAID(y, 20798, 2500) "," PAID(z, 20797, 2499))},
+    {"*entry=y*", REFUND,
+     ALIKE(PAID(x, 20700, 2500) "," PAID(y, 20790, 2500) "," PAID(z, 20797, 3000))},
+    {"*Ana Wed*entry=x*", REFUND, ALIKE(PAID(x, 20797, 2500)),
+     .matches = "'p3':{'name':'Ana Wed','hadName':true}"},
+    {"*Ana Wed*entry=x*", REFUND, ALIKE(PAID(x, 20797, 2500)),
+     .matches = "'p3':{'name':'Ana Wed','hasEmail':true}"},
+    {"*; - *row 2*$15*", TEN_BACK("Ana Sample,,25,2026-12-10"), .matches = ANA},
+    {"*; - *row 2*$15*", TEN_BACK("Ana Wed,a@x.example,25,2026-12-10"), .matches = ANA},
+    {"*; - *row 3*$20*",
+     TEN_BACK("Ana Sample,,25,2026-12-01\nAna Sample,,30,2026-12-03\nAna Sample,,40,2026-12-02"),
+     .matches = ANA},
+    {"*; - *row 2*$15*", TEN_BACK("Ana Sample,,25,2026-12-03"),
+     ALIKE(PAID(x, 20790, 4000) "," PAID(y, 20700, 2500))},
+    {"*; - *entry=x*", TEN_BACK("Ana Sample,,25,2026-12-03"), ALIKE(PAID(x, 20791, 4000))},
+    {"*; - *entry=x*", TEN_BACK("Ana Sample,,25,2026-12-03"), ALIKE(PAID(x, 20789, 1000))},
+    {"*; - *row 2*$15*", TEN_BACK("Ana Sample,,25,2026-12-03"), ALIKE(PAID(x, 20500, 1000))},
+    {"*† p1 † p2 |*",
+     MEMBERSHIPS("Ana Sample (deceased),2027-12-31\nDana Sample (deceased),2027-12-31"),
+     .matches = ANA "," DANA},
     /* Renewal has the last word on a payment. */
     {"- We cannot record this payment. Too late. |*", PAYMENT, .fees = "{'text':'Too late.'}"},
     {"- already on record |*", PAYMENT, .fees = "{}"},
@@ -1055,6 +1132,30 @@ START_TEST(an_entry_of_one_kind_fills_the_form_for_hours)
 }
 END_TEST
 
+static const struct test much_asked[] = {
+    {"a refund", IMPORT_PAYMENTS,
+     HEAD "Ana Sample,25,2026-12-10,T3,Paid,\nKim Other,25,2026-12-10,T4,Paid,\n" BACK("R1", "T1"),
+     .matches = ANA},
+    {"a check", CHECKS("501"), .matches = ANA},
+    {"supervision", SUPERVISED("2026-12-01,"), SUE},
+    {"titles", TITLED("Training,Sleep,3", "Training,Play,3"), .matches = ANA},
+    {"a death", MEMBERSHIPS("Ana Sample (deceased),2027-12-31\nAna Sample,2027-12-31"),
+     .matches = ANA},
+    {"an endorsement", HERS_AGAIN, .row.phone = "555-0101"},
+    {"namesakes", ENDORSED(""), .matches = ANA ",'p3':{'name':'Ana Sample','hasName':true}"},
+    {"someone new", ENDORSED(""), .person = "2=new"},
+};
+
+START_TEST(no_trial_ends_while_any_answer_is_missing)
+{
+    char entry[WF_ID_MAX + 1];
+    unanswered = 0;
+    g_free(judged(&much_asked[_i], entry));
+    for (unanswered = questions; unanswered > 0; unanswered--)
+        g_free(judged(&much_asked[_i], entry));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("import_whose");
@@ -1082,6 +1183,8 @@ int main(void)
                         sizeof histories / sizeof histories[0]);
     tcase_add_test(tcase, renewal_lags_without_the_newest_hours_or_an_edit);
     tcase_add_test(tcase, an_entry_of_one_kind_fills_the_form_for_hours);
+    tcase_add_loop_test(tcase, no_trial_ends_while_any_answer_is_missing, 0,
+                        G_N_ELEMENTS(much_asked));
     suite_add_tcase(suite, tcase);
     SRunner *runner = srunner_create(suite);
     srunner_set_fork_status(runner, CK_NOFORK); /* A fork costs more than a case. */

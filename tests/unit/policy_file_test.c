@@ -82,7 +82,9 @@ static void fails(const char *own, const char *expected)
 START_TEST(own_figure_wins_and_the_rest_is_inherited)
 {
     file_write("Own.conf", OWN_HEAD
-               "edition \"2024-06-01\" {\n reviewers = 2\n category \"FS\" "
+               "edition \"2024-06-01\" {\n reviewers = 2\n"
+               " reinstate_fee = 100000\n reviewer_credit_hours = 1000\n"
+               " exam_part1_pass = 60\n exam_part1_items = 60\n category \"FS\" "
                "{\n training_hours = 40\n rsc_hours = 7.5\n training_dei_hours = 1.05\n }\n}\n");
     ck_assert_msg(wf_policy_read(folder, book, &error) == 0, "%s", error.text);
     const struct wf_association *own = wf_policy_association(book, "Own");
@@ -116,6 +118,28 @@ END_TEST
 static const struct {
     const char *own, *expected;
 } mistakes[] = {
+#define WRONG(key, value, why)                                                                     \
+    {                                                                                              \
+        OWN_HEAD "edition \"2024-01-01\" {\n " key " = \"" value "\"\n}\n",                        \
+            "Own.conf:11: " key ": " why                                                           \
+    }
+    WRONG("reviewers", "", "\"\" is not a whole"),
+    WRONG("reviewers", "2x", "\"2x\" is not a whole"),
+    WRONG("reviewers", "999999999", "999999999 is not within"),
+    WRONG("reviewers", "1000000000", "\"1000000000\" is not a whole"),
+    WRONG("reinstate_fee", ".50", "\".50\" is not an amount"),
+    WRONG("reinstate_fee", "1.500", "\"1.500\" is not an amount"),
+    WRONG("reinstate_fee", "1.50x", "\"1.50x\" is not an amount"),
+    WRONG("reinstate_fee", "100001", "100001 is more than"),
+    WRONG("reinstate_fee", "999999999", "999999999 is more than"),
+    WRONG("reinstate_fee", "1000000000", "\"1000000000\" is not an amount"),
+    WRONG("reviewer_credit_hours", "1000.01", "1000.01 is not within"),
+    WRONG("currency", "US", "2 bytes"),
+    {OWN_HEAD "edition \"2024-01-01\" {\n review_windows = dates\n}\n",
+     "Own.conf: edition 2024-01-01: review_windows = dates needs"},
+    {"association \"Own\" {\n coordinator_email = \"nobody\"\n}\n",
+     "Own.conf:2: coordinator_email: \"nobody\" is not an email"},
+    {OWN_HEAD "association \"Other\" {\n}\n", "Own.conf:11: a file describes only one"},
     {OWN_HEAD "edition \"2024-01-01\" {\n reviewer = 2\n}\n", "Own.conf:11: no such option"},
     {OWN_HEAD "edition \"2024-01-01\" {\n reviewers = two\n}\n",
      "Own.conf:11: reviewers: \"two\" is not a whole number"},

@@ -22,7 +22,8 @@ static const char *rows_of(struct wf_table *table)
                                    wf_table_has_mark(table, i, WF_TABLE_STRUCK) ? "struck " : "",
                                    wf_table_row_number(table, i));
         for (size_t c = 0; c < wf_table_cells(table, i); c++)
-            length += (size_t)snprintf(said + length, sizeof said - length, "%s%s", c ? "|" : "",
+            length += (size_t)snprintf(said + length, sizeof said - length, "%s%s%s", c ? "|" : "",
+                                       wf_table_has_color(table, i, c) ? "colored " : "",
                                        wf_table_cell(table, i, c));
         if (*wf_table_comment(table, i))
             length += (size_t)snprintf(said + length, sizeof said - length, " [%s]",
@@ -76,6 +77,16 @@ static const struct {
          "1\0,\0"
          "2",
          "1:a|😀/2:1|2"),
+    /* The first and the last pair of surrogates, and halves that stand alone */
+    TEXT("\xfe\xff\xd8\0\xdc\0\xdb\xff\xdf\xfd", "1:\U00010000\U0010fffd"),
+    TEXT("\xfe\xff\xdc\0\xdc\0\xd8\0\xe0\0\xd8\0\0x\xd8\0\xdc",
+         "1:\ufffd\ufffd\ufffd\ue000\ufffdx\ufffd"),
+    TEXT("\0x\0,\0y", "1:x|y"),
+    TEXT("\x80,\x9f", "1:€|Ÿ"),
+    TEXT("\xff\xfe", "! the file has no rows"),
+    TEXT("\xef\xbb\xbf", "! the file has no rows"),
+    TEXT("x\0y\0zz", "! this is not a table"),
+    TEXT("sep=a,b\n1,2", "1:sep=a|b/2:1|2"),
     TEXT("a,\"b\n1,2\n", "! row 1 has a quotation mark"),
     TEXT("", "! the file has no rows"),
     TEXT("\n ,\n", "! the file has no rows"),
@@ -210,6 +221,20 @@ static const struct {
     {"d \"de\" mmmm \"de\" yyyy", "47088", "1:2028-12-01"},
     {"h:mm m/d/yy", "47088.5", "1:2028-12-01 12:00"},
     {"m/d/yy\" (lapsed)\"", "47088", "1:2028-12-01 (lapsed)"},
+    {"26", "47088", "1:47088"},
+    {"27", "47088", "1:2028-12-01"},
+    {"31", "47088", "1:2028-12-01"},
+    {"34", "47088", "1:2028-12-01"},
+    {"36", "47088", "1:2028-12-01"},
+    {"37", "47088", "1:47088"},
+    {"48", "47088", "1:47088"},
+    {"50", "47088", "1:2028-12-01"},
+    {"58", "47088", "1:2028-12-01"},
+    {"59", "47088", "1:47088"},
+    {"14", "0.5", "1:0.5"},
+    {"20", "0", "1:0:00"},
+    {"14", "47088x", "1:47088x"},
+    {"14", "1e999", "1:1e999"},
     {"46", "1.5", "1:36:00"},
     {"20", "47088.5", "1:2028-12-01 12:00"},
     {"9", "0.07", "1:7%"},
@@ -368,6 +393,55 @@ START_TEST(limits_are_said)
 }
 END_TEST
 
+static const struct {
+    const char *font, *fill, *row;
+} looks[] = {
+    {"<strike val='true'/>", "<fgColor rgb='FFFFFFFF'/>", "struck 1:a|b"},
+    {"<strike val='0'/>", "<fgColor rgb='FFFF0000'/>", "1:colored a|b"},
+    {"<b/>", "<fgColor theme='0'/>", "1:a|b"},
+    {"", "<fgColor theme='0' tint='-0.1'/>", "1:colored a|b"},
+    {"<fgColor theme='4'/>", "<strike/><bgColor theme='4'/>", "1:a|b"},
+};
+
+START_TEST(only_a_color_or_a_line_that_shows_is_a_mark)
+{
+    char styles[400];
+    (void)snprintf(styles, sizeof styles,
+                   "<s><fonts><strike/><font>%s</font></fonts><fills><fgColor/><fill>%s</fill></"
+                   "fills><cellXfs><other fontId='1' fillId='1'/><xf/><xf fontId='1' "
+                   "fillId='1'/></cellXfs></s>",
+                   looks[_i].font, looks[_i].fill);
+    ck_assert_str_eq(READ_PARTS("xl/workbook.xml", MAIN, "xl/_rels/workbook.xml.rels", RELATIONS,
+                                "xl/styles.xml", styles, "xl/two.xml",
+                                "<row><c><is><rPh><t>x</t></rPh><t>a</t></is></c><c "
+                                "s='1'><v>b</v></c><c s='1' t='s'/></row>"),
+                     looks[_i].row);
+}
+END_TEST
+
+START_TEST(damage_in_any_part_refuses_the_workbook)
+{
+    const char *parts[] = {"_rels/.rels",
+                           "<a/>",
+                           "xl/workbook.xml",
+                           MAIN,
+                           "xl/_rels/workbook.xml.rels",
+                           RELATIONS,
+                           "xl/styles.xml",
+                           "<a/>",
+                           "xl/sharedStrings.xml",
+                           "<a/>",
+                           "xl/two.xml",
+                           "<w><row r='16777216'><c><v>1</v></c></row><legacyDrawing/></w>",
+                           "xl/_rels/two.xml.rels",
+                           "<a/>",
+                           NULL};
+    ck_assert_str_eq(read_parts(parts), "16777216:1");
+    parts[2 * _i + 1] = "<a>";
+    ck_assert_msg(strstr(read_parts(parts), "is damaged"), "%s", said);
+}
+END_TEST
+
 int main(void)
 {
     TCase *tables = tcase_create("tables");
@@ -382,6 +456,9 @@ int main(void)
     tcase_add_loop_test(tables, a_small_file_cannot_unpack_to_much, 0, 3);
     tcase_add_test(tables, comments_belong_to_their_rows);
     tcase_add_test(tables, limits_are_said);
+    tcase_add_loop_test(tables, only_a_color_or_a_line_that_shows_is_a_mark, 0,
+                        (int)(sizeof looks / sizeof looks[0]));
+    tcase_add_loop_test(tables, damage_in_any_part_refuses_the_workbook, 0, 7);
     Suite *suite = suite_create("table_file");
     suite_add_tcase(suite, tables);
     SRunner *runner = srunner_create(suite);
