@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import shutil
 
 from exam_installation import ASSOCIATION, PORTAL, TELLING, Examiner
@@ -151,6 +152,32 @@ def readers_change(exams):
     exams.seen.type("exam addresses\n~operators\n+~exam workload")
 
 
+def one_thing_is_wrong(exams):
+    """There is no paper P, so a command that is well formed gets as far as hearing that."""
+    why, eight = "--reason Why --as ann", ",".join(f"t{n}=1" for n in range(8))
+    pathlib.Path("short.key").write_text("abcd\n", encoding="ascii")
+    pathlib.Path("empty.key").touch()
+    for line in ("pin P R --reason Why", f"pin ! R {why}", f"pin P ! {why}", "split P t=1 --members a --reason Why",
+                 "split P t=1 --members a --as ann", f"split P t=1 {why}", f"split ! t=1 --members a {why}",
+                 *(f"split P {scores} --members a,b,c {why}" for scores in ("t", "=1", ",", "t=0", eight, eight + ",u=1")),
+                 *(f"split P t=1 --members {members} {why}" for members in (",".join("abcdefgh"), "a,b,c".ljust(499, ","), "a,b,c".ljust(500, ","))),
+                 "correct P", "correct ! --as ann", "correct P --decline --as ann", "correct P --rescore --as ann",
+                 "hold P --reason Why", f"hold ! {why}", f"hold P {why}", f"hold P {why} --key short.key", f"hold P {why} --key empty.key",
+                 *(f"hold P --reason Why --as {who}" for who in ("!", "x" * 47, "x" * 48, "x" * 49)),
+                 "reader R --active no", "reader ! --active no --as ann", "reader R --capacity 0 --as ann", "reader R --capacity 1x --as ann",
+                 "unblind view P --as ann --key empty.key", "adjudicate --rules packs/asap-3.conf",
+                 "adjudicate --rules packs/asap-3.conf --scores absent.csv", "stats --cut 2", "stats --page running.html --json",
+                 "stats --scores traits.csv --page traits.html --json",
+                 *(f"stats --scores crossed.csv --text --cut {cut}" for cut in ("''", "2x", -0.5, 0, 1000, 1000.5))):
+        exams.seen.ctl("exam", *shlex.split(line))
+    roles = "coordinator,redactor,auditor,operations"
+    exams.seen.type(f"""operators add ! --role auditor --as ann
+        operators add kit --role {roles} --as ann
+        operators revoke kit --reason Left
+        operators revoke {'x' * 48} {why}
+        operators revoke {'x' * 49} {why}""")
+
+
 def show_file(exams, name):
     """With its tags, because a plot's numbers stand in them."""
     exams.seen.show(name, pathlib.Path(name).read_text(encoding="utf-8").partition("</style>")[2].splitlines())
@@ -209,6 +236,7 @@ def main():
         play(three_readers_differ, exams, offer, handle)
         play(operators_decide, exams, handle)
         play(readers_change, exams)
+        play(one_thing_is_wrong, exams)
 
 
 if __name__ == "__main__":

@@ -94,6 +94,20 @@ def the_public_looks_someone_up(office):
     signed(office, f"/v1{REGISTRY}/status/1")
 
 
+def searches_and_numbers_have_edges(office):
+    for query in (*(f"name=avery&page={page}" for page in (0, 1, 2, 3, 20, 21)), "name=Marta+Mokup", "name=Marta+Mokup&page=2",
+                  "name=" + "x" * 120, "name=" + "x" * 121):
+        shows(office, f"/registry?{query}")
+    for query in ("page=3", "page=4", "page=2x", "page=0000002", "page=00000002", "name=Marta+Mokup&line=ECMH", "name=Marta+Mokup&line=IMH",
+                  "name=Marta+Mokup&page=2", "status=inactive&name=nonesuch", "status=&name=marta"):
+        shows(office, f"{REGISTRY}?{query}")
+    for number in "OOOO-IIII-llll", "0000-1111-222", "0000-1111-22223", "0000-1111-2222x", "", "1" * 40:
+        shows(office, f"/check?credential={number}")
+    for path in f"{REGISTRY}/embed?name=nonesuch", f"/v1{REGISTRY}/status/0001", f"/v1{REGISTRY}/status/x":
+        shows(office, path)
+    office.told.page(stranger(office).send("/check", {"file": "badge.jwt"}))
+
+
 def an_employer_follows_an_entry(office):
     def link(name, kind):
         office.told.settle()
@@ -121,4 +135,4 @@ def an_employer_follows_an_entry(office):
 if __name__ == "__main__":
     with told_office("lists") as opened:
         opened.told.mask(r'(?<=Index": ")\d+|(?<=\d#)\d+|(?<=1%3A)\d+', "<n>")
-        opened.play(messy_lists_come_in, the_public_looks_someone_up, an_employer_follows_an_entry)
+        opened.play(messy_lists_come_in, the_public_looks_someone_up, searches_and_numbers_have_edges, an_employer_follows_an_entry)

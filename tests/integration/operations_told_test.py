@@ -6,6 +6,7 @@ import os
 import pathlib
 import subprocess
 import sys
+import unittest.mock
 
 from bad_morning import ASSOCIATION, PORTAL, damage, person
 from portals import cloud_event, training
@@ -234,6 +235,71 @@ def the_mail_server_refuses_us(told, sam, relay):
     told.type("~mails list")
 
 
+def one_option_at_a_time(told, sam, relay):
+    told.type(f"""portals set shop --vendor no
+        portals set shop --readers yes
+        portals set shop --ratings no
+        portals set shop --webhook none
+        portals set shop --allow org.endorse.person.
+        portals set shop --associations VAIMH
+        portals set shop --id-prefix s-
+        portals add shop
+        portals add shop --allow org.endorse.membership.
+        portals add shop --webhook none
+        portals add vendor --allow org.endorse.person.
+        +portals show shop
+        portals push shop --from 0
+        portals push shop --from 1x
+        portals push far --from 1
+        portals rotate far
+        portals revoke far --reason Gone
+        outcomes --portal !
+        mails retry --since soon
+        mails retry --since 2035-03-07
+        mails retry --sent !
+        mails retry --sent nothing --all
+        dead try --cause damaged
+        dead try --record A-9
+        audit acknowledge 0
+        audit acknowledge 1x
+        people confirm P-A-1 --portal '' --reason Asked
+        people confirm P-A-1 --portal shop --reason ''
+        people erase P-A-1 --association {ASSOCIATION} --reason '' --yes
+        ratings show !
+        import release !
+        import hours absent.csv
+        import endorsed absent.csv --association {ASSOCIATION} --ages old
+        import endorsed absent.csv --association {ASSOCIATION} --passed maybe
+        import endorsed absent.csv --association {ASSOCIATION} --shared-address three
+        import endorsed absent.csv --association {ASSOCIATION} --renewed-until soon
+        policy diff {ASSOCIATION} --from soon
+        staff list --by ''
+        ops -h
+        ops nothing""")
+    os.mkdir("no-copy")
+    told.type("+audit mend no-copy --folder no-copy\naudit mend absent --folder no-copy\n+audit give-up --folder no-copy")
+
+
+def the_folder_holds_no_installation(told, sam, relay):
+    """Each command must say so and fail, and none may go on as if it had an empty answer."""
+    told.settle()
+    os.mkdir("bare")
+    home, who = f"--association {ASSOCIATION}", "kai@example.org"
+    with unittest.mock.patch.object(told.system, "state", "bare"):
+        for line in f"""status; queues; workers; queues pause exam --reason R; queues resume --all; show A-1; confirm A-1; people mixed;
+                people confirm P --portal p --reason R; people find Kai {home}; people export P {home}; people erase P {home};
+                people keep P {home}; people erasures {home}; applications list; applications figures; ratings show A-1;
+                ratings link A-1 1 --reason R; mails list; mails retry --all; mails test --last; dead; dead show d;
+                dead retry --all; portals; portals show p; portals add p --associations VAIMH; portals set p --vendor no; portals push --all;
+                portals push p --from 1; portals rotate p; portals revoke p --reason R; operators; operators revoke o --reason R --as o;
+                staff list; staff add {who} --name Kai --role auditor; staff link {who}; staff end {who} --reason R; staff records {who};
+                staff tie {who} --person P; staff erase {who} --reason R; publish --portal p -; outcomes --portal p; clock; clock advance 1d;
+                clock accept; ops link; policy reload; import list; import release i; import undo i --reason R; import hours h.csv {home};
+                decision explain A-1; audit status; audit acknowledge 1; audit mend no-copy; audit give-up; exam list; exam show P;
+                exam workload; exam seed; exam addresses; exam redact; exam stats; exam hold P --reason R --as o""".split(";"):
+            told.ctl(*line.split())
+
+
 def main():
     with contextlib.closing(Relay()) as relay, System(settings=relay.settings() + "audit_cycle_seconds = 1\n") as system, \
             Recorder(system, "operations", relay) as told:
@@ -243,7 +309,7 @@ def main():
         told.go_to(FIRST_DAY)
         sam = told.member("operations", name="Sam Placeholder")
         for scene in (portals_in_the_terminal, a_webhook_fails, emails_do_not_arrive, records_are_damaged, queues_stop, all_is_on_record,
-                      the_mail_server_refuses_us):
+                      one_option_at_a_time, the_folder_holds_no_installation, the_mail_server_refuses_us):
             told.play(scene, told, sam, relay)
 
 

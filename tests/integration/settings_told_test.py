@@ -254,6 +254,19 @@ def old_tabs_overwrite_nothing(robin):
                 robin.get(urllib.parse.urljoin(path, link.attributes["href"])).submit(button)
 
 
+def addresses_and_texts_are_nearly_right(house, visitor, robin):
+    for designation in "-IMH", "XX-IMH", "FS-XX", "CATEGORY_UNSPECIFIED-IMH", "FS-AGE_LINE_UNSPECIFIED", "x" * 16 + "-IMH", "FA-IMH":
+        visitor.get(f"/questions/{MASS}/{designation}")
+    for path in "clock?x=1", "mail?x=1", "mail?to=nobody@example.org&limit=0":
+        house.office.door.get("/v1/sandbox/" + path)
+    for path, body in ("clock", {"by": 1}), ("clock", {"by": "soon"}), ("clock", {"to": 1}), ("applications/None/score", {"passed": True, "x": 1}):
+        house.office.door.send("/v1/sandbox/" + path, body)
+    for body in "a\0b", "a\x01b":
+        robin.get(REQUEST).submit("Preview", body=body + NEEDED), robin.get(PRIVACY).submit("Save and publish", body=body)
+    for document in "d-0", "none":
+        robin.post(f"{BASE}/people/p-0010/documents/{document}/official")
+
+
 def main():
     with told_house("settings", others=(VIRGINIA, "AAIMH-WA")) as house:
         visitor = Member(types.SimpleNamespace(port=house.system.port))
@@ -269,6 +282,7 @@ def main():
         house.play(old_tabs_overwrite_nothing, robin)
         house.play(the_association_has_its_own_look, robin)
         house.play(a_line_of_today_is_set_aside, house, robin)
+        house.play(addresses_and_texts_are_nearly_right, house, visitor, robin)
 
 
 main()
