@@ -104,6 +104,78 @@ START_TEST(a_tick_with_nothing_else_to_do_follows_a_changed_due_day)
 }
 END_TEST
 
+#define AT(member) offsetof(struct standing, member)
+static const struct {
+    size_t at;
+    int32_t most;
+} limits[] = {{AT(designation_count), 16},
+              {AT(replaced_count), 16},
+              {AT(returned_count), 16},
+              {AT(payment_count), 32},
+              {AT(activity_count), 128},
+              {AT(sanction_count), 16},
+              {AT(exception_count), 16},
+              {AT(cycle.reminders), WF_REMINDERS_MAX},
+              {AT(phase), STANDING_STATE_COUNT - 1},
+              {AT(audit), STANDING_AUDIT_NEXT},
+              {AT(leave_until), 0},
+              {AT(return_on), 0}};
+
+START_TEST(a_record_beyond_a_limit_is_broken)
+{
+    const char *broken = NULL;
+    for (int32_t value = limits[_i].most; value <= limits[_i].most + 1; value++) {
+        memcpy((char *)&state + limits[_i].at, &value, sizeof value);
+        ck_assert_int_eq(standing_holds(&state, &broken), value == limits[_i].most);
+    }
+}
+END_TEST
+
+START_TEST(only_a_payment_of_a_past_renewal_makes_room)
+{
+    char words[80];
+    script_play(
+        "2026-03-01 grant FA endorsed 2022-06-01; 2026-11-01 member 2030-06-30; "
+        "2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; 2026-11-01 ethics; "
+        "2026-11-01 attest; 2026-11-01 submit FA; 2026-11-01 fee renewal 25; 2027-11-01 comes");
+    for (int i = 0; i <= STANDING_PAYMENTS_MAX; i++) {
+        (void)snprintf(words, sizeof words, "fee renewal 0.5 part-%02d", i);
+        script_act(words, "2027-11-01");
+    }
+    script_tell(words, sizeof words);
+    ck_assert_str_eq(words, "refused payments-full");
+    ck_assert_int_eq(fee_missing("2027-11-01"), 2500 - 50 * STANDING_PAYMENTS_MAX);
+    ck_assert_str_eq(state.payments[0].id, "part-00");
+
+    /* A join cannot be refused, so the oldest payment goes. */
+    struct standing_payment handed = {.id = "their", .paid_on = day("2027-10-31")};
+    standing_keep_payment(&state, &handed);
+    ck_assert_str_eq(state.payments[0].id, "part-00");
+    handed.paid_on++;
+    standing_keep_payment(&state, &handed);
+    ck_assert_str_eq(state.payments[0].id, "part-01");
+    ck_assert_str_eq(state.payments[STANDING_PAYMENTS_MAX - 1].id, "their");
+}
+END_TEST
+
+START_TEST(of_two_records_joined_into_each_other_the_lower_id_goes_on)
+{
+    script_play("2026-03-01 grant FS endorsed 2019-08-01");
+    struct standing theirs = state;
+    struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
+    strcpy(theirs.person, _i == 0 ? "p0" : "p2");
+    strcpy(event.reference, _i == 2 ? "p3" : theirs.person);
+    event.hands_all = true;
+    ck_assert_int_eq(step(&event, noon("2026-03-02")).step, WF_APPLIED);
+    event = event_of(STANDING_ON_JOINED, NULL);
+    strcpy(event.handed.person, theirs.person);
+    event.handed.all = &theirs;
+    ck_assert_int_eq(step(&event, noon("2026-03-02")).step, WF_APPLIED);
+    ck_assert_int_eq(state.phase, _i == 1 ? STANDING_CURRENT : STANDING_NONE);
+    ck_assert_int_eq(effects.hands_on, _i != 1);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing edges");
@@ -117,6 +189,10 @@ int main(void)
     tcase_add_test(cases, a_payment_for_a_finished_renewal_is_shown_as_not_needed);
     tcase_add_test(cases, an_undone_sanction_leaves_no_break_although_the_person_had_returned);
     tcase_add_test(cases, a_tick_with_nothing_else_to_do_follows_a_changed_due_day);
+    tcase_add_loop_test(cases, a_record_beyond_a_limit_is_broken, 0,
+                        sizeof limits / sizeof limits[0]);
+    tcase_add_test(cases, only_a_payment_of_a_past_renewal_makes_room);
+    tcase_add_loop_test(cases, of_two_records_joined_into_each_other_the_lower_id_goes_on, 0, 3);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -186,6 +186,32 @@ START_TEST(what_a_rater_wrote_is_escaped_on_the_page)
 }
 END_TEST
 
+START_TEST(a_score_is_one_to_three_digits)
+{
+    static const char *const scores[] = {"001", "0001", "", "1x"};
+    for (size_t i = 0; i < sizeof scores / sizeof scores[0]; i++) {
+        g_autofree char *text = g_strdup_printf("item:%s=%s", form->items[0].id, scores[i]);
+        (void)json_object_clear(post);
+        read_post(text);
+        ck_assert_uint_eq(findings.count, i);
+    }
+}
+END_TEST
+
+START_TEST(a_remark_may_fill_its_limit_but_only_if_the_form_asks_for_one)
+{
+    post_all("remarks=calm");
+    input.item_remarks[0] = "kind";
+    book->forms[0].remarks_max = book->forms[0].item_remark_max = 4;
+    for (unsigned lacks = 0; lacks < 2; lacks++) {
+        book->forms[0].item_remarks = !lacks;
+        rate_input_check(form, &input, true, &findings);
+        ck_assert_uint_eq(findings.count, lacks);
+    }
+    ck_assert_str_eq(findings.rows[0].text, wf_form_problem_sentence(WF_FORM_REMARK_NOT_ASKED));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("gateway_rate");
@@ -201,6 +227,8 @@ int main(void)
     tcase_add_test(test, the_message_holds_what_was_posted);
     tcase_add_test(test, every_shipped_form_is_also_in_spanish);
     tcase_add_test(test, what_a_rater_wrote_is_escaped_on_the_page);
+    tcase_add_test(test, a_score_is_one_to_three_digits);
+    tcase_add_test(test, a_remark_may_fill_its_limit_but_only_if_the_form_asks_for_one);
     suite_add_tcase(suite, test);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

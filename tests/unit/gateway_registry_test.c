@@ -1,5 +1,6 @@
 /* links: wf_gateway wf_kit wf_http */
 /* GATEWAY 4: slices, order, search, pages, and the feed over a store. */
+#include "draw_queue.h"
 #include "registry_feed.h"
 #include "registry_model.h"
 
@@ -531,6 +532,70 @@ START_TEST(whoever_has_left_is_found_by_link_alone)
 }
 END_TEST
 
+/* Beyond 4,096 hits, the search picks them from the sorted list instead of sorting them. */
+START_TEST(a_search_with_very_many_hits_keeps_the_order_and_leaves_no_trace)
+{
+    enum { MANY = 4100 };
+    static struct registry_row many[MANY];
+    static struct registry_entry *entries[MANY];
+    char text[100];
+    for (int i = 0; i < MANY; i++) {
+        (void)snprintf(text, sizeof text, "SC~p%04d~FA~IMH", i);
+        ck_assert(registry_row_read(text, "active||", &many[i]));
+    }
+    registry_list_put(list, 0, many, MANY);
+    ck_assert_uint_eq(registry_list_wanting(list, entries, MANY), MANY);
+    for (int i = 0; i < MANY; i++) {
+        const char *person = entries[i]->row.person;
+        registry_list_name(list, entries[i],
+                           strcmp(person, "p2000") == 0   ? "Avery Example"
+                           : strcmp(person, "p3000") == 0 ? "Addison Sample"
+                                                          : "Avery Sample");
+    }
+    ck_assert_uint_eq(ask("avery", 0, ""), MANY - 1);
+    ck_assert_str_eq(result.rows[0]->row.person, "p2000");
+    ck_assert_uint_eq(ask("sample", 0, ""), MANY - 1);
+    ck_assert_str_eq(result.rows[0]->row.person, "p3000");
+}
+END_TEST
+
+START_TEST(a_row_has_room_for_the_longest_id)
+{
+    struct registry_row row;
+    char member[100];
+    for (int length = WF_ID_MAX; length <= WF_ID_MAX + 1; length++) {
+        (void)snprintf(member, sizeof member, "SC~%0*d~FA~IMH", length, 1);
+        ck_assert_int_eq(registry_row_read(member, "active||", &row), length == WF_ID_MAX);
+    }
+}
+END_TEST
+
+static void count_drawing(void *counts, enum draw_result drawn, struct wf_bytes file)
+{
+    ck_assert_uint_eq(file.length, 0);
+    ((int *)counts)[drawn]++;
+}
+
+/* There is no endorse-draw beside this program, so every order that gets its turn fails. */
+START_TEST(eight_drawings_wait_for_one_client_and_24_for_all)
+{
+    int counts[DRAW_FAILED + 1] = {0};
+    struct draw_queue *queue = draw_queue_create();
+    json_auto_t *order = json_object(), *garbled = json_pack("[o]", json_string_nocheck("\xff"));
+    for (int client = 1; client <= 4; client++) {
+        for (int i = 0; i < 9; i++)
+            draw_queue_add(queue, order, (uint64_t)client, count_drawing, counts);
+        ck_assert_int_eq(counts[DRAW_BUSY], client < 4 ? client : 12);
+    }
+    ck_assert(!draw_queue_turn(queue));
+    ck_assert_int_eq(counts[DRAW_FAILED], 24);
+    draw_queue_add(queue, garbled, 1, count_drawing, counts);
+    draw_queue_add(queue, order, 1, count_drawing, counts);
+    draw_queue_destroy(&queue);
+    ck_assert(counts[DRAW_FAILED] == 25 && counts[DRAW_BUSY] == 13);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("gateway_registry");
@@ -550,6 +615,9 @@ int main(void)
     tcase_add_test(test, one_list_of_the_two_can_be_asked_for);
     tcase_add_test(test, a_changed_name_moves_to_its_place);
     tcase_add_test(test, a_slice_read_again_changes_what_differs);
+    tcase_add_test(test, a_search_with_very_many_hits_keeps_the_order_and_leaves_no_trace);
+    tcase_add_test(test, a_row_has_room_for_the_longest_id);
+    tcase_add_test(test, eight_drawings_wait_for_one_client_and_24_for_all);
     tcase_add_test(test, many_come_and_go_and_the_order_stays);
     suite_add_tcase(suite, test);
     test = tcase_create("feed");

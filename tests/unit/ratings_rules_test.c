@@ -385,6 +385,60 @@ START_TEST(a_request_survives_the_loss_of_its_policy)
 }
 END_TEST
 
+/* Whether the record still holds with this one value. */
+#define HOLDS(member, value) (copy = state, copy.member = (value), ratings_hold(&copy, &broken))
+
+START_TEST(each_invariant_breaks_alone)
+{
+    static struct ratings_state copy;
+    const char *broken = NULL;
+    (void)ask(1, "R-1", ratings_day(0));
+    (void)ask(2, "R-2", ratings_day(0));
+    (void)submit(2, 0, ratings_day(1));
+    ck_assert(!HOLDS(request_count, -1) && !HOLDS(applicant_id[0], 0));
+    ck_assert(!HOLDS(requests[0].number, 0) && !HOLDS(requests[0].number, 2));
+    ck_assert(!HOLDS(requests[0].state, RATINGS_UNKNOWN) &&
+              !HOLDS(requests[0].state, RATINGS_STATE_COUNT));
+    ck_assert(!HOLDS(requests[0].rater_id[0], 0) && !HOLDS(requests[0].form[0], 0));
+    ck_assert(!HOLDS(requests[0].generation, 0) && !HOLDS(requests[1].answered_at, 0));
+    ck_assert(!HOLDS(requests[0].paper.length, 1) && !HOLDS(requests[1].paper.length, 0));
+    ck_assert(HOLDS(requests[1].paper.length, RATINGS_PAPER_MAX) &&
+              !HOLDS(requests[1].paper.length, RATINGS_PAPER_MAX + 1));
+    ck_assert(HOLDS(requests[1].promise, WF_FORM_PROMISE_FORM) &&
+              !HOLDS(requests[1].promise, WF_FORM_PROMISE_FORM + 1));
+    ck_assert(!HOLDS(requests[1].change.length, 1) && !HOLDS(requests[1].late_letter[0], 'a'));
+    ck_assert(!HOLDS(requests[0].link_until, ratings_day(0)) &&
+              !HOLDS(requests[0].link_until, WF_NEVER));
+    ck_assert(HOLDS(requests[0].reminders, WF_REMINDERS_MAX) &&
+              !HOLDS(requests[0].reminders, WF_REMINDERS_MAX + 1) &&
+              !HOLDS(requests[0].reminders, -1));
+    state.requests[0].may_change = true;
+    ck_assert(!HOLDS(requests[0].paper.length, 1));
+    state.request_count = 0;
+    ck_assert(HOLDS(applicant_id[0], 0));
+}
+END_TEST
+
+START_TEST(spec_4_links_are_renewed_and_copied_up_to_their_limits)
+{
+    const wf_time now = ratings_day(1);
+    struct ratings_request *request = &state.requests[0];
+    (void)ask(1, "R-1", ratings_day(0));
+    request->renewed_at = request->copied_at = now;
+    request->renewals = 9;
+    ck_assert_int_eq(ratings_renewal_refused(request, now + 10 * WF_MINUTE - 1),
+                     RATINGS_LINK_JUST_SENT);
+    ck_assert_int_eq(ratings_renewal_refused(request, now + 10 * WF_MINUTE), RATINGS_NO_REASON);
+    request->renewals = 10;
+    ck_assert_int_eq(ratings_renewal_refused(request, ratings_day(2)), RATINGS_LINK_NOT_VALID);
+    ck_assert(ratings_may_read_link(&state, 1, now + 5 * WF_MINUTE));
+    ck_assert(!ratings_may_read_link(&state, 1, now + 5 * WF_MINUTE + 1));
+    ck_assert(!ratings_may_read_link(&state, 2, now));
+    request->link_until = now;
+    ck_assert(!ratings_may_read_link(&state, 1, now));
+}
+END_TEST
+
 int main(void)
 {
     TCase *rules = tcase_create("rules");
@@ -407,6 +461,8 @@ int main(void)
     tcase_add_test(rules, new_requests_are_checked);
     tcase_add_test(rules, the_edition_of_the_link_judges);
     tcase_add_test(rules, a_request_survives_the_loss_of_its_policy);
+    tcase_add_test(rules, each_invariant_breaks_alone);
+    tcase_add_test(rules, spec_4_links_are_renewed_and_copied_up_to_their_limits);
     Suite *suite = suite_create("ratings_rules");
     suite_add_tcase(suite, rules);
     SRunner *runner = srunner_create(suite);
