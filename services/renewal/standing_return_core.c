@@ -377,6 +377,10 @@ void standing_return_try(struct standing_work *work)
     wf_date on = completed_on(work);
     if (standing_return_needs(work->policy, after, on).missing != 0)
         return;
+    if (standing_out_since(after) == 0) { /* A join has put an archived one in its place. */
+        standing_rest_again(work);
+        return;
+    }
     wf_date due = standing_return_due(work, on), left_on = 0, signed_on = after->cycle.ethics_on;
     keep_for_undo(work, on, due);
     for (int32_t i = 0; i < after->designation_count; i++) {

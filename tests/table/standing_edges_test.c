@@ -176,6 +176,25 @@ START_TEST(of_two_records_joined_into_each_other_the_lower_id_goes_on)
 }
 END_TEST
 
+START_TEST(a_request_to_return_ends_if_a_join_left_nothing_to_bring_back)
+{
+    char told[200];
+    script_play("at NAIMH; 2028-03-01 grant FA; 2028-05-01 archive FA");
+    const struct standing theirs = state;
+    state = (struct standing){0};
+    script_play("2025-03-01 grant FA endorsed 2020-03-01; 2028-05-04 member 2030-12-31; "
+                "2028-05-04 ethics; 2028-05-04 return; 2028-05-04 except x1 waive training");
+    struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
+    strcpy(event.handed.person, "p2");
+    event.handed.all = &theirs;
+    ck_assert_int_eq(step(&event, noon("2028-05-04")).step, WF_APPLIED);
+    script_act("fee reinstatement 150", "2028-05-04");
+    script_tell_state(told, sizeof told);
+    ck_assert_str_eq(told, "lapsed: FA-IMH archived");
+    ck_assert_int_eq(effects.mail_count, 0);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing edges");
@@ -193,6 +212,7 @@ int main(void)
                         sizeof limits / sizeof limits[0]);
     tcase_add_test(cases, only_a_payment_of_a_past_renewal_makes_room);
     tcase_add_loop_test(cases, of_two_records_joined_into_each_other_the_lower_id_goes_on, 0, 3);
+    tcase_add_test(cases, a_request_to_return_ends_if_a_join_left_nothing_to_bring_back);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
