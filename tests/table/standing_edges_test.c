@@ -195,6 +195,32 @@ START_TEST(a_request_to_return_ends_if_a_join_left_nothing_to_bring_back)
 }
 END_TEST
 
+START_TEST(format_1_gets_the_dates_that_an_undo_needs)
+{
+    static const char *const stored[][2] = {
+        {"d01",
+         "1 1 1 3 2025-04-01 2025-12-31 2025-01-10 2025-03-01 0 app-1 2025-01-01 2025-01-01"},
+        {"d02",
+         "1 2 1 4 2025-04-02 2025-12-31 2025-01-10 2025-03-01 0 app-2 2025-01-01 2025-01-01"},
+        {"d03",
+         "1 5 1 6 2025-04-03 2025-12-31 2025-01-10 2025-03-01 0 app-3 2025-01-01 2025-01-01"},
+        {"head", "1 returning VAIMH p1 0 2026-06-30 0 0 2026-02-01 2025-10-01 0"},
+        {"more", "1 0 1 0 3a 2025-10-01"},
+        {"p1", "1 pay-1 2500 2025-10-03"}};
+    struct wf_fields fields = {0};
+    struct wf_error error = {0};
+    for (size_t i = 0; i < sizeof stored / sizeof stored[0]; i++)
+        wf_fields_add(&fields, wf_bytes_of(stored[i][0]), wf_bytes_of(stored[i][1]));
+    ck_assert_msg(standing_read(&fields, &state, &error) == 0, "%s", error.text);
+    const struct standing_designation *all = state.designations;
+    ck_assert(all[0].leave_on == day("2025-04-01") && all[0].leave_until == day("2026-02-01"));
+    ck_assert(all[1].sanctioned_on == day("2025-04-02") && all[2].retired_on == day("2025-04-03"));
+    ck_assert(all[0].active_since == day("2025-03-01") && !all[0].term.gives_rsc);
+    ck_assert(state.payments[0].kind == STANDING_FEE_REINSTATEMENT && state.cycle.paid_from == 0);
+    wf_fields_fini(&fields);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing edges");
@@ -213,6 +239,7 @@ int main(void)
     tcase_add_test(cases, only_a_payment_of_a_past_renewal_makes_room);
     tcase_add_loop_test(cases, of_two_records_joined_into_each_other_the_lower_id_goes_on, 0, 3);
     tcase_add_test(cases, a_request_to_return_ends_if_a_join_left_nothing_to_bring_back);
+    tcase_add_test(cases, format_1_gets_the_dates_that_an_undo_needs);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
