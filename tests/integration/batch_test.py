@@ -112,6 +112,16 @@ def check_damaged(system, portal):
     assert words(send(portal, events)) == ["accepted"] * 2 + ["duplicate"] * 60
 
 
+def check_what_a_file_is_told(system):
+    def publish(file, text=""):
+        return subprocess.run([system.doors.endorsectl, "--state", system.state, "publish", "--portal", "batches", file],
+                              input=text, capture_output=True, text=True, check=False)
+    done = publish("-", json.dumps(registration("again", "batch", "someone-else")))
+    assert done.returncode == 0 and "again: stored, but refused by the rules: " in done.stderr, done
+    done = publish(system.state)
+    assert done.returncode == 78 and "Cannot read" in done.stderr, done
+
+
 def check_closed(system, portal):
     service = os.path.join(system.state, "run", "service", "intake.0")
     subprocess.run(["s6-svc", "-wD", "-d", service], check=True)
@@ -131,6 +141,7 @@ def main():
         check_order(system, portal)
         check_twice_at_once(portal)
         check_damaged(system, portal)
+        check_what_a_file_is_told(system)
         check_closed(system, portal)
     print("batches: one result for each event, in order")
 

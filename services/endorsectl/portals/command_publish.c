@@ -118,6 +118,10 @@ static void take_receipt(struct publisher *publisher, uint64_t request,
                 ctl_monotonic_ms() + (receipt->retry_after_ms ? receipt->retry_after_ms : 200);
             return;
         }
+        if (!publisher->ctl->json && receipt->result &&
+            receipt->result->kind == ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED)
+            (void)fprintf(stderr, "%s: stored, but refused by the rules: %s\n", flight->id,
+                          receipt->result->text);
         if (busy)
             (void)g_hash_table_add(publisher->stuck, g_strdup(flight->subject));
         note(publisher, flight->id, (int)receipt->status, receipt->field, receipt->text,
@@ -231,7 +235,7 @@ static int publish_all(struct publisher *publisher, FILE *in, struct wf_error *e
         if (take_reply(publisher, wait ? 20 : 0, error) < 0 || resend(publisher, error) < 0)
             return -1;
     }
-    return 0;
+    return ferror(in) ? wf_fail(error, WF_CONFIG, "Cannot read %s.", publisher->ctl->words[0]) : 0;
 }
 
 static int open_portal(struct ctl *ctl, const char *id, struct zmq_portal **portal,
