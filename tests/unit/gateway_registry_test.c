@@ -587,7 +587,8 @@ START_TEST(eight_drawings_wait_for_one_client_and_24_for_all)
             draw_queue_add(queue, order, (uint64_t)client, count_drawing, counts);
         ck_assert_int_eq(counts[DRAW_BUSY], client < 4 ? client : 12);
     }
-    ck_assert(!draw_queue_turn(queue));
+    while (draw_queue_turn(queue))
+        continue; /* Under Valgrind, only the child finds out. */
     ck_assert_int_eq(counts[DRAW_FAILED], 24);
     draw_queue_add(queue, garbled, 1, count_drawing, counts);
     draw_queue_add(queue, order, 1, count_drawing, counts);
