@@ -87,7 +87,10 @@ static struct wf_verdict step(const void *rules, const void *before, const void 
         return wf_refused(REASON_TOO_MUCH);
     if (is_fee && is_core_changed && told->amount == 77)
         return wf_refused(REASON_TOO_MUCH);
-    return toy_application.step(NULL, before, event, now, after, effects);
+    struct wf_verdict verdict = toy_application.step(NULL, before, event, now, after, effects);
+    if (told->meta.message == WF_TICK && now - told->meta.happened >= WF_DAY)
+        ((struct toy_state *)after)->ticked += 700; /* The state shows that it met an outage. */
+    return verdict;
 }
 
 static void show(const void *state, struct wf_buffer *json)
@@ -419,6 +422,18 @@ START_TEST(a_deadline_comes_that_only_the_other_rules_would_have_set)
 }
 END_TEST
 
+START_TEST(a_deadline_that_fired_late_is_as_late_on_both_ways)
+{
+    ck_assert_int_eq(pay("MA-1", "e1", 100), WF_REPLY_OK);
+    ck_assert_int_eq(pay("MA-1", "e2", 2000), WF_REPLY_REFUSED);
+    toy_world_turn(&world, 3 * WF_DAY);
+    ck_assert(toy_world_settle(&world, 60000));
+    struct replayed all = replay("2000", "");
+    ck_assert_msg(strstr(all.last, "\"paid\":2,\"ticked\":701"), "%s", all.last);
+    ck_assert_uint_eq(replay("1000", "").ends, 0);
+}
+END_TEST
+
 static const void *ask(enum wf_message message, const ProtobufCMessage *wanted,
                        const ProtobufCMessageDescriptor *type)
 {
@@ -635,6 +650,7 @@ int main(void)
     tcase_add_test(tests, one_replay_at_a_time_and_one_that_nobody_asks_for_is_given_up);
     tcase_add_test(tests, what_cannot_be_replayed_is_refused);
     tcase_add_test(tests, a_deadline_comes_that_only_the_other_rules_would_have_set);
+    tcase_add_test(tests, a_deadline_that_fired_late_is_as_late_on_both_ways);
     tcase_add_test(tests, a_case_belongs_to_the_association_in_its_state_or_in_its_id);
     tcase_add_loop_test(tests, every_reader_of_old_lines_says_which_are_missing, 0,
                         G_N_ELEMENTS(histories));

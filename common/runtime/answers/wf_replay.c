@@ -80,6 +80,7 @@ struct replay_case {
     uint8_t head[WF_CHAIN_SIZE];
     struct wf_trail trail;
     bool has_differed;
+    bool has_strayed; /* the rules in force did not repeat a line of the journal */
 };
 
 struct wf_replay {
@@ -355,14 +356,26 @@ static void tick_until(struct slice *slice, struct replay_case *replayed, unsign
     }
 }
 
+static bool is_tick(const Endorse__V1__JournalLine *line)
+{
+    return strcmp(line->type, wf_message_row(WF_MESSAGE_TICK)->type) == 0;
+}
+
+/* A deadline that the journal has not fired by `now` shows an outage, which holds later ones on both ways. */
+static wf_time ran_until(struct slice *slice, const struct replay_case *replayed, wf_time now)
+{
+    wf_time due = wf_replay_deadline(slice->worker, replayed->machine, &replayed->ways[0]);
+    return !replayed->has_strayed && due <= now - tick_lag ? due - 1 : now;
+}
+
 static void step_way(struct slice *slice, struct replay_case *replayed, unsigned way,
-                     const Endorse__V1__JournalLine *line, struct wf_replay_result *result)
+                     const Endorse__V1__JournalLine *line, wf_time ran,
+                     struct wf_replay_result *result)
 {
     struct wf_worker *worker = slice->worker;
-    bool is_tick = strcmp(line->type, wf_message_row(WF_MESSAGE_TICK)->type) == 0;
     turn_to(slice, way);
-    tick_until(slice, replayed, way, line->time_ms - tick_lag);
-    if (is_tick &&
+    tick_until(slice, replayed, way, MIN(ran, line->time_ms - tick_lag));
+    if (is_tick(line) &&
         wf_replay_deadline(worker, replayed->machine, &replayed->ways[way]) > line->time_ms)
         *result = (struct wf_replay_result){.step = WF_IGNORED, .reason = "", .edition = ""};
     else
@@ -390,8 +403,10 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
 {
     struct wf_worker *worker = slice->worker;
     struct wf_replay_result results[2];
+    wf_time ran = is_tick(line) ? line->happened_ms - 1 : ran_until(slice, replayed, line->time_ms);
     for (unsigned way = 0; way < 2; way++)
-        step_way(slice, replayed, way, line, &results[way]);
+        step_way(slice, replayed, way, line, ran, &results[way]);
+    replayed->has_strayed |= results[0].problem || results[0].step != recorded(line).step;
     const char *was = say(worker, &results[0]);
     const char *now = say(worker, &results[1]);
     bool is_not_due = !results[0].is_due || !results[1].is_due;
@@ -418,9 +433,10 @@ static void end_case(struct slice *slice, struct replay_case *replayed)
 {
     struct wf_worker *worker = slice->worker;
     const char *shown[2];
+    wf_time ran = ran_until(slice, replayed, worker->business);
     for (unsigned way = 0; way < 2; way++) {
         turn_to(slice, way);
-        tick_until(slice, replayed, way, worker->business);
+        tick_until(slice, replayed, way, ran);
         shown[way] = wf_replay_show(worker, replayed->machine, &replayed->ways[way]);
         turn_to(slice, way);
     }
