@@ -244,6 +244,33 @@ static void give_late_outage_days(struct standing_work *work, int32_t days)
     cycle->undo.given = 0;
 }
 
+/* The days that an outage gives for the earliest reminder that is at most `most` days before the due date. */
+static int32_t days_at_reminder(const struct standing_work *work, int32_t most)
+{
+    const struct wf_edition *edition = standing_cycle_edition(work);
+    int32_t days = STANDING_OUTAGE_DAYS;
+    for (int32_t i = 0; i < edition->renewal_reminders; i++) {
+        if (edition->renewal_reminder_days[i] <= most)
+            days = later(days, edition->renewal_reminder_days[i]);
+    }
+    return days;
+}
+
+/* Without the more time, the outage would have moved an earlier day, and so by more days.  The late period and the
+ * Undo get those.  We only know that the outage began after our last letter, so the doubt favors the person. */
+static void match_no_more_time(struct standing_work *work, int32_t days)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    wf_date undone = on_time_if_undone(cycle);
+    int32_t ahead = undone - days - later(work->after->asked_on, work->after->reminded_on);
+    int32_t had = standing_in_time_until(work, cycle->due) - work->today;
+    int32_t more = work->today + days_at_reminder(work, ahead < had ? ahead : had) - undone;
+    if (!cycle->undo.is_possible || cycle->undo.extended_late || ahead < 0 || more <= 0)
+        return;
+    cycle->undo.given += more;
+    cycle->late_given += more;
+}
+
 void standing_give_outage_days(struct standing_work *work, int32_t days)
 {
     struct standing_cycle *cycle = &work->after->cycle;
@@ -252,6 +279,7 @@ void standing_give_outage_days(struct standing_work *work, int32_t days)
         return;
     }
     cycle->given += days;
+    match_no_more_time(work, days);
     wf_date promised = work->today + STANDING_OUTAGE_DAYS;
     if (!cycle->undo.is_possible || on_time_if_undone(cycle) >= promised)
         return;

@@ -83,6 +83,22 @@ static void report(const struct standing_case *at, const struct standing_event *
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
 }
 
+/* Many rules move a last day, so the days are compared here, where none can be forgotten. */
+static bool has_moved(const struct standing_case *at, const struct standing *before, int32_t index)
+{
+    if (index >= before->designation_count ||
+        before->designations[index].status != STANDING_IS_ACTIVE ||
+        at->standing->designations[index].status != STANDING_IS_ACTIVE)
+        return false;
+    struct standing_case earlier = *at;
+    char was[WF_DATE_TEXT] = "", is[WF_DATE_TEXT] = "";
+    earlier.standing = before;
+    format_listed_until(&earlier, index, was);
+    format_listed_until(at, index, is);
+    return standing_held_until(before, index) != standing_held_until(at->standing, index) ||
+           strcmp(was, is) != 0;
+}
+
 /* A corrected designation goes first, so that it takes over the periods of the mistaken one. */
 static void report_all(const struct standing_case *at, const struct standing *before,
                        const struct standing_event *event, const struct standing_effects *done,
@@ -94,7 +110,8 @@ static void report_all(const struct standing_case *at, const struct standing *be
             report(at, event, __builtin_ctz(done->corrected), was, plan);
     }
     for (int32_t i = 0; i < at->standing->designation_count; i++) {
-        if (((done->reports & ~done->corrected) >> i & 1) != 0)
+        if ((done->corrected >> i & 1) == 0 &&
+            ((done->reports >> i & 1) != 0 || has_moved(at, before, i)))
             report(at, event, i, NULL, plan);
     }
 }

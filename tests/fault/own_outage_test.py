@@ -30,10 +30,10 @@ def valid_through(association):
     return datetime.date.fromisoformat(claims["validUntil"][:10]) - datetime.timedelta(days=1)
 
 
-def endorse_one(system):
+def endorse_one(system, month=3, day=31):
     association = Association(system, "SCIMHA", "portal")
     due = datetime.date(association.today().year + 1, 12, 31)
-    association.advance_to(due.replace(month=3))
+    association.advance_to(due.replace(month=month, day=day))
     people = pathlib.Path(system.state, "people.csv")
     people.write_text(f"Name,Email,Endorsement,Date endorsed,Renewed through\nMara Example,mara@home.example,IFS,2020-03-04,{due}\n")
     system.doors.ctl("import", "endorsed", str(people), "--association", "SCIMHA")
@@ -74,6 +74,15 @@ def long_outages():
         wait_until("the lapse", lambda: not association.registry())
 
 
+def late_release():
+    """The 30 days that a release gives reach the credential, as an outage's days do."""
+    with System() as system:
+        association, due = endorse_one(system, month=12, day=30)
+        association.advance_to(due + datetime.timedelta(days=2))
+        assert valid_through(association) == due + datetime.timedelta(days=29), valid_through(association)
+
+
 if __name__ == "__main__":
+    late_release()
     short_outage()
     long_outages()

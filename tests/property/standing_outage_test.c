@@ -1,0 +1,82 @@
+/* links: standing_kit standing_core wf_policy wf_base */
+/* Two people meet the same outage, and one of them has more time.  Renewal SPEC 3.2. */
+#include "standing_rules.h"
+#include "standing_script.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+struct days {
+    wf_date on_time, listed, last;
+};
+
+static void play_on(wf_date on, const char *verb)
+{
+    char date[WF_DATE_TEXT], line[80];
+    wf_date_format(on, date);
+    (void)snprintf(line, sizeof line, "%s %s", date, verb);
+    script_play(line);
+}
+
+static struct days days_on(wf_date today)
+{
+    struct standing_work view = standing_view(&policy, &state, today);
+    wf_date due = day("2026-12-31");
+    return (struct days){standing_in_time_until(&view, due), standing_listed_until(&view, due),
+                         standing_last_day(&view, due)};
+}
+
+static struct days after_outage(wf_date stops, wf_date starts)
+{
+    play_on(stops, "stops");
+    play_on(starts, "starts");
+    play_on(starts, "comes");
+    return days_on(starts);
+}
+
+static void is_no_worse(struct days with, struct days without)
+{
+    ck_assert_int_ge(with.on_time, without.on_time);
+    ck_assert_int_ge(with.listed, without.listed);
+    ck_assert_int_ge(with.last, without.last);
+}
+
+/* Each outage outlasts the more time, since one in which no deadline falls moves nothing. */
+START_TEST(more_time_undone_or_not_is_no_worse_than_none)
+{
+    static const char *const associations[] = {"SCIMHA", "MassAIMH", "AzAIMH"};
+    unsigned seed = (unsigned)_i;
+    wf_date until = day("2026-12-31") + 1 + rand_r(&seed) % 50;
+    wf_date stops = day("2026-12-31") - 60 + rand_r(&seed) % 100;
+    wf_date starts = (stops > until ? stops : until) + 1 + rand_r(&seed) % 40;
+    char extend[7 + WF_DATE_TEXT] = "extend ";
+    wf_date_format(until, extend + 7);
+    association = associations[_i % 3];
+    script_play("2026-03-01 grant FS endorsed 2022-06-01; 2026-10-20 comes");
+    const struct standing alike = state;
+    struct days without = after_outage(stops, starts);
+    state = alike;
+    endorse_starts("2026-10-20");
+    play_on(day("2026-10-20"), extend);
+    is_no_worse(after_outage(stops, starts), without);
+    if (state.phase == STANDING_LAPSED)
+        return;
+    play_on(starts, "no-extend");
+    is_no_worse(days_on(starts), without);
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("standing outage");
+    TCase *tests = tcase_create("outage");
+    add_tests_of_standing(tests);
+    tcase_add_loop_test(tests, more_time_undone_or_not_is_no_worse_than_none, 0, 300);
+    suite_add_tcase(suite, tests);
+    SRunner *runner = srunner_create(suite);
+    srunner_set_fork_status(runner, CK_NOFORK);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed != 0;
+}
