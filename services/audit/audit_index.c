@@ -165,7 +165,7 @@ static bool load(struct audit_index *index)
         return false;
     row = AUDIT_BIND(index, IS_BUILT, 0);
     int version = sqlite3_step(row) == SQLITE_ROW ? sqlite3_column_int(row, 0) : 0;
-    index->is_built = version == 3;
+    index->is_built = version == 4;
     audit_survey_judge(&index->survey);
     return sqlite3_reset(row) == SQLITE_OK && (index->is_built || !version);
 }

@@ -202,7 +202,7 @@ static int find_work(struct audit_index *index, wf_time now, struct wf_error *er
     if (!index->is_current)
         return 0;
     if (!forget_missing(index, ids) ||
-        (!index->is_built && !audit_table_run(index, "PRAGMA user_version = 3")))
+        (!index->is_built && !audit_table_run(index, "PRAGMA user_version = 4")))
         return audit_table_fails(index, "write", error);
     index->is_built = true;
     audit_survey_judge(&index->survey);

@@ -176,6 +176,11 @@ START_TEST(the_table_gives_back_what_it_names_and_nothing_else)
                          strcmp(row->kind, "paper") == 0 || strcmp(row->kind, "reader") == 0;
         ck_assert_msg(!is_secret || !audit_answers(row->to, row->kind), "%s/%s",
                       wf_service_name(row->to), row->kind);
+        bool may_touch_exams =
+            strcmp(row->kind, "erasure") == 0 || strcmp(row->kind, "operator") == 0;
+        if (row->to == WF_INTAKE && row->kind[0] && !is_secret && !may_touch_exams)
+            ck_assert_msg(audit_answers(row->to, row->kind), "an old %s cannot be repaired",
+                          row->kind);
         given += audit_answers(row->to, row->kind);
     }
     ck_assert_uint_gt(given, 50);

@@ -99,6 +99,8 @@ static enum wf_mend_reason why_lines_lack(const struct wf_archived *old)
 {
     if (old && old->is_away)
         return MEND_AUDIT_AWAY;
+    if (old && old->is_refused)
+        return MEND_JOURNAL_WITHHELD;
     return old && old->has_next ? MEND_JOURNAL_LONG : MEND_JOURNAL_BROKEN;
 }
 
