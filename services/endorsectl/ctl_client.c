@@ -15,6 +15,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "mend_texts.def"
+
 enum { PATIENCE_MS = 5000, ARENA_BYTES = 16 * 1024 * 1024 };
 
 struct ctl_client {
@@ -97,6 +99,11 @@ static void fill_answer(const Endorse__V1__Reply *reply, struct ctl_answer *answ
     (void)snprintf(answer->reason, sizeof answer->reason, "%s", reply->reason);
     (void)snprintf(answer->text, sizeof answer->text, "%s", reply->text);
     answer->payload = (struct wf_bytes){.data = reply->payload.data, .length = reply->payload.len};
+    /* The owner answers OK because it has custody, but nothing has been decided. */
+    if (answer->ok && strcmp(reply->reason, "parked") == 0) {
+        answer->ok = false;
+        (void)g_strlcpy(answer->text, TEXT_ACT_PARKED, sizeof answer->text);
+    }
 }
 
 static int await_reply(struct ctl_client *client, const char *whom, struct ctl_answer *answer,

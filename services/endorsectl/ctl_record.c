@@ -39,8 +39,15 @@ static int enter(struct ctl *ctl, const char *association, Endorse__V1__Deed log
     logged.what = (char *)what;
     logged.reason = (char *)(reason ? reason : "");
     logged.wall_ms = ctl_wall_clock();
-    return ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association),
-                    &logged.base, error);
+    struct ctl_answer answer = {0};
+    if (ctl_ask(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association), 0,
+                ctl_random_key(), &logged.base, &answer, error) < 0)
+        return -1;
+    /* A parked entry is stored, and a damaged Record must not stand in the way of its own repair. */
+    if (answer.ok || strcmp(answer.reason, "parked") == 0)
+        return 0;
+    return wf_fail(error, WF_INVALID, "%s%s", answer.text,
+                   answer.reason[0] ? ctl_format(" (%s)", answer.reason) : "");
 }
 
 int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,

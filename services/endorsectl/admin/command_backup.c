@@ -55,8 +55,11 @@ static int erase_again(struct ctl *ctl, const char *id, char *detail, struct wf_
                 ctl_address(WF_INTAKE, is_account ? "account" : "person", id), 0, ctl_random_key(),
                 is_account ? &act.base : &erasure.base, &answer, error))
         return -1;
-    if (!answer.ok && strcmp(answer.reason, "erased") != 0 &&
-        strcmp(answer.reason, "person-unknown") != 0)
+    /* One damaged record must not keep the others from being erased. */
+    if (strcmp(answer.reason, "parked") == 0)
+        ctl_prose(stderr, 0, ctl_format("%s: %s", id, answer.text));
+    else if (!answer.ok && strcmp(answer.reason, "erased") != 0 &&
+             strcmp(answer.reason, "person-unknown") != 0)
         return wf_fail(error, WF_INVALID, "Cannot erase %s: %s", id, answer.text);
     return answer.ok;
 }
