@@ -73,7 +73,7 @@ static struct roster_entry *make_entry(const struct standing *standing)
     return entry;
 }
 
-/* A damaged standing is left out.  Its next message or deadline becomes a dead letter. */
+/* A damaged standing is left out.  Operations sees it among the dead letters. */
 static int take_standings(void *context, const struct wf_load *loads, size_t count,
                           struct wf_error *error)
 {
@@ -82,7 +82,7 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
     for (size_t i = 0; i < count; i++) {
         if (!read_standing(&loads[i].fields, &rosters->standing)) {
             if (wf_fields_find(&loads[i].fields, "head"))
-                wf_mirror_doubt(rosters->mirror, loads[i].id);
+                wf_mirror_damaged(rosters->mirror, loads[i].id);
             continue;
         }
         struct roster_entry *entry = make_entry(&rosters->standing);

@@ -184,7 +184,10 @@ def check_blindness_and_terminal(system, operator):
     ctl = system.doors.ctl
     system.doors.publish(PORTAL, [*person("X-reader"), *person("X-1"), *person("X-2")])
     system.wait_quiet()
-    damage(system, "person:X-*")
+    damage(system, "person:X-[12]")
+    wait_until("the list of people", lambda: system.doors.run("people", "find", "Avery", "--association", ASSOCIATION) == 0)
+    # The lists have been read, so it is the enrollment that meets this damage.
+    system.redis("HSET", system.redis("KEYS", "{intake:*}:a:person:X-reader"), "head", "damaged")
     system.doors.publish(PORTAL, [
         cloud_event("enrolled", "exam.reader.enrolled", "person/X-reader", languages=["en"], capacity=9, windowDays=30,
                     qualifications=[{"category": "MHM_P", "untilOn": "2199-12-31"}], active=True)])

@@ -155,7 +155,11 @@ def emails_do_not_arrive(told, sam, relay):
 
 def records_are_damaged(told, sam, relay):
     system = told.system
-    damage(system, "application:A-[123]")
+    # The workspace may read its lists at any time, so each damage has its dead letter before any event comes.
+    for number in (1, 2, 3):
+        damage(system, f"application:A-{number}")
+        system.doors.run(*(("applications", "list") if number == 1 else ("show", f"A-{number}")))
+        wait_until("its dead letter", lambda count=number: len(system.doors.ctl("dead", "list")) == count)
     for key, number in zip("abcdef", (1, 2, 3, 1, 1, 2)):
         system.doors.publish(PORTAL, [training(key, f"A-{number}", key, completedOn=FIRST_DAY)])
     one, two, three = (system.doors.ctl("dead", "list", "--record", f"A-{number}")[0]["id"] for number in (1, 2, 3))
@@ -163,7 +167,7 @@ def records_are_damaged(told, sam, relay):
     for program in ("intake", "renewal", "gateway"):
         told.visitor(system.port).get(f"/ops/dead/{program}")
     sam.awaits(OPS, "3 messages could not", *STEADY)
-    wait_until("the count", lambda: system.conditions()["parked"]["detail"] == "6 messages")
+    wait_until("the count", lambda: system.conditions()["parked"]["detail"] == "9 messages")
     told.type(f"""status
         +dead
         dead list --cause weather
@@ -212,7 +216,7 @@ def queues_stop(told, sam, relay):
 
 def all_is_on_record(told, sam, relay):
     told.type("clock accept\nclock advance soon\nclock advance 2h\nclock\n+ops link")
-    wait_until("the copy", lambda: len(told.system.doors.ctl("audit", "show", "intake/application/A-3", may_fail=True)) == 6)
+    wait_until("the copy", lambda: len(told.system.doors.ctl("audit", "show", "intake/application/A-3", may_fail=True)) == 7)
     told.type("""audit show intake/application/A-3
         audit show intake/application/nobody
         audit status
@@ -306,6 +310,7 @@ def main():
         os.chdir(system.state)
         for pattern, name in MASKS:
             told.mask(pattern, name)
+        told.mask(r"(?<=This began )\d+ d(?= ago)", "<some>")  # after a restart, this depends on how far the clock was moved
         told.go_to(FIRST_DAY)
         sam = told.member("operations", name="Sam Placeholder")
         for scene in (portals_in_the_terminal, a_webhook_fails, emails_do_not_arrive, records_are_damaged, queues_stop, all_is_on_record,

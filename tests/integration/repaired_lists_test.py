@@ -1,17 +1,30 @@
 #!/usr/bin/python3
-"""A record that was damaged when its owner read its lists is on them again once it is whole, without a restart.  A repair
-need not change anything that a list shows, so no change mark tells of it."""
+"""A damaged record that only a list has read gets a dead letter.  An act that is parked behind it is not reported as done.
+The repair works although the record's lines have left Redis, and puts it on the lists again without a restart."""
+import os
+import subprocess
+
 from bad_morning import ASSOCIATION, PORTAL, damage, register
-from system import System, wait_until
+from system import BUILD, System, wait_until
 from workspace import Workspace
 
 
+def is_not_done(system, *words):
+    ran = subprocess.run([f"{BUILD}/bin/endorsectl", *words], env=os.environ | {"ENDORSE_STATE": system.state},
+                         stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    assert ran.returncode == 1 and not ran.stdout and "not done yet" in ran.stderr, ran
+
+
 def main():
-    with System() as system:
+    with System(settings="sandbox = yes\njournal_days = 1\naudit_cycle_seconds = 1\n") as system:
         system.add_portal(PORTAL, ASSOCIATION)
         register(system, ["A-1"])
-        robin = Workspace(system).add("coordinator", ASSOCIATION)
         kai = Workspace(system).add("reviewer", ASSOCIATION, name="Kai Template")
+        system.wait_quiet()
+        lines = system.journal_lines("intake")
+        system.doors.ctl("clock", "advance", "3d")
+        wait_until("old lines to leave Redis", lambda: system.journal_lines("intake") < lines / 2)
+        robin = Workspace(system).add("coordinator", ASSOCIATION)
 
         def text_of(path):
             return wait_until(path, lambda: (page := robin.get(f"/staff/{ASSOCIATION}/{path}")).status == 200 and page.text)
@@ -20,11 +33,13 @@ def main():
                                     ("person:P-A-1", "people", "Avery Invented")):
             assert words in text_of(path), text_of(path)
             system.wait_quiet()
-            key = system.redis("KEYS", f"{{intake:*}}:a:{record}")
-            head = system.redis("HGET", key, "head", raw=True)[:-1]
             damage(system, record)
             assert words not in text_of(path), f"{record} is not damaged"
-            assert system.redis("HSET", key, "head", head) == "0"
+            wait_until(f"a dead letter for {record}", lambda: system.doors.ctl("dead", "list"), seconds=10)
+            if path == "staff":
+                is_not_done(system, "staff", "add", kai.email, "--name", kai.name, "--role", "auditor", "--association", ASSOCIATION)
+            system.doors.ctl("dead", "repair", "--record", record.split(":")[1])
+            assert not system.doors.ctl("dead", "list")
             assert words in text_of(path), f"{record} is whole, and not on /{path}"
 
 

@@ -257,13 +257,13 @@ def check_applications_are_found(office):
 
 
 def check_a_repaired_record_is_back(office):
-    """Intake starts while the record is damaged, and the repair is no commit."""
+    """Intake starts while the record is damaged, and the repair leaves no stamp."""
     key = office.system.redis("KEYS", f"*:a:person:{office.id_of(BLAKE)}").strip()
-    office.system.redis("COPY", key, "sound")
     office.system.redis("HSET", key, "head", "damaged")
     office.system.kill("intake.0")
     wait_until("intake", lambda: "No one matches" in office.search(BLAKE).text)
-    office.system.redis("RENAME", "sound", key)
+    wait_until("its dead letter", lambda: office.system.doors.ctl("dead", "list"))
+    office.system.doors.ctl("dead", "repair", "--all")
     sees(office.search(BLAKE), "1 person found")
 
 

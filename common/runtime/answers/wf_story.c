@@ -229,6 +229,8 @@ static int tell_state(struct story *story, Endorse__V1__Story *reply, struct wf_
         if (wf_batch_state(worker, machine, story->id, &entity, error)) {
             if (!entity->is_loaded)
                 return -1;
+            if (wf_owns(worker, entity->partition))
+                wf_step_expose_damage(worker, entity);
             wf_buffer_clear(&worker->kept);
             wf_say(&worker->kept, TEXT_DAMAGED, {"cause", error->text});
             reply->waiting = take_text(worker);

@@ -1,5 +1,6 @@
 /* The turn, and the life of a worker around it. */
 #include "wf_archive.h"
+#include "wf_commit_path.h"
 #include "wf_loop.h"
 #include "wf_ready.h"
 
@@ -78,9 +79,30 @@ int wf_worker_create_bare(struct wf_worker **worker, const struct wf_domain *dom
     return 0;
 }
 
+/* A deadline would find nothing wrong with a copy in memory that can be read, so none is set for it.  A step may be
+ * under way, which is why worker->before is not used. */
+static void on_damage(void *context, const char *kind, const char *id)
+{
+    struct wf_worker *worker = context;
+    const struct wf_machine *machine = wf_work_machine(worker, kind);
+    if (!machine || !wf_owns(worker, wf_partition(id)))
+        return;
+    struct wf_entity *entity = wf_cache_get(&worker->cache, kind, id);
+    void *state = g_malloc0(machine->state_size);
+    wf_cache_account(&worker->cache, entity);
+    if (!entity->is_loaded ||
+        (entity->fields.count && machine->read(&entity->fields, state, &(struct wf_error){0})))
+        wf_step_expose_damage(worker, entity);
+    g_free(state);
+}
+
 void wf_worker_attach(struct wf_worker *worker, struct wf_store **store, struct wf_bus **bus)
 {
     worker->store = *store;
+    if (worker->store) {
+        worker->store->on_damage = on_damage;
+        worker->store->worker = worker;
+    }
     worker->bus = *bus;
     worker->outbox.bus = *bus;
     *store = NULL;

@@ -11,8 +11,9 @@ enum { AT_ONCE = WF_PARTITIONS / 8, LARGE_PARTITION = 400 };
 struct wf_mirror {
     const struct wf_mirror_source *source;
     void *context;
-    GHashTable *stamps;  /* ID -> the stamp that the view has */
-    GHashTable *doubted; /* IDs, with an empty stamp */
+    struct wf_store *store; /* borrowed during a refresh */
+    GHashTable *stamps;     /* ID -> the stamp that the view has */
+    GHashTable *doubted;    /* IDs, with an empty stamp */
     uint64_t marks[WF_PARTITIONS];
     unsigned seeded; /* how many partitions have been read once */
     bool is_large;
@@ -126,6 +127,13 @@ void wf_mirror_doubt(struct wf_mirror *mirror, const char *id)
     (void)g_hash_table_insert(mirror->doubted, g_strdup(id), g_strdup(""));
 }
 
+void wf_mirror_damaged(struct wf_mirror *mirror, const char *id)
+{
+    wf_mirror_doubt(mirror, id);
+    if (mirror->store->on_damage)
+        mirror->store->on_damage(mirror->store->worker, mirror->source->kind, id);
+}
+
 static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
     g_autoptr(GHashTable) doubted = mirror->doubted;
@@ -175,6 +183,7 @@ int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct w
     uint64_t marks[WF_PARTITIONS];
     unsigned end = 0;
     int result = 0;
+    mirror->store = store;
     if (is_stepping(mirror) && seed_one(mirror, store, error))
         return -1;
     if (is_stepping(mirror))

@@ -27,7 +27,9 @@ void wf_mirror_destroy(struct wf_mirror **mirror);
 
 /* Within a plan: the view of this aggregate changes. */
 void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source, const char *id);
-/* Within `take`: this aggregate is damaged.  A repair leaves no stamp, so the next refresh gives it again. */
+/* Within `take`: this aggregate is damaged.  It gets a dead letter, and is doubted, since a repair leaves no stamp. */
+void wf_mirror_damaged(struct wf_mirror *mirror, const char *id);
+/* The next refresh gives this aggregate, whatever its stamp. */
 void wf_mirror_doubt(struct wf_mirror *mirror, const char *id);
 /* Brings the view up to what is committed.  WF_AGAIN: there is too much for one call, and the next goes on. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store,

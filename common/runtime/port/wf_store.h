@@ -371,6 +371,9 @@ struct wf_store {
     bool is_dry;          /* during a dry run: a fresh key is given back without being stored */
     unsigned walks;       /* begun and not ended */
     bool has_unconfirmed; /* a read of the walk has not waited */
+    /* Whoever loads a damaged aggregate tells the store's worker through this.  NULL without a worker. */
+    void (*on_damage)(void *worker, const char *kind, const char *id);
+    void *worker;
 };
 
 #endif

@@ -72,7 +72,7 @@ static int take_papers(void *context, const struct wf_load *loads, size_t count,
     for (size_t i = 0; i < count; i++) {
         g_autofree struct paper *paper = g_new0(struct paper, 1);
         if (paper_read(&loads[i].fields, paper, error))
-            wf_mirror_doubt(board->paper_mirror, loads[i].id);
+            wf_mirror_damaged(board->paper_mirror, loads[i].id);
         else
             take_paper(board, loads[i].id, paper);
     }
@@ -110,7 +110,7 @@ static int take_seats(void *context, const struct wf_load *loads, size_t count,
     for (size_t i = 0; i < count; i++) {
         struct seat seat = {0};
         if (seat_read(&loads[i].fields, &seat, error))
-            wf_mirror_doubt(board->seat_mirror, loads[i].id);
+            wf_mirror_damaged(board->seat_mirror, loads[i].id);
         else if (seat.state != SEAT_UNKNOWN)
             take_seat(board, loads[i].id, &seat);
     }

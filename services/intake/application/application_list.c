@@ -34,25 +34,29 @@ void application_list_plan(struct wf_plan *plan, const char *id,
 }
 
 /* NULL if the application is not registered.  One that cannot be read is listed as damaged. */
-static json_t *row_json(const struct wf_load *load, struct application_state *state)
+static json_t *row_json(const struct wf_store *store, const struct wf_load *load,
+                        struct application_state *state)
 {
     struct application_showing at = {.audience = TO_OPERATOR_LIST, .id = load->id, .state = state};
     memset(state, 0, sizeof *state);
-    if (application_read(&load->fields, state, &(struct wf_error){0}) < 0)
+    if (application_read(&load->fields, state, &(struct wf_error){0}) < 0) {
+        store->on_damage(store->worker, load->kind, load->id);
         return json_pack("{s:s s:s}", "id", load->id, "state", "damaged");
+    }
     return is_registered(state) ? application_view(at, READ_HEAD) : NULL;
 }
 
 /* Fails if the view has a member that ApplicationRow lacks. */
-static int write_page(const struct wf_load *loads, size_t count, const char *next,
-                      struct wf_buffer *reply, struct wf_error *error)
+static int write_page(const struct wf_store *store, const struct wf_load *loads, size_t count,
+                      const char *next, struct wf_buffer *reply, struct wf_error *error)
 {
     struct application_state *state = g_new(struct application_state, 1);
     json_auto_t *page = json_pack("{s:[] s:s}", "rows", "next", next);
     char path[WF_PATH_MAX];
     struct wf_arena arena;
     for (size_t i = 0; i < count; i++)
-        (void)json_array_append_new(json_object_get(page, "rows"), row_json(&loads[i], state));
+        (void)json_array_append_new(json_object_get(page, "rows"),
+                                    row_json(store, &loads[i], state));
     g_free(state);
     wf_arena_init(&arena, WF_FRAME_MAX);
     const ProtobufCMessage *message =
@@ -83,7 +87,7 @@ int application_list_answer(void *service, struct wf_worker *worker,
         loads[count++] = (struct wf_load){.kind = "application", .id = g_tree_node_key(node)};
     int result = count > 0 ? wf_store_load(store, loads, count, error) : 0;
     if (result == 0 && count > 0)
-        result = write_page(loads, count, node ? loads[count - 1].id : "", reply, error);
+        result = write_page(store, loads, count, node ? loads[count - 1].id : "", reply, error);
     for (size_t i = 0; i < count; i++)
         wf_fields_fini(&loads[i].fields);
     return result;

@@ -32,7 +32,7 @@ static int take_bulks(void *context, const struct wf_load *loads, size_t count,
     for (size_t i = 0; i < count; i++) {
         struct bulk bulk = {0};
         if (bulk_machine.read(&loads[i].fields, &bulk, &(struct wf_error){0}))
-            wf_mirror_doubt(list->mirror, loads[i].id);
+            wf_mirror_damaged(list->mirror, loads[i].id);
         if (bulk.begun_at)
             (void)g_hash_table_replace(list->bulks, g_strdup(loads[i].id),
                                        g_memdup2(&bulk, sizeof bulk));

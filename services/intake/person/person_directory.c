@@ -554,7 +554,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
     if (person_read(&load->fields, state, &damage) < 0) {
         state->state = PERSON_NONE;
         state->other_count = state->contact_count = 0;
-        wf_mirror_doubt(intake->directory->mirror, load->id);
+        wf_mirror_damaged(intake->directory->mirror, load->id);
         if (strcmp(person_directory_get(intake, load->id)->name, card->name) == 0)
             return 0;
     } else {

@@ -102,7 +102,7 @@ static int take_people(void *context, const struct wf_load *loads, size_t count,
         struct wf_error damage = {0};
         memset(&doubts->state, 0, sizeof doubts->state);
         if (person_read(&loads[i].fields, &doubts->state, &damage))
-            wf_mirror_doubt(doubts->mirror, loads[i].id);
+            wf_mirror_damaged(doubts->mirror, loads[i].id);
         else
             person_doubts_note(intake, loads[i].id, &doubts->state);
     }

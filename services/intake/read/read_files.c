@@ -45,7 +45,7 @@ static int take_files(void *context, const struct wf_load *loads, size_t count,
         struct wf_error damage = {0};
         memset(&all->state, 0, sizeof all->state);
         if (application_read(&loads[i].fields, &all->state, &damage))
-            wf_mirror_doubt(all->mirror, loads[i].id);
+            wf_mirror_damaged(all->mirror, loads[i].id);
         else
             (void)g_hash_table_replace(shelf_of(all, all->state.registration.association),
                                        g_strdup(loads[i].id),

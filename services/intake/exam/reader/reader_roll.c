@@ -69,7 +69,7 @@ static int take(void *context, const struct wf_load *loads, size_t count, struct
         memset(&entry->state, 0, sizeof entry->state);
         if (failure.code != WF_BROKEN)
             return wf_fail(error, failure.code, "%s", failure.text);
-        wf_mirror_doubt(intake->readers->mirror, entry->id);
+        wf_mirror_damaged(intake->readers->mirror, entry->id);
     }
     return 0;
 }

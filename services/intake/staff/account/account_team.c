@@ -48,7 +48,7 @@ static int open_texts(const struct intake *intake, struct account_member *member
     return wf_fail(error, failure.code, "%s", failure.text);
 }
 
-/* A damaged account is left out: its next act parks it, and that is how operations hears of it. */
+/* A damaged account is left out.  Operations sees it among the dead letters. */
 static int take(void *context, const struct wf_load *loads, size_t count, struct wf_error *error)
 {
     const struct intake *intake = context;
@@ -58,7 +58,7 @@ static int take(void *context, const struct wf_load *loads, size_t count, struct
         (void)g_strlcpy(member->card.id, loads[i].id, sizeof member->card.id);
         bool is_whole = account_read(&loads[i].fields, &member->state, NULL) == 0;
         if (!is_whole)
-            wf_mirror_doubt(intake->accounts->mirror, loads[i].id);
+            wf_mirror_damaged(intake->accounts->mirror, loads[i].id);
         result = is_whole ? open_texts(intake, member, error) : 0;
         if (is_whole && result == 0)
             (void)g_hash_table_replace(intake->accounts->members, member->card.id, member);
