@@ -185,7 +185,8 @@ def records_are_damaged(told, sam, relay):
         +dead list --discarded
         dead list --discarded --record A-1
         dead restore --all
-        dead repair --record A-3 --reason 'A bad block'
+        dead repair {three} --reason 'A bad block'
+        dead retry --record A-3
         show A-3""")
     form = sam.get(f"{OPS}/dead/intake.{two}/discard")
     form.submit("Discard it", reason="")
