@@ -311,7 +311,6 @@ def main():
         os.chdir(system.state)
         for pattern, name in MASKS:
             told.mask(pattern, name)
-        told.mask(r"(?<=This began )\d+ d(?= ago)", "<some>")  # after a restart, this depends on how far the clock was moved
         told.go_to(FIRST_DAY)
         sam = told.member("operations", name="Sam Placeholder")
         for scene in (portals_in_the_terminal, a_webhook_fails, emails_do_not_arrive, records_are_damaged, queues_stop, all_is_on_record,

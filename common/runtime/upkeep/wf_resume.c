@@ -100,9 +100,9 @@ static void take_dead(void *context, const char *dead_id, struct wf_bytes bytes)
     Endorse__V1__DeadLetter *letter = (Endorse__V1__DeadLetter *)wf_unpack(
         &endorse__v1__dead_letter__descriptor, bytes, &worker->payload);
     bool is_new = letter && wf_address_parse(letter->aggregate, &aggregate);
-    /* Letters carry business time; how long ago that was holds by any clock. */
-    if (letter && letter->time_ms > 0 && letter->time_ms <= worker->business) {
-        wf_time since = worker->clock->wall(worker->clock) - (worker->business - letter->time_ms);
+    /* Letters go by the machine's clock, which may have been set back since. */
+    if (letter && letter->time_ms > 0) {
+        wf_time since = MIN(letter->time_ms, worker->clock->wall(worker->clock));
         if (!worker->stuck_since || since < worker->stuck_since)
             worker->stuck_since = since;
     }
