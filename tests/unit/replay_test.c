@@ -492,7 +492,7 @@ static const struct history {
         {"ppp-", "1 2 3 4(1)", "1 2 3 4missing", "4missing 0gaps", "journal-broken", 0},
         {"----", "1(4)", "1missing", "0gaps", "journal-broken", 0},
         {"ppss", "1(?) 3 4", NULL, NULL, "audit-away", WF_INVALID},
-        {"ppss", "3 4", NULL, NULL, "journal-broken", WF_DENIED},
+        {"ppss", "3 4", NULL, NULL, "journal-withheld", WF_DENIED},
 },
   *history;
 enum { LINES = 4, LINES_MS = 7 };

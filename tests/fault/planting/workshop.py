@@ -71,7 +71,7 @@ class Workshop:
             if (USUAL_BUILD / name).exists():
                 (self.build / name).mkdir(parents=True, exist_ok=True)
                 output("cp", "-auT", (USUAL_BUILD / name).resolve(), self.build / name)
-        for build, options in ((self.build, []), (self.sanitized, ["-DWF_SANITIZE=address,undefined", "-DWF_WERROR=OFF"])):
+        for build, options in ((self.build, ["-DWF_SANITIZE="]), (self.sanitized, ["-DWF_SANITIZE=address,undefined", "-DWF_WERROR=OFF"])):
             output("cmake", "-S", self.source, "-B", build, "-G", "Ninja", "-DCMAKE_SUPPRESS_REGENERATION=ON", *options,
                    "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG -Wno-format-truncation",
                    "-DCMAKE_EXE_LINKER_FLAGS=" + ("-fuse-ld=mold" if shutil.which("mold") else ""))
