@@ -80,7 +80,9 @@ class Traffic:
                 if not letter.link or letter.to not in wanted:
                     continue
                 try:
-                    rater_manners.answer(letter.link, wanted[letter.to])
+                    # A kill may have come between an earlier answer and its page.
+                    if "We have your answers" not in rater_manners.fetch(letter.link):
+                        rater_manners.answer(letter.link, wanted[letter.to])
                     del wanted[letter.to]
                 except urllib.error.HTTPError as error:
                     if error.code in (404, 410):
