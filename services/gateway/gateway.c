@@ -345,7 +345,8 @@ static wf_time feed_registry(struct gateway *gateway)
     struct registry_sources sources = {.renewal = gateway->renewal.store,
                                        .intake = gateway->intake.store,
                                        .person_key = gateway->person_key,
-                                       .policies = gateway->policies};
+                                       .policies = gateway->policies,
+                                       .business = wf_worker_now(gateway->worker)};
     if (gateway->renewal.lost || gateway->intake.lost)
         return gateway->monotonic + RECONNECT_MS;
     int result = registry_feed_turn(&gateway->registry, &sources, gateway->monotonic, &error);

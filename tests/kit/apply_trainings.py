@@ -159,8 +159,8 @@ def a_lapse_has_one_way_back(house, ada, robin):
     person = robin.get(ada.staff_url).follow("Ada Example")
     sees(person.follow("Correct the due date").submit("Save", on=str(house.office.today() - datetime.timedelta(days=1)), reason="Typo"), "corrected")
     house.pass_time("35d")
+    house.until("the registry", lambda: "My certificate" not in ada.get(ada.home).text)
     home = sees(ada.get(ada.home), "Lapsed")
-    assert "My certificate" not in home.text
     assert home.follow("Renewal and hours").follow("Start your application").path == ada.home
     ada.url = sees(home.follow("Apply for reinstatement"), "By reinstatement").submit("Start my", way="return").path
     sees(ada.get(ada.home), "already have an open application")

@@ -421,6 +421,20 @@ START_TEST(the_feed_follows_the_marks)
 }
 END_TEST
 
+START_TEST(the_feed_hurries_for_a_second_after_the_clock_moved)
+{
+    feed_all(&feed, &sources, 10000);
+    sources.business += WF_DAY;
+    feed_all(&feed, &sources, 10010);
+    commit_row(renewal, "p1", "active|2025-01-01|2026-12-31", 1);
+    feed_all(&feed, &sources, 10020);
+    ck_assert_uint_eq(registry_feed_count(&feed), 1);
+    commit_row(renewal, "p1", NULL, 2);
+    feed_all(&feed, &sources, 11010);
+    ck_assert_uint_eq(registry_feed_count(&feed), 1);
+}
+END_TEST
+
 static size_t shown(const char *name)
 {
     struct registry_query query = {.name = name, .status = "", .limit = 10};
@@ -624,6 +638,7 @@ int main(void)
     test = tcase_create("feed");
     tcase_add_checked_fixture(test, setup_feed, teardown_feed);
     tcase_add_test(test, the_feed_follows_the_marks);
+    tcase_add_test(test, the_feed_hurries_for_a_second_after_the_clock_moved);
     tcase_add_test(test, a_changed_name_is_shown_after_the_next_look);
     tcase_add_test(test, rules_read_anew_take_no_name_away);
     suite_add_tcase(suite, test);
