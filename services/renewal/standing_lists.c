@@ -517,6 +517,10 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
     if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker), question->association,
                     &roster, error))
         return -1;
+    json_auto_t *asked = json_loads(question->json, 0, NULL);
+    if (wf_flag_in(asked, "mustBeWhole") &&
+        roster_require(service, &roster, wf_text_in(asked, "ids"), error))
+        return -1;
     roster.audience = question->account[0] ? TO_COORDINATOR_LIST : TO_OPERATOR_LIST;
     g_autoptr(GHashTable) some = named_entries(&roster, question);
     if (some)

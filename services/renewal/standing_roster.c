@@ -137,6 +137,27 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
     return 0;
 }
 
+struct needed {
+    const char *prefix;
+    const char *const *people;
+};
+
+static bool is_needed(const void *context, const char *id)
+{
+    const struct needed *needed = context;
+    return g_str_has_prefix(id, needed->prefix) &&
+           (!needed->people[0] || g_strv_contains(needed->people, id + strlen(needed->prefix)));
+}
+
+int roster_require(const struct standing_service *service, const struct roster *roster,
+                   const char *ids, struct wf_error *error)
+{
+    g_autofree char *prefix = g_strconcat(roster->at.association->id, "~", NULL);
+    g_auto(GStrv) people = g_strsplit(ids, " ", 0);
+    return wf_mirror_require(service->rosters->mirror, is_needed,
+                             &(struct needed){prefix, (const char *const *)people}, error);
+}
+
 /* ---- the daily round: no event tells a standing that fees or rules now ask for less.  SPEC 3. ---- */
 
 struct looking {

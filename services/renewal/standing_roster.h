@@ -52,6 +52,9 @@ struct roster {
 int roster_read(struct standing_service *service, struct wf_store *store, wf_time now,
                 const char *association, struct roster *roster,
                 struct wf_error *error) WF_MUST_CHECK;
+/* After roster_read().  WF_BROKEN: the standing of one of these people is damaged, or with "" anyone's. */
+int roster_require(const struct standing_service *service, const struct roster *roster,
+                   const char *ids, struct wf_error *error) WF_MUST_CHECK;
 /* While there is work, keeps up with it.  Otherwise one page would have to read all that a bulk act has changed.
  * It also makes the daily round. */
 wf_time roster_turn(void *service, struct wf_worker *worker, wf_time now);

@@ -137,6 +137,8 @@ void staff_show_failure(struct page *page, enum page_failure failure)
     else if (failure == PAGE_NOTHING)
         page_show_status(page, 404, "nothing.html", TEXT_TITLE_NOTHING,
                          json_pack("{s:b}", "narrow", true));
+    else if (g_strcmp0(reason, wf_error_name(WF_BROKEN)) == 0)
+        staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_NEEDS_REPAIR);
     else if (failure == PAGE_UNAVAILABLE)
         staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_TRY_AGAIN);
     else

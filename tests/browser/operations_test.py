@@ -185,7 +185,7 @@ def check_blindness_and_terminal(system, operator):
     system.doors.publish(PORTAL, [*person("X-reader"), *person("X-1"), *person("X-2")])
     system.wait_quiet()
     damage(system, "person:X-[12]")
-    wait_until("the list of people", lambda: system.doors.run("people", "find", "Avery", "--association", ASSOCIATION) == 0)
+    wait_until("the list of people", lambda: system.doors.run("people", "find", "Nobody", "--association", ASSOCIATION) == 0)
     # The lists have been read, so it is the enrollment that meets this damage.
     system.redis("HSET", system.redis("KEYS", "{intake:*}:a:person:X-reader"), "head", "damaged")
     system.doors.publish(PORTAL, [

@@ -261,7 +261,7 @@ def check_a_repaired_record_is_back(office):
     key = office.system.redis("KEYS", f"*:a:person:{office.id_of(BLAKE)}").strip()
     office.system.redis("HSET", key, "head", "damaged")
     office.system.kill("intake.0")
-    wait_until("intake", lambda: "No one matches" in office.search(BLAKE).text)
+    wait_until("intake", lambda: "may be damaged" in office.search(BLAKE).text)
     wait_until("its dead letter", lambda: office.system.doors.ctl("dead", "list"))
     office.system.doors.ctl("dead", "repair", "--all")
     sees(office.search(BLAKE), "1 person found")

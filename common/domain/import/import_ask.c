@@ -570,9 +570,9 @@ json_t *import_ask_by_id(const struct import_source *source, enum wf_message own
         g_string_append_printf(some, "%s ", json_string_value(json_array_get(ids, i - 1)));
         if (i % ROWS_AT_ONCE && i < json_array_size(ids))
             continue;
-        have_come &=
-            json_object_update(all, source->ask(source->context, owner, "rows",
-                                                json_pack("{s:s}", "ids", some->str))) == 0;
+        have_come &= json_object_update(all, source->ask(source->context, owner, "rows",
+                                                         json_pack("{s:s s:b}", "ids", some->str,
+                                                                   "mustBeWhole", true))) == 0;
         (void)g_string_truncate(some, 0);
     }
     return have_come ? json_incref(all) : NULL;

@@ -130,8 +130,8 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
     return result;
 }
 
-/* A text that fails to decrypt or is too long counts as unknown.  The caller shows the ID instead, and
- * the owning machine reports the damage. */
+/* A text that fails to decrypt or is too long counts as unknown.  The caller shows the ID instead.
+ * Nothing reports the damage (proto/SPEC.md 11.2). */
 static void open_text(const uint8_t *key, const char *person_id, const char *what,
                       const struct wf_field *field, char *text, size_t size)
 {

@@ -1,9 +1,13 @@
 #include "wf_mirror.h"
 
+#include "wf_say.h"
+
 #include <glib.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "mirror_texts.def"
 
 enum { BATCH = 100, LOADS_MAX = 20000 }; /* other work waits during a refresh */
 enum { AT_ONCE = WF_PARTITIONS / 8, LARGE_PARTITION = 400 };
@@ -13,7 +17,7 @@ struct wf_mirror {
     void *context;
     struct wf_store *store; /* borrowed during a refresh */
     GHashTable *stamps;     /* ID -> the stamp that the view has */
-    GHashTable *doubted;    /* IDs, with an empty stamp */
+    GHashTable *doubted;    /* IDs, with the stamp "damaged" or an empty one */
     uint64_t marks[WF_PARTITIONS];
     unsigned seeded; /* how many partitions have been read once */
     bool is_large;
@@ -129,9 +133,22 @@ void wf_mirror_doubt(struct wf_mirror *mirror, const char *id)
 
 void wf_mirror_damaged(struct wf_mirror *mirror, const char *id)
 {
-    wf_mirror_doubt(mirror, id);
+    (void)g_hash_table_insert(mirror->doubted, g_strdup(id), g_strdup("damaged"));
     if (mirror->store->on_damage)
         mirror->store->on_damage(mirror->store->worker, mirror->source->kind, id);
+}
+
+int wf_mirror_require(const struct wf_mirror *mirror, wf_mirror_matters *matters,
+                      const void *context, struct wf_error *error)
+{
+    GHashTableIter all;
+    void *id = NULL, *stamp = NULL;
+    for (g_hash_table_iter_init(&all, mirror->doubted);
+         g_hash_table_iter_next(&all, &id, &stamp);) {
+        if (*(const char *)stamp && matters(context, id))
+            return wf_fail(error, WF_BROKEN, "%s", TEXT_MIRROR_DAMAGED);
+    }
+    return 0;
 }
 
 static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)

@@ -34,5 +34,9 @@ void wf_mirror_doubt(struct wf_mirror *mirror, const char *id);
 /* Brings the view up to what is committed.  WF_AGAIN: there is too much for one call, and the next goes on. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store,
                       struct wf_error *error) WF_MUST_CHECK;
+/* After a refresh, for an answer that must be whole.  WF_BROKEN: an aggregate that matters to it is damaged. */
+typedef bool wf_mirror_matters(const void *context, const char *id);
+int wf_mirror_require(const struct wf_mirror *mirror, wf_mirror_matters *matters,
+                      const void *context, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

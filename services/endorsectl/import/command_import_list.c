@@ -46,10 +46,11 @@ static json_t *read_old_record(const struct import_run *run)
 }
 
 /* Renewal's view "imports" of the run's import.  It has "at" if there is such an import. */
-static const json_t *ask_import(struct import_run *run)
+static const json_t *ask_import(struct import_run *run, bool must_be_whole)
 {
     json_t *import =
-        import_ask(run, WF_MESSAGE_RENEWALS_READ, "imports", json_pack("{s:s}", "import", run->id));
+        import_ask(run, WF_MESSAGE_RENEWALS_READ, "imports",
+                   json_pack("{s:s s:b}", "import", run->id, "mustBeWhole", must_be_whole));
     json_auto_t *old = import ? read_old_record(run) : NULL;
     if (old) {
         wf_put_number(import, "at", wf_number_in(old, "imported_ms"));
@@ -67,12 +68,12 @@ static bool is_undone(const json_t *import)
 
 bool import_is_undone(struct import_run *run)
 {
-    return is_undone(ask_import(run));
+    return is_undone(ask_import(run, false));
 }
 
 bool import_is_held(struct import_run *run)
 {
-    return wf_number_in(ask_import(run), "endorsements") > 0;
+    return wf_number_in(ask_import(run, false), "endorsements") > 0;
 }
 
 wf_time import_begun_at(struct import_run *run, wf_time now)
@@ -125,7 +126,7 @@ static json_t *row_of_entries(const struct import_run *run, const json_t *histor
 
 static json_t *row_of(struct import_run *run, const json_t *history)
 {
-    const json_t *import = ask_import(run), *old = json_object_get(import, "old");
+    const json_t *import = ask_import(run, false), *old = json_object_get(import, "old");
     int64_t held = wf_number_in(import, "endorsements"),
             count = held ? held : wf_number_in(import, "undone");
     if (!wf_number_in(import, "at"))
@@ -193,7 +194,7 @@ int ctl_import_list(struct ctl *ctl)
 static void add_owner(struct import_run *run, json_t *owners)
 {
     json_auto_t *histories = ask_histories(run);
-    if (wf_number_in(ask_import(run), "at") || json_object_get(histories, run->id))
+    if (wf_number_in(ask_import(run, false), "at") || json_object_get(histories, run->id))
         (void)json_array_append_new(owners, json_string(run->association));
 }
 
@@ -215,7 +216,7 @@ static int find_import(struct import_run *run, const char *id)
 
 static int check_import(struct import_run *run, const json_t *history, bool is_undo)
 {
-    const json_t *import = ask_import(run);
+    const json_t *import = ask_import(run, true);
     if (!import)
         return -1;
     if (wf_flag_in(history, "isRunning"))

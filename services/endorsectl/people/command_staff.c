@@ -55,9 +55,9 @@ static int read_team(struct ctl *ctl, const char *account, const char *associati
                      json_t *team, struct wf_error *error)
 {
     struct asking asking = {ctl, association ? association : STAFF_OPS, error};
-    json_auto_t *list =
-        wf_slices_ask(ask, &asking, WF_MESSAGE_TEAM_ASKED, "intake",
-                      json_pack("{s:i s:b}", "roles", (int)roles, "everywhere", !association));
+    json_auto_t *list = wf_slices_ask(ask, &asking, WF_MESSAGE_TEAM_ASKED, "intake",
+                                      json_pack("{s:i s:b s:s*}", "roles", (int)roles, "everywhere",
+                                                !association, "needs", account));
     const json_t *rows = json_object_get(list, "rows");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);

@@ -631,6 +631,31 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error)
     return wf_mirror_refresh(intake->directory->mirror, wf_worker_store(intake->worker), error);
 }
 
+struct sought {
+    const struct intake *intake;
+    const char *id, *search;
+};
+
+static bool is_sought(const void *context, const char *id)
+{
+    const struct sought *sought = context;
+    const struct person_entry *entry = person_directory_get(sought->intake, id);
+    const char *search = sought->search;
+    if (strcmp(id, sought->id) == 0 || strcmp(id, search) == 0)
+        return true;
+    if (strchr(search, '@'))
+        return g_ascii_strcasecmp(search, entry->email) == 0;
+    return search[0] && (wf_name_compare(search, entry->name) == WF_NAME_MATCHES ||
+                         wf_names_are_alike(search, entry->name));
+}
+
+int person_directory_require(const struct intake *intake, const char *id, const char *search,
+                             struct wf_error *error)
+{
+    return wf_mirror_require(intake->directory->mirror, is_sought,
+                             &(struct sought){intake, id, search}, error);
+}
+
 wf_time person_directory_turn(struct intake *intake, wf_time now)
 {
     struct wf_error error = {0};

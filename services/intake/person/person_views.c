@@ -710,7 +710,10 @@ static json_t *view_match(void *context, const json_t *asked, struct wf_error *e
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         struct person_number number;
-        if (person_number_of(viewing->intake, viewing->association, row, &number, error))
+        if (person_directory_require(viewing->intake, wf_text_in(row, "id"), person_row_name(row),
+                                     error) ||
+            person_directory_require(viewing->intake, "", wf_text_in(row, "email"), error) ||
+            person_number_of(viewing->intake, viewing->association, row, &number, error))
             return NULL;
         (void)json_array_append_new(answers, match_json(viewing, row, &number));
     }
@@ -747,14 +750,17 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                                            {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     (void)worker, (void)id, (void)state;
-    if (person_directory_refresh(service, error))
+    json_auto_t *asked = json_loads(question->json, 0, NULL);
+    bool is_staff = question->account[0] || question->role;
+    /* The public must not learn from a refusal that an address is on record. */
+    if (person_directory_refresh(service, error) ||
+        (is_staff && person_directory_require(service, wf_text_in(asked, "person"),
+                                              wf_text_in(asked, "find"), error)))
         return -1;
     struct person_state *room = g_new(struct person_state, 1);
     struct wf_error unread = {0};
     struct viewing viewing = {
-        service, question->association, question->account[0] || question->role,
-        room,    question->account,     question,
-        &unread};
+        service, question->association, is_staff, room, question->account, question, &unread};
     int result =
         wf_view_answer(viewing.is_staff ? views + 1 : views, &viewing, question, reply, error);
     g_free(room);

@@ -481,8 +481,9 @@ void import_act_page(struct page *page)
 {
     json_t *histories = histories_of(page), *history = json_object_get(histories, page->id);
     json_t *barred = people_barred(page);
-    const json_t *known = page_ask(page, WF_MESSAGE_RENEWALS_READ, "renewal",
-                                   json_pack("{s:s s:s}", "view", "imports", "import", page->id));
+    const json_t *known = page_ask(
+        page, WF_MESSAGE_RENEWALS_READ, "renewal",
+        json_pack("{s:s s:s s:b}", "view", "imports", "import", page->id, "mustBeWhole", true));
     if (!histories || !barred || !known)
         return;
     if (!history && !wf_number_in(known, "at")) {

@@ -35,6 +35,9 @@ json_t *account_grants(const char *id, const struct account_state *account);
 json_t *account_team(struct intake *intake, const char *association, uint32_t roles,
                      struct wf_error *error);
 void account_team_touch(struct wf_plan *plan, const char *id);
+/* After account_team().  WF_BROKEN: this account is damaged. */
+int account_team_require(const struct intake *intake, const char *id,
+                         struct wf_error *error) WF_MUST_CHECK;
 void account_team_close(struct intake *intake);
 
 /* The workspace's questions (wf_question.answer); account_answers.c gives their arguments. */

@@ -106,8 +106,8 @@ static int add_deaths(struct intake *intake, const char *association, const json
     return 0;
 }
 
-/* {roles, everywhere?}, in slices.  Of everywhere, an association gets only the auditors of all, and the
- * network's exam office. */
+/* {roles, everywhere?, needs?}, in slices.  Of everywhere, an association gets only the auditors of all, and the
+ * network's exam office.  It is refused if the account `needs` is damaged. */
 int account_team_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
@@ -138,7 +138,9 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     json_auto_t *answer = slice.answer;
     for (size_t i = slice.from; i < slice.to; i++)
         json_array_append(slice.rows, json_array_get(team, i));
-    if (!team || !auditors || !office || add_names(service, slice.rows, "account", error) ||
+    if (!team || !auditors || !office ||
+        account_team_require(service, wf_text_in(asked, "needs"), error) ||
+        add_names(service, slice.rows, "account", error) ||
         add_deaths(service, question->association, slice.rows, error))
         return -1;
     wf_json_dump(answer, reply);

@@ -146,6 +146,16 @@ json_t *account_team(struct intake *intake, const char *association, uint32_t ro
     return team;
 }
 
+static bool is_same(const void *wanted, const char *id)
+{
+    return strcmp(wanted, id) == 0;
+}
+
+int account_team_require(const struct intake *intake, const char *id, struct wf_error *error)
+{
+    return wf_mirror_require(intake->accounts->mirror, is_same, id, error);
+}
+
 void account_team_close(struct intake *intake)
 {
     if (!intake->accounts)
