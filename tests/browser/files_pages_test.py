@@ -105,10 +105,10 @@ def advise(visitor, house, robin, ada, draft):
     visitor.picture("files-advised")
 
 
-def enter_on_paper(visitor):
+def enter_on_paper(visitor, name):
     visitor.press("Applications")
     visitor.press("Enter an application")
-    visitor.fill("Name of the applicant", "José Ejemplo")
+    visitor.fill("Name of the applicant", name)
     visitor.fill("Endorsement", "Infant Family Associate")
     visitor.picture("files-paper")
     visitor.press("Open the file")
@@ -135,7 +135,7 @@ def main():
             sign_in(visitor, robin)
             ask_for_more_and_take_it_back(visitor, case)
             look_around(visitor, case)
-            enter_on_paper(visitor)
+            enter_on_paper(visitor, f"{first} Ficción")
             advise(visitor, house, robin, ada, house.draft(f"{first} Pattern"))
 
 

@@ -13,6 +13,8 @@ from registry_house import BY_PLACE, registry_house
 from system import BUILD, skip, wait_until
 
 VALID = "This endorsement is valid today."
+# Each round needs new ones, because an import asks about a name that is like one on record.
+FIRST_NAMES = iter("Robin Avery Blake Casey Devon Finley Harper Jules Noor Quinn".split())
 
 
 def words_of(visitor):
@@ -61,7 +63,7 @@ def finds_and_prints(house, visitor, person):
 
 def checks_and_follows(house, visitor):
     _ = words_of(visitor)
-    name, address = f"Robin {visitor.variant.name.title()} Sample", f"{visitor.variant.name}@employer.example"
+    name, address = f"{next(FIRST_NAMES)} Sample", f"{visitor.variant.name}@employer.example"
     person, = house.endorse(BY_PLACE, name)
     visitor.open(house.system.http + "/check")
     visitor.fill(_("Or choose a file"), house.save("certificate.pdf", house.get(person.path + "/certificate.pdf").body))
@@ -88,7 +90,7 @@ def checks_and_follows(house, visitor):
 
 def adds_a_town(house, visitor):
     _ = words_of(visitor)
-    person, = house.endorse(BY_PLACE, f"Sam {visitor.variant.name.title()} Mockup")
+    person, = house.endorse(BY_PLACE, f"{next(FIRST_NAMES)} Mockup")
     visitor.open(house.system.http + person.path)
     visitor.press(_("Choose what appears beside your name"))
     visitor.press(_("Email me a link"))

@@ -20,9 +20,11 @@ SPANISH = {"Add hours": "Agregar horas", "diversity": "diversidad", "Number of h
            "nothing more to fill in": "nada más que completar", "This link does not work": "Este enlace no funciona"}
 
 
-def import_ten(office, robin, names):
+def import_ten(office, robin, names, day):
+    """Each round has its own `day` of endorsement, or the import would ask whether earlier people have a new last name."""
     path = pathlib.Path(office.system.state, "endorsed.csv")
-    path.write_bytes(as_csv(HEADINGS, *map(office.row, names[:8]), office.row(names[8], "IMHM"),
+    rows = [*map(office.row, names[:8]), office.row(names[8], "IMHM")]
+    path.write_bytes(as_csv(HEADINGS, *([*row[:3], day, *row[4:]] for row in rows),
                             [names[9], email_of(names[9]), "IFS", "2/30/2019", office.due]))
     robin.press("More")
     robin.press("Import a spreadsheet")
@@ -33,7 +35,7 @@ def import_ten(office, robin, names):
     robin.sees("8 ready", "2 with a question")
     robin.picture("import-trial")
     robin.fill("Answer for row 10", "Infant")
-    robin.fill("Answer for row 11", "2/28/2019")
+    robin.fill("Answer for row 11", day)
     robin.press("Import what is ready or answered")
     robin.sees("10 rows imported")
     robin.press("Release")
@@ -71,8 +73,8 @@ def act_by_hand(office, robin, name, other):
             ("Enter hours", {"Number": "3", "First day": f"{office.year}-03-02"}, "Save", "hours are saved"),
             ("Edit the hours", {"Title": "Sleep in the first year", "Presenter": "Example Institute"}, "Save", "changes are saved"),
             ("Enter a renewal", {}, "Save", "renewal is saved"),
-            ("Remove the renewal form", reason, "Remove", "undone"),
-            ("Remove the hours", reason, "Remove", "undone"),
+            ("Remove the renewal form", reason, "Remove", "form is removed"),
+            ("Remove the hours", reason, "Remove", "We removed 3 hours"),
             ("Give more time", reason, "Give more time", "You gave"),
             ("Waive: Fee", reason, "Waive it", "It is waived"),
             ("Correct name or email", reason, "Correct", "Nothing has changed"),
@@ -145,7 +147,7 @@ def main():
             names = [f"{first} {last}" for first in FIRST]
             robin.open(office.robin.link())
             robin.press("Sign in")
-            import_ten(office, robin, names)
+            import_ten(office, robin, names, f"2/{20 + LAST.index(last)}/2019")
             remind_everyone(robin)
             enter_a_payment(robin, names[0])
             print_the_figures(robin)

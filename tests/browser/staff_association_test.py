@@ -107,6 +107,10 @@ def publish_privacy(visitor, system):
 def open_the_applicants_pages(visitor):
     visitor.press("More")
     visitor.press("Applicants' pages")
+    if "Turn the pages off" in visitor.text():  # An earlier round has turned them on.
+        visitor.press("Turn the pages off")
+        visitor.press("More")
+        visitor.press("Applicants' pages")
     visitor.picture("own-pages")
     visitor.press("Turn the pages on")
     visitor.sees("pages are on.")

@@ -33,7 +33,7 @@ FAULTS = [
     Fault("after a join, a letter links to no entry", "links", "joined-while-applying", 1, "courier/mail_desk.c",
           "joined.id[0] ? joined.id : NULL", "NULL"),
     Fault("a listed import has an expired credential", "credentials", "never-released", 5, "intake/registry/badge/badge_answers.c",
-          "today <= grace ? grace : today", "grace"),
+          "today <= listed ? listed : today", "listed"),
     # The rest are made up, for the checks that no earlier fault reaches.
     Fault("a sanctioned person is told that they are active", "letters", "moves-in-vain", 1, "renewal/standing_ways_core.c",
           "tell(work, STANDING_MAIL_INACTIVE, moved, since)", "tell(work, STANDING_MAIL_REINSTATED, moved, since)"),
