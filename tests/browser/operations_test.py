@@ -43,10 +43,11 @@ def comes_to_show(member, path, phrase):
 # ---- in the browser ----
 
 def mend_the_morning(visitor, operator):
+    comes_to_show(operator, "/staff/ops", "13 messages could not be applied")
     visitor.clicks = 0
     visitor.open(operator.link())
     visitor.press("Sign in")
-    visitor.sees("12 messages could not be applied", "Given up after nine tries", "3 to raters")
+    visitor.sees("13 messages could not be applied", "Given up after nine tries", "3 to raters")
     assert "minute" in visitor.part("tr", PORTAL).text, "events that were parked were heard too"
     visitor.picture("ops-health")
     visitor.press("Send again")
@@ -54,12 +55,12 @@ def mend_the_morning(visitor, operator):
     visitor.picture("ops-mail")
     visitor.press("Dead letters")
     visitor.sees("A stored record is damaged")
-    visitor.press("Try all 12, change nothing")
-    visitor.sees("12 of 12 would go through")
+    visitor.press("Try all 13, change nothing")
+    visitor.sees("13 of 13 would go through")
     visitor.picture("ops-trial")
     visitor.fill("Reason", "The disk failed last night")
-    visitor.press("Repair and retry the 12")
-    visitor.sees("12 of 12 went through. 4 that waited behind them followed.", "No dead letters.")
+    visitor.press("Repair and retry the 13")
+    visitor.sees("13 of 13 went through. 4 that waited behind them followed.", "No dead letters.")
     comes_to_show(operator, "/staff/ops", "no email was given up")
     visitor.press("Health")
     visitor.sees("There are no dead letters", "No email is stuck")
@@ -67,7 +68,7 @@ def mend_the_morning(visitor, operator):
     print(f"mended in {visitor.clicks} clicks")
 
 
-def discard_and_bring_back(visitor, operator):
+def discard_and_bring_back(visitor, system, operator):
     visitor.open(operator.link())
     visitor.press("Sign in")
     visitor.press("Dead letters")
@@ -77,9 +78,12 @@ def discard_and_bring_back(visitor, operator):
     visitor.picture("ops-discard")
     visitor.fill("Reason", "Sent by mistake")
     visitor.press("Discard it")
-    visitor.sees("11 messages could not be applied")
+    # The record is still damaged, so the next list to read it gives it a new letter.  The workspace may do that at any time.
+    system.doors.run("applications", "list")
+    wait_until("a new letter", lambda: len(system.doors.ctl("dead", "list")) == 12)
+    assert len(system.doors.ctl("dead", "list", "--discarded")) == 1
     visitor.press("Bring it back")
-    visitor.sees("12 messages could not be applied, from 1 cause")
+    visitor.sees("13 messages could not be applied, from 1 cause")
 
 
 def pause_and_go_on(visitor, system, coordinator):
@@ -216,7 +220,7 @@ def check_blindness_and_terminal(system, operator):
     shows(operator.get("/staff/ops/queues"), "Go on with everything")
     ctl("queues", "resume", "--all")
     shows(operator.get("/staff/ops/record"), "Kim Sample", "Bad block", "(2 of 2)", "Before the move",
-          "12 of 12 went through", "The disk failed last night", "accepted")
+          "13 of 13 went through", "The disk failed last night", "accepted")
 
 
 def check_portal_acts(system, operator, receiver):
@@ -263,7 +267,7 @@ def one_morning(visitor, system, relay, receiver):
     wait_until("old lines to leave Redis", lambda: system.journal_lines("intake") < 60)
     old_tabs = check_guards(system, operator, auditor, coordinator)
     look_as_coordinator(visitor, coordinator)
-    discard_and_bring_back(visitor, operator)
+    discard_and_bring_back(visitor, system, operator)
     mend_the_morning(visitor, operator)
     check_old_tabs(*old_tabs)
     assert not still_broken(), still_broken()
