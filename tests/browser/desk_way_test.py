@@ -4,12 +4,12 @@ locking, and the question afterwards; then the same without JavaScript.  axe-cor
 a wide screen, light and dark; no page says anything about anybody, nor does its accessibility tree."""
 from browser import Browser
 from desk_house import RUBRIC, House, random_name, today
-from desk_pages import by_turns
+from desk_pages import PHONE, by_turns
 from selenium.webdriver.common.by import By
 from system import skip, wait_until
 
 LONG = "\n\n".join("A paragraph of an answer that goes on for a while, so that the text has to be scrolled. " * 6 for _ in range(8))
-WIDTHS = ((390, "light"), (1280, "light"), (1280, "dark"), (390, "dark"))
+WIDTHS = ((390, "light"), (1280, "light"), (1280, "dark"), (PHONE, "dark"))
 KIND = "return [...document.querySelectorAll('h1, h2, button, [open] > summary')].map(each => each.textContent).join()"
 
 
@@ -56,6 +56,11 @@ class Walk:
         self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", box)
         box.click()
 
+    def unfold(self, words):
+        summary = self.driver.find_element(By.XPATH, f"//summary[normalize-space()='{words}']")
+        self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", summary)
+        summary.click()
+
     def accessible_text(self):
         """Everything that a screen reader could say."""
         nodes = self.driver.execute_cdp_cmd("Accessibility.getFullAXTree", {})["nodes"]
@@ -88,8 +93,7 @@ def mistakes_come_back(walk):
     links = walk.all("#errors a")
     assert len(links) == 3, [link.text for link in links]
     assert walk.driver.title.startswith("Please check your scores"), walk.driver.title
-    if walk.script:
-        assert walk.driver.execute_script("return document.activeElement.id") == "errors", "it is read out first"
+    assert walk.driver.execute_script("return document.activeElement.id") == "errors", "it is read out first"
     links[0].click()
     assert walk.driver.find_element(By.CSS_SELECTOR, "input[name='score:trait1'][value='4']").is_selected()
 
@@ -101,6 +105,23 @@ def drafts_save_themselves(walk, code):
     assert walk.driver.find_element(By.NAME, "remarks").get_attribute("value") == "Saved by itself & \"kept\"."
 
 
+def the_button_saves_a_draft(walk):
+    walk.unfold("A note for yourself")
+    walk.driver.find_element(By.ID, "note-trait1").send_keys("Kept without a script.")
+    walk.press("Save the draft")
+    assert "Draft saved" in walk.driver.find_element(By.ID, "saved").text
+    assert walk.driver.find_element(By.ID, "note-trait1").get_attribute("value") == "Kept without a script."
+
+
+def decline(walk, code):
+    wait_until("the list", lambda: walk.driver.get(walk.house.url("/")) or walk.all(f"a[href='/seat/{code}']"))
+    walk.open(f"/seat/{code}")
+    walk.unfold("I need to decline")
+    walk.choose("reason", "time")
+    walk.press("Decline")
+    assert walk.heading() == "You have declined"
+
+
 def lock(walk):
     for criterion in RUBRIC:
         walk.choose(f"score:{criterion}", "3")
@@ -109,6 +130,7 @@ def lock(walk):
     assert walk.heading() == "Ready to lock your scores?" and "Say what comes first and why" in walk.driver.page_source
     walk.press("Lock my scores")
     assert walk.heading() == "Your scores are locked"
+    assert [row.text.split()[0] for row in walk.all(".scores tbody strong")] == ["3"] * len(RUBRIC)
     walk.choose("known", "no")
     walk.press("Answer")
     assert "You told us that you do not know who wrote this paper." in walk.driver.page_source
@@ -125,11 +147,15 @@ def whole_way(house, browser, script):
     mistakes_come_back(walk)
     if script:
         drafts_save_themselves(walk, code)
+    else:
+        the_button_saves_a_draft(walk)
     lock(walk)
     if script:
         walk.open(f"/seat/{code}")
         told = house.exam.wait_for("endorse.exam.seat.submitted.v1")
         assert told
+    else:
+        decline(walk, house.offer(reader))
     walk.press("Sign out")
     assert walk.heading() == "The exam desk"
 
@@ -165,13 +191,19 @@ def other_pages(house, browser):
     assert walk.heading() == "You have stepped back"
 
 
+def turn_scripts_off(browser):
+    browser.allow_script(False)
+    browser.driver.get("data:text/html,<p id=p>off</p><script>document.getElementById('p').textContent='on'</script>")
+    assert browser.driver.find_element(By.ID, "p").text == "off", "JavaScript runs"
+
+
 def main():
     with Browser(skip) as browser, House() as house:
         whole_way(house, browser, script=True)
         other_pages(house, browser)
         complaints = [line for line in browser.complaints() if " 404 " not in line and " 422 " not in line]
         assert not complaints, complaints
-        browser.allow_script(False)
+        turn_scripts_off(browser)
         whole_way(house, browser, script=False)
     print("the reader's way: ok")
 

@@ -18,7 +18,7 @@ FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--h
 class Browser:
     """with Browser(skip) as browser: skip(reason) is called when the machine has no browser."""
 
-    def __init__(self, skip, javascript=True):
+    def __init__(self, skip):
         shell, driver = shutil.which("chromium-headless-shell", path=SEARCH), shutil.which("chromedriver")
         if not shell or not driver:
             skip("chromium-headless-shell and chromium-driver are needed; on Debian, deploy/test installs them")
@@ -35,7 +35,6 @@ class Browser:
             options.add_argument("--no-sandbox")  # Chromium does not start as root with it on
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         self.driver = webdriver.Chrome(service=Service(driver), options=options)
-        self.allow_script(javascript)
         with open(AXE, encoding="utf-8") as file:
             self.axe = file.read()
 

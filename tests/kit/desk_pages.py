@@ -15,7 +15,7 @@ PHONE, WIDE = 360, 1280
 NOWHERE = "/seat/0000000000000"
 GONE = "This assignment is not on your list"
 TRAITS = ("trait1", "trait2", "trait3", "trait4")
-# Nearly every test passes these pages; one checks them with JavaScript and one without.
+# Nearly every test passes these pages; one checks them.
 USUAL = ("sign-in", "list", "offer", "accepted", "score", "review", "locked")
 # The driver's click takes a dozen round trips.  This one takes one, and also fails for what is hidden or covered.
 CLICK = """const element = arguments[0];
@@ -51,11 +51,11 @@ def timeless(shape):
 
 
 class Pages:
-    """The browser, and which pages were looked at; `script`: whether it runs JavaScript; `usual`: whether to look
-    at the USUAL pages too, and click with the mouse itself."""
+    """The browser, and which pages were looked at; `usual`: whether to look at the USUAL pages too, and
+    click with the mouse itself."""
 
-    def __init__(self, exams, browser, script=True, usual=False):
-        self.exams, self.browser, self.driver, self.script = exams, browser, browser.driver, script
+    def __init__(self, exams, browser, usual=False):
+        self.exams, self.browser, self.driver = exams, browser, browser.driver
         self.visitor, self.looked = None, set(() if usual else USUAL)
         self.mouse = usual
         browser.size(WIDE)
@@ -91,7 +91,7 @@ class Pages:
         self.looked.add(name)
         for width in (PHONE, WIDE):
             self.browser.size(width)
-            if self.script and width in by_turns(name, (PHONE, WIDE)):
+            if width in by_turns(name, (PHONE, WIDE)):
                 found = self.browser.violations()
                 assert not found, f"{name} at {width}: {found}"
             assert self.browser.content_width() <= width, (name, width)
