@@ -7,6 +7,7 @@ import os
 import subprocess
 
 from mail_case import PORTAL, Case
+from portals import fetch
 from relay import Relay
 from remedy import remedy
 from system import BUILD, ROOT, System, wait_until
@@ -44,12 +45,14 @@ def arrives(system, relay, *addresses):
 
 
 def refuses_us(system, relay):
+    assert status(system)[0] == 0, status(system)
     for name, answer, code in (("denied", "550 5.7.1 Relaying denied. Authentication required.", "550 5.7.1"),
                                ("debian", "454 4.7.1 <x@office.example>: Relay access denied", "454 4.7.1")):
         relay.refuse_all(answer)
         people = f"ann.{name}@office.example", f"rae.{name}@school.example"
         case = Case(system, name).open(*people)
         is_named(system, "mail-refused", code)
+        assert fetch(system.http + "/readyz").status == 200
         assert not case.is_bounced(), case.told()
         with remedy("mail-refused", system):
             relay.mend()

@@ -2,7 +2,6 @@
 """endorsectl status tells the truth within 15 seconds: trouble ends it with 1, what somebody should only know with 0; /ops,
 /metrics and the alert rules say the same."""
 import concurrent.futures
-import contextlib
 import json
 import os
 import signal
@@ -10,7 +9,6 @@ import subprocess
 import sys
 
 from portals import fetch
-from relay import Relay
 from remedy import remedy
 from story import application
 from system import System, dump, wait_until
@@ -75,16 +73,6 @@ def check_lost_secrets(system):
     over(system, "secrets-lost")
 
 
-def check_relay(system, relay):
-    """A relay that refuses us, not the recipients."""
-    refuse = os.path.join(relay.folder, "refuse")
-    with open(refuse, "w", encoding="utf-8") as file:
-        file.write("550 5.7.1 we do not relay for you")
-    system.doors.publish(PORTAL, application(8602, PORTAL).opening())
-    named(system, "mail-refused", 1)
-    os.remove(refuse)
-
-
 def check_silent_raters(system):
     """Nobody answers: somebody should know, and nothing is wrong with Endorse."""
     system.doors.publish(PORTAL, application(8603, PORTAL).opening())
@@ -115,9 +103,9 @@ def check_dead_webhook(system):
     named(system, "webhook-dead", 0, PORTAL, 60)
 
 
-def side_by_side(*checks, settings=""):
+def side_by_side(*checks):
     """Runs checks that mostly wait, at the same time, on one installation."""
-    with System(settings=settings) as system, concurrent.futures.ThreadPoolExecutor() as pool:
+    with System() as system, concurrent.futures.ThreadPoolExecutor() as pool:
         system.add_portal(PORTAL, ASSOCIATION)
         code, found = status(system)
         assert code == 0 and not [row for row in found.values() if row["kind"] == "trouble"], dump(found)
@@ -125,11 +113,10 @@ def side_by_side(*checks, settings=""):
         assert fetch(system.http + "/readyz").status == 200
 
 
-def check_troubles(system, relay):
+def check_troubles(system):
     check_lost_secrets(system)
     check_store_away(system)
     check_hung(system)
-    check_relay(system, relay)
 
 
 def check_watches(system):
@@ -138,9 +125,9 @@ def check_watches(system):
 
 
 def main():
-    """A full store and a full disk have tests of their own in tests/fault."""
-    with contextlib.closing(Relay()) as relay, concurrent.futures.ThreadPoolExecutor() as pool:
-        troubles = pool.submit(side_by_side, lambda system: check_troubles(system, relay), settings=relay.settings())
+    """A full store, a full disk, and a relay that refuses us have tests of their own in tests/fault."""
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        troubles = pool.submit(side_by_side, check_troubles)
         side_by_side(check_watches, check_unchecked_paper)
         troubles.result()
 
