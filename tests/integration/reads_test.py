@@ -7,7 +7,7 @@ import json
 
 from desk_house import partition
 from portals import HttpPortal, cloud_event, day, fetch, registration, training
-from story import application, endorse
+from story import application, endorse, go_to_renewal_season
 from system import System, dump, wait_until
 
 
@@ -220,6 +220,7 @@ def main():
         portal, case = HttpPortal(system, "own"), application(1, "own", "decline")
         check_draft(system, portal)
         check_requirements(portal)
+        go_to_renewal_season(system)  # where a member's first renewal passes at once
         endorse(system, case)
         check_endorsed(portal, case)
         check_other_portals(system, portal, case)

@@ -5,7 +5,7 @@ import datetime
 import itertools
 
 from portals import HttpPortal, cloud_event
-from story import application, endorse, letters_to
+from story import application, endorse, go_to_renewal_season, letters_to
 from system import System, dump, wait_until
 
 HOME, OTHER, REGION = "SCIMHA", "MI-AIMH", "US-SC"
@@ -22,8 +22,7 @@ class Story:
         self.subject = f"person/{case.person}"
 
     def today(self):
-        offset = self.system.doors.ctl("clock", "show")["offset_ms"]
-        return datetime.datetime.now(datetime.timezone.utc).date() + datetime.timedelta(milliseconds=offset)
+        return self.system.doors.today()
 
     def day(self, days=0):
         return (self.today() + datetime.timedelta(days=days)).isoformat()
@@ -252,6 +251,7 @@ def check_audit(story):
 
 def main():
     with System() as system:
+        go_to_renewal_season(system)
         system.add_portal(PORTAL, HOME, OTHER, ATTESTED)
         portal = HttpPortal(system, PORTAL)
         cases = [application(number, PORTAL, "plain", HOME, REGION) for number in (7101, 7103, 7105, 7107, 7109)]

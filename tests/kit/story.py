@@ -1,4 +1,5 @@
 """Whole stories for a test, with the people and the manners of the sample traffic (deploy/demo)."""
+import datetime
 import importlib.machinery
 import importlib.util
 import os
@@ -25,6 +26,13 @@ def application(number, portal, story="plain", association="MassAIMH", region="U
     return cast.Application(number, (association, portal, region), story)
 
 
+def go_to_renewal_season(system):
+    """For a story that would differ with the real date.  The three-year cycles of deploy/policy end in the year after."""
+    span = datetime.datetime(2035, 11, 15, 17, tzinfo=datetime.UTC) - datetime.datetime.now(datetime.UTC)
+    for step in f"{span.days}d", f"{span.seconds // 60 + 1}m":
+        system.doors.ctl("clock", "advance", step)
+
+
 def endorse(system, *applications):
     """From the first event to the public registry."""
     doors, answered = system.doors, set()
@@ -45,4 +53,4 @@ def answer_form(link, person):
     return rater.answer(link, person)
 
 
-__all__ = ["application", "endorse", "letters_to", "answer_form", "play", "wait_until"]
+__all__ = ["application", "endorse", "go_to_renewal_season", "letters_to", "answer_form", "play", "wait_until"]
