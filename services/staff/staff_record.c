@@ -86,7 +86,7 @@ static const struct page_answer *enter_at(struct page *page, const char *associa
     Endorse__V1__Deed entry = ENDORSE__V1__DEED__INIT;
     entry.id = (char *)page->web.form_id;
     entry.state = state;
-    entry.role = page->role;
+    entry.role = page->is_stand_in ? STAFF_STAND_IN : page->role;
     entry.what = (char *)logged->what;
     entry.about = (char *)logged->about;
     entry.reason = (char *)logged->reason;

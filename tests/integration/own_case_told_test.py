@@ -111,7 +111,8 @@ def no_one_settles_it_alone(house, cora, val, ola):
 
 
 def her_reasons_stay_hidden(house, cora, robin, case, others):
-    assert "Quillfeathered" in robin.get(f"{BASE}/record").text and record(robin, query="word=Quillfeathered")
+    assert "Quillfeathered" in robin.get(f"{BASE}/record").text
+    assert [row["Role"] for row in record(robin, query="word=Quillfeathered&who=coordinator")] == ["Stand-in"]
     assert "Quillfeathered" not in sees(cora.get(f"{BASE}/record"), "Worked on your own case").text
     assert "Quillfeathered" not in str(record(cora)) and not record(cora, query="word=Quillfeathered")
     sees(cora.post(f"{BASE}/applications-chosen", act="remind", file=[case.id, others.id]), OWN, others.name)

@@ -63,6 +63,8 @@ static bool is_about(const Endorse__V1__Deed *line, const char *about)
 static bool is_asked_for(const struct reading *reading, const Endorse__V1__Deed *line)
 {
     uint32_t role = line->role ? line->role : STAFF_OPERATIONS;
+    if (role == STAFF_STAND_IN)
+        role |= STAFF_COORDINATOR;
     return (!reading->roles || reading->roles & role) &&
            (!reading->about[0] || is_about(line, reading->about));
 }
