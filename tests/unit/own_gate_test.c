@@ -309,6 +309,14 @@ START_TEST(a_stand_in_asks_only_what_the_pages_of_their_case_need)
          "denied"},
         {WF_MESSAGE_PEOPLE_READ, "{'view':'joined','person':'@','other':'P-other'}", "denied"},
         {WF_MESSAGE_PEOPLE_READ, "{'view':'one','application':'A-1'}", "admitted"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'summary','only':{'@':true}}", "admitted"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'summary'}", "denied"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'ids','only':{'P-other':true}}", "denied"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'rows','ids':'@ '}", "admitted"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'rows','ids':'@ P-other'}", "denied"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'payments','rows':[{'person':'@'}]}", "admitted"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'payments','rows':[{'person':'P'}]}", "denied"},
+        {WF_MESSAGE_RENEWALS_READ, "{'view':'figures'}", "denied"},
         {WF_MESSAGE_BULKS_READ, "{'isOwn':true}", "admitted"},
         {WF_MESSAGE_BULKS_READ, "{}", "denied"},
     };
@@ -317,8 +325,10 @@ START_TEST(a_stand_in_asks_only_what_the_pages_of_their_case_need)
         g_autoptr(GString) json = g_string_new(rows[i].json);
         g_string_replace(json, "@", applicant, 0);
         question.json = g_strdelimit(json->str, "'", '"');
+        const char *to =
+            rows[i].message == WF_MESSAGE_RENEWALS_READ ? "renewal/standing/MassAIMH~" : "intake";
         expect(rows[i].said,
-               (struct asked){rows[i].message, HERE(STAND_IN), "intake", &question.base, false});
+               (struct asked){rows[i].message, HERE(STAND_IN), to, &question.base, false});
     }
 }
 END_TEST

@@ -5,9 +5,14 @@
 
 enum { ROWS_AT_ONCE = 50, TRIES = 5, CATCH_UP_MS = 40 };
 
-static const char *address_of(enum wf_message owner)
+/* Only intake knows whom a stand-in serves, and a question passes its gate if it is addressed to a standing.  This
+ * address names the association and no person. */
+static const char *address_of(struct page *page, enum wf_message owner)
 {
-    return owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal";
+    if (owner == WF_MESSAGE_PEOPLE_READ)
+        return "intake";
+    return page->is_stand_in ? page_format(page, "renewal/standing/%s~", page->association)
+                             : "renewal";
 }
 
 /* Takes the arguments.  A stand-in's lists and counts are of the records that they handle, so that Today finds for
@@ -31,7 +36,7 @@ static json_t *question_of(struct page *page, const char *view, json_t *argument
 json_t *people_view(struct page *page, enum wf_message owner, const char *view, json_t *arguments)
 {
     json_t *asked = question_of(page, view, arguments);
-    return asked ? page_ask(page, owner, address_of(owner), asked) : NULL;
+    return asked ? page_ask(page, owner, address_of(page, owner), asked) : NULL;
 }
 
 void people_split(struct page *page, const char *text, GPtrArray *ids)
@@ -47,7 +52,7 @@ GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *argument
 {
     json_t *asked = question_of(page, "ids", arguments);
     const json_t *rows =
-        asked ? json_object_get(staff_ask_list(page, owner, address_of(owner), asked), "rows")
+        asked ? json_object_get(staff_ask_list(page, owner, address_of(page, owner), asked), "rows")
               : NULL;
     GPtrArray *ids = rows ? g_ptr_array_new() : NULL;
     for (size_t i = 0; i < json_array_size(rows); i++)

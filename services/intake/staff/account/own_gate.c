@@ -94,7 +94,7 @@ static bool are_rows_served(const struct own *own, const json_t *rows)
 /* These lists leave out whomever {only} does not name. */
 static bool lists_only_served(const struct own *own, const json_t *arguments)
 {
-    static const char *const views[] = {"ids", "doubles", "erasures", NULL};
+    static const char *const views[] = {"ids", "summary", "deadlines", "doubles", "erasures", NULL};
     json_t *only = json_object_get(arguments, "only");
     bool does = json_is_object(only) && g_strv_contains(views, wf_text_in(arguments, "view"));
     const char *id = NULL;
@@ -160,7 +160,9 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
                (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids"))) ||
                (strcmp(view, "entries") == 0 && are_rows_served(own, rows));
     case WF_MESSAGE_RENEWALS_READ:
-        return strcmp(view, "payments") == 0 && are_rows_served(own, rows);
+        return lists_only_served(own, arguments) ||
+               (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids"))) ||
+               (strcmp(view, "payments") == 0 && are_rows_served(own, rows));
     case WF_MESSAGE_PERSON_NAME_CHANGED:
     case WF_MESSAGE_PERSON_ADDRESS_CHANGED:
         return helps_served_case(own, request->to.id);
