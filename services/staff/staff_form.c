@@ -278,8 +278,7 @@ static void send_as_bulk(struct staff_bulk *bulk, json_t *done)
     for (size_t i = 0; i < json_array_size(sending->work.results); i++) {
         const json_t *result = json_array_get(sending->work.results, i);
         json_t *row = json_object_get(bulk->chosen, wf_text_in(result, "id"));
-        bool is_done = !wf_flag_in(result, "isRefused") &&
-                       strcmp(wf_text_in(result, "reason"), "pending") != 0;
+        bool is_done = !wf_flag_in(result, "isRefused") && !wf_bulk_is_pending(result);
         wf_put_flag(row, "is_done", is_done);
         if (is_done)
             (void)json_array_append(done, row);

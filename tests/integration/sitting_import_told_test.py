@@ -2,6 +2,7 @@
 """A registrar imports a sitting of twelve, corrects it, takes an import back, and reads the board's report."""
 import io
 import re
+import subprocess
 import types
 import zipfile
 
@@ -151,6 +152,15 @@ def check_turning_an_earlier_score(exams, registrar):
     wait_until("two corrections", lambda: corrections() == before + 2)
 
 
+def check_a_parked_score(exams, registrar):
+    """The mark is the one that a dead letter leaves on its record."""
+    exams.redis("HSET", exams.redis("KEYS", f"{{intake:*}}:a:application:{exams.cases[2].id}"), "_p", "1")
+    for options in (("-wD", "-d"), ("-wU", "-u")):
+        subprocess.run(["s6-svc", "-T", "120000", *options, f"{exams.state}/run/service/intake.0"], check=True)
+    page = says(trial(registrar, scores(exams.cases[2:], 50)).submit(IMPORT), "0 of 1 went through", "What had no result yet")
+    assert "What came in" not in page.text
+
+
 def check_report(exams, registrar, network, stranger):
     readers = [exams.newcomer(capacity=50, languages=["en", "es-MX"]) for _ in range(2)]
     desks = [open_seats(exams, reader) for reader in readers]
@@ -194,6 +204,7 @@ def main():
         exams.seen.play(check_report, exams, registrar, network, stranger)
         exams.seen.play(check_taking_back, exams, registrar, done)
         exams.seen.play(check_turning_an_earlier_score, exams, registrar)
+        check_a_parked_score(exams, registrar.unseen)
 
 
 if __name__ == "__main__":

@@ -220,3 +220,8 @@ json_t *wf_bulk_rows(const struct wf_bulk_port *port, enum wf_message owner, con
     json_auto_t *list = wf_slices_ask(port->ask, port->context, owner, view, arguments);
     return json_incref(json_object_get(list, "rows"));
 }
+
+bool wf_bulk_is_pending(const json_t *item)
+{
+    return strcmp(wf_text_in(item, "reason"), "pending") == 0;
+}

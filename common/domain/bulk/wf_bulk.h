@@ -60,4 +60,7 @@ bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t patie
 json_t *wf_bulk_rows(const struct wf_bulk_port *port, enum wf_message owner, const char *view,
                      json_t *arguments);
 
+/* Whether a step of this row of "items" was stored, but had no result when the bulk act finished. */
+bool wf_bulk_is_pending(const json_t *item);
+
 #endif

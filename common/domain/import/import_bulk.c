@@ -175,7 +175,7 @@ static size_t take_result(struct import_list *list, struct import_row *row,
                           const char *way_back)
 {
     const json_t *item = NULL, *refused = NULL;
-    bool has_changed = false, takes_address = false;
+    bool has_changed = false, takes_address = false, is_pending = false;
     for (unsigned part = 0, step = 0; part < IMPORT_PARTS; part++) {
         if (!import_sends_part(row, part))
             continue;
@@ -185,6 +185,7 @@ static size_t take_result(struct import_list *list, struct import_row *row,
         }
         bool is_change = wf_number_in(item, "changed") >> step++ & 1;
         has_changed |= is_change;
+        is_pending |= wf_bulk_is_pending(item);
         takes_address |= is_change && part == IMPORT_PART_ADDRESS;
         refused = !refused && wf_flag_in(item, "isRefused") ? item : refused;
     }
@@ -196,6 +197,8 @@ static size_t take_result(struct import_list *list, struct import_row *row,
     }
     if (refused)
         import_leave_out(row, text);
+    else if (is_pending)
+        import_leave_out(row, TEXT_OUT_PENDING);
     else if (item && !has_changed && !terms->is_by_operator)
         import_leave_out(row, TEXT_OUT_HERE);
     else if (!row->note || !strstr(row->note, text))

@@ -70,7 +70,7 @@ static void free_answers(struct import_answers *answers)
 /* ---- what is shown ---- */
 
 struct counts {
-    size_t ready, unclear, out;
+    size_t ready, unclear, out, pending;
 };
 
 static struct counts count(const struct import_list *list)
@@ -79,6 +79,7 @@ static struct counts count(const struct import_list *list)
     for (guint i = 0; list->rows && i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         counts.out += row->is_left_out;
+        counts.pending += row->is_left_out && strcmp(row->why, TEXT_OUT_PENDING) == 0;
         counts.unclear += !row->is_left_out && row->questions;
         counts.ready += !row->is_left_out && !row->questions;
     }
@@ -381,6 +382,8 @@ static int tell_job(struct job *job)
             (void)puts(counts.unclear ? TEXT_NEXT_ANSWER : TEXT_NEXT_IMPORT);
         }
     }
+    if (counts.pending)
+        return CTL_NO;
     return job->is_sent || (ctl_flag(ctl, "--dry-run") && !counts.unclear) ? CTL_OK : CTL_NO;
 }
 

@@ -108,6 +108,9 @@ static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char
     task->result.is_refused |= task->has_failed;
     if (kind != RESULT(UNCHANGED))
         add_text(task, reason, text);
+    /* A step without a result counts as a change, since an Undo must follow it.  So only the reason tells of it. */
+    if (kind == RESULT(PENDING) && !task->result.is_refused)
+        (void)g_strlcpy(task->reason, reason, sizeof task->reason);
     while (++task->step < task->item->n_steps && !is_due(task))
         task->has_changed = false;
     task->phase = task->step < task->item->n_steps ? TO_SEND : FINISHED;

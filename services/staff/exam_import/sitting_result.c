@@ -54,8 +54,9 @@ static void add_results(const json_t *entries, const json_t *items, const json_t
         const json_t *item = json_array_get(items, i);
         (void)json_object_update_new(
             entry_for(entries, item),
-            json_pack("{s:b s:b s:s}", "is_refused", wf_flag_in(item, "isRefused"), "was_known",
-                      !wf_number_in(item, "changed"), "text", wf_text_in(item, "text")));
+            json_pack("{s:b s:b s:b s:s}", "is_pending", wf_bulk_is_pending(item), "is_refused",
+                      wf_flag_in(item, "isRefused"), "was_known", !wf_number_in(item, "changed"),
+                      "text", wf_text_in(item, "text")));
     }
     for (size_t i = 0; i < json_array_size(undone); i++) {
         const json_t *item = json_array_get(undone, i);
@@ -262,7 +263,7 @@ static void add_marks(struct page *page, const json_t *shown)
     sitting_add_marks(page, ROSTER_BRIEF, writers);
 }
 
-/* Puts it into the model's list "refused", "staying", "undone", or "current". */
+/* Puts it into the model's list "refused", "undone", "pending", "staying", or "current". */
 static void list_entry(struct page *page, json_t *model, json_t *entry, bool is_undone)
 {
     const char *why = obstacle_to(entry), *refusal = wf_text_in(entry, "refusal");
@@ -270,10 +271,11 @@ static void list_entry(struct page *page, json_t *model, json_t *entry, bool is_
         why = page_say(page, TEXT_SITTING_UNDO_REFUSED, {"why", refusal});
     else if (!why && is_undone)
         why = TEXT_SITTING_TRY_AGAIN;
-    const char *list = wf_flag_in(entry, "is_refused")  ? "refused"
-                       : wf_flag_in(entry, "is_undone") ? "undone"
-                       : why                            ? "staying"
-                                                        : "current";
+    const char *list = wf_flag_in(entry, "is_refused")                 ? "refused"
+                       : wf_flag_in(entry, "is_undone")                ? "undone"
+                       : wf_flag_in(entry, "is_pending") && !is_undone ? "pending"
+                       : why                                           ? "staying"
+                                                                       : "current";
     wf_put_optional(entry, "why", why);
     if (!json_object_get(model, list))
         wf_put(model, list, json_pack("{s:[]}", "entries"));
@@ -293,9 +295,10 @@ static void show_result(struct page *page, const json_t *bulk, const json_t *und
         return;
     json_t *model = sitting_roster_model(page, &roster);
     int64_t refused = wf_number_in(bulk, "refused"), unanswered = wf_number_in(bulk, "unanswered"),
-            went = wf_number_in(bulk, "items") - refused, taken = 0;
+            went = wf_number_in(bulk, "items") - refused, taken = 0, pending = 0;
     for (size_t i = 0; i < json_array_size(entries); i++) {
         const json_t *entry = json_array_get(entries, i);
+        pending += wf_flag_in(entry, "is_pending") && !wf_flag_in(entry, "is_refused");
         taken += wf_flag_in(entry, "is_undone");
         /* Those of other pages are looked into only when the form is sent. */
         if (json_object_get(entry, "name") ? can_go(entry) : is_left(entry))
@@ -308,9 +311,9 @@ static void show_result(struct page *page, const json_t *bulk, const json_t *und
                json_pack("{s:s s:s s:s}", "taken", wf_number(taken), "date",
                          staff_day(page, staff_date_of(page, wf_number_in(undone, "begunAt"))),
                          "by", staff_actor_name(page, wf_text_in(undone, "actor"))));
-    wf_put_text(model, "went", wf_number(went));
+    wf_put_text(model, "went", wf_number(undone ? went : went - pending));
     wf_put_text(model, "all", wf_number(wf_number_in(bulk, "items")));
-    wf_put_flag(model, "is_partial", undone ? taken < went : refused > 0);
+    wf_put_flag(model, "is_partial", undone ? taken < went : refused + pending > 0);
     wf_put_text(model, "unanswered", unanswered && !undone ? wf_number(unanswered) : "");
     wf_put_text(model, "pages", staff_pages(page, json_array_size(entries)));
     page_show(page, "sitting_result.html", TEXT_SITTING_RESULT, model);

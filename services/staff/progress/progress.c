@@ -72,8 +72,11 @@ static void add_noted(struct page *page, json_t *model)
                                                  page->is_stand_in, "limit", NOTED_SHOWN)),
                         "rows");
     json_t *rows = json_array();
-    for (size_t i = 0; i < json_array_size(items); i++)
+    for (size_t i = 0; i < json_array_size(items); i++) {
         (void)json_array_append_new(rows, noted_row(page, json_array_get(items, i)));
+        if (wf_bulk_is_pending(json_array_get(items, i)))
+            wf_put_flag(model, "has_pending", true);
+    }
     if (wf_flag_in(model, "is_undo"))
         add_kept(page, rows);
     wf_put(model, "noted", rows);
