@@ -659,7 +659,8 @@ json_t *figures_view(void *roster, const json_t *asked, struct wf_error *error)
     if (walk_years(&walk, asked, YEARS_SHOWN, error))
         return NULL;
     g_hash_table_foreach(walk.roster->entries, count_late, &walk);
-    return json_pack("{s:O s:i}", "years", years, "knownSince", walk.known_since);
+    return json_pack("{s:O s:i s:o*}", "years", years, "knownSince", walk.known_since,
+                     "isIncomplete", walk.roster->is_incomplete ? json_true() : NULL);
 }
 
 struct listing {
@@ -689,5 +690,8 @@ json_t *figures_list(const struct roster *roster, const json_t *asked, struct wf
         return NULL;
     for (guint i = 0; wf_flag_in(asked, "onlyPeople") && i < lines->len; i++)
         *strchr(lines->pdata[i], ' ') = '\0';
-    return wf_view_ids(asked, (const char *const *)lines->pdata, lines->len);
+    json_t *answer = wf_view_ids(asked, (const char *const *)lines->pdata, lines->len);
+    if (roster->is_incomplete)
+        wf_put_flag(answer, "isIncomplete", true);
+    return answer;
 }

@@ -521,6 +521,7 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
     if (wf_flag_in(asked, "mustBeWhole") &&
         roster_require(service, &roster, wf_text_in(asked, "ids"), error))
         return -1;
+    roster.is_incomplete = roster_require(service, &roster, "", &(struct wf_error){0}) != 0;
     roster.audience = question->account[0] ? TO_COORDINATOR_LIST : TO_OPERATOR_LIST;
     g_autoptr(GHashTable) some = named_entries(&roster, question);
     if (some)

@@ -46,6 +46,7 @@ struct roster {
     wf_time now;
     GHashTable *entries;       /* person -> struct roster_entry, each summarized as of today */
     enum wf_audience audience; /* of its rows */
+    bool is_incomplete;        /* one of the association's standings is damaged */
 };
 
 /* WF_NOT_FOUND: the association has no policy. */

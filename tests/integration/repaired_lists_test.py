@@ -18,20 +18,33 @@ QUILL, RHONA = "Quill Abara,quill@mail.example", "Rhona Beck,rhona@mail.example"
 
 
 def damage(system, record, field="head", program="intake"):
-    """The restart is orderly, since the pause after a crash doubles each time."""
     assert system.redis("HSET", system.redis("KEYS", f"{{{program}:*}}:a:{record}"), field, "garbage") == "0"
+    restart(system, program)
+
+
+def restart(system, program):
+    """It is orderly, since the pause after a crash doubles each time."""
     for options in (("-wD", "-d"), ("-wU", "-u")):
         subprocess.run(["s6-svc", "-T", "120000", *options, f"{system.state}/run/service/{program}.0"], check=True)
 
 
+def run(system, *words):
+    return subprocess.run([f"{BUILD}/bin/endorsectl", *words], env=os.environ | {"ENDORSE_STATE": system.state},
+                          stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+
+
 def is_not_done(system, *words, saying="dead repair"):
-    ran = subprocess.run([f"{BUILD}/bin/endorsectl", *words], env=os.environ | {"ENDORSE_STATE": system.state},
-                         stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    ran = run(system, *words)
     assert ran.returncode == 1 and not ran.stdout and saying in " ".join(ran.stderr.split()), ran
 
 
 def asks_for_repair(page):
     assert page.status == 503 and "repair" in page.text, page
+
+
+def is_incomplete(page):
+    assert page.status == 200, page
+    return "may be incomplete" in page.text
 
 
 def repair(system):
@@ -61,7 +74,10 @@ def a_standing(system, robin):
     is_not_done(system, *endorsing(system, f"j1,{QUILL}"))
     assert ctl(*endorsing(system, f"j2,{RHONA}"), "--dry-run") and ctl("import", "list")
     assert all(robin.get(f"{HOME}/{path}").status == 200 for path in ("import", "renewals", "people", "people/j2"))
+    assert is_incomplete(robin.get(f"{HOME}/figures")) and is_incomplete(robin.get(f"{HOME}/figures/end"))
+    asks_for_repair(robin.get(f"{HOME}/figures/end?format=csv"))
     repair(system)
+    assert not is_incomplete(robin.get(f"{HOME}/figures"))
     ctl("import", "release", name)
     system.wait_quiet()
 
@@ -75,17 +91,41 @@ def a_person(system, robin):
     for words in (("export", "j1"), ("find", "j1"), ("find", "abara"), ("find", "quill@mail.example")):
         is_not_done(system, "people", *words, *HERE)
     asks_for_repair(robin.get(f"{HOME}/people/j1"))
-    asks_for_repair(robin.post(f"{HOME}/people", find="Abara"))
+    assert is_incomplete(robin.post(f"{HOME}/people", find="Abara"))
+    val = Workspace(system).add("coordinator", "VAIMH")
+    answers = {val.post("/staff/VAIMH/people", find=typed).text.replace(typed, "") for typed in ("Abara", "quill@mail.example", "Zzyzx")}
+    assert len(answers) == 1, answers
     assert ctl("people", "find", "Beck", *HERE) and ctl(*endorsing(system, "j3,Sol Dunn,sol@mail.example"))
     repair(system)
     assert ctl("people", "find", "Abara", *HERE)
+
+
+def a_parked_row(system, robin):
+    """The trial finds the record readable, but its dead letter still holds up whatever comes for it."""
+    system.wait_quiet()
+    key = system.redis("KEYS", "{intake:*}:a:person:j2")
+    system.redis("HSET", key, "sign-in", "x" * 5000)
+    restart(system, "intake")
+    wait_until("a dead letter", lambda: robin.get(f"{HOME}/people").status == 200 and system.doors.ctl("dead", "list"))
+    system.redis("HDEL", key, "sign-in")
+    restart(system, "intake")
+    words = importing(system, "memberships", "Name,Email,Member through", f"{QUILL},{day(-300)}", f"{RHONA},{day(-300)}")
+    ran = run(system, *words)
+    said = " ".join(ran.stdout.split())
+    assert ran.returncode == 1 and "Rows: 1 imported" in said and "not imported yet" in said, ran
+    bulks = [key.rpartition(":a:bulk:")[2] for key in system.redis("KEYS", "{intake:*}:a:bulk:*").split()]
+    assert sum("had no result yet" in robin.get(f"{HOME}/progress/{bulk}").text for bulk in bulks) == 1
+    repair(system)
 
 
 def sealed_texts(system, robin):
     system.wait_quiet()
     for field in ("name", "email"):
         damage(system, "person:j1", field)
-    robin.get(f"{HOME}/people/j1/contact").submit("Correct name or email", name="Quill Abara", email="quill@mail.example", reason="Damage")
+    form = robin.get(f"{HOME}/people/j1/contact")
+    with remedy("contact-damaged", system, seconds=20) as shown:
+        assert "person/j1" in str(shown), shown
+        form.submit("Correct name or email", name="Quill Abara", email="quill@mail.example", reason="Damage")
     wait_until("the registry", lambda: b"Abara" in fetch(f"http://127.0.0.1:{system.port}/registry/{ASSOCIATION}").body)
     assert system.doors.ctl("people", "find", "quill@mail.example", *HERE)[0]["name"] == "Quill Abara"
     damage(system, f"account:{robin.account}", "name")
@@ -131,6 +171,7 @@ def main():
             damage(system, record)
             assert words not in text_of(path), f"{record} is not damaged"
             wait_until(f"a dead letter for {record}", lambda: system.doors.ctl("dead", "list"), seconds=10)
+            assert ("may be incomplete" in text_of("figures")) == (path == "applications")
             if path == "staff":
                 is_not_done(system, "staff", "add", kai.email, "--name", kai.name, "--role", "auditor", *HERE, saying="not done yet")
                 is_not_done(system, "staff", "end", kai.email, "--reason", "Left")
@@ -141,6 +182,7 @@ def main():
             assert words in text_of(path), f"{record} is whole, and not on /{path}"
         a_standing(system, robin)
         a_person(system, robin)
+        a_parked_row(system, robin)
         sealed_texts(system, robin)
         the_runtimes_fields(system)
 

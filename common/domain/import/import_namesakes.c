@@ -527,8 +527,9 @@ static json_t *ask_by_first_name(const struct import_source *source, json_t *fir
     const struct wf_bulk_port port = {.ask = source->ask, .context = source->context};
     json_auto_t *ids = json_array();
     for (void *at = json_object_iter(firsts); at; at = json_object_iter_next(firsts, at)) {
-        json_auto_t *some = wf_bulk_rows(&port, WF_MESSAGE_PEOPLE_READ, "ids",
-                                         json_pack("{s:s}", "find", json_object_iter_key(at)));
+        json_auto_t *some = wf_bulk_rows(
+            &port, WF_MESSAGE_PEOPLE_READ, "ids",
+            json_pack("{s:s s:b}", "find", json_object_iter_key(at), "mustBeWhole", true));
         if (!some)
             return NULL;
         for (size_t i = 0; i < json_array_size(some); i++) {

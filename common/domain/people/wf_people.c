@@ -131,20 +131,22 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
 }
 
 /* A text that fails to decrypt or is too long counts as unknown.  The caller shows the ID instead.
- * Nothing reports the damage (proto/SPEC.md 11.2). */
-static void open_text(const uint8_t *key, const char *person_id, const char *what,
+ * False: it is there, and fails to decrypt. */
+static bool open_text(const uint8_t *key, const char *person_id, const char *what,
                       const struct wf_field *field, char *text, size_t size)
 {
     char place[PLACE_MAX];
     struct wf_buffer opened = {0};
     if (!field)
-        return;
+        return true;
     place_of(place, person_id, what);
-    if (wf_unseal(key, place, field->value, &opened) && opened.length < size) {
+    bool opens = wf_unseal(key, place, field->value, &opened);
+    if (opens && opened.length < size) {
         memcpy(text, opened.data, opened.length);
         text[opened.length] = '\0';
     }
     wipe(&opened);
+    return opens;
 }
 
 /* One person's record, card, and key lookup.  Without a key name there is nothing to decrypt. */
@@ -164,12 +166,13 @@ static int open_card(const uint8_t *master_key, const struct opening *opening,
         return 0;
     if (unwrap(master_key, card->id, wrapped, key, error))
         return -1;
-    open_text(key, card->id, "name", wf_fields_find(fields, "name"), card->name, sizeof card->name);
-    open_text(key, card->id, "email", wf_fields_find(fields, "email"), card->email,
-              sizeof card->email);
+    card->is_damaged |= !open_text(key, card->id, "name", wf_fields_find(fields, "name"),
+                                   card->name, sizeof card->name);
+    card->is_damaged |= !open_text(key, card->id, "email", wf_fields_find(fields, "email"),
+                                   card->email, sizeof card->email);
     const struct wf_field *sign_in = wf_fields_find(fields, "sign-in");
     if (sign_in)
-        open_text(key, card->id, "email", sign_in, card->sign_in, sizeof card->sign_in);
+        (void)open_text(key, card->id, "email", sign_in, card->sign_in, sizeof card->sign_in);
     else
         memcpy(card->sign_in, card->email, sizeof card->sign_in);
     explicit_bzero(key, sizeof key);
@@ -223,6 +226,7 @@ int wf_people_load(struct wf_store *intake, const uint8_t master_key[static 32],
         result = wf_store_load(intake, loads, count, error);
     for (size_t i = 0; result == 0 && i < count; i++) {
         cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = cards[i].language[0] = '\0';
+        cards[i].is_damaged = false;
         cards[i].has_died = wf_fields_find(&loads[i].fields, "died") != NULL;
         cards[i].is_in_doubt = lists(&loads[i].fields, "withheld", cards[i].association);
         if (!wf_fields_find(&loads[i].fields, "name") && !wf_fields_find(&loads[i].fields, "email"))

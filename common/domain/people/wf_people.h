@@ -24,6 +24,7 @@ struct wf_person_card {
     char email[WF_EMAIL_MAX + 1]; /* "" if unknown */
     char sign_in[WF_EMAIL_MAX +
                  1]; /* for an exam reader's links: `email`, unless staff replaced that */
+    bool is_damaged; /* their key is there, but does not open the name or the address */
 };
 
 /* Fills the cards, whose ids are given: one round trip for the records and one for the keys

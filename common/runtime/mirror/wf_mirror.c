@@ -151,6 +151,17 @@ int wf_mirror_require(const struct wf_mirror *mirror, wf_mirror_matters *matters
     return 0;
 }
 
+static bool always(const void *context, const char *id)
+{
+    (void)context, (void)id;
+    return true;
+}
+
+bool wf_mirror_is_incomplete(const struct wf_mirror *mirror)
+{
+    return wf_mirror_require(mirror, always, NULL, &(struct wf_error){0}) != 0;
+}
+
 static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
     g_autoptr(GHashTable) doubted = mirror->doubted;

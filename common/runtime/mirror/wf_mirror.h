@@ -38,5 +38,7 @@ int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store,
 typedef bool wf_mirror_matters(const void *context, const char *id);
 int wf_mirror_require(const struct wf_mirror *mirror, wf_mirror_matters *matters,
                       const void *context, struct wf_error *error) WF_MUST_CHECK;
+/* After a refresh: whether any aggregate is damaged. */
+bool wf_mirror_is_incomplete(const struct wf_mirror *mirror);
 
 #endif

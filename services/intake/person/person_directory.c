@@ -23,13 +23,14 @@ enum { PROFILE_ARENA = 128 * 1024 };
 /* An index for each record that ended in another, with the name and the address that it had then, sealed.  The record
  * itself copies those of the one that continues. */
 #define ENDED_AS "ended-as:"
-enum { JOINED_MOST = 64 };
+enum { JOINED_MOST = 64, NAMED_MOST = 3 };
 
 struct person_directory {
     struct wf_mirror *mirror;
     GHashTable *entries;   /* by ID; owns them */
     GHashTable *sorted;    /* association, or "" for all -> its entries; made when first needed */
     GHashTable *addresses; /* lower case -> list of entries */
+    GHashTable *unopened;  /* the IDs of those whose name or address is damaged */
     struct wf_names *names, *former_names, *ended_names;
     wf_time refresh_at;
     struct person_state state; /* room to read one record */
@@ -542,6 +543,23 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
 }
 
+/* The machine never opens these texts, so it would find no cause for a dead letter. */
+static void note_unopened(struct intake *intake, const char *id, bool is_damaged)
+{
+    GHashTable *unopened = intake->directory->unopened;
+    if (!(is_damaged ? g_hash_table_add(unopened, g_strdup(id))
+                     : g_hash_table_remove(unopened, id)))
+        return;
+    guint count = 0;
+    g_autofree void **ids = g_hash_table_get_keys_as_array(unopened, &count);
+    g_autoptr(GString) detail = g_string_new(NULL);
+    for (guint i = 0; i < count && i < NAMED_MOST; i++)
+        g_string_append_printf(detail, "%sperson/%s", i ? ", " : "", (const char *)ids[i]);
+    if (count > NAMED_MOST)
+        g_string_append_printf(detail, ", and %u more", count - NAMED_MOST);
+    wf_worker_condition(intake->worker, WF_CONDITION_CONTACT_DAMAGED, count ? detail->str : NULL);
+}
+
 /* A damaged record keeps its name, but is on no association's list. */
 static int take_person(struct intake *intake, const struct wf_load *load,
                        const struct wf_person_card *card, struct wf_error *error)
@@ -560,6 +578,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
     } else {
         reader_roll_meet(intake, state->reader);
         person_doubts_note(intake, load->id, state);
+        note_unopened(intake, load->id, card->is_damaged && !state->joined[0]);
     }
     g_autoptr(GPtrArray) addresses = g_ptr_array_new_with_free_func(free_address);
     add_address(addresses, card->email);
@@ -623,6 +642,7 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error)
         directory->sorted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
                                                   (GDestroyNotify)g_ptr_array_unref);
         directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
+        directory->unopened = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         directory->names = wf_names_create();
         directory->former_names = wf_names_create();
         directory->ended_names = wf_names_create();
@@ -656,6 +676,11 @@ int person_directory_require(const struct intake *intake, const char *id, const 
                              &(struct sought){intake, id, search}, error);
 }
 
+bool person_directory_is_incomplete(const struct intake *intake)
+{
+    return wf_mirror_is_incomplete(intake->directory->mirror);
+}
+
 wf_time person_directory_turn(struct intake *intake, wf_time now)
 {
     struct wf_error error = {0};
@@ -687,6 +712,7 @@ void person_directory_close(struct intake *intake)
     wf_names_destroy(&directory->former_names);
     wf_names_destroy(&directory->ended_names);
     g_hash_table_destroy(directory->sorted);
+    g_hash_table_destroy(directory->unopened);
     g_hash_table_foreach(directory->addresses, free_list, NULL);
     g_hash_table_destroy(directory->addresses);
     g_hash_table_destroy(directory->entries);

@@ -51,6 +51,8 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error) WF_M
 /* WF_BROKEN: a damaged record has this ID, or an ID, name, or email address that fits the search.  Each may be "". */
 int person_directory_require(const struct intake *intake, const char *id, const char *search,
                              struct wf_error *error) WF_MUST_CHECK;
+/* Whether anyone's record is damaged, at whichever association. */
+bool person_directory_is_incomplete(const struct intake *intake);
 /* Never NULL: for an unknown ID, every text is "". */
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id);
 /* "" where the association erased or mistook them.  For display, use person_cards_name(). */

@@ -188,7 +188,10 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
                  : !without_email || (!entry->email[0] && !entry->has_died))
             g_ptr_array_add(ids, (char *)entry->id);
     }
-    return wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);
+    json_t *answer = wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);
+    if (viewing->is_staff && person_directory_is_incomplete(viewing->intake))
+        wf_put_flag(answer, "isIncomplete", true);
+    return answer;
 }
 
 /* People of one name are neighbors in the sorted list. */
@@ -752,10 +755,13 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
     (void)worker, (void)id, (void)state;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     bool is_staff = question->account[0] || question->role;
-    /* The public must not learn from a refusal that an address is on record. */
+    bool is_search = question->account[0] && strcmp(wf_text_in(asked, "view"), "ids") == 0 &&
+                     !wf_flag_in(asked, "mustBeWhole");
+    /* A refusal would tell the public, or another association's search, that a name or an address is on record. */
     if (person_directory_refresh(service, error) ||
-        (is_staff && person_directory_require(service, wf_text_in(asked, "person"),
-                                              wf_text_in(asked, "find"), error)))
+        (is_staff && !is_search &&
+         person_directory_require(service, wf_text_in(asked, "person"), wf_text_in(asked, "find"),
+                                  error)))
         return -1;
     struct person_state *room = g_new(struct person_state, 1);
     struct wf_error unread = {0};

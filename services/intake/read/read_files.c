@@ -540,6 +540,9 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
         {
             (void)json_array_append(slice.rows, figures);
         }
+        /* A damaged application does not say at which association it is. */
+        if (wf_mirror_is_incomplete(asked->intake->files->mirror))
+            wf_put_flag(slice.answer, "isIncomplete", true);
     }
     wf_put_number(slice.answer, "total", rows->len);
     wf_put(slice.answer, "counts", json_incref(listing->counts));

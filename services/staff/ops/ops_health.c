@@ -132,7 +132,7 @@ static const struct question {
      "/portals",
      TEXT_SHOW_PORTALS},
     {TEXT_ASK_STORAGE,
-     {"disk-", "store-", "portal-share", "record-lost"},
+     {"disk-", "store-", "portal-share", "record-lost", "contact-damaged"},
      storage_fact,
      TEXT_NOT_CHECKED,
      NULL,

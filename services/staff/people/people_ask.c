@@ -50,10 +50,16 @@ void people_split(struct page *page, const char *text, GPtrArray *ids)
 
 GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *arguments)
 {
+    return people_ids_noting(page, owner, arguments, &(bool){false});
+}
+
+GPtrArray *people_ids_noting(struct page *page, enum wf_message owner, json_t *arguments,
+                             bool *is_incomplete)
+{
     json_t *asked = question_of(page, "ids", arguments);
-    const json_t *rows =
-        asked ? json_object_get(staff_ask_list(page, owner, address_of(page, owner), asked), "rows")
-              : NULL;
+    const json_t *list = asked ? staff_ask_list(page, owner, address_of(page, owner), asked) : NULL;
+    const json_t *rows = json_object_get(list, "rows");
+    *is_incomplete |= wf_flag_in(list, "isIncomplete");
     GPtrArray *ids = rows ? g_ptr_array_new() : NULL;
     for (size_t i = 0; i < json_array_size(rows); i++)
         g_ptr_array_add(ids, (char *)json_string_value(json_array_get(rows, i)));

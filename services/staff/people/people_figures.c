@@ -244,6 +244,8 @@ void figures_page(struct page *page)
     wf_put_flag(model, "is_final", !is_running(page, number) && !wf_flag_in(model, "is_open"));
     wf_put_flag(model, "is_first",
                 number == wf_date_to_civil(people_int(renewals, "knownSince")).year);
+    wf_put_flag(model, "is_incomplete",
+                wf_flag_in(files, "isIncomplete") || wf_flag_in(renewals, "isIncomplete"));
     wf_put_text(model, "known_since", people_day(page, renewals, "knownSince"));
     wf_put_text(model, "registry_part", table_of(page, &year, TEXT_REGISTRY, registry));
     wf_put_text(model, "work_part", table_of(page, &year, TEXT_WORK, work));
@@ -357,8 +359,13 @@ void figures_list_page(struct page *page)
     json_t *kind = people_kind_read(page, page_field(page, "endorsement"));
     json_t *asked = json_pack("{s:s s:i}", "figure", page->id, "year", year);
     (void)json_object_update(asked, kind);
-    g_autoptr(GPtrArray) lines = people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);
-    g_autoptr(GPtrArray) people = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
+    /* A download has no place for the warning. */
+    wf_put_flag(asked, "mustBeWhole", is_download);
+    bool is_incomplete = false;
+    g_autoptr(GPtrArray) lines =
+        people_ids_noting(page, WF_MESSAGE_RENEWALS_READ, asked, &is_incomplete);
+    g_autoptr(GPtrArray) people =
+        people_ids_noting(page, WF_MESSAGE_PEOPLE_READ, NULL, &is_incomplete);
     if (!lines || !people)
         return;
     json_t *rows =
@@ -378,6 +385,7 @@ void figures_list_page(struct page *page)
     wf_put_text(model, "count",
                 is_money(figure) ? wf_counted(lines->len, TEXT_PAYMENT, TEXT_PAYMENTS)
                                  : wf_counted(lines->len, TEXT_HELD_ONE, TEXT_HELD_MANY));
+    wf_put_flag(model, "is_incomplete", is_incomplete);
     int64_t sum = 0;
     for (guint i = 0; i < lines->len; i++)
         sum += g_ascii_strtoll(strrchr(lines->pdata[i], ' ') + 1, NULL, 10);

@@ -23,12 +23,13 @@ json_t *people_files_by(struct page *page, const char *filter, const char *value
 
 /* ---- the search ---- */
 
-static GPtrArray *search(struct page *page, const char *how)
+static GPtrArray *search(struct page *page, const char *how, bool *is_incomplete)
 {
     const char *typed = page_field(page, "find");
     if (strlen(typed) > PEOPLE_TYPED_MAX)
         return g_ptr_array_new();
-    return people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:s}", how, typed));
+    return people_ids_noting(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:s}", how, typed),
+                             is_incomplete);
 }
 
 static const char *table_of(struct page *page, const json_t *people, bool with_files)
@@ -46,8 +47,9 @@ static const char *table_of(struct page *page, const json_t *people, bool with_f
 void people_page(struct page *page)
 {
     const char *typed = page_field(page, "find");
-    g_autoptr(GPtrArray) found = search(page, "find");
-    g_autoptr(GPtrArray) near = typed[0] ? search(page, "near") : g_ptr_array_new();
+    bool is_incomplete = false;
+    g_autoptr(GPtrArray) found = search(page, "find", &is_incomplete);
+    g_autoptr(GPtrArray) near = typed[0] ? search(page, "near", &is_incomplete) : g_ptr_array_new();
     const json_t *rows =
         people_rows(page, found, typed[0] ? 0 : staff_offset(page), STAFF_PAGE_ROWS);
     const json_t *near_rows = people_rows(page, near, 0, STAFF_PAGE_ROWS);
@@ -60,6 +62,7 @@ void people_page(struct page *page)
     wf_put_text(model, "pages", typed[0] ? "" : staff_pages(page, found->len));
     if (found->len + near->len == 0 && wf_id_is_valid(typed))
         (void)json_object_set(model, "file", people_files_by(page, "find", typed));
+    wf_put_flag(model, "is_incomplete", is_incomplete);
     wf_put_flag(model, "is_cut", typed[0] && found->len > STAFF_PAGE_ROWS);
     page_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
 }
@@ -321,7 +324,7 @@ static void offer_others(struct page *page, const json_t *person)
 {
     const char *typed = page_field(page, "find");
     g_autoptr(GPtrArray) ids =
-        typed[0] ? search(page, "find")
+        typed[0] ? search(page, "find", &(bool){false})
                  : people_ids(page, WF_MESSAGE_PEOPLE_READ,
                               json_pack("{s:s}", "find", people_name(page, person)));
     guint own = 0;
