@@ -318,6 +318,15 @@ static bool stands_as_name(const struct reading *in, uint32_t place, uint32_t at
             reading_is(in, at - 1, "con|OF_PLACE|OF_ORGANIZATION|LONG_TITLE"));
 }
 
+/* A title makes a name of the next word, even in a heading.  "Doctor" and "Sister" also begin topics. */
+static bool follows_title(const struct reading *in, uint32_t place)
+{
+    return reading_goes_on(in, place) &&
+           (IS(in, place - 1, TITLE) ||
+            (IS(in, place - 1, LONG_TITLE) && reading_at(in, place - 1)->capital &&
+             !reading_is(in, place - 1, "doctor|sister")));
+}
+
 /* An ordinary word of the run from `at` to `end`. */
 static bool is_used_as_name(const struct reading *in, uint32_t place, uint32_t at, uint32_t end)
 {
@@ -325,7 +334,7 @@ static bool is_used_as_name(const struct reading *in, uint32_t place, uint32_t a
     if (token->capitals)
         return false;
     if (is_head(in, at) || (is_head(in, end - 1) && is_capitalized(in, place + 1)) ||
-        reading_is_introduced(in, at))
+        reading_is_introduced(in, at) || follows_title(in, place))
         return true;
     if (IS(in, place, ABSTRACT) || IS(in, end - 1, ABSTRACT))
         return reading_is(in, at - 1, "at");
