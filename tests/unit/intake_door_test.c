@@ -519,6 +519,33 @@ START_TEST(impossible_hours_are_told)
 }
 END_TEST
 
+static const Endorse__V1__Receipt *submit_after(const char *event, const char *after)
+{
+    uint8_t packed[32];
+    Endorse__V1__ApplicationSubmitted data = ENDORSE__V1__APPLICATION_SUBMITTED__INIT;
+    Endorse__V1__Publish publish = ENDORSE__V1__PUBLISH__INIT;
+    Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
+    data.submitted_on = (char *)"2025-12-31";
+    publish.id = (char *)event;
+    publish.after_id = (char *)after;
+    publish.type = (char *)"org.endorse.application.submitted.v1";
+    publish.subject = (char *)"application/A-1";
+    publish.data = (ProtobufCBinaryData){protobuf_c_message_pack(&data.base, packed), packed};
+    request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
+    request.publish = &publish;
+    return intake_world_ask(&world, first_key, &request)->receipt;
+}
+
+START_TEST(none_gets_in_behind_a_repeated_id_that_the_door_turned_away)
+{
+    ck_assert_int_eq(register_application("e1", "MassAIMH", "p1"), ACCEPTED);
+    ck_assert_int_eq(register_application("e1", "CoAIMH", "p1"), DENIED);
+    ck_assert_str_eq(submit_after("e2", "e1")->reason, "early");
+    ck_assert_int_eq(submit_after("e2", "")->status, ACCEPTED);
+    ck_assert_int_eq(submit_after("e3", "e2")->status, ACCEPTED);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("intake: from the door to the store");
@@ -534,6 +561,7 @@ int main(void)
     tcase_add_test(tests, outcomes_are_numbered_and_say_why);
     tcase_add_test(tests, what_is_held_can_be_proved_page_by_page);
     tcase_add_test(tests, credit_is_bounded_and_comes_back);
+    tcase_add_test(tests, none_gets_in_behind_a_repeated_id_that_the_door_turned_away);
     tcase_add_test(tests, pages_may_end_within_an_instant);
     tcase_add_test(tests, names_and_addresses_are_sealed);
     tcase_add_test(tests, a_webhooks_endpoint_hears_of_each_outcome);

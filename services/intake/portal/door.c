@@ -30,6 +30,7 @@ enum {
     DOOR_ASK_MS = 10 * 1000,
     DOOR_FRAME_MAX = 96 * 1024,
     DOOR_ARENA = 256 * 1024,
+    DOOR_CHAINS = 16384,
     CARDS_LOOK_MS = 2000
 };
 
@@ -41,7 +42,41 @@ struct door {
     wf_time look_at;     /* monotonic; for cards of other instances */
     const char *speaker; /* the portal whose frame is in hand, or NULL */
     bool stale;          /* cards have changed here */
+    uint32_t
+        chains[DOOR_CHAINS]; /* by the hash of a subject: CHAIN_WHOLE, CHAIN_BROKEN, or a mark */
 };
+
+/* ---- the order of a subject's events ---- */
+
+/* The owner does not hear of what the door turns away, and could take an earlier sending of that ID for it.  So a
+ * refusal breaks the subject's chain until an event comes that follows none.  That event leaves its subject's mark, so
+ * subjects that share a place can only cost each other a second request.  proto/SPEC.md 4.9. */
+enum { CHAIN_WHOLE, CHAIN_BROKEN };
+
+/* FNV-1a.  GLib's hash is the same for many IDs that differ in two characters. */
+static uint32_t hash_of(const Endorse__V1__Publish *publish)
+{
+    uint32_t hash = 2166136261u;
+    for (const char *at = publish->subject; *at; at++)
+        hash = (hash ^ (uint8_t)*at) * 16777619u;
+    return hash;
+}
+
+static uint32_t *chain_of(struct door *door, const Endorse__V1__Publish *publish)
+{
+    return &door->chains[hash_of(publish) % DOOR_CHAINS];
+}
+
+static bool joins_chain(struct door *door, const Endorse__V1__Publish *publish)
+{
+    uint32_t *chain = chain_of(door, publish);
+    uint32_t mark = hash_of(publish) / DOOR_CHAINS + CHAIN_BROKEN + 1;
+    if (publish->dry_run || *chain == CHAIN_WHOLE)
+        return true;
+    if (!publish->after_id[0])
+        *chain = mark;
+    return *chain == mark;
+}
 
 /* ---- replies ---- */
 
@@ -100,6 +135,8 @@ static void refuse(struct door *door, const struct wf_peer *peer,
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY)
         receipt.retry_after_ms = DOOR_BUSY_MS;
     count_refusal(door, status);
+    if (published && !request->publish->dry_run)
+        *chain_of(door, request->publish) = CHAIN_BROKEN;
     const char *portal = door->speaker ? door->speaker : "";
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DENIED)
         wf_log(WF_LOG_DENIED, "door=zeromq reason=%s portal=%s", reason, portal);
@@ -287,6 +324,8 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
     else if (!wf_door_event_is_allowed(&event, allows_association, card))
         refuse(door, peer, request, DENIED, "association", "association-not-allowed",
                TEXT_ASSOCIATION_NOT_ALLOWED);
+    else if (!joins_chain(door, publish))
+        refuse(door, peer, request, BUSY, "", WF_REASON_EARLY, TEXT_EARLY);
     else
         hand_in(door, peer, request, portal, &event);
     wf_door_event_fini(&event);
