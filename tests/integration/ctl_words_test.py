@@ -8,6 +8,8 @@ import subprocess
 import tempfile
 import unittest
 
+from portals import ZmqPortal
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CTL = pathlib.Path(os.environ.get("ENDORSE_BUILD", ROOT / "build")) / "bin" / "endorsectl"
 TABLE = (ROOT / "services/endorsectl/ctl_commands.def").read_text()
@@ -38,6 +40,48 @@ class Words(unittest.TestCase):
         self.assertEqual(self.ctl("policy", "show", "CoAIMH").returncode, 0)
         self.assertNotEqual(self.ctl("policy", "show", "MassAIMH").returncode, 0)
         self.assertEqual(self.ctl("policy", "show", "MassAIMH", "--policy", shipped).returncode, 0)
+
+    def test_a_repeated_role_is_named(self):
+        done = self.ctl("operators", "add", "ann", "--first", "--role", "coordinator,redactor,auditor,operations,auditor")
+        self.assertEqual((done.returncode, done.stderr), (78, 'endorsectl: Give the role "auditor" only once.\n'))
+
+    def test_no_email_is_called_unknown_without_asking(self):
+        (self.state / "installation.json").unlink()
+        one, every = self.ctl("mails", "retry", "--sent", "0" * 32), self.ctl("mails", "retry", "--all")
+        self.assertEqual((one.returncode, one.stderr), (every.returncode, every.stderr))
+
+    def test_publish_gives_up_on_a_busy_subject_alone(self):
+        door, _, _, zmq = ZmqPortal.load()
+        server = self.enterContext(zmq.Context.instance().socket(zmq.ROUTER))
+        public, server.curve_secretkey = zmq.curve_keypair()
+        server.curve_server, server.linger = True, 0
+        server.bind(f"ipc://{self.state}/door")
+        (self.state / "installation.json").write_text(json.dumps({"door": f"ipc://{self.state}/door", "door_public": public.decode()}))
+        (self.state / "secrets").mkdir()
+        (self.state / "secrets/portal-P.key").write_bytes(b"secret " + zmq.curve_keypair()[1])
+        (self.state / "events").write_text("\n".join(json.dumps(
+            {"specversion": "1.0", "id": key, "source": "urn:portal:P", "subject": f"application/{key[0]}",
+             "type": "org.endorse.application.submitted.v1", "data": {"submittedOn": "2025-12-31"}})
+            for key in ("a1", "a2", "a1", "a3", "b1")))
+        heard = []
+        with subprocess.Popen([CTL, "--state", self.state, "publish", self.state / "events", "--portal", "P"],
+                              stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as child:
+            while child.poll() is None:
+                if not server.poll(20):
+                    continue
+                peer, frame = server.recv_multipart()
+                request = door.DoorRequest.FromString(frame)
+                body = {"welcome": {"credit": 8}}
+                if key := request.publish.id:
+                    heard.append((key, request.publish.after_id))
+                    body = {"receipt": {"status": door.RECEIPT_STATUS_ACCEPTED if key == "b1" else door.RECEIPT_STATUS_BUSY,
+                                        "retry_after_ms": 1}}
+                server.send_multipart([peer, door.DoorReply(request=request.request, **body).SerializeToString()])
+            said, complaints = child.communicate()
+        self.assertEqual((child.returncode, said), (1, "5 lines: 1 accepted, 0 duplicate, 0 conflict, 0 invalid, 0 denied, 4 busy\n"))
+        self.assertEqual(complaints.count("An earlier event about its subject stayed busy."), 3)
+        # a3 never leaves: naming a1 would let it in behind the first sending of that, and so ahead of a2.
+        self.assertEqual(set(heard), {("a1", ""), ("a2", "a1"), ("a1", "a2"), ("b1", "")})
 
     def test_every_command_has_help(self):
         for command in re.findall(r'^CTL_(?:COMMAND|GROUP)\("([^"]+)"', TABLE, re.M):

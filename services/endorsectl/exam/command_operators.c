@@ -27,11 +27,15 @@ static int read_roles(const char *list, Endorse__V1__OperatorPut *put, struct wf
         int role = 1;
         while (role <= ROLES && strcmp(role_names[role], name) != 0)
             role++;
-        if (role > ROLES || put->n_roles == ROLES)
+        if (role > ROLES)
             return wf_fail(error, WF_CONFIG,
                            "There is no role \"%s\". The roles are coordinator, redactor, auditor, "
                            "and operations.",
                            name);
+        for (size_t i = 0; i < put->n_roles; i++) {
+            if ((int)put->roles[i] == role)
+                return wf_fail(error, WF_CONFIG, "Give the role \"%s\" only once.", name);
+        }
         put->roles[put->n_roles++] = (Endorse__V1__OperatorRole)role;
     }
     return 0;

@@ -268,7 +268,7 @@ static const json_t *find_now(const json_t *now, const char *id)
 }
 
 /* Only the email itself knows why it left the list.  Its row keeps a final answer.  "" means that there is none yet. */
-static const char *end_of(struct ctl *ctl, json_t *was)
+static const char *end_of(struct ctl *ctl, json_t *was, struct wf_error *error)
 {
     Endorse__V1__Show question = ENDORSE__V1__SHOW__INIT;
     if (strcmp(wf_text_in(was, "end"), "sent") != 0 &&
@@ -277,7 +277,7 @@ static const char *end_of(struct ctl *ctl, json_t *was)
         question.limit = 1;
         const Endorse__V1__Story *story =
             ctl_query(ctl, WF_MESSAGE_SHOW, ctl_format("courier/%s", question.id), 0,
-                      &question.base, &endorse__v1__story__descriptor, &(struct wf_error){0});
+                      &question.base, &endorse__v1__story__descriptor, error);
         json_auto_t *shown = story ? json_loads(story->state_json, 0, NULL) : NULL;
         wf_put(was, "end", json_string(wf_text_in(shown, "state")));
     }
@@ -286,7 +286,7 @@ static const char *end_of(struct ctl *ctl, json_t *was)
 
 static void judge(struct ctl *ctl, struct outcome *outcome, json_t *was, const json_t *is)
 {
-    const char *state = is ? wf_text_in(is, "state") : end_of(ctl, was);
+    const char *state = is ? wf_text_in(is, "state") : end_of(ctl, was, &(struct wf_error){0});
     if (wf_flag_in(was, "isErased")) {
         outcome->again--;
         outcome->passed_over++;
@@ -447,8 +447,10 @@ static int repeat_sent(struct ctl *ctl, const char *header)
     header += header[0] == '<';
     g_autofree char *id = g_strndup(header, strcspn(header, "@"));
     json_auto_t *letter = json_pack("{s:s}", "id", id);
-    if (!wf_id_is_valid(id) || strcmp(end_of(ctl, letter), "sent") != 0)
-        return ctl_refuse(CTL_NO, TEXT_NONE_SENT);
+    if (!wf_id_is_valid(id) || strcmp(end_of(ctl, letter, &error), "sent") != 0) {
+        bool is_answered = error.code == WF_OK || error.code == WF_INVALID;
+        return is_answered ? ctl_refuse(CTL_NO, TEXT_NONE_SENT) : ctl_complain(&error);
+    }
     wf_mail_return_tell(&(struct wf_mail_return){.blame = WF_MAIL_BLAME_LATER}, told);
     payload.detail = told;
     if (ctl_ask(ctl, WF_MESSAGE_MAIL_RETURNED, ctl_format("courier/effect/%s", id), 0,

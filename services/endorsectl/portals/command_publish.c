@@ -77,6 +77,15 @@ static void land(struct publisher *publisher, struct flight *flight)
     publisher->flying--;
 }
 
+static bool repeats_unanswered(const struct flight *flight)
+{
+    for (const struct flight *other = flight->before; other; other = other->before) {
+        if (strcmp(other->id, flight->id) == 0)
+            return true;
+    }
+    return false;
+}
+
 static void send_flight(struct publisher *publisher, struct flight *flight)
 {
     Endorse__V1__Publish publish = ENDORSE__V1__PUBLISH__INIT;
@@ -89,6 +98,9 @@ static void send_flight(struct publisher *publisher, struct flight *flight)
         land(publisher, flight);
         return;
     }
+    /* The ID would not say which of the two this one follows, so it waits for their receipts. */
+    if (flight->before && repeats_unanswered(flight->before))
+        return;
     publish.id = flight->id;
     if (flight->before)
         publish.after_id = flight->before->id;
