@@ -292,6 +292,7 @@ struct standing_cycle {
         wf_date extended_until;
         int32_t given;
         wf_date on_time_until; /* 0: the cycle's own stays */
+        wf_time watched_at;    /* the last check for an outage; 0: none is made.  SPEC 3.2 */
     } undo;
     struct standing_doubted doubted;
 };

@@ -468,16 +468,46 @@ static wf_date running_end(const struct standing_work *work)
                : in_time_until(work);
 }
 
+struct deadline {
+    wf_time at;
+    wf_date end;  /* the last day that it leads up to */
+    bool is_late; /* that day ends the late period */
+};
+
+/* The next deadline that the person would have without more time.  It fires only to notice an outage.  SPEC 3.2. */
+static struct deadline watched_deadline(const struct standing_work *work)
+{
+    const struct standing_cycle *cycle = &work->after->cycle;
+    const struct wf_edition *edition = standing_cycle_edition(work);
+    wf_time since = cycle->undo.watched_at;
+    int32_t given = cycle->given + cycle->late_given;
+    wf_date end = cycle->due + given, opens = standing_opens(work, cycle->due);
+    if (since == 0 || cycle_deadline(work) == WF_NEVER)
+        return (struct deadline){.at = WF_NEVER};
+    if (work->after->phase == STANDING_GRACE || midnight(work, end + 1) <= since) {
+        end = wf_policy_listed_until(edition, cycle->due) + given;
+        bool is_ahead = end > cycle->due + given && midnight(work, end + 1) > since;
+        return (struct deadline){is_ahead ? midnight(work, end + 1) : WF_NEVER, end, true};
+    }
+    if (work->after->phase == STANDING_CURRENT && opens != 0)
+        return (struct deadline){opening(work), end, false};
+    for (int32_t i = 0; i < edition->renewal_reminders; i++) {
+        wf_time at = midnight(work, end - edition->renewal_reminder_days[i]) + STANDING_MORNING;
+        if (at > since)
+            return (struct deadline){at, end, false};
+    }
+    return (struct deadline){midnight(work, end + 1), end, false};
+}
+
 /* How many days the person gets if this deadline comes late, because we were not running.  SPEC 3.2. */
-static int32_t days_of_outage(const struct standing_work *work)
+static int32_t days_of_outage(const struct standing_work *work, wf_time at, wf_date end)
 {
     const struct wf_event_meta *meta = &work->event->meta;
     if (meta->happened == 0 || work->before->is_behind ||
         wf_event_predates(meta, WF_REVISION_OWN_OUTAGE))
         return 0;
     /* New rules can put the deadline before the time for which its timer was set. */
-    wf_time missed = cycle_deadline(work) > meta->happened ? cycle_deadline(work) : meta->happened;
-    wf_date end = running_end(work);
+    wf_time missed = at > meta->happened ? at : meta->happened;
     int32_t left = end - work->today;
     if (left >= STANDING_OUTAGE_DAYS ||
         missed > work->now - (left < 0 ? STANDING_OUTAGE_HOURS * WF_HOUR : WF_DAY))
@@ -486,6 +516,17 @@ static int32_t days_of_outage(const struct standing_work *work)
     return (had > STANDING_OUTAGE_DAYS ? had : STANDING_OUTAGE_DAYS) - left;
 }
 
+/* The outage gave `days` to those without more time.  No date of this person stays behind theirs. */
+static void match_others(struct standing_work *work, struct deadline theirs, int32_t days)
+{
+    work->after->cycle.late_given += days;
+    work->after->gives_all_days = true;
+    if (!theirs.is_late)
+        standing_keep_on_time(work, theirs.end + days);
+    standing_give_renewal(work, work->after->cycle.due, 0);
+}
+
+/* With 0 days, the deadline has been moved already. */
 static struct wf_verdict time_after_outage(struct standing_work *work, int32_t days)
 {
     struct standing *after = work->after;
@@ -496,7 +537,8 @@ static struct wf_verdict time_after_outage(struct standing_work *work, int32_t d
     if (renews_now(work))
         return wf_applied();
     after->gives_all_days = true;
-    standing_give_outage_days(work, days);
+    if (days > 0)
+        standing_give_outage_days(work, days);
     standing_give_renewal(work, due, 0); /* This reports the new dates, and tries the renewal. */
     if (after->cycle.due != due)
         return wf_applied();
@@ -506,13 +548,8 @@ static struct wf_verdict time_after_outage(struct standing_work *work, int32_t d
     return wf_applied();
 }
 
-struct wf_verdict standing_cycle_time(struct standing_work *work)
+static struct wf_verdict time_in_phase(struct standing_work *work)
 {
-    if (standing_is_paused(work->policy, work->after))
-        return wf_ignored();
-    int32_t lost = days_of_outage(work);
-    if (lost > 0)
-        return time_after_outage(work, lost);
     if (work->after->phase == STANDING_CURRENT)
         return time_current(work);
     if (work->after->phase == STANDING_OPEN)
@@ -522,6 +559,30 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
     if (!renews_now(work))
         lapse(work);
     return wf_applied();
+}
+
+struct wf_verdict standing_cycle_time(struct standing_work *work)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    if (standing_is_paused(work->policy, work->after))
+        return wf_ignored();
+    struct deadline watched = watched_deadline(work);
+    wf_date due = cycle->due, end = running_end(work);
+    int32_t lost = days_of_outage(work, cycle_deadline(work), end);
+    int32_t others_lost = days_of_outage(work, watched.at, watched.end);
+    if (watched.at <= work->now || (lost > 0 && cycle->undo.watched_at != 0))
+        cycle->undo.watched_at = work->now;
+    if (lost > 0)
+        return time_after_outage(work, lost);
+    if (others_lost > 0) {
+        match_others(work, watched, others_lost);
+        if (cycle->due != due)
+            return wf_applied();
+        if (running_end(work) > end)
+            return time_after_outage(work, 0);
+    }
+    struct wf_verdict verdict = time_in_phase(work);
+    return watched.at <= work->now ? wf_applied() : verdict;
 }
 
 static wf_time earlier(wf_time a, wf_time b)
@@ -542,5 +603,6 @@ wf_time standing_next_deadline(const void *policy, const void *state)
         return earlier(asks_at, standing_leave_deadline(&work));
     if (standing->cycle.due == 0)
         return asks_at;
-    return earlier(asks_at, earlier(cycle_deadline(&work), standing_audit_ends(&work)));
+    return earlier(earlier(asks_at, watched_deadline(&work).at),
+                   earlier(cycle_deadline(&work), standing_audit_ends(&work)));
 }

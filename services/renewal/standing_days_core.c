@@ -288,6 +288,14 @@ void standing_give_outage_days(struct standing_work *work, int32_t days)
     cycle->undo.extended_late = false;
 }
 
+void standing_keep_on_time(struct standing_work *work, wf_date until)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    cycle->extended_until = later(cycle->extended_until, until - cycle->given);
+    if (cycle->undo.is_possible)
+        cycle->undo.given += later(0, until - on_time_if_undone(cycle));
+}
+
 void standing_give_time_back(struct standing_work *work, wf_date from)
 {
     struct standing *after = work->after;

@@ -140,6 +140,10 @@ static enum standing_reason kind_of_fee(const struct standing_work *work)
     const struct standing *after = work->after;
     int32_t kind = work->event->fee_kind;
     wf_date on = work->event->on;
+    if (kind == STANDING_FEE_REINSTATEMENT && is_out(after->phase) &&
+        standing_out_since(after) == 0 && !standing_is_paid_before(work) &&
+        !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return STANDING_BECAUSE_NOT_ENDORSED;
     if (kind == STANDING_FEE_REINSTATEMENT)
         return is_out(after->phase) || standing_return_fee_removed(after) != NULL
                    ? STANDING_BECAUSE_NONE

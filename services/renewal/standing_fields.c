@@ -140,6 +140,9 @@ static const struct record_member head[] = {
     RECORD(200, INT, standing, cycle.undo.on_time_until),
     RECORD(201, INT, standing, last.undo.on_time_until),
     RECORD(202, INT, standing, aside.last.undo.on_time_until),
+    RECORD(203, LONG, standing, cycle.undo.watched_at),
+    RECORD(204, LONG, standing, last.undo.watched_at),
+    RECORD(205, LONG, standing, aside.last.undo.watched_at),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

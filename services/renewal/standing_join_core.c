@@ -189,6 +189,45 @@ static void take_renewal(struct standing_designation *active,
     take_form(&active->term, &other->term);
 }
 
+/* The last day on which the person asked or paid to get a lapsed one back, or 0. */
+static wf_date sought_on(const struct standing_work *work, const struct standing *record,
+                         const struct standing_designation *one)
+{
+    struct standing_work view = standing_view(work->policy, record, work->today);
+    bool can_renew = one->overdue && work->today <= standing_last_day(&view, one->term.due);
+    wf_date on = later(record->return_on, can_renew ? one->term.renewal_on : 0);
+    for (int32_t i = 0; i < record->payment_count; i++) {
+        const struct standing_payment *payment = &record->payments[i];
+        if ((can_renew || payment->kind == STANDING_FEE_REINSTATEMENT) &&
+            payment->paid_on >= one->since && payment->amount_minor > payment->lost_minor)
+            on = later(on, payment->paid_on);
+    }
+    return on;
+}
+
+/* A return that was complete before the join would have replaced the other one, so one that is under way does too. */
+static bool stays_for_return(const struct standing_work *work, const struct standing *record,
+                             const struct standing_designation *one,
+                             const struct standing_designation *other)
+{
+    if (one->status != STANDING_IS_LAPSED || other->status == STANDING_IS_LAPSED ||
+        other->ended.by == STANDING_ENDED_BY_DEATH || other->ended.by == STANDING_ENDED_BY_MOVE ||
+        wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return false;
+    bool is_archived =
+        other->status == STANDING_IS_ARCHIVED && other->ended.by == STANDING_ENDED_BY_NOTHING;
+    return sought_on(work, record, one) > (is_archived ? 0 : other->since);
+}
+
+/* Neither of the two is active. */
+static bool gives_way(const struct standing_work *work, const struct standing_designation *own,
+                      const struct standing_designation *theirs)
+{
+    return moves(own) && !stays_for_return(work, work->before, own, theirs) &&
+           (theirs->since > own->since ||
+            stays_for_return(work, work->event->handed.all, theirs, own));
+}
+
 /* True: a renewal is open again. */
 static bool take_designation(struct standing_work *work, const struct standing_designation *theirs)
 {
@@ -209,7 +248,7 @@ static bool take_designation(struct standing_work *work, const struct standing_d
     } else if (own->status == STANDING_IS_ACTIVE) {
         take_renewal(own, theirs);
         reopens = take_first_date(work, work->before, own, theirs);
-    } else if (own->status == STANDING_IS_NOTHING || (moves(own) && theirs->since > own->since)) {
+    } else if (own->status == STANDING_IS_NOTHING || gives_way(work, own, theirs)) {
         arrive(work, own, theirs);
     } else {
         own->renewed_before = renewed_before;
@@ -447,6 +486,10 @@ static void take_state(struct standing_work *work, const struct standing *theirs
     if (standing_earliest_due(after) != 0) {
         after->leave_until = after->return_on = 0;
         standing_cycle_settle(work);
+    } else if (standing_out_since(after) == 0 &&
+               !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE)) {
+        after->return_on = 0; /* Nothing is left that a request could bring back. */
+        standing_rest(work);
     } else if (after->phase != STANDING_RETURNING && after->phase != STANDING_LEAVE) {
         standing_rest(work);
         if (after->phase == STANDING_LAPSED && theirs->return_on != 0) {

@@ -713,6 +713,8 @@ struct wf_verdict standing_extend(struct standing_work *work)
     after->cycle.undo.extended_until = after->cycle.extended_until;
     after->cycle.undo.extended_late = after->cycle.extended_late;
     after->cycle.undo.on_time_until = 0;
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        after->cycle.undo.watched_at = work->now;
     after->cycle.given += standing_restart_wait(work, STANDING_END_RENEWAL);
     after->cycle.undo.given = after->cycle.given;
     after->cycle.extended_until = until;
@@ -747,7 +749,9 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
     cycle->given += cycle->undo.given;
     cycle->late_given -=
         cycle->late_given < cycle->undo.given ? cycle->late_given : cycle->undo.given;
+    wf_time watched_at = cycle->extended_until != 0 ? cycle->undo.watched_at : 0;
     memset(&cycle->undo, 0, sizeof cycle->undo);
+    cycle->undo.watched_at = watched_at;
     /* The letter must not take back a day that still holds, as one that an outage gave does. */
     if (!is_of_old && after->withdrawn_until == standing_moved_due(cycle, cycle->due))
         after->withdrawn_until = 0;

@@ -377,7 +377,7 @@ void standing_return_try(struct standing_work *work)
     wf_date on = completed_on(work);
     if (standing_return_needs(work->policy, after, on).missing != 0)
         return;
-    if (standing_out_since(after) == 0) { /* A join has put an archived one in its place. */
+    if (standing_out_since(after) == 0) { /* An earlier release's join left nothing to return. */
         standing_rest_again(work);
         return;
     }

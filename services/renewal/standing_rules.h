@@ -78,6 +78,8 @@ bool standing_take_time(struct standing_work *work, wf_date until);
 void standing_give_late_time(struct standing_work *work, wf_date from);
 /* Moves the running deadline after an outage.  An Undo of more time then leaves STANDING_OUTAGE_DAYS.  SPEC 3.2. */
 void standing_give_outage_days(struct standing_work *work, int32_t days);
+/* Makes a day on time, with the more time and after its Undo. */
+void standing_keep_on_time(struct standing_work *work, wf_date until);
 /* Before a new last day is set: the days given back are part of that day, and stay with the late period. */
 void standing_replace_given(struct standing_work *work);
 /* The same for someone who was inactive by mistake, and so owes one renewal for all that time. */

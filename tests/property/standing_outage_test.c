@@ -41,14 +41,13 @@ static void is_no_worse(struct days with, struct days without)
     ck_assert_int_ge(with.last, without.last);
 }
 
-/* Each outage outlasts the more time, since one in which no deadline falls moves nothing. */
 START_TEST(more_time_undone_or_not_is_no_worse_than_none)
 {
     static const char *const associations[] = {"SCIMHA", "MassAIMH", "AzAIMH"};
     unsigned seed = (unsigned)_i;
     wf_date until = day("2026-12-31") + 1 + rand_r(&seed) % 50;
     wf_date stops = day("2026-12-31") - 60 + rand_r(&seed) % 100;
-    wf_date starts = (stops > until ? stops : until) + 1 + rand_r(&seed) % 40;
+    wf_date starts = (stops > until || _i >= 300 ? stops : until) + 1 + rand_r(&seed) % 40;
     char extend[7 + WF_DATE_TEXT] = "extend ";
     wf_date_format(until, extend + 7);
     association = associations[_i % 3];
@@ -66,12 +65,22 @@ START_TEST(more_time_undone_or_not_is_no_worse_than_none)
 }
 END_TEST
 
+START_TEST(more_time_for_a_late_renewal_gets_the_week_too)
+{
+    script_play("at SCIMHA; 2026-03-01 grant FS endorsed 2022-06-01; 2027-01-10 extend 2027-02-05");
+    ck_assert_int_eq(after_outage(day("2027-01-30"), day("2027-02-03")).listed, day("2027-02-10"));
+    ck_assert_int_eq(state.reminded_on, day("2027-02-03"));
+    ck_assert_int_eq(days_on(day("2027-02-03")).on_time, day("2026-12-31"));
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("standing outage");
     TCase *tests = tcase_create("outage");
     add_tests_of_standing(tests);
-    tcase_add_loop_test(tests, more_time_undone_or_not_is_no_worse_than_none, 0, 300);
+    tcase_add_loop_test(tests, more_time_undone_or_not_is_no_worse_than_none, 0, 1500);
+    tcase_add_test(tests, more_time_for_a_late_renewal_gets_the_week_too);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_set_fork_status(runner, CK_NOFORK);

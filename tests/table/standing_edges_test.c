@@ -176,22 +176,42 @@ START_TEST(of_two_records_joined_into_each_other_the_lower_id_goes_on)
 }
 END_TEST
 
-START_TEST(a_request_to_return_ends_if_a_join_left_nothing_to_bring_back)
+#define ASKS                                                                                       \
+    "2028-05-04 member 2030-12-31; 2028-05-04 ethics; 2028-05-04 return; 2028-05-04 except x1 "    \
+    "waive training"
+
+static const struct {
+    const char *lapsed, *other, *then;
+    int32_t payments;
+    enum standing_status status;
+} returns[] = {
+    {ASKS, "2028-05-01 archive FA", "fee reinstatement 150", 1, STANDING_IS_ACTIVE},
+    {"2028-05-04 fee reinstatement 150", "2028-05-01 archive FA", "return", 1, STANDING_IS_LAPSED},
+    {"2028-05-04 comes", "2028-05-01 archive FA", "fee reinstatement 150", 0, STANDING_IS_ARCHIVED},
+    {ASKS, "2028-05-01 end resignation", "fee reinstatement 150", 1, STANDING_IS_ACTIVE},
+    {ASKS, "2028-05-05 end resignation", "fee reinstatement 150", 0, STANDING_IS_ARCHIVED},
+};
+
+START_TEST(after_a_join_a_return_goes_on_or_takes_no_money)
 {
-    char told[200];
-    script_play("at NAIMH; 2028-03-01 grant FA; 2028-05-01 archive FA");
-    const struct standing theirs = state;
+    struct standing records[2];
+    script_play("at NAIMH; 2028-03-01 grant FA");
+    script_play(returns[_i / 2].other);
+    records[0] = state;
     state = (struct standing){0};
-    script_play("2025-03-01 grant FA endorsed 2020-03-01; 2028-05-04 member 2030-12-31; "
-                "2028-05-04 ethics; 2028-05-04 return; 2028-05-04 except x1 waive training");
+    script_play("2025-03-01 grant FA endorsed 2020-03-01");
+    script_play(returns[_i / 2].lapsed);
+    records[1] = state;
+    state = records[_i % 2];
     struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
     strcpy(event.handed.person, "p2");
-    event.handed.all = &theirs;
-    ck_assert_int_eq(step(&event, noon("2028-05-04")).step, WF_APPLIED);
-    script_act("fee reinstatement 150", "2028-05-04");
-    script_tell_state(told, sizeof told);
-    ck_assert_str_eq(told, "lapsed: FA-IMH archived");
-    ck_assert_int_eq(effects.mail_count, 0);
+    event.handed.all = &records[1 - _i % 2];
+    ck_assert_int_eq(step(&event, noon("2028-05-06")).step, WF_APPLIED);
+    ck_assert(state.phase != STANDING_RETURNING ||
+              state.designations[0].status == STANDING_IS_LAPSED);
+    script_act(returns[_i / 2].then, "2028-05-06");
+    ck_assert_int_eq(state.payment_count, returns[_i / 2].payments);
+    ck_assert_int_eq(state.designations[0].status, returns[_i / 2].status);
 }
 END_TEST
 
@@ -238,7 +258,8 @@ int main(void)
                         sizeof limits / sizeof limits[0]);
     tcase_add_test(cases, only_a_payment_of_a_past_renewal_makes_room);
     tcase_add_loop_test(cases, of_two_records_joined_into_each_other_the_lower_id_goes_on, 0, 3);
-    tcase_add_test(cases, a_request_to_return_ends_if_a_join_left_nothing_to_bring_back);
+    tcase_add_loop_test(cases, after_a_join_a_return_goes_on_or_takes_no_money, 0,
+                        2 * (sizeof returns / sizeof returns[0]));
     tcase_add_test(cases, format_1_gets_the_dates_that_an_undo_needs);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
