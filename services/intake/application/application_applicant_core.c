@@ -192,7 +192,7 @@ void application_mind_applicant(struct application_work *work)
         lacks >> NOTICE_TRANSCRIPTS & 1 && !after->noticed_at[NOTICE_TRANSCRIPTS])
         after->noticed_at[NOTICE_TRANSCRIPTS] =
             work->now; /* only the coordinator can make it official */
-    /* The last thing to arrive is often someone else's, and then only a letter tells the applicant. */
+    /* The last thing to arrive, or the first to go, is often someone else's, and then only a letter tells the applicant. */
     if (!after->by_applicant || after->portal[0] || is_theirs || before->state != after->state ||
         !application_is_draft(after->state) || mails_applicant(work))
         return;
@@ -201,6 +201,9 @@ void application_mind_applicant(struct application_work *work)
         theirs &= ~((unsigned)application_is_reported(after, topic) << topic);
     if (lacked && !lacks)
         application_mail(work, APPLICATION_MAIL_READY, ready_on);
+    else if (!lacked && lacks && !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        application_mail_about(work, APPLICATION_MAIL_REMINDER,
+                               application_last_day(work->policy, after), REMINDER_WAS_COMPLETE);
     else if (theirs && awaits_raters(before) && !awaits_raters(after) && has_named_enough(work))
         application_mail(work, APPLICATION_MAIL_REMINDER,
                          application_last_day(work->policy, after));

@@ -109,4 +109,7 @@ enum application_topic application_topic_of(enum requirement_id requirement);
 /* Since when the oldest notice has waited for staff; 0: none does. */
 wf_time application_first_notice(const struct application_state *state);
 
+/* The effect's `index` in a reminder about a draft that has just stopped being complete. */
+enum { REMINDER_WAS_COMPLETE = 1 };
+
 #endif

@@ -638,7 +638,10 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_EXPIRING:
     case APPLICATION_MAIL_REMINDER:
         put_day(draft, "until", effect->day);
-        put(draft, "task", application_is_draft(state->state) ? TEXT_TASK_SUBMIT : TEXT_TASK_EXAM);
+        put(draft, "task",
+            effect->index == REMINDER_WAS_COMPLETE ? TEXT_TASK_COMPLETE_AGAIN
+            : application_is_draft(state->state)   ? TEXT_TASK_SUBMIT
+                                                   : TEXT_TASK_EXAM);
         if (application_is_draft(state->state))
             put_missing(draft);
         break;
