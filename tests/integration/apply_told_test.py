@@ -325,6 +325,31 @@ def an_exam_needs_no_portal(house, robin):
     return mia
 
 
+def people_in(house, applicant):
+    return set(re.findall(r"\bP-\w+", str(house.system.doors.ctl("show", "intake/application/" + applicant.id))))
+
+
+def the_erased_are_not_named(house):
+    una = Applicant(house, "una@home.example").sign_in()
+    una.start("Una Example", "FS-IMH")
+    herself = people_in(house, una)
+    una.name_rater("Rufus Kellow", "rufus.kellow@work.example")
+    una.name_rater("Rhea Kellow", "rhea.kellow@work.example")
+    una.add("rsc", providerName="Sol Kellow", providerEmail="sol.kellow@work.example")
+    answer_form(house.link_of("rufus.kellow@work.example"), application(1, "portal").raters[0])
+    for person in people_in(house, una) - herself:
+        house.system.doors.ctl("people", "erase", person, "--association", MASS, "--reason", "Asked", "--yes")
+    house.pass_time("31m")
+    pages = [una.get(una.url + path) for path in ("/raters", "/check", "/rater?item=2&correct=yes", "/entries?of=rsc")]
+    form = pages[-1].follow("Change")
+    for page in (*pages, form, una.get(una.home + "/data").submit("Download to read")):
+        assert page.status == 200 and "kellow" not in page.html.lower(), page
+    assert "Correct the address" not in sees(pages[0], "Name erased", "Received", "Replace").text
+    sees(form.submit("Save", hoursHundredths="31"), "Your entry is saved")
+    refused(una.name_rater("Rhea Kellow", "rhea.kellow@work.example", item="2"), "cannot be named here")
+    sees(una.name_rater("Nia Madeup", "nia@work.example", item="2"), "Nia Madeup")
+
+
 def main():
     with told_house("apply") as house:
         ada = Applicant(house, "ada@home.example")
@@ -347,6 +372,7 @@ def main():
         house.play(mistakes_are_explained, house, robin)
         apply_trainings.run(house, ada, robin)
         apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, house.play(an_exam_needs_no_portal, house, robin), waive_all_and_approve)
+        house.play(the_erased_are_not_named, house)
 
 
 if __name__ == "__main__":

@@ -31,6 +31,8 @@ void apply_add_raters(struct visit *visit)
         while (state->code && (wf_flag_in(rater, "set_aside") ||
                                strcmp(state->code, wf_text_in(rater, "state")) != 0))
             state++;
+        if (wf_flag_in(rater, "is_erased"))
+            wf_put_text(rater, "rater", apply_in(visit, TEXT_RATER_ERASED));
         wf_put_text(rater, "status", apply_in(visit, state->words));
         wf_put_text(rater, "tone", state->tone);
         wf_put_text(rater, "role_words",
@@ -187,6 +189,7 @@ void apply_rater(struct page *page)
     if (!open_raters(page, &visit))
         return;
     const json_t *replaced = rater_of(&visit, page_field(page, "item"));
+    bool is_erased = wf_flag_in(replaced, "is_erased");
     if (page->web.is_post && is_repeat(&visit)) {
         apply_done(&visit, "/raters", TEXT_ASKED_BEFORE);
     } else if (page_field(page, "item")[0] && (!replaced || wf_flag_in(replaced, "has_answered"))) {
@@ -194,13 +197,13 @@ void apply_rater(struct page *page)
     } else if (page->web.is_post) {
         if (name_rater(&visit, replaced))
             apply_done(&visit, "/raters", TEXT_RATER_ASKED);
-    } else if (replaced && page_field(page, "correct")[0]) {
+    } else if (replaced && !is_erased && page_field(page, "correct")[0]) {
         apply_fill(page, "name", wf_text_in(replaced, "rater"));
         apply_fill(page, "email", wf_text_in(replaced, "address"));
         apply_fill(page, "role", wf_text_in(replaced, "role"));
         apply_fill(page, "waived", wf_flag_in(replaced, "waived") ? "yes" : "no");
     }
-    wf_put_text(visit.model, "replaced", wf_text_in(replaced, "rater"));
+    wf_put_text(visit.model, "replaced", is_erased ? "" : wf_text_in(replaced, "rater"));
     wf_put(visit.model, "roles", apply_choices(&visit, "role"));
     apply_show(&visit, "apply_rater.html", TEXT_NAME_RATER);
 }

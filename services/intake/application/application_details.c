@@ -286,6 +286,33 @@ json_t *application_details_opened(const struct intake *intake, json_t *sealed,
                : json_incref(sealed);
 }
 
+int application_named_is_erased(const struct intake *intake, const char *person,
+                                const char *association, bool *is_erased, struct wf_error *error)
+{
+    struct wf_about about = {0};
+    (void)g_strlcpy(about.person, person, sizeof about.person);
+    (void)g_strlcpy(about.association, association ? association : "", sizeof about.association);
+    return wf_personal_is_erased(wf_worker_store(intake->worker), &about, is_erased, error);
+}
+
+int application_details_hide_erased(const struct intake *intake, const char *supervisor,
+                                    const char *association, json_t *details,
+                                    struct wf_error *error)
+{
+    bool is_erased = false;
+    if (details && supervisor[0] &&
+        application_named_is_erased(intake, supervisor, association, &is_erased, error))
+        return -1;
+    if (!is_erased)
+        return 0;
+    /* A form that sends the same name back keeps the entry's supervisor, so the name is not left empty. */
+    (void)json_object_update_existing_new(
+        details,
+        json_pack("{s:s s:s}", "providerName", WF_ERASED_TEXT, "supervisorName", WF_ERASED_TEXT));
+    (void)json_object_del(details, "providerEmail");
+    return 0;
+}
+
 struct search {
     json_t *missing, *found;
 };

@@ -31,6 +31,16 @@ json_t *application_supervision_open(const struct intake *intake, const char *id
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
                                      struct wf_error *error);
 
+/* What someone typed about another person is sealed under the typist's key, so it outlives the other's
+ * erasure, and must not be shown then.  Without an association, only an erasure everywhere counts. */
+int application_named_is_erased(const struct intake *intake, const char *person,
+                                const char *association, bool *is_erased,
+                                struct wf_error *error) WF_MUST_CHECK;
+/* Takes an erased supervisor's name and address out of one entry's details, which may be NULL. */
+int application_details_hide_erased(const struct intake *intake, const char *supervisor,
+                                    const char *association, json_t *details,
+                                    struct wf_error *error) WF_MUST_CHECK;
+
 /* Tells the versions of a sealed text apart, and is never 0. */
 int32_t application_digest(const char *sealed);
 

@@ -1,6 +1,7 @@
 /* Shows an application by application_members.def, and makes the values that do not fit a row.  SPEC 15.7. */
 #include "read_view.h"
 
+#include "application_details.h"
 #include "application_exam_plan.h"
 #include "application_outcomes.h"
 #include "application_retention.h"
@@ -433,6 +434,15 @@ static wf_date removal_on(SHOWING *at, bool of_ratings)
 }
 
 /* ---- notices, and the applicant's own pages ---- */
+
+static bool is_erased_here(SHOWING *at, const char *person)
+{
+    bool is = false;
+    at->has_failed = at->has_failed ||
+                     application_named_is_erased(
+                         at->intake, person, at->state->registration.association, &is, at->error);
+    return is;
+}
 
 /* The newest step with that number in a member. */
 static const json_t *step_with(const SHOWING *at, const char *name, int64_t number)

@@ -1,6 +1,7 @@
 /* Shows a person by person_members.def, and makes the values that do not fit a row.  SPEC 15.7. */
 #include "read_view.h"
 
+#include "application_details.h"
 #include "person_belonging_core.h"
 #include "person_cards.h"
 #include "person_check.h"
@@ -150,6 +151,13 @@ json_t *person_hours_view(struct person_showing at, bool only_trainings, const c
         if (bytes >= READ_PAGE_BYTES || (limit && json_array_size(rows) == limit)) {
             wf_put_text(slice, "next", at.state->activities[i + 1].id);
             break;
+        }
+        const struct person_activity *hours = &at.state->activities[i];
+        if (!only_trainings &&
+            application_details_hide_erased(at.intake, hours->provider, at.association,
+                                            json_object_get(details, hours->id), error)) {
+            json_decref(slice);
+            return NULL;
         }
         json_t *row = only_trainings ? training_view(&at, i) : hours_view(&at, i);
         bytes += row ? json_dumpb(row, NULL, 0, JSON_COMPACT) : 0;

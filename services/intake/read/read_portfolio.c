@@ -54,6 +54,13 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
     at->details = application_details_open(at->intake, at->id, at->state, places, most, at->error);
     if (!at->details)
         return NULL;
+    for (size_t i = 0; i < most; i++) {
+        const struct application_entry *entry = &at->state->entries[places[i]];
+        if (application_details_hide_erased(at->intake, entry->provider,
+                                            at->state->registration.association,
+                                            json_object_get(at->details, entry->id), at->error))
+            return NULL;
+    }
     json_t *rows = json_array();
     json_t *page = at->audience == TO_PORTAL ? json_pack("{s:o s:n}", "entries", rows, "next")
                                              : json_pack("{s:o}", "rows", rows);
