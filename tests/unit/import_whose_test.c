@@ -661,7 +661,7 @@ START_TEST(a_row_that_a_join_counted_once_is_asked_about)
     } lists[] = {{PAYMENTS(TWO), "alike", ASKED "; - already on record"},
                  {PAYMENTS(TWO), "removed", ASKED "; " ASKED},
                  {CHECKS(""), "alike", ASKED "; - already on record"},
-                 {CHECKS("501"), "alike", "p1 renewal.fee.paid 3; - already on record"},
+                 {CHECKS("501"), "alike", ASKED "; - already on record"},
                  {HOURS("Ana Sample,Training,25,2026-12-10\nAna Sample,Training,25,2026-12-10"),
                   "alike", ASKED "; - already on record"}};
     char entry[WF_ID_MAX + 1];

@@ -24,7 +24,7 @@ struct comparing {
     struct import_list *list;
     GPtrArray *rows;              /* those that are compared */
     json_t *people;               /* intake's answer for each */
-    json_t *own;                  /* by "<person> <ID>": the title of each entry of this list */
+    json_t *own;                  /* "<person> <ID>" of each entry of this list */
     json_t *paid;                 /* the fees of applications that an earlier row pays */
     json_t *shared;               /* "<person> <ID>" of the entries that an earlier row may be */
     json_t *listed;               /* by person: [{row, on, amount}] */
@@ -387,7 +387,7 @@ static void name_entries(const struct comparing *at)
         import_name_entry(row, row->title[0] ? "" : file,
                           row->title[0] ? (int)before : (int)row->place);
         g_autofree char *own = g_strconcat(row->id, " ", row->whose.entry, NULL);
-        wf_put_text(at->own, own, row->title);
+        wf_put_flag(at->own, own, true);
         if (!json_object_get(at->listed, row->id))
             wf_put(at->listed, row->id, json_array());
         (void)json_array_append_new(json_object_get(at->listed, row->id),
@@ -519,12 +519,11 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
 }
 
 /* A join counts two entries of one day and amount once, so the entry of another row may be all that is left of this
- * one.  Two titles tell them apart, and a row that repeats an earlier one is asked about anyway. */
-static bool may_be_joined(const struct import_row *row, const json_t *entry, const char *title)
+ * one.  It compares no titles, references, or times.  A row that repeats an earlier one has its own question. */
+static bool may_be_joined(const struct import_row *row, const json_t *entry)
 {
-    return !row->same_as && wf_number_in(entry, "on") == row->on &&
-           wf_number_in(entry, "amount") == row->hundredths &&
-           (!title[0] || !row->title[0] || g_ascii_strcasecmp(title, row->title) == 0);
+    return !(row->same_as && row->whose.repeats) && wf_number_in(entry, "on") == row->on &&
+           wf_number_in(entry, "amount") == row->hundredths;
 }
 
 /* A late fee often costs as much as the renewal.  It is surely another payment than an imported renewal fee if it is
@@ -553,8 +552,7 @@ static json_t *near_in_list(const struct comparing *at, const struct import_row 
         if (is_later_fee(row, one))
             continue;
         if (!json_object_get(at->own, key) ||
-            strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 ||
-            may_be_joined(row, one, wf_text_in(at->own, key)))
+            strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 || may_be_joined(row, one))
             (void)json_array_append(foreign, one);
     }
     const json_t *listed = json_object_get(at->listed, row->id);
