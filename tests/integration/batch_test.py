@@ -118,6 +118,11 @@ def check_what_a_file_is_told(system):
                               input=text, capture_output=True, text=True, check=False)
     done = publish("-", json.dumps(registration("again", "batch", "someone-else")))
     assert done.returncode == 0 and "again: stored, but refused by the rules: " in done.stderr, done
+    assert "verdict" not in done.stderr, done
+    form = dict(training("unheld", "batch"), type="org.endorse.renewal.submitted.v1", subject="person/unheld",
+                data={"association": "MassAIMH", "category": "FS", "ageLine": "IMH", "submittedOn": "2026-10-01"})
+    done = publish("-", json.dumps(form))
+    assert done.returncode == 0 and "no verdict in the receipt: 1." in done.stderr and "outcomes --portal batches" in done.stderr, done
     done = publish(system.state)
     assert done.returncode == 78 and "Cannot read" in done.stderr, done
 

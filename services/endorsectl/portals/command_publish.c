@@ -36,7 +36,7 @@ struct publisher {
     unsigned window; /* granted by the door */
     unsigned flying;
     uint64_t next;
-    unsigned lines, counts[8];
+    unsigned lines, counts[8], pending;
     json_t *receipts;
     GHashTable *stuck; /* the subjects of events that stayed busy */
 };
@@ -134,6 +134,8 @@ static void take_receipt(struct publisher *publisher, uint64_t request,
             receipt->result->kind == ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED)
             (void)fprintf(stderr, "%s: stored, but refused by the rules: %s\n", flight->id,
                           receipt->result->text);
+        publisher->pending += receipt->result && receipt->result->kind ==
+                                                     ENDORSE__V1__RESULT_KIND__RESULT_KIND_PENDING;
         if (busy)
             (void)g_hash_table_add(publisher->stuck, g_strdup(flight->subject));
         note(publisher, flight->id, (int)receipt->status, receipt->field, receipt->text,
@@ -324,6 +326,13 @@ int ctl_publish(struct ctl *ctl)
             "%u lines: %u accepted, %u duplicate, %u conflict, %u invalid, %u denied, %u busy\n",
             publisher.lines, publisher.counts[1], publisher.counts[2], publisher.counts[3],
             publisher.counts[4], publisher.counts[5], publisher.counts[6]);
+    (void)fflush(stdout);
+    if (publisher.pending)
+        (void)fprintf(
+            stderr,
+            "Stored, with no verdict in the receipt: %u. The rules may refuse such an event.\n"
+            "See `endorsectl outcomes --portal %s`, with `--json` for the reasons.\n",
+            publisher.pending, id);
     int code = failed ? ctl_complain(&error) : CTL_OK;
     if (!failed &&
         publisher.counts[3] + publisher.counts[4] + publisher.counts[5] + publisher.counts[6])
