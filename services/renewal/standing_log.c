@@ -197,7 +197,21 @@ static int find_returns(struct wf_store *store, const char *kind, const char *id
     return result;
 }
 
-/* With `returns`, each row has the times of the person's returns instead. */
+/* Appends the end of the last day on which a designation left with a completed renewal, unless it is back. */
+static void find_move(const struct standing_case *at, json_t *moves)
+{
+    wf_date last = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if (standing_has_moved(one) && one->left_last.due != 0)
+            last = MAX(last, MAX(one->moved.on, one->since));
+    }
+    if (last != 0)
+        (void)json_array_append_new(
+            moves, json_integer(wf_policy_midnight(at->policy->book, at->association, last + 1)));
+}
+
+/* With `returns`, each row has the times of the person's returns instead, and with `moves` that of find_move(). */
 json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -208,10 +222,13 @@ json_t *standing_view_letters(void *context, const json_t *asked, struct wf_erro
         g_autofree char *id = g_strconcat(roster->at.association->id, "~", person, NULL);
         json_t *letters = json_array();
         (void)json_array_append_new(answers, letters);
-        if (person && roster_open(roster, person) &&
-            roster->at.standing->phase != STANDING_ERASED &&
-            (wf_flag_in(asked, "returns") ? find_returns : wf_steps_letters)(
-                roster->store, LOG, id, wf_number_in(asked, "since"), letters, error))
+        if (!person || !roster_open(roster, person) ||
+            roster->at.standing->phase == STANDING_ERASED)
+            continue;
+        if (wf_flag_in(asked, "moves"))
+            find_move(&roster->at, letters);
+        else if ((wf_flag_in(asked, "returns") ? find_returns : wf_steps_letters)(
+                     roster->store, LOG, id, wf_number_in(asked, "since"), letters, error))
             return NULL;
     }
     return json_pack("{s:O}", "rows", answers);

@@ -527,6 +527,40 @@ def check_renewal_on_a_wrong_membership(office):
     sees(office.robin.get(page.path), "the date of the membership was corrected")
 
 
+@untold()
+def check_renewal_that_moved(office):
+    """It would go on counting there, so what it rests on stays.  Someone who moved without one keeps nothing."""
+    name, other = names = "Thaddeus Wayfarer", "Odalys Rambler"
+    day = f"{office.year}-10-01"
+    office.endorse(*map(office.row, names))
+    hours = bring(office, True, "hours", [["Name", "Kind", "Hours", "Date"], *([who, "Diversity training", "15", day] for who in names)])
+    fee = bring(office, False, "payments", [["Name", "Amount", "Paid on", "Purpose"], *([who, "25", day, "Renewal"] for who in names)])
+    member = bring(office, False, "memberships", [["Name", "Member through"], *([who, f"{office.year + 2}-06-30"] for who in names)])
+    paths = [office.person(who).path for who in names]
+    office.robin.get(f"{paths[0]}/renewal").submit("Save", ethics="yes", statement="yes")
+    for path in paths:
+        office.robin.get(f"{path}/transfer").submit("Transfer", toAssociation="VAIMH", reason="Moved.")
+    told = terminal(office, "undo", hours, "--reason", "The wrong file.")
+    assert f"({name}): they transferred" in told and other not in told, told
+    for number in fee, member:
+        sees(office.get(f"/import/{number}/undo"), f"For {other}", f"Stays {name} They transferred")
+        sees(undo(office, number), f"undone for {other}.", f"{name}: They transferred")
+    assert "told no one" not in sees(office.robin.get(paths[0]), "Remove the hours", "Remove the payment").text
+    assert "Remove the hours" not in office.robin.get(paths[1]).text
+
+
+@untold()
+def check_hours_that_a_join_counted_once(office):
+    names = "Una Lund", "Petra Moss"
+    office.endorse(*map(office.row, names))
+    rows = [["Name", "Email", "Kind", "Hours", "Date", "Title"],
+            *([*office.row(name)[:2], "Training", "8", f"{office.year}-10-01", title] for name, title in zip(names, ["Sleep", "Play"]))]
+    bring(office, False, "hours", rows)
+    ends, stays = map(office.id_of, names)
+    office.get(f"/people/{stays}/join?other={ends}").submit("Join", stays=stays, hours="once-1", reason="One person.")
+    sees(office.trial(*rows, kind="hours"), "0 ready", "1 with a question", "already on record")
+
+
 def check_those_who_had_renewed(office):
     """They count for the season of their import, and no longer after its Undo."""
     def renewed():
@@ -549,4 +583,5 @@ if __name__ == "__main__":
                     check_comments_and_colors, check_file_names, check_release_of_overlapping_files, check_released_correction,
                     check_imports_on_today, check_repeated_undo, check_list_behind_the_record, check_letters,
                     check_what_a_reinstatement_rests_on, check_renewal_on_a_wrong_membership, check_those_who_had_renewed,
-                    check_what_was_built_on_a_row, check_open_question_holds_nothing, check_namesakes, check_two_sittings)
+                    check_what_was_built_on_a_row, check_open_question_holds_nothing, check_namesakes, check_two_sittings,
+                    check_hours_that_a_join_counted_once, check_renewal_that_moved)

@@ -8,10 +8,11 @@
 enum { IMPORT_UNDO_DAYS = 30 };
 #define IMPORT_RELEASE "release"
 #define IMPORT_UNDO "undo"
-/* Words of BulkShared.  The first three are an Undo's, for its `spared`, its `returned`, and hours in its `built_on`.
+/* Words of BulkShared.  The first four are an Undo's, for its `spared`, `returned`, `moved`, and hours in its `built_on`.
  * The last stands before a word of import_share(), for what a row replaces. */
 #define IMPORT_SPARED "joined"
 #define IMPORT_RETURNED_SINCE "returned"
+#define IMPORT_MOVED_SINCE "moved"
 #define IMPORT_EXCEPTED "excepted"
 #define IMPORT_REPLACES "replaces-"
 /* The first word of a row that was not imported because of an open question.  Such a row holds nothing. */
@@ -77,6 +78,7 @@ struct import_undo {
     json_t *applicants;   /* by application: the person's ID */
     json_t *
         returned; /* as keys, those whose hours or membership stay, because they were reinstated since */
+    json_t *moved; /* as keys, those whose entries stay, because a transfer took a renewal along */
     /* [{id, on, amount, isHours}]: hours that stay for an exception, and payments that stay.  One of those also
      * `isRefunded`, `isApprovedWith`, or `isReturnedWith`. */
     json_t *built_on;

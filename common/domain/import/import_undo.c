@@ -77,6 +77,7 @@ struct planning {
     json_t *named;    /* the IDs in the Undo's items */
     json_t *heirs;    /* by ID: the import that a person's endorsements are left to */
     json_t *joins;    /* by ID: when another record last ended in theirs */
+    json_t *moves;    /* by ID: the end of the day on which a transfer took a renewal along */
     json_t *built_on; /* by "<ID> <entry>": a payment or hours that will stay */
     json_t *lapses;   /* the same keys: a payment that has ended a lapse */
     json_t *withdrawal, *removal; /* its steps for an endorsement, and for someone whom it added */
@@ -256,14 +257,14 @@ static bool add_rest(const struct planning *plan, const char *undo)
     return items != NULL;
 }
 
-/* A new array with the letters that renewal has sent to each of the people since the import, or else with
- * their returns.  NULL: it did not answer. */
-static json_t *ask_log(const struct planning *plan, json_t *people, bool wants_returns)
+/* A new array with the letters that renewal has sent to each of the people since the import, or with
+ * their "returns" or "moves".  NULL: it did not answer. */
+static json_t *ask_log(const struct planning *plan, json_t *people, const char *what)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
-    return import_ask_rows(&source, WF_MESSAGE_RENEWALS_READ, "letters",
-                           json_pack("{s:O s:I s:b}", "rows", people, "since",
-                                     (json_int_t)plan->since, "returns", wants_returns));
+    return import_ask_rows(
+        &source, WF_MESSAGE_RENEWALS_READ, "letters",
+        json_pack("{s:O s:I s:b}", "rows", people, "since", (json_int_t)plan->since, what, true));
 }
 
 /* Renewal also writes about what an application has granted. */
@@ -280,10 +281,32 @@ static bool add_renewals_letters(const struct planning *plan)
     for (void *at = json_object_iter(plan->undo->returned); at;
          at = json_object_iter_next(plan->undo->returned, at))
         (void)json_array_append_new(people, json_string(json_object_iter_key(at)));
-    json_auto_t *all = ask_log(plan, people, false);
+    for (void *at = json_object_iter(plan->undo->moved); at;
+         at = json_object_iter_next(plan->undo->moved, at))
+        (void)json_array_append_new(people, json_string(json_object_iter_key(at)));
+    json_auto_t *all = ask_log(plan, people, "letters");
     for (size_t i = 0; i < json_array_size(all); i++)
         add_letters(plan->undo, json_string_value(json_array_get(people, i)),
                     json_array_get(all, i));
+    return all != NULL;
+}
+
+static json_t *ids_of_records(const struct planning *plan)
+{
+    json_t *ids = json_array();
+    json_auto_t *records = json_copy(plan->records);
+    (void)json_object_update(records, plan->handed);
+    for (void *at = json_object_iter(records); at; at = json_object_iter_next(records, at))
+        (void)json_array_append(ids, json_object_get(json_object_iter_value(at), "id"));
+    return ids;
+}
+
+static bool find_moves(const struct planning *plan)
+{
+    json_auto_t *people = ids_of_records(plan), *all = ask_log(plan, people, "moves");
+    for (size_t i = 0; i < json_array_size(all); i++)
+        wf_put_number(plan->moves, json_string_value(json_array_get(people, i)),
+                      json_integer_value(json_array_get(json_array_get(all, i), 0)));
     return all != NULL;
 }
 
@@ -294,11 +317,8 @@ static bool spare_returned(const struct planning *plan, const char *kind)
     if (strcmp(kind, import_kind_name(IMPORT_HOURS)) != 0 &&
         strcmp(kind, import_kind_name(IMPORT_MEMBERSHIPS)) != 0)
         return true;
-    json_auto_t *people = json_array(), *records = json_copy(plan->records);
-    (void)json_object_update(records, plan->handed);
-    for (void *at = json_object_iter(records); at; at = json_object_iter_next(records, at))
-        (void)json_array_append(people, json_object_get(json_object_iter_value(at), "id"));
-    json_auto_t *all = ask_log(plan, people, true);
+    json_auto_t *people = ids_of_records(plan);
+    json_auto_t *all = ask_log(plan, people, "returns");
     for (size_t i = 0; i < json_array_size(all); i++) {
         const char *id = json_string_value(json_array_get(people, i));
         if (json_array_size(json_array_get(all, i)) == 0 ||
@@ -673,6 +693,19 @@ static bool spare_joined(const struct planning *plan, const json_t *record)
     return true;
 }
 
+/* A renewal that went along with a transfer would go on counting there, without what it rests on. */
+static bool spare_moved(const struct planning *plan, const json_t *record)
+{
+    const char *id = wf_text_in(record, "id");
+    if (wf_number_in(plan->moves, id) <= wf_number_in(record, "since") ||
+        import_is_for_application(json_array_get(json_object_get(record, "steps"), 0)))
+        return false;
+    if (!json_object_get(plan->undo->moved, id))
+        wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_MOVED_SINCE, 0);
+    wf_put_flag(plan->undo->moved, id, true);
+    return true;
+}
+
 /* True if the step is not to be sent.  The owner of a payment that stays refuses it, so that the Undo can be repeated.
  * Hours belong to the person's record, which knows of no exception. */
 static bool spare_built_on(const struct planning *plan, const json_t *record, const json_t *step)
@@ -695,7 +728,8 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
 {
     const json_t *all = json_object_get(record, "steps");
     const char *id = wf_text_in(record, "id"), *heir = heir_of(plan, record, withdrawal);
-    if (json_object_get(plan->undo->returned, id) || spare_joined(plan, record))
+    if (json_object_get(plan->undo->returned, id) || spare_joined(plan, record) ||
+        spare_moved(plan, record))
         return;
     json_auto_t *steps = json_array();
     for (size_t i = 0; i < json_array_size(all); i++) {
@@ -791,6 +825,7 @@ static struct import_undo new_undo(void)
                                 .applications = json_object(),
                                 .applicants = json_object(),
                                 .returned = json_object(),
+                                .moved = json_object(),
                                 .built_on = json_array()};
 }
 
@@ -805,7 +840,7 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     added.part = ENDORSE__V1__IMPORTED_PART__IMPORTED_RECORD;
     json_auto_t *records = json_object(), *handed = json_object(), *shared = json_object(),
                 *named = json_object(), *heirs = json_object(), *joins = json_object(),
-                *built_on = json_object(), *lapses = json_object(),
+                *built_on = json_object(), *lapses = json_object(), *moves = json_object(),
                 *removal = step_of(WF_MESSAGE_IMPORT_UNDONE, &added.base),
                 *withdrawal = step_of(WF_MESSAGE_IMPORT_WITHDRAWN, &withdrawn.base);
     const json_t *history = json_object_get(histories, import),
@@ -815,21 +850,23 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     const json_t *known = port->ask(port->context, WF_MESSAGE_RENEWALS_READ, "imports",
                                     json_pack("{s:s}", "import", import));
     const struct planning plan = {
-        port,      association,
-        import,    wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
-        histories, records,
-        handed,    shared,
-        named,     heirs,
-        joins,     built_on,
-        lapses,    withdrawal,
-        removal,   undo};
+        port,       association,
+        import,     wf_number_in(wf_number_in(history, "at") ? history : known, "at"),
+        histories,  records,
+        handed,     shared,
+        named,      heirs,
+        joins,      moves,
+        built_on,   lapses,
+        withdrawal, removal,
+        undo};
     bool have_come =
         known && add_joined(&plan) &&
         (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
     for (size_t i = 0; have_come && i < json_array_size(runs); i++)
         have_come = add_run(&plan, json_string_value(json_array_get(runs, i)));
     if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan) ||
-        !spare_returned(&plan, wf_text_in(history, "kind")) || !find_built_on(&plan))
+        !spare_returned(&plan, wf_text_in(history, "kind")) || !find_moves(&plan) ||
+        !find_built_on(&plan))
         return false;
     add_undos(&plan,
               strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
@@ -967,6 +1004,7 @@ void import_undo_free(struct import_undo *undo)
     json_decref(undo->applications);
     json_decref(undo->applicants);
     json_decref(undo->returned);
+    json_decref(undo->moved);
     json_decref(undo->built_on);
     *undo = (struct import_undo){0};
 }

@@ -269,25 +269,22 @@ static const char *named(const struct import_run *run, const char *id)
     return name[0] ? ctl_format("%s (%s)", id, name) : id;
 }
 
+static void say_each(const struct import_run *run, json_t *people, const char *text)
+{
+    for (void *at = json_object_iter(people); at; at = json_object_iter_next(people, at))
+        ctl_prose(run->ctl->json ? stderr : stdout, 0,
+                  ctl_fill(text, {"id", named(run, json_object_iter_key(at))}));
+}
+
 static void say_kept(const struct import_run *run, const struct import_undo *undo, const char *text)
 {
     const char *import = NULL;
     json_t *people = NULL;
-    for (void *at = json_object_iter(undo->spared); at;
-         at = json_object_iter_next(undo->spared, at))
-        ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(TEXT_JOINED_SINCE, {"id", named(run, json_object_iter_key(at))}));
-    for (void *at = json_object_iter(undo->returned); at;
-         at = json_object_iter_next(undo->returned, at))
-        ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(TEXT_RETURNED_SINCE, {"id", named(run, json_object_iter_key(at))}));
-    for (void *at = json_object_iter(undo->asked); at; at = json_object_iter_next(undo->asked, at))
-        ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(TEXT_LATER_ASKED, {"id", named(run, json_object_iter_key(at))}));
-    for (void *at = json_object_iter(undo->lapsing); at;
-         at = json_object_iter_next(undo->lapsing, at))
-        ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(TEXT_LAPSED_AGAIN, {"id", named(run, json_object_iter_key(at))}));
+    say_each(run, undo->spared, TEXT_JOINED_SINCE);
+    say_each(run, undo->returned, TEXT_RETURNED_SINCE);
+    say_each(run, undo->moved, TEXT_MOVED_SINCE);
+    say_each(run, undo->asked, TEXT_LATER_ASKED);
+    say_each(run, undo->lapsing, TEXT_LAPSED_AGAIN);
     for (size_t i = 0; i < json_array_size(undo->built_on); i++) {
         const json_t *one = json_array_get(undo->built_on, i);
         if (wf_flag_in(one, "isHours")) /* a payment is among the refusals */

@@ -310,6 +310,7 @@ static json_t *staying(struct page *page, const struct taking *taking)
 {
     json_t *all = page_keep(page, json_copy(taking->plan.spared)), *kept = taking->plan.kept;
     (void)json_object_update(all, taking->plan.returned);
+    (void)json_object_update(all, taking->plan.moved);
     for (size_t i = 0; i < json_array_size(taking->plan.built_on); i++)
         wf_put_flag(all, wf_text_in(json_array_get(taking->plan.built_on, i), "id"), true);
     for (void *at = json_object_iter(kept); at; at = json_object_iter_next(kept, at))
@@ -409,11 +410,13 @@ static void show_check(struct page *page, const struct taking *taking)
     wf_put(model, "lapsing", named_in(page, taking, taking->plan.lapsing));
     wf_put(model, "spared", named_in(page, taking, taking->plan.spared));
     wf_put(model, "returned", named_in(page, taking, taking->plan.returned));
+    wf_put(model, "moved", named_in(page, taking, taking->plan.moved));
     wf_put(model, "built_on", built_on_of(page, taking));
     wf_put_flag(model, "has_kept", json_object_size(stays) > 0);
     wf_put_flag(model, "has_items", json_array_size(taking->plan.items) > 0);
     wf_put_flag(model, "tells_letters",
-                wf_flag_in(model, "has_items") || json_object_size(taking->plan.returned) > 0);
+                wf_flag_in(model, "has_items") || json_object_size(taking->plan.returned) > 0 ||
+                    json_object_size(taking->plan.moved) > 0);
     wf_put_flag(model, "is_again", wf_flag_in(taking->history, "isUndone"));
     wf_put_flag(model, "can_send",
                 json_array_size(taking->plan.items) > 0 || taking->plan.ends_import);

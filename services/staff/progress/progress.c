@@ -53,6 +53,7 @@ static void add_kept(struct page *page, json_t *rows)
         wf_put_text(item, "text",
                     g_strcmp0(why, IMPORT_SPARED) == 0           ? TEXT_JOINED_SINCE
                     : g_strcmp0(why, IMPORT_RETURNED_SINCE) == 0 ? TEXT_RETURNED_SINCE
+                    : g_strcmp0(why, IMPORT_MOVED_SINCE) == 0    ? TEXT_MOVED_SINCE
                     : g_strcmp0(why, IMPORT_EXCEPTED) == 0       ? TEXT_EXCEPTED_SINCE
                                                                  : TEXT_LATER_HAS_IT);
         wf_put_flag(item, "isApplication",
