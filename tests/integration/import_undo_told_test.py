@@ -576,6 +576,7 @@ def check_those_who_had_renewed(office):
 if __name__ == "__main__":
     with told_office("import_undo") as opened:
         opened.told.mask(r"555-010[01]\)", "555-010x)")  # Namesakes are offered in the order of their IDs.
+        opened.told.mask(r"(Active since May 20, 201)[012]", r"\1x")  # They are listed in that order too.
         opened.endorse(*(opened.row(name, "IMHS") for name in NAMES[:3]))
         opened.play(check_overlapping_files, check_corrections_undone_in_order, check_later_changes_stay,
                     check_payment_kept_on_file, check_payments_of_earlier_years, check_payment_for_a_free_renewal,
