@@ -9,6 +9,7 @@ import types
 from association import Association
 from files_house import MASS, VIRGINIA, files_house
 from remedy import remedy
+from story import go_to_renewal_season
 from system import PATIENCE, System, wait_until
 from uploads import stored, upload
 from workspace import Member, Workspace
@@ -361,6 +362,51 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         assert "person gone" not in told and "erasures that were repeated: 0" not in told, told
 
 
+def what_an_erased_person_gave_counts_until_that_day():
+    """Rhea is erased everywhere, and Sol was sanctioned first.  Tess goes on in Virginia, where she transferred."""
+    with System() as system:
+        go_to_renewal_season(system)
+        office = Association(system, MASS, "both", others=[VIRGINIA])
+        event, givers = office.event, ("rhea", "sol", "tess")
+
+        def imported(person, category):
+            return [event("person.name.changed", f"person/{person}", displayName=f"{person} Example"),
+                    event("standing.imported", f"person/{person}", association=MASS, category=category, ageLine="IMH",
+                          endorsedOn="2020-06-15", renewedUntilOn="2035-12-31", importId="i1"),
+                    event("standing.import.released", f"person/{person}", association=MASS, importId="i1")]
+
+        def give(key, first):
+            for giver in givers:
+                hours = {"providerId": giver, "fromOn": first, "untilOn": office.day()}
+                office.tell(event("application.rsc.added", "application/A", entryId=f"{giver}-{key}", hoursHundredths=100, **hours),
+                            event("renewal.activity.added", "person/bram", activityId=f"{giver}-{key}", rscHundredths=100, **hours))
+
+        def counted():
+            office.tell(event("renewal.submitted", "person/bram", association=MASS, category="FS", ageLine="IMH", submittedOn=office.day()))
+            renewal = {row["requirement"]: row for row in office.told("person/bram", "event.refused")[-1]["requirements"]}
+            file = {row["requirement"]: row for row in system.story("A")["stories"][0]["requirements"]}
+            return sorted(renewal["rsc"].get("by", [])), sorted(file["rsc"].get("by", [])), file["endorsed-raters"]["have"]
+
+        office.tell(*imported("bram", "FS"), *(one for giver in givers for one in imported(giver, "MHS")),
+                    event("application.registered", "application/A", association=MASS, personId="ann", category="FS", ageLine="IMH",
+                          registeredOn=office.day()))
+        office.tell(event("standing.sanction.reported", "person/sol", association=MASS, reportedOn=office.day()),
+                    event("standing.transferred", "person/tess", fromAssociation=MASS, toAssociation=VIRGINIA, on=office.day()),
+                    *(event("application.rating.received", "application/A", raterId=giver, role="RATER_SUPERVISOR", keptBy="office",
+                            receivedOn=office.day(), recommended=True) for giver in givers))
+        give("before", office.day(-60))
+        before = ["rhea-before", "tess-before"]
+        assert counted() == (before, before, 2), counted()
+        office.tell(*(event("person.erasure.requested", f"person/{giver}", association=MASS, requestedOn=office.day()) for giver in givers))
+        assert [office.door.get(f"/v1/people/{giver}").json["hasName"] for giver in givers] == [False, False, True]
+        assert counted() == (before, before, 2), counted()
+        ctl(system, "clock", "advance", "1d")
+        give("after", office.day())
+        # Hours for renewals belong to no one association, so Virginia's endorsement counts for them.
+        assert counted() == (sorted([*before, "tess-after"]), before, 2), counted()
+
+
 if __name__ == "__main__":
+    what_an_erased_person_gave_counts_until_that_day()
     in_the_workspace()
     a_restore_repeats_completed_erasures_and_drops_waiting_ones()

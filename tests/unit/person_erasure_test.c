@@ -258,6 +258,23 @@ static void close_rules(void)
     application_script_close(&rules);
 }
 
+START_TEST(periods_end_with_the_erasure_and_earlier_releases_kept_none)
+{
+    bool is_old = _i & 1, is_shared = _i & 2;
+    make("portal/A", "portal/A", is_shared ? "portal/B" : NULL);
+    state.spans[0].until = WF_NO_DATE;
+    state.spans[state.span_count++] =
+        (struct person_span){.association = "One", .from = 40000, .until = WF_NO_DATE};
+    begin(PERSON_EVENT_ERASURE, "portal/A")->meta.revisions_behind =
+        is_old ? WF_REVISIONS - WF_REVISION_OWN_OUTAGE : 0;
+    ck_assert_str_eq(step(), "");
+    ck_assert_int_eq(state.span_count, is_shared + !is_old);
+    ck_assert(is_old || state.spans[0].until == wf_time_to_utc_date(rules.now));
+    struct person_span elsewhere = {.association = "Two", .until = WF_NO_DATE};
+    ck_assert_int_eq(person_cut_span_for(&state, "One", &elsewhere), !is_old);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("person erasure");
@@ -271,6 +288,7 @@ int main(void)
     tcase_add_test(tests, a_repeated_erasure_at_one_association_never_takes_the_name);
     tcase_add_test(tests, a_membership_that_another_association_accepts_goes_on_counting_there);
     tcase_add_test(tests, a_join_does_not_bring_an_erased_person_back);
+    tcase_add_loop_test(tests, periods_end_with_the_erasure_and_earlier_releases_kept_none, 0, 4);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

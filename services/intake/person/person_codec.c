@@ -122,7 +122,7 @@ static const struct record_member erasure_rows[] = {
     RECORD(1, TEXT, person_erasure, association),   RECORD(2, LONG, person_erasure, due),
     RECORD(3, LONG, person_erasure, key_due),       RECORD(4, BOOL, person_erasure, is_owed),
     RECORD(5, TEXT, person_erasure, portal),        RECORD(6, TEXT, person_erasure, event),
-    RECORD(7, TEXT, person_erasure, keeper_serves),
+    RECORD(7, TEXT, person_erasure, keeper_serves), RECORD(8, INT, person_erasure, done_on),
 };
 
 static const struct record_member change_rows[] = {

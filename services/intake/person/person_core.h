@@ -199,6 +199,7 @@ struct person_erasure { /* at one association.  SPEC 3.7 */
     bool is_owed;    /* the association's portals have yet to hear of it */
     char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* that asked for it; empty: by hand */
     char keeper_serves[PERSON_ASSOCIATIONS * 12];     /* while it waits */
+    wf_date done_on; /* 0: it waits, or an earlier release did it and kept no periods */
 };
 
 enum { /* the protocol's ImportedPart */
@@ -528,6 +529,9 @@ struct person_sanction person_sanction_at(const struct person_state *state,
                                           const char *association);
 /* True if the person is erased there, or everywhere. */
 bool person_is_erased_at(const struct person_state *state, const char *association);
+/* Cuts a period to what an association may know of it, which ends with its erasure.  False: nothing is left. */
+bool person_cut_span_for(const struct person_state *state, const char *association,
+                         struct person_span *span);
 /* The day of their death as the association recorded it, or with NULL as any did.  WF_NO_DATE: none has. */
 wf_date person_died_on(const struct person_state *state, const char *association);
 /* When an erasure that waits takes effect there, or with NULL anywhere.  WF_NEVER: none waits. */

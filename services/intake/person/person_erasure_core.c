@@ -56,6 +56,49 @@ wf_time person_erasure_deadline(const struct person_state *state)
     return state->key_due && state->key_due < due ? state->key_due : due;
 }
 
+/* ---- periods of endorsement stay, because the hours and ratings of others rest on them ---- */
+
+/* Returns 0 in the replay of earlier releases, which kept no period. */
+static wf_date last_day(const struct person_work *work, const char *association)
+{
+    const struct wf_association *place = wf_policy_association(work->policy->book, association);
+    if (wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return 0;
+    return place ? wf_policy_local_date(work->policy->book, place, work->now)
+                 : wf_time_to_utc_date(work->now);
+}
+
+/* False: nothing is left of it. */
+static bool cut_span(struct person_span *span, wf_date last)
+{
+    if (span->until == WF_NO_DATE || span->until > last)
+        span->until = last;
+    return last != 0 && span->from <= last;
+}
+
+bool person_cut_span_for(const struct person_state *state, const char *association,
+                         struct person_span *span)
+{
+    int32_t place = find(state, association);
+    return place == state->erasure_count || state->erasures[place].due != 0 ||
+           cut_span(span, state->erasures[place].done_on);
+}
+
+/* NULL: at every association. */
+static void end_spans(struct person_work *work, const char *association)
+{
+    struct person_state *after = work->after;
+    int32_t kept = 0;
+    for (int32_t i = 0; i < after->span_count; i++) {
+        struct person_span *span = &after->spans[i];
+        if ((association && strcmp(span->association, association) != 0) ||
+            cut_span(span, last_day(work, span->association)))
+            memmove(&after->spans[kept++], span, sizeof *span);
+    }
+    memset(&after->spans[kept], 0, (size_t)(after->span_count - kept) * sizeof after->spans[0]);
+    after->span_count = kept;
+}
+
 /* ---- everywhere ---- */
 
 void person_tell_standings(struct person_work *work, enum person_effect_id kind)
@@ -92,6 +135,8 @@ struct wf_verdict person_erase_all(struct person_work *work)
     after->state = PERSON_ERASED;
     for (int32_t i = 0; i < after->erasure_count; i++) {
         struct person_erasure *one = &after->erasures[i];
+        if (one->due != 0)
+            one->done_on = last_day(work, one->association);
         one->is_owed |= one->due != 0;
         one->due = one->key_due = 0;
     }
@@ -104,18 +149,18 @@ struct wf_verdict person_erase_all(struct person_work *work)
     memset(after->language, 0, sizeof after->language);
     memset(after->memberships, 0, sizeof after->memberships);
     memset(after->enrolments, 0, sizeof after->enrolments);
-    memset(after->spans, 0, sizeof after->spans);
+    end_spans(work, NULL);
     after->membership_count = after->enrolment_count = 0;
     memset(after->contacts, 0, sizeof after->contacts);
-    after->span_count = after->contact_count = 0;
+    after->contact_count = 0;
     memset(after->sanctions, 0, sizeof after->sanctions);
     memset(after->opposed, 0, sizeof after->opposed);
     memset(after->joint, 0, sizeof after->joint);
     after->sanction_count = after->opposed_count = after->joint_count = 0;
     while (after->death_count > 0)
         person_drop_death(after, after->deaths[0].association);
-    /* Their rating links stop working, their own applications end, and other applications get empty
-     * facts. */
+    /* Their rating links stop working, their own applications end, and other applications get only
+     * their periods. */
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, NULL);
     person_tell_spans(work);
@@ -195,6 +240,7 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     struct person_state *after = work->after;
     const char *association = erasure->association;
     erasure->due = 0;
+    erasure->done_on = last_day(work, association);
     erasure->is_owed = true;
     if (strlen(association) + 1 + strlen(work->event->meta.self.id) <= WF_ID_MAX)
         memcpy(person_push(work, PERSON_ERASE_STANDING, 0)->association, association,
@@ -202,7 +248,7 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     hand_on_membership(work, association);
     DROP_AT(after->enrolments, after->enrolment_count, association);
     DROP_AT(after->contacts, after->contact_count, association);
-    DROP_AT(after->spans, after->span_count, association);
+    end_spans(work, association);
     DROP_AT(after->sanctions, after->sanction_count, association);
     person_drop_death(after, association);
     DROP_AT(after->opposed, after->opposed_count, association);

@@ -52,13 +52,17 @@ struct facts {
 };
 
 /* Lists their periods of endorsement. */
-static void fill_spans(struct facts *facts, const struct person_state *state)
+static void fill_spans(struct facts *facts, const struct person_state *state,
+                       const char *association)
 {
     for (int32_t i = 0; i < state->span_count; i++) {
+        struct person_span span = state->spans[i];
+        if (!person_cut_span_for(state, association, &span))
+            continue;
         Endorse__V1__EndorsedSpan *row = &facts->rows[i];
         endorse__v1__endorsed_span__init(row);
-        wf_date_format(state->spans[i].from, facts->from[i]);
-        wf_date_format(state->spans[i].until, facts->until[i]);
+        wf_date_format(span.from, facts->from[i]);
+        wf_date_format(span.until, facts->until[i]);
         row->category = (Endorse__V1__Category)state->spans[i].category;
         row->age_line = (Endorse__V1__AgeLine)state->spans[i].age_line;
         row->from_on = facts->from[i];
@@ -66,10 +70,9 @@ static void fill_spans(struct facts *facts, const struct person_state *state)
         row->association = (char *)state->spans[i].association;
         row->vetted = state->spans[i].category == 0;
         row->is_given_up = person_has_given_up(state, &state->spans[i]);
-        facts->list[i] = row;
+        facts->list[facts->message.n_endorsed++] = row;
     }
     facts->message.endorsed = facts->list;
-    facts->message.n_endorsed = (size_t)state->span_count;
 }
 
 static void fill(struct facts *facts, const struct person_planning *person, const char *association)
@@ -91,8 +94,7 @@ static void fill(struct facts *facts, const struct person_planning *person, cons
     message->residence_country = (char *)(message->erased ? "" : state->country);
     message->enrolled = enrolment != NULL;
     message->enrolled_until_on = facts->enrolled_until;
-    if (!message->erased)
-        fill_spans(facts, state);
+    fill_spans(facts, state, association);
     message->mistaken = facts->mistaken;
     for (int32_t i = 0; i < state->known.claim_count; i++) {
         if (state->known.claims[i].finding == PERSON_DIFFERENT)
@@ -184,6 +186,17 @@ static void drop_sanctioned_spans(struct facts *facts, const struct person_state
     facts->message.n_endorsed = kept;
 }
 
+/* An erased endorsement counts only for what the person gave to others, and never for their own application. */
+static void drop_erased_spans(struct facts *facts, const struct person_state *state)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < facts->message.n_endorsed && !facts->message.erased; i++) {
+        if (!person_is_erased_at(state, facts->list[i]->association))
+            facts->list[kept++] = facts->list[i];
+    }
+    facts->message.n_endorsed = kept;
+}
+
 /* The latest come first.  Another association's ratings are its own. */
 static void fill_opposed(struct facts *facts, const struct person_state *state,
                          const struct person_link *link)
@@ -210,6 +223,7 @@ static void fill_applicant(struct facts *facts, struct person_planning *person,
     facts->sanction.as_of_ms = sanction.as_of;
     facts->message.sanction = &facts->sanction;
     drop_sanctioned_spans(facts, person->after, link->association);
+    drop_erased_spans(facts, person->after);
     fill_opposed(facts, person->after, link);
     facts->message.earlier_application = (char *)person_earlier_application(person->after, link);
     if (sanction.state == SANCTION_BEING_ASKED)
@@ -239,6 +253,7 @@ static void person_tell_closed(struct person_planning *person, const struct pers
     memcpy(link.application, effect->portal, sizeof link.application);
     memcpy(link.association, effect->association, sizeof link.association);
     fill(&facts, person, link.association);
+    drop_erased_spans(&facts, person->after);
     person_send_facts(person->outcomes.plan, &facts.message, &link);
 }
 
