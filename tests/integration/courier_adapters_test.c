@@ -195,6 +195,24 @@ START_TEST(spec_3_2_a_proxy_of_the_environment_is_not_used)
 }
 END_TEST
 
+START_TEST(a_client_takes_its_most_and_drops_them_all_at_its_end)
+{
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .most = 3, .timeout = 1500};
+    struct wf_http_client *client = NULL;
+    struct answered answered = {0};
+    char url[64];
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/ok", http.port);
+    struct wf_http_post post = {.url = url, .body = wf_bytes_of("{}")};
+    ck_assert_int_eq(curl_http_client_create(&client, bus, &settings, &error), 0);
+    for (int i = 0; i < 4; i++)
+        ck_assert_int_eq(wf_http_client_post(client, &post, http_done, &answered, &error),
+                         i < 3 ? 0 : -1);
+    ck_assert_int_eq(error.code, WF_LIMIT);
+    wf_http_client_destroy(&client);
+    ck_assert(!client && !answered.count);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("courier_adapters");
@@ -207,6 +225,12 @@ int main(void)
     tcase_add_test(cases, spec_3_2_headers_and_body_arrive_and_redirects_are_not_followed);
     tcase_add_test(cases, spec_3_2_what_may_not_be_called);
     tcase_add_test(cases, spec_3_2_a_proxy_of_the_environment_is_not_used);
+    suite_add_tcase(suite, cases);
+    cases = tcase_create("limits");
+    tcase_set_timeout(cases, 60);
+    tcase_add_unchecked_fixture(cases, start_servers, stop_servers);
+    tcase_add_checked_fixture(cases, open_bus, close_bus);
+    tcase_add_test(cases, a_client_takes_its_most_and_drops_them_all_at_its_end);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

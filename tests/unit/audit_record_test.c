@@ -71,6 +71,11 @@ START_TEST(values_end_at_their_limits)
     ck_assert(!audit_unhex(HASH "0", body));
     ck_assert(audit_stream_index("intake:128") == AUDIT_NO_STREAM &&
               audit_stream_index("intake") == AUDIT_NO_STREAM);
+    char name[AUDIT_STREAM_NAME];
+    audit_stream_name(AUDIT_STREAMS, name);
+    ck_assert_str_eq(name, "-");
+    audit_stream_name(AUDIT_STREAMS - 1, name);
+    ck_assert_uint_eq(audit_stream_index(name), AUDIT_STREAMS - 1);
     memset(body, 'a', sizeof body);
     for (body[0] = 0; body[0] <= AUDIT_STREAM_NAME; body[0]++) {
         struct audit_line line;

@@ -1,9 +1,11 @@
 /* links: intake_world_kit wf_intake wf_intake_core wf_people wf_kit wf_runtime wf_wire wf_policy wf_base */
 /* The program from its door to its store: receipts, outcomes, what is held, keys and secrets.
  * intake SPEC 3.1, 5, 6 and 8; proto/SPEC.md 5. */
+#include "heard_log.h"
 #include "intake_world.h"
 #include "wf_messages.h"
 #include "wf_people.h"
+#include "wf_worker_state.h"
 
 #include <check.h>
 #include <jansson.h>
@@ -21,10 +23,13 @@ static const char third_key[] = "CCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCCC";
 #define DENIED ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DENIED
 #define BUSY ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY
 
+#define COUNT(name) world.worker->metrics.counts[WF_METRIC_##name]
+
 static struct intake_world world;
 
 static void open_world(void)
 {
+    forget_log();
     intake_world_open(&world);
     intake_world_add_portal(&world, "MA", first_key);
 }
@@ -86,6 +91,9 @@ START_TEST(what_is_wrong_is_named)
                              "application/A-1", &data.base);
     ck_assert_int_eq(receipt->status, INVALID);
     ck_assert_str_eq(receipt->field, "data.signedOn");
+    assert_logged("TURNED-AWAY door=zeromq portal=MA cause=invalid;");
+    ck_assert(COUNT(INVALID) == 1 && !COUNT(DENIED) && !COUNT(BUSY));
+    ck_assert_uint_eq(receipt->retry_after_ms, 0);
     ck_assert_str_ne(receipt->text, "");
     receipt = intake_world_publish(&world, first_key, "e1", "org.endorse.no.such.thing.v1",
                                    "application/A-1", &data.base);
@@ -103,6 +111,8 @@ END_TEST
 START_TEST(a_portal_speaks_for_its_associations_only)
 {
     ck_assert_int_eq(register_application("e1", "VAIMH", "p1"), DENIED);
+    assert_logged("DENIED door=zeromq reason=association-not-allowed portal=MA;");
+    ck_assert_uint_eq(COUNT(DENIED), 1);
     Endorse__V1__MembershipVerified member = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
     member.association = (char *)"VAIMH";
     member.until_on = (char *)"2026-12-31";
@@ -177,6 +187,7 @@ START_TEST(hello_and_ping_are_answered)
     request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY__NOT_SET;
     reply = intake_world_ask(&world, first_key, &request);
     ck_assert_int_eq(reply->receipt->status, INVALID);
+    assert_logged(""); /* it was no event */
 }
 END_TEST
 
@@ -245,6 +256,12 @@ START_TEST(what_is_held_can_be_proved_page_by_page)
         (void)snprintf(cursor, sizeof cursor, "%s", reply->held->cursor);
     } while (cursor[0]);
     ck_assert_uint_eq(total, 8);
+    for (int past = 0; past < 2; past++) {
+        (void)snprintf(cursor, sizeof cursor, "%d-0-0", WF_PARTITIONS - 1 + past);
+        ck_assert_int_eq(intake_world_ask(&world, first_key, &request)->body_case,
+                         past ? ENDORSE__V1__DOOR_REPLY__BODY_RECEIPT
+                              : ENDORSE__V1__DOOR_REPLY__BODY_HELD);
+    }
     held.cursor = (char *)"7-x";
     ck_assert_int_eq(intake_world_ask(&world, first_key, &request)->receipt->status, INVALID);
 }
@@ -297,6 +314,7 @@ START_TEST(credit_is_bounded_and_comes_back)
     world.most_turns = 1; /* one turn takes them all and answers none */
     send_many(300, "application/A-1", &accepted, &credit);
     ck_assert_uint_eq(credit, 44);
+    ck_assert_uint_eq(COUNT(BUSY), 44);
     world.most_turns = 0;
     intake_world_settle(&world);
     for (int round = 0; round < 3; round++) {
@@ -546,6 +564,48 @@ START_TEST(none_gets_in_behind_a_repeated_id_that_the_door_turned_away)
 }
 END_TEST
 
+START_TEST(a_frame_is_read_up_to_its_limit)
+{
+    static const uint8_t zeros[96 * 1024 + 1];
+    struct wf_buffer frame = {0};
+    for (size_t past = 0; past < 2; past++) {
+        ck_assert(fake_bus_portal_send(world.bus, first_key,
+                                       (struct wf_bytes){zeros, sizeof zeros - 1 + past}));
+        intake_world_settle(&world);
+        ck_assert(fake_bus_portal_receive(world.bus, first_key, &frame));
+        ck_assert(has_text(wf_buffer_bytes(&frame), past ? "frame-too-large" : "frame-unreadable"));
+    }
+    assert_logged("FRAME-BAD what=door bytes=98304;");
+    ck_assert_uint_eq(COUNT(FRAMES_BAD), 1);
+    wf_buffer_fini(&frame);
+}
+END_TEST
+
+static int lose_set(struct wf_store *store, unsigned partition, const char *name, int64_t least,
+                    size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error)
+{
+    (void)store, (void)partition, (void)name, (void)least, (void)limit, (void)each, (void)context;
+    return wf_fail(error, WF_AGAIN, "gone");
+}
+
+START_TEST(a_store_in_trouble_makes_the_door_busy)
+{
+    Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
+    Endorse__V1__HeldRequest held = ENDORSE__V1__HELD_REQUEST__INIT;
+    static struct wf_store_ops ops;
+    world.worker->full_until = world.worker->monotonic + WF_HOUR;
+    const Endorse__V1__Receipt *receipt = sign(first_key, "e1", "application/A-1");
+    ck_assert(receipt->status == BUSY && receipt->retry_after_ms == 500);
+    assert_logged("TURNED-AWAY door=zeromq portal=MA cause=busy;");
+    ops = *world.worker->store->ops;
+    ops.zset = lose_set;
+    world.worker->store->ops = &ops;
+    request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_HELD;
+    request.held = &held;
+    ck_assert_int_eq(intake_world_ask(&world, first_key, &request)->receipt->status, BUSY);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("intake: from the door to the store");
@@ -569,6 +629,8 @@ int main(void)
     tcase_add_test(tests, a_person_tells_her_applications);
     tcase_add_test(tests, another_portal_may_not_touch_what_is_not_its_own);
     tcase_add_test(tests, impossible_hours_are_told);
+    tcase_add_test(tests, a_frame_is_read_up_to_its_limit);
+    tcase_add_test(tests, a_store_in_trouble_makes_the_door_busy);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

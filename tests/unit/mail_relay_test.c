@@ -1,6 +1,7 @@
 /* links: wf_courier wf_courier_core wf_runtime wf_port wf_wire wf_base */
 /* services/courier/SPEC-mail.md 5.2, 5.4: what the settings of the relay mean.  Nothing connects. */
 #include "courier.h"
+#include "heard_log.h"
 #include "mail_check.h"
 #include "mail_hosted.h"
 #include "mail_login.h"
@@ -324,6 +325,65 @@ START_TEST(spec_6_the_report_of_a_test_email)
 }
 END_TEST
 
+START_TEST(the_log_says_how_mail_leaves)
+{
+    static const char *const rows[][2] = {
+        {"--smtp-tls=auto", "none mailbox=sandbox"},
+        {"--smtp-url=smtp://localhost", "here tls=when-offered certificate=any connections=16"},
+        {"--smtp-url=smtp://[::1] --smtp-tls=never", "here tls=never connections=16"},
+        {"--smtp-url=smtp://127.example --smtp-tls=never", "elsewhere tls=never *"},
+        {"--smtp-url=smtp://r.example", "elsewhere tls=when-offered certificate=valid *"},
+        {"--smtp-url=smtp://r.example --smtp-tls=always", "* tls=always certificate=valid *"},
+        {"--smtp-url=smtp://r.example --smtp-user=ann", "* tls=always certificate=valid *"},
+        {"--smtp-url=smtps://r.example --smtp-tls=never", "* tls=always certificate=valid *"},
+        {"--smtp-url=smtp://r.example --smtp-tls=unchecked",
+         "* tls=when-offered certificate=any *"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        struct wf_config *config = config_with(rows[i][0]);
+        g_autofree char *line = g_strdup_printf("MAIL-WAY relay=%s;", rows[i][1]);
+        mail_relay_say(config);
+        assert_logged(line);
+        wf_config_destroy(&config);
+    }
+}
+END_TEST
+
+START_TEST(spec_6_each_failure_has_its_advice)
+{
+    static const struct {
+        enum wf_mail_step step;
+        const char *detail, *advice;
+    } rows[] = {
+        {WF_MAIL_STEP_TOKEN, "timeout", "your provider by HTTPS"},
+        {WF_MAIL_STEP_LOOKUP, "unknown host", "name was not found"},
+        {WF_MAIL_STEP_CONNECT, "timeout", "Nothing took the connection"},
+        {WF_MAIL_STEP_GREETING, "421 4.7.0", "turns this machine away"},
+        {WF_MAIL_STEP_GREETING, "421", "out of service"},
+        {WF_MAIL_STEP_GREETING, "timeout", "no mail server greeted us"},
+        {WF_MAIL_STEP_TLS, "454", "Encryption could not be started"},
+        {WF_MAIL_STEP_CERTIFICATE, "tls", "is for another name"},
+        {WF_MAIL_STEP_LOGIN, "454 4.7.0", "cannot check logins now"},
+        {WF_MAIL_STEP_LOGIN, "535 5.7.8", "an app password"},
+        {WF_MAIL_STEP_SENDER, "530 5.7.0", "and its secret"},
+        {WF_MAIL_STEP_SENDER, "550", "this account may send from. If"},
+        {WF_MAIL_STEP_RECIPIENT, "554 5.7.1", "send to that address"},
+        {WF_MAIL_STEP_RECIPIENT, "450", "cannot take it now"},
+        {WF_MAIL_STEP_MESSAGE, "550 5.4.5", "to raise it"},
+        {WF_MAIL_STEP_MESSAGE, "554 5.2.0", "is the mailbox of"},
+        {WF_MAIL_STEP_MESSAGE, "554 5.2.2", "Make room"},
+        {WF_MAIL_STEP_MESSAGE, "554", "a content filter"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        struct mail_probe_facts facts = {ANSWER(REFUSED_US, .step = rows[i].step)};
+        (void)g_strlcpy(facts.answer.detail, rows[i].detail, WF_MAIL_DETAIL);
+        json_auto_t *report = mail_probe_report(&facts);
+        g_autofree char *text = json_dumps(json_object_get(report, "advice"), 0);
+        ck_assert_msg(strstr(text, rows[i].advice), "row %zu: %s", i, text);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("mail_relay");
@@ -338,6 +398,8 @@ int main(void)
     tcase_add_test(cases, settings_pass_or_name_their_mistake);
     tcase_add_test(cases, spec_5_2_the_check_before_an_upgrade);
     tcase_add_test(cases, spec_6_the_report_of_a_test_email);
+    tcase_add_test(cases, the_log_says_how_mail_leaves);
+    tcase_add_test(cases, spec_6_each_failure_has_its_advice);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -33,6 +33,7 @@ START_TEST(a_token_is_renewed_before_it_expires)
         const char *lifetime;
         wf_time renewed;
     } rows[] = {{"3599", 3299}, {"\"900\"", 600}, {"60", 30},
+                {"0", 3300},    {"86400", 86100}, {"86401", 3300},
                 {"null", 3300}, {"-1", 3300},     {"9223372036854775807", 3300}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         take_token(rows[i].lifetime, WF_DAY);
@@ -58,6 +59,7 @@ START_TEST(a_refusal_is_named_without_the_servers_words)
         {200, "<html>", "token: not understood", WF_FAULT_NO_TOKEN},
         {200, "{\"access_token\": \"\"}", "token: not understood", WF_FAULT_NO_TOKEN},
         {200, "{\"access_token\": \"a\\u0001b\"}", "token: not understood", WF_FAULT_NO_TOKEN},
+        {200, "{\"access_token\": \"a b\"}", "token: not understood", WF_FAULT_NO_TOKEN},
         {200, huge, "token: not understood", WF_FAULT_NO_TOKEN},
     };
     (void)snprintf(huge, sizeof huge, "{\"access_token\": \"%0*d\"}", WF_MAIL_TOKEN_MOST + 1, 0);
@@ -66,6 +68,9 @@ START_TEST(a_refusal_is_named_without_the_servers_words)
         ck_assert_str_eq(token.failure.detail, rows[i].detail);
         ck_assert(token.failure.fault == rows[i].fault && !token.serial);
     }
+    (void)snprintf(huge, sizeof huge, "{\"access_token\": \"!~%0*d\"}", WF_MAIL_TOKEN_MOST - 2, 0);
+    take(200, huge, 0);
+    ck_assert_uint_eq(strlen(token.text), WF_MAIL_TOKEN_MOST);
 }
 END_TEST
 

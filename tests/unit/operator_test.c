@@ -1,6 +1,7 @@
 /* links: wf_toy wf_kit */
 /* SPEC 4.5: what cannot be applied parks its aggregate alone, and operators mend it; and what every
  * program answers alike. */
+#include "heard_log.h"
 #include "toy_asker.h"
 
 #include "wf_arena.h"
@@ -21,6 +22,7 @@ static struct toy_answer answer;
 
 static void open_world(void)
 {
+    forget_log();
     toy_world_open(&world, 1);
     intake = toy_world_add(&world, &toy_intake, NULL, 0);
     (void)toy_world_add(&world, &toy_reference, NULL, 0);
@@ -80,6 +82,8 @@ static const char *park(void)
     ck_assert_uint_eq(page->letters[0]->behind, 2);
     ck_assert_str_eq(page->letters[0]->cause, "invariant does not hold: nothing is broken");
     ck_assert_str_eq(page->letters[0]->aggregate, "intake/application/MA-1");
+    assert_logged("PARKED aggregate=application/MA-1 type=*.fee.paid.v1 portal=P1 dead=??* "
+                  "cause=invariant does not hold: nothing is broken;");
     return page->letters[0]->id;
 }
 
@@ -151,6 +155,8 @@ START_TEST(a_discard_drops_the_first_and_steps_the_rest)
 {
     const char *id = park();
     ck_assert_int_eq(mend(WF_MESSAGE_DEAD_DISCARD, id, "d1"), WF_REPLY_OK);
+    assert_logged(
+        "OPERATOR actor=operator/* type=*.discard.v1 aggregate=application/MA-1 dead=??*;");
     ck_assert_uint_eq(paid("MA-1"), 2);
     ck_assert_uint_eq(list(0, "")->n_letters, 0);
     ck_assert_int_eq(mend(WF_MESSAGE_DEAD_DISCARD, id, "d1"), WF_REPLY_NOT_FOUND);
@@ -231,6 +237,8 @@ START_TEST(a_story_tells_lines_state_and_what_is_awaited)
     Endorse__V1__Show show = ENDORSE__V1__SHOW__INIT;
     ck_assert_int_eq(pay("MA-1", "e1", 100), WF_REPLY_OK);
     ck_assert_int_eq(pay("MA-1", "e2", TOY_AMOUNT_REFUSED), WF_REPLY_REFUSED);
+    assert_logged(
+        "REFUSED aggregate=application/MA-1 type=*.fee.paid.v1 portal=P1 reason=thirteen;");
     ck_assert_uint_eq(paid("MA-1"), 1);
     show.id = (char *)"MA-1";
     toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
@@ -247,6 +255,13 @@ START_TEST(a_story_tells_lines_state_and_what_is_awaited)
     show.id = (char *)"application/MA-1";
     toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_OK);
+    for (int past = 0; past < 2; past++) {
+        char id[WF_KIND_MAX + 8];
+        (void)snprintf(id, sizeof id, "%0*d/MA-1", WF_KIND_MAX + past, 0);
+        show.id = id;
+        toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
+        ck_assert_int_eq(answer.reply, past ? WF_REPLY_INVALID : WF_REPLY_NOT_FOUND);
+    }
     show.id = (char *)"MA-9";
     toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_NOT_FOUND);
@@ -312,6 +327,13 @@ START_TEST(in_a_sandbox_deadlines_come_with_the_clock)
     set.offset_ms = 29 * WF_DAY;
     toy_ask(&world, asker, WF_MESSAGE_CLOCK_SET, "intake", "c2", &set.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_INVALID);
+    set.only_asks = true;
+    for (int past = 0; past < 2; past++) {
+        set.offset_ms = WF_DAY * 366 * 100 + past;
+        toy_ask(&world, asker, WF_MESSAGE_CLOCK_SET, "intake", "c3", &set.base, &answer);
+        ck_assert_int_eq(answer.reply, past ? WF_REPLY_INVALID : WF_REPLY_OK);
+    }
+    assert_logged("CLOCK actor=operator/* offset_ms=2592000000;");
     toy_world_kill(intake);
     wf_config_destroy(&config);
     ck_assert_int_eq(unlink(secrets), 0);
@@ -327,6 +349,36 @@ START_TEST(nobody_there_is_busy_after_the_time_given)
     ck_assert_str_eq(answer.reason, "no-answer");
     toy_ask(&world, asker, WF_MESSAGE_RATING_VIEW, "reference", "", &empty.base, &answer);
     ck_assert_int_eq(answer.reply, WF_REPLY_DENIED);
+}
+END_TEST
+
+static void read_moment(struct wf_clock *clock, struct wf_moment *moment)
+{
+    *moment = (struct wf_moment){clock->wall(clock), clock->monotonic(clock), "boot"};
+}
+
+START_TEST(the_log_says_who_accepted_a_clock_that_jumped)
+{
+    Endorse__V1__ClockSet set = ENDORSE__V1__CLOCK_SET__INIT;
+    world.clock.clock.moment = read_moment;
+    for (struct toy_program *each = intake; each <= asker; each++) {
+        toy_world_kill(each);
+        toy_world_start(&world, each);
+    }
+    for (int i = 0; i < 3; i++) { /* Small corrections do not add up. */
+        world.clock.wall_now += WF_HOUR;
+        toy_world_turn(&world, 1);
+    }
+    assert_logged("");
+    world.clock.wall_now += 2 * WF_DAY;
+    toy_world_turn(&world, 1);
+    assert_logged("CLOCK-MOVED text=it went forward by 2 days;CLOCK-MOVED text=* 2 days;");
+    set.accepts = true;
+    toy_ask(&world, asker, WF_MESSAGE_CLOCK_SET, "intake", "c1", &set.base, &answer);
+    assert_logged("OPERATOR actor=operator/* type=*clock.*v1;CLOCK-RIGHT text=;");
+    toy_world_turn(&world, WF_SECOND);
+    toy_world_turn(&world, 1);
+    assert_logged("CLOCK-RIGHT text=;"); /* Reference learns it from the store. */
 }
 END_TEST
 
@@ -350,6 +402,7 @@ int main(void)
     tcase_add_test(tests, the_clock_moves_in_a_sandbox_only);
     tcase_add_test(tests, in_a_sandbox_deadlines_come_with_the_clock);
     tcase_add_test(tests, nobody_there_is_busy_after_the_time_given);
+    tcase_add_test(tests, the_log_says_who_accepted_a_clock_that_jumped);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

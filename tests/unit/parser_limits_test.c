@@ -221,6 +221,29 @@ START_TEST(an_audit_record_is_refused_by_its_head)
 }
 END_TEST
 
+START_TEST(an_upload_takes_its_last_file_and_a_file_its_last_byte)
+{
+    g_autoptr(GString) faults = g_string_new("");
+    g_autofree uint8_t *zeros = g_malloc0(WF_TABLE_FILE_MAX + 1);
+    struct wf_unpacking unpacking = {note_fault, faults, .files = WF_UNPACK_FILES_MAX - 2};
+    for (size_t i = 0; i < 3; i++)
+        wf_unpack_file(&unpacking, "a.bin", (struct wf_bytes){zeros, WF_TABLE_FILE_MAX + i % 2});
+    ck_assert_msg(g_pattern_match_simple("This kind of file*than 16 MB*3,000 files*", faults->str),
+                  "said: %s", faults->str);
+}
+END_TEST
+
+START_TEST(a_cell_composes_64_accents)
+{
+    repeat("", "e\xcc\x81", 64, "\n");
+    repeat("", "e\xcc\x81", 65, "\n");
+    struct wf_table *table = fuzz_table(wf_buffer_bytes(&input));
+    ck_assert_uint_eq(strlen(wf_table_cell(table, 0, 0)), 128);
+    ck_assert_uint_eq(strlen(wf_table_cell(table, 1, 0)), 195);
+    wf_table_free(&table);
+}
+END_TEST
+
 int main(void)
 {
     TCase *limits = tcase_create("limits");
@@ -236,6 +259,8 @@ int main(void)
     tcase_add_loop_test(limits, an_imap_server_cannot_fill_the_memory, 0, G_N_ELEMENTS(scans));
     tcase_add_test(limits, a_mail_is_read_four_levels_deep);
     tcase_add_test(limits, an_audit_record_is_refused_by_its_head);
+    tcase_add_test(limits, an_upload_takes_its_last_file_and_a_file_its_last_byte);
+    tcase_add_test(limits, a_cell_composes_64_accents);
     Suite *suite = suite_create("parser_limits");
     suite_add_tcase(suite, limits);
     SRunner *runner = srunner_create(suite);

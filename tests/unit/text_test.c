@@ -1,6 +1,9 @@
 /* links: wf_base wf_wire */
 #include "wf_text.h"
 
+#include "wf_path.h"
+#include "wf_prelude.h"
+#include "wf_read.h"
 #include "wf_validate.h"
 
 #include <check.h>
@@ -12,6 +15,8 @@ struct sample {
     const char *text;
     bool expected;
 };
+
+#define SIXTY "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
 
 static const struct sample samples[] = {
     {wf_email_is_valid, "avery@example.org", true},
@@ -46,6 +51,11 @@ static const struct sample samples[] = {
     {wf_email_is_valid, "avery@example..org", false},
     {wf_email_is_valid, "avery@-example.org", false},
     {wf_email_is_valid, "avery@example.org.", false},
+    {wf_email_is_valid, "a@" SIXTY "aaa.example", true},
+    {wf_email_is_valid, "a@" SIXTY "aaaa.example", false},
+    {wf_email_is_valid, "a@office-.example", false},
+    {wf_email_is_valid, "aaa@" SIXTY "." SIXTY "." SIXTY "." SIXTY ".a.test", true},
+    {wf_email_is_valid, "aaaa@" SIXTY "." SIXTY "." SIXTY "." SIXTY ".a.test", false},
     {wf_text_is_slug, "training-short", true},
     {wf_text_is_slug, "a1", true},
     {wf_text_is_slug, "", false},
@@ -211,6 +221,30 @@ START_TEST(an_answer_holds_what_is_seen)
 }
 END_TEST
 
+START_TEST(long_names_and_paths_are_cut)
+{
+    char name[WF_JSON_NAME_MAX], path[WF_PATH_MAX] = "", whole[WF_PATH_MAX + 1] = "";
+    wf_json_name("a_a_z_1" SIXTY, name);
+    ck_assert(!strncmp(name, "aAZ1a", 5) && strlen(name) == WF_JSON_NAME_MAX - 1);
+    wf_path_name(path, memset(whole, 'x', WF_PATH_MAX));
+    ck_assert_str_eq(path, whole + 1);
+    wf_path_index(path, 7);
+    ck_assert(!strncmp(path, "[7].x", 5) && strlen(path) == WF_PATH_MAX - 1);
+}
+END_TEST
+
+START_TEST(the_answer_to_a_read_leaves_room_in_its_frame)
+{
+    for (int past = 0; past < 2; past++) {
+        struct wf_buffer reply = {0};
+        json_t *list = json_pack("[o]", json_sprintf("%*s", WF_FRAME_MAX - 1024 - 4 + past, ""));
+        ck_assert_int_eq(wf_read_reply(list, NULL, &reply, &(struct wf_error){0}), -past);
+        ck_assert_int_eq(reply.length == 0, past);
+        wf_buffer_fini(&reply);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("text: what a text may look like");
@@ -221,6 +255,8 @@ int main(void)
     tcase_add_test(tests, an_address_has_an_end);
     tcase_add_test(tests, an_address_as_a_relay_gets_it);
     tcase_add_test(tests, clean_text_has_bounds);
+    tcase_add_test(tests, long_names_and_paths_are_cut);
+    tcase_add_test(tests, the_answer_to_a_read_leaves_room_in_its_frame);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -1,5 +1,6 @@
 /* links: wf_toy wf_kit */
 /* What a worker rarely meets: lost outcomes, odd frames, a store that fails at the start, and its limits. */
+#include "heard_log.h"
 #include "toy_asker.h"
 
 #include "wf_arena.h"
@@ -26,6 +27,7 @@ static struct wf_buffer told;
 
 static void open_world(void)
 {
+    forget_log();
     domain = toy_intake;
     toy_world_open(&world, 1);
     intake = toy_world_add(&world, &domain, NULL, 0);
@@ -348,6 +350,10 @@ START_TEST(an_unreadable_frame_is_counted)
     send_frame(WF_KIND_REQUEST, NULL);
     send_frame(WF_KIND_REPLY, NULL);
     ck_assert_uint_eq(COUNT(FRAMES_BAD), 3);
+    assert_logged("FRAME-BAD why=envelope total=1;");
+    toy_world_turn(&world, intake->worker->next_bad_log - world.clock.monotonic_now);
+    send_frame(WF_KIND_REPLY, NULL);
+    assert_logged("FRAME-BAD why=kind total=4;");
 }
 END_TEST
 
@@ -399,6 +405,8 @@ START_TEST(a_stray_envelope_is_dropped_or_buried_with_its_cause)
         letters->len ? g_array_index(letters, struct wf_letter, 0) : (struct wf_letter){0};
     ck_assert_pstr_eq(letter.cause, envelopes[_i].cause);
     ck_assert_int_eq(letter.is_confidential, envelopes[_i].is_confidential);
+    assert_logged(letter.cause ? "PARKED aggregate=portal/P1 type=* dead=??* cause=??*;"
+                               : "FRAME-BAD why=* total=1;");
 }
 END_TEST
 
@@ -587,6 +595,108 @@ START_TEST(cards_count_confidential_letters_from_three_on_and_find_others_by_sen
 }
 END_TEST
 
+/* ---- the queue of acts ---- */
+
+static void take_nothing(void *context, const struct wf_outcome *outcome)
+{
+    (void)context, (void)outcome;
+}
+
+START_TEST(doors_are_busy_at_three_quarters_and_only_own_acts_pass_a_full_queue)
+{
+    struct wf_worker *worker = intake->worker;
+    size_t *used[] = {&worker->act_count, &worker->act_bytes};
+    const size_t most[] = {WF_ACTS_MAX, WF_ACT_BYTES_MAX};
+    for (int i = 0; i < 2; i++) {
+        *used[i] = most[i] / 4 * 3 - 1;
+        ck_assert(!wf_worker_is_busy(worker));
+        ++*used[i];
+        ck_assert(wf_worker_is_busy(worker));
+        *used[i] = most[i] - 1;
+        ck_assert(toy_pay(intake, "MA-1", "k", 100, take_nothing, NULL));
+        *used[i] = most[i];
+        ck_assert(!toy_pay(intake, "MA-1", "k", 100, take_nothing, NULL));
+        ck_assert(toy_pay(intake, "MA-1", "k", 100, NULL, NULL));
+        *used[i] = 0;
+    }
+}
+END_TEST
+
+/* ---- the log ---- */
+
+static int find_full(struct wf_store *store, struct wf_commit *commits, size_t count,
+                     struct wf_error *error)
+{
+    (void)store, (void)error;
+    while (count--)
+        commits[count].result = WF_COMMIT_FULL;
+    return 0;
+}
+
+START_TEST(a_full_store_is_logged_once_and_counted_each_time)
+{
+    struct wf_store_ops full = *(sound = intake->store->ops);
+    full.commit = find_full;
+    full.send = NULL;
+    intake->store->ops = &full;
+    ck_assert(toy_pay(intake, "MA-1", "k", 100, take_nothing, NULL));
+    ck_assert(toy_pay(intake, "MA-3", "k", 100, take_nothing, NULL));
+    ck_assert_int_eq(toy_pay_now(&world, intake, "MA-2", "k", 100), WF_REPLY_BUSY);
+    assert_logged("STORE-FULL retry_after_ms=5000;");
+    ck_assert_uint_eq(COUNT(STORE_FULL), 3);
+    ck_assert(wf_worker_is_busy(intake->worker));
+    intake->worker->monotonic += WF_SECOND;
+    ck_assert(!wf_worker_is_busy(intake->worker));
+    intake->store->ops = sound;
+}
+END_TEST
+
+START_TEST(a_gap_in_a_lane_and_a_stop_are_logged)
+{
+    Endorse__V1__Envelope envelope = ENDORSE__V1__ENVELOPE__INIT;
+    envelope.from = (char *)"reference/ratings/MA-1";
+    envelope.to = (char *)"intake/application/MA-1";
+    envelope.type = (char *)"endorse.rating.reported.v1";
+    envelope.incarnation = 1;
+    envelope.sequence = 3;
+    send_frame(WF_KIND_ENVELOPE, &envelope.base);
+    assert_logged(
+        "LANE-GAP from=reference/ratings/MA-1 to=application/MA-1 incarnation=1 sequence=3;");
+    wf_worker_stop(intake->worker);
+    ck_assert(!wf_worker_run(intake->worker, &(struct wf_error){0}));
+    assert_logged("DRAIN acts=0;");
+}
+END_TEST
+
+static int reload(void *service, struct wf_error *error)
+{
+    (void)service;
+    return calls_left-- > 0 ? wf_fail(error, WF_CONFIG, "a typo") : 0;
+}
+
+START_TEST(reloads_are_logged_and_a_refusal_dates_from_the_first)
+{
+    struct wf_worker *worker = intake->worker;
+    struct toy_program *asker = toy_world_add(&world, &toy_asker, NULL, 0);
+    Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
+    struct toy_answer answer = {0};
+    wf_time first = world.clock.wall_now;
+    domain.reload = reload;
+    calls_left = 2;
+    for (int i = 0; i < 2; i++) {
+        ck_assert(wf_worker_reload(worker, &(struct wf_error){0}));
+        assert_logged("RELOAD-REFUSED text=a typo;");
+        ck_assert(worker->refused_at == first && !worker->next_beat);
+        toy_world_turn(&world, 1);
+    }
+    toy_ask(&world, asker, WF_MESSAGE_RELOAD, "intake", "k", &empty.base, &answer);
+    assert_logged("OPERATOR actor=operator/* type=*reload*;RELOAD digest=none;");
+    ck_assert(COUNT(RELOADS_REFUSED) == 2 && COUNT(RELOADS) == 1);
+    ck_assert(!worker->rules_error[0] && worker->rules_since > first);
+    wf_buffer_fini(&answer.payload);
+}
+END_TEST
+
 int main(void)
 {
     TCase *tests = tcase_create("edges");
@@ -610,6 +720,10 @@ int main(void)
     tcase_add_loop_test(tests, a_wait_is_counted_when_its_patience_ends, 0, 2);
     tcase_add_test(tests, the_age_of_a_refusal_outlasts_restarts_for_a_minute);
     tcase_add_test(tests, cards_count_confidential_letters_from_three_on_and_find_others_by_sender);
+    tcase_add_test(tests, doors_are_busy_at_three_quarters_and_only_own_acts_pass_a_full_queue);
+    tcase_add_test(tests, a_full_store_is_logged_once_and_counted_each_time);
+    tcase_add_test(tests, a_gap_in_a_lane_and_a_stop_are_logged);
+    tcase_add_test(tests, reloads_are_logged_and_a_refusal_dates_from_the_first);
     Suite *suite = suite_create("worker_edges");
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

@@ -1,6 +1,7 @@
 /* links: wf_toy wf_kit */
 /* How the worker spares itself and others in trouble: retries wait, doors are held, and nothing is done twice. */
 #include "endorse/v1/internal.pb-c.h"
+#include "heard_log.h"
 #include "toy_asker.h"
 #include "wf_arena.h"
 #include "wf_signal.h"
@@ -18,6 +19,7 @@ static struct wf_bus_ops bus_ops;
 
 static void open_world(void)
 {
+    forget_log();
     toy_world_open(&world, 1);
     intake = toy_world_add(&world, &toy_intake, NULL, 0);
     (void)toy_world_add(&world, &toy_reference, NULL, 0);
@@ -57,6 +59,7 @@ START_TEST(an_own_act_is_done_once_whether_or_not_its_lost_commit_was_written)
     ck_assert_uint_eq(application().paid, _i == 1 ? 2 : 1);
     pass(10 * WF_SECOND);
     ck_assert_uint_eq(application().paid, 2);
+    assert_logged("STORE-LOST code=* text=*;STORE-BACK away_ms=10;");
 }
 END_TEST
 
@@ -176,9 +179,12 @@ static void restart_with(const struct wf_machine *machine)
     toy_world_start(&world, intake);
 }
 
+static char reason[40];
+
 static void take_reply(void *reply, const struct wf_outcome *outcome)
 {
     *(enum wf_reply *)reply = outcome->reply;
+    (void)snprintf(reason, sizeof reason, "%s", outcome->reason);
 }
 
 static enum wf_reply try_to_pay(struct toy_program *asker, int64_t amount)
@@ -214,12 +220,25 @@ START_TEST(a_dry_run_is_judged_and_leaves_neither_state_nor_key)
     gateway = toy_asker;
     gateway.service = WF_GATEWAY;
     struct toy_program *asker = toy_world_add(&world, &gateway, NULL, 0);
+    pass(WF_SECOND);
+    forget_log(); /* of the restart */
     ck_assert_int_eq(try_to_pay(asker, 100), WF_REPLY_OK);
+    ck_assert_str_eq(reason, "");
+    ck_assert_int_eq(try_to_pay(asker, TOY_AMOUNT_BREAKS), WF_REPLY_OK);
+    ck_assert_str_eq(reason, "parked");
+    ck_assert_int_eq(try_to_pay(asker, TOY_AMOUNT_IGNORED), WF_REPLY_OK);
+    ck_assert_str_eq(reason, "ignored");
+    ck_assert_int_eq(try_to_pay(asker, TOY_AMOUNT_LATER), WF_REPLY_BUSY);
     ck_assert_int_eq(try_to_pay(asker, TOY_AMOUNT_REFUSED), WF_REPLY_REFUSED);
     ck_assert_uint_eq(application().paid, 1);
     ck_assert_uint_eq(mem_store_secrets(intake->store, "person:"), 0);
+    assert_logged("");
     ck_assert_int_eq(toy_pay_now(&world, intake, "MA-1", "second", 100), WF_REPLY_OK);
     ck_assert_uint_eq(mem_store_secrets(intake->store, "person:"), 1);
+    ck_assert_int_eq(toy_world_figure(intake, "questions_total"), 5);
+    ck_assert_int_eq(toy_pay_now(&world, intake, "MA-1", "third", TOY_AMOUNT_BREAKS), WF_REPLY_OK);
+    ck_assert_int_eq(try_to_pay(asker, 100), WF_REPLY_OK);
+    ck_assert_str_eq(reason, "parked");
 }
 END_TEST
 
