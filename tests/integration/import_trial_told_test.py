@@ -1,10 +1,21 @@
 #!/usr/bin/python3
 """A trial run says what it did with each answer, and what a coordinator should know about a row before it comes in."""
+import io
+import random
+import zipfile
+
 from renewal_office import ASSOCIATION, HEADINGS, answer, as_csv, as_workbook, sees
-from told_office import told_office, wait_until
+from told_office import told_office, untold, wait_until
+from workspace import as_multipart
 
 HOURS = ["Name", "Kind", "Hours", "Date"]
 NOT_TAKEN = "We did not take your answer"
+
+
+def unlike(number, start="X"):
+    """A name that is like no other, so that no question comes up.  Its last name begins with `start`."""
+    letters = "".join(random.Random(number).choices("bcdgklmnprsvz", k=14))
+    return f"{letters[:7].title()} {start}{letters[7:]}"
 
 
 def check_answers_that_are_not_taken(office):
@@ -155,8 +166,73 @@ def check_a_failed_audit_and_a_second_phone(office):
     assert "Up to date" not in sees(form.submit("Save", result="failed"), "Audit failed").text
 
 
+def check_rare_reasons(office):
+    def ended(name, day, status):
+        return [*office.row(name)[:3], "1990-05-20", day, status]
+
+    trial = office.trial([*HEADINGS, "Status", "Phone"], ended("Odo Olden", "1999-12-31", "Lapsed"), ended("Pru Newer", "2000-01-01", "Lapsed"),
+                         ended("Ros Over", "2020-12-31", "Active"), ended("Sid Departed", office.due, "Deceased?"), office.row("Tia Blank", ""),
+                         [*office.row("Ulf Phones"), "Active", "555-0111"], [*office.row("Ulf Phones", "ECFA"), "Active", "555-0112"])
+    answer(trial, "Try again", {4: "import", 5: "deceased", 6: "none"})
+    office.trial(HEADINGS, *([*office.row(unlike(n))[:3], day, office.due] for n, day in enumerate(["1979-12-31", "1980-01-01"])))
+    office.trial(["Name", "Email", "Member through"], [*office.row("Ben Pays")[:2], ""], [*office.row("Oz Fit")[:2], office.due], kind="memberships")
+    office.trial(["Name", "Amount", "Date", "Purpose"], ["Cy Hours", "25", f"{office.year}-10-02", "Late dues"], kind="payments")
+    for kind in "endorsed", "memberships", "payments", "hours":
+        office.get(f"/import/sample?kind={kind}&format=csv")
+
+
+def check_hidden_and_damaged_parts_of_a_workbook(office):
+    rows, file = [HEADINGS, *(office.row(unlike(n)) for n in range(20))], io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(as_workbook(Sheet1=rows[:3], Torn=[["<"]]))) as whole, zipfile.ZipFile(file, "w") as book:
+        for part in whole.namelist():
+            book.writestr(part, whole.read(part).replace(b"</row><row>", b'</row><row hidden="1">', 1))
+    office.import_form().submit("Start", file=("list.xlsx", file.getvalue()))
+    for count in 8, 9, 10:
+        office.import_form().submit("Start", file=("list.xlsx", as_workbook(Sheet1=rows, colored=range(2, 2 + count))))
+
+
+@untold()  # Payments of one day may be in any order.
+def check_payments_that_are_nearly_alike(office):
+    """Within 31 days, and within a card's fee of 5% and 50 cents."""
+    name, head, year = "Zia Nearly", ["Name", "Amount", "Date"], office.year
+    office.endorse(office.row(name))
+    office.trial(head, [name, "10", f"{year}-08-01"], [name, "3", f"{year}-08-01"], kind="payments").submit("Import")
+    for amount, day, is_asked in (("10", "09-01", True), ("10", "09-02", False), ("10", "07-01", True), ("10", "06-30", False),
+                                  ("9", "08-02", True), ("8.99", "08-02", False)):
+        sees(office.trial(head, [name, amount, f"{year}-{day}"], kind="payments"), f"{is_asked:d} with a question")
+    form = office.get(f"/people/{office.id_of(name)}/payment")
+    for amount, said in ("13", "It may be a part of the one you are entering"), ("7", "The one you are entering may be a part of it"):
+        sees(form.submit("Save", amount=amount, on=f"{year}-08-01"), said, status=422)
+
+
+@untold()
+def check_limits_of_a_trial(office):
+    form = office.import_form()
+
+    def trial(rows, *more):
+        return form.submit("Start", file=("list.csv", as_csv([*HEADINGS, *more], *rows)))
+
+    for over in 0, 1:
+        page = sees(trial(office.row(unlike(n)) for n in range(1000 + over)), unlike(999))
+        assert ("These are the first 1,000" in page.text) == over and unlike(1000) not in page.text, page
+        page = sees(trial(["", *office.row(unlike(n))[1:]] for n in range(1000 + over)))
+        assert ("Not all of them fit" in page.text) == over and page.text.count("This row has no name") == 1000, page
+        page = form.submit("Start", file=("list.csv", b"a,b\n" * (20001 + over)))
+        assert ("has more than 20" in page.text) == over, page
+        page = form.submit("Start", file=("list.csv", bytes(5600 * 1024 + over)))
+        assert ("larger than 5.5 MB" in page.text) == over, page
+    for count in 99, 101:
+        page = trial(office.row(unlike(n), email=f"none {n}") for n in range(count))
+        assert len(page.fields("Try again")["asked"]) == min(count, 100) and ("More questions may" in page.text) == (count > 100), page
+    page = trial([[*office.row(unlike(0))[:3], "", office.due]])
+    body, kind = as_multipart({name: "2019-05-20" if name.startswith("answer-") else sent for name, sent in page.fields("Try again").items()})
+    for earlier, said in (19999, "1 ready"), (20000, "0 ready"):  # Only the first 20,000 answers are read.
+        filler = b'--%s\r\nContent-Disposition: form-data; name="asked"\r\n\r\nnone\r\n' % kind.partition("=")[2].encode()
+        sees(office.robin.request("POST", page.path, filler * earlier + body, {"Content-Type": kind}), said)
+
+
 def check_payments_after_a_lapse(office):
-    """This one moves the clock into the next year, so it comes last."""
+    """This one moves the clock into the next year, so it comes after those that need the season."""
     both, late, year, head = "Rae Both", "Sol Late", office.year, ["Name", "Amount", "Date", "Purpose"]
     office.endorse(office.row(both), office.row(both, "IFS"), office.row(late))
     office.trial(HOURS, *([name, "Diversity training", "15", f"{year}-06-15"] for name in (both, late)), kind="hours").submit("Import")
@@ -174,6 +250,20 @@ def check_payments_after_a_lapse(office):
     undo = sees(done.follow("Undo"), f"Lapses again {late}")
     sees(undo.submit("Undo the import", reason="The wrong file."), "undone for 2 people", f"Lapsed again: {late}.")
     sees(office.robin.get(path), "Lapsed")
+
+
+@untold()
+def check_limits_of_names_on_a_page(office):
+    """The last row has a question, so the same import has 200 people at first, and then 201."""
+    names = [unlike(n, "Fifty" if n < 50 else "Fift" if n == 50 else "X") for n in range(201)]
+    rows = [[name, "", "IFA", "" if name == names[-1] else "2019-05-20", f"{office.year + 1}-12-31"] for name in names]
+    for count, day in (200, ""), (201, "2019-05-20"):
+        trial = office.trial(HEADINGS, *rows)
+        page = sees(answer(trial, "Import", {202: day}).follow("Release"), f"{count} people")
+        assert sum(name in page.text for name in names) == 200 and ("<li>and " in page.html) == (count > 200), page
+    sees(page, "and 1 more")
+    assert "the first 50" not in sees(office.search("Fifty"), "50 people").text
+    sees(office.search("Fift"), "51 people", "the first 50")
 
 
 def main():

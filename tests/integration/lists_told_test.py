@@ -132,7 +132,14 @@ def an_employer_follows_an_entry(office):
     send(link("Employer", "watcher"), do="stop")
 
 
+def a_coordinator_decides_on_the_inactive_registry(office):
+    office.sam.get(f"/staff/{AT}/inactive-registry").submit("Turn it off").submit("Make it public")
+    office.sam.post(f"/staff/{AT}/inactive-registry", list="neither")
+    office.robin.post(f"/staff/{ASSOCIATION}/inactive-registry", list="show")  # Its rules have none.
+
+
 if __name__ == "__main__":
     with told_office("lists") as opened:
         opened.told.mask(r'(?<=Index": ")\d+|(?<=\d#)\d+|(?<=1%3A)\d+', "<n>")
-        opened.play(messy_lists_come_in, the_public_looks_someone_up, searches_and_numbers_have_edges, an_employer_follows_an_entry)
+        opened.play(messy_lists_come_in, the_public_looks_someone_up, searches_and_numbers_have_edges, an_employer_follows_an_entry,
+                    a_coordinator_decides_on_the_inactive_registry)

@@ -308,6 +308,25 @@ def an_account_is_erased(house, robin):
     assert "not whole" not in robin.get(f"{BASE}/record").text
 
 
+def a_namesake_comes_later_and_is_the_same_person(house, robin):
+    nell = house.workspace.add("auditor", MASS, name="Nell Latecomer")
+    nell.get(f"{BASE}/my-records").submit("I have no record")
+    house.office.tell(cloud_event("nell-name", "person.name.changed", "person/nell", displayName=nell.name),
+                      cloud_event("nell-member", "membership.verified", "person/nell", association=MASS, untilOn="2036-12-31"))
+    sees(nell.sign_in(), "Someone on record here has your name")
+    theirs = sees(robin.get(f"{BASE}/records-of/{nell.account}"), "they have not answered yet")
+    sees(theirs.submit("Save the change", untie="unlike", reason="A slip"), "not tied to them", status=422)
+    nell.get(f"{BASE}/my-records").submit("No, someone else")
+    sees(robin.post(f"{BASE}/namesakes", account=nell.account, record="nell", answer="perhaps"), "not open to you", status=422)
+    sees(robin.get(f"{BASE}/namesakes").submit("Yes, the same person"), "stays closed to them")
+    sees(nell.get(f"{BASE}/people/nell"), OWN, status=403)
+    assert (robin.name, "Tied the account to person nell") in deeds(robin)
+    mine = nell.get(f"{BASE}/my-records")
+    for typed in "", "two words", "no-one@home.example", "no-one":
+        mine.submit("This record is mine", record=typed)
+    house.workspace.add("chief-reader", MASS, name="Cy Chief").get(f"{BASE}/my-records")
+
+
 def main():
     with told_house("own_case") as house:
         house.told.mask(r"^(?!2035)\d{4}-\d\d-\d\d(?=,)", "<day>")  # of what was recorded before the clock reached the story
@@ -325,6 +344,7 @@ def main():
         house.play(operations_is_noticed, house, robin, others)
         house.play(downloads_leave_a_trace, house, robin)
         house.play(an_account_is_erased, house, robin)
+        house.play(a_namesake_comes_later_and_is_the_same_person, house, robin)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ import itertools
 import types
 
 from portals import HttpPortal, cloud_event
-from renewal_office import as_csv, email_of
+from renewal_office import HEADINGS, as_csv, email_of
 from told_office import told_office, untold
 from workspace import Member
 
@@ -223,12 +223,14 @@ def a_check_bounces_after_a_transfer(office):
 def the_last_days_pass(office):
     ben, fay = LIVES.ben, LIVES.fay
     LIVES.mo.send("standing.extended", untilOn="2037-01-10", reason=WHY, decidedBy="board")
+    LIVES.mo.page("/payment")
     for day in (2036, 12, 31), (2037, 1, 1), (2037, 1, 31), (2037, 2, 1):
         go_to(office, *day)
         opens(office, "today", "renewals", "figures?year=2036")
         opens(office, "today", at=AUDITING)
         fay.look()
         fay.page("/payment")
+    LIVES.mo.page("/payment")
     LIVES.cleo.look()
     LIVES.ida.look()
     fay.send("membership.expired", expiredOn="2036-12-01")
@@ -279,8 +281,44 @@ def records_are_copied_joined_and_erased(office):
     opens(office, "people", "figures/renewed?year=2036")
 
 
+def acts_that_do_not_apply_say_why(office):
+    robin, base = office.staff[YEARLY], f"/staff/{YEARLY}"
+    kim, lou = Life(office, "Kim Kestrel", "FA", due="2037-12-31"), Life(office, "Lou Larkspur")
+    lou.send("membership.verified", untilOn="2037-12-31")
+    opens(office, *(f"renewals/{act}?person=kim&person=lou" for act in ("remind", "extend")), "renewals?list=held")
+    robin.post(f"{base}/people/kim/undo-erasure")
+    kim.page("/address").submit("Save", phone="none", reason=WHY)
+    for kind, rows in (("payments", [["Name", "Amount", "Date"], [lou.name, "30", "2037-02-01"]]),
+                       ("endorsed", [[*HEADINGS, "Status"], [*office.row("Em Eritus"), "Emeritus"]])):
+        robin.get(f"{base}/import").submit("Start", kind=kind, file=("list.csv", as_csv(*rows)))
+    kim.send("standing.sanction.reported", reportedOn="2037-01-05")
+    kim.send("standing.sanction.lifted", liftedOn="2037-01-10")
+    kim.send("standing.sanction.reported", reportedOn="2037-01-20")
+    kim.form("lift", on="2037-01-10")
+    opens(office, "renewals/bring-back?person=kim")
+    lou.page("/payment")
+    lou.form("death", on="2037-02-01")
+    lou.page("/payment")
+
+
+def today_names_three_and_counts_more(office):
+    for count, name in enumerate(["Nan Nettle", "Oz Oleander", "Pax Primrose", "Quin Quillwort"], 1):
+        with untold():
+            life = Life(office, name, "FA", due="2037-12-31")
+            life.at = AUDITING
+            life.send("standing.imported", category="FS", ageLine="IMH", endorsedOn="2030-05-20", renewedUntilOn="2039-12-31", importId="old")
+            life.form("death", on="2037-02-01")
+        if count >= 3:
+            opens(office, "today")
+    opens(office, "renewals?list=died")
+    for more in "", "&person=lou":  # Up to five who are left out are in view.
+        page = office.staff[YEARLY].get(f"/staff/{YEARLY}/renewals/remind?person=nan&person=oz&person=pax&person=quin&person=kim{more}")
+        assert any("open" in one.attributes for one in page.all("details")) == (not more), page
+
+
 if __name__ == "__main__":
     with told_office("standings", RULES) as opened:
         opened.told.has_drawn_ids = False
         opened.play(a_portal_brings_its_people, hours_count_or_say_why_not, forms_refuse_mistakes, people_leave_and_come_back,
-                    every_renewal_is_audited, a_check_bounces_after_a_transfer, the_last_days_pass, records_are_copied_joined_and_erased)
+                    every_renewal_is_audited, a_check_bounces_after_a_transfer, the_last_days_pass, records_are_copied_joined_and_erased,
+                    acts_that_do_not_apply_say_why, today_names_three_and_counts_more)
