@@ -195,6 +195,9 @@ def records_are_damaged(told, sam, relay):
         sam.get(f"{OPS}/dead{query}")
     trial = sam.get(f"{OPS}/dead/trial?cause=damaged")
     trial.submit("Repair and retry", reason="None chosen", passing=[])
+    unknown = ["intake", "weather.00", "gateway.00", "intake.x0", "intake.0x"] * 10
+    for more in ([], ["intake"]):
+        sam.post(f"{OPS}/dead/trial", cause="damaged", passing=more, failing=unknown, all="yes", reason="Fifty at most")
     trial.submit("Repair and retry", reason="The disk failed")
     told.type("dead\nshow A-2")
 
@@ -285,6 +288,21 @@ def one_option_at_a_time(told, sam, relay):
     told.type("+audit mend no-copy --folder no-copy\naudit mend absent --folder no-copy\n+audit give-up --folder no-copy")
 
 
+def old_tabs_and_limits(told, sam, relay):
+    gone = "intake.00" + "0" * 24
+    sam.post(f"{OPS}/dead/trial", cause="confidential", reason="Old tab")
+    sam.post(f"{OPS}/dead/{gone}/restore"), sam.post(f"{OPS}/dead/{gone}/discard", reason="Old tab")
+    for path in ("queues/email/pause", "queues/all/pause", "queues/all/drain", "queues/exams/resume", "queues/weather/pause", "queues/all/hurry",
+                 "portals/far", "portals/shop/hurry"):
+        sam.get(f"{OPS}/{path}")
+    for length in (500, 501):
+        sam.post(f"{OPS}/portals/shop/correct", url="x" * length, reason="Their team asked")
+    sent = relay.accepted("sam@office.example")[0]["from"]
+    told.type("mails bounce", f"To: {sent}\nContent-Type: multipart/report; boundary=b\n\n--b\n"
+              "Content-Type: message/delivery-status\n\nReporting-MTA: dns; mail.example\n\nAction: failed\nStatus: 5.1.1\n\n--b--\n")
+    told.type("dead list --discarded\ndead restore --all\nimport hours --help\ndecision --help\npolicy reload --help\nqueues --help")
+
+
 def the_folder_holds_no_installation(told, sam, relay):
     """Each command must say so and fail, and none may go on as if it had an empty answer."""
     told.settle()
@@ -314,7 +332,7 @@ def main():
         told.go_to(FIRST_DAY)
         sam = told.member("operations", name="Sam Placeholder")
         for scene in (portals_in_the_terminal, a_webhook_fails, emails_do_not_arrive, records_are_damaged, queues_stop, all_is_on_record,
-                      one_option_at_a_time, the_folder_holds_no_installation, the_mail_server_refuses_us):
+                      one_option_at_a_time, old_tabs_and_limits, the_folder_holds_no_installation, the_mail_server_refuses_us):
             told.play(scene, told, sam, relay)
 
 

@@ -267,6 +267,13 @@ def addresses_and_texts_are_nearly_right(house, visitor, robin):
         robin.post(f"{BASE}/people/p-0010/documents/{document}/official")
 
 
+def how_to_pay_has_limits(robin):
+    for more in 1, 0:
+        robin.get(f"{MORE}/fees/paying").submit("Save", reason="New bank", text="x" * (500 + more), link="pay.example/".ljust(292 + more, "x"))
+    robin.get(f"{MORE}/fees/paying").submit("Save", reason="No bank", text="", link="")
+    robin.get(f"{MORE}/fees/other")
+
+
 def main():
     with told_house("settings", others=(VIRGINIA, "AAIMH-WA")) as house:
         visitor = Member(types.SimpleNamespace(port=house.system.port))
@@ -283,6 +290,7 @@ def main():
         house.play(the_association_has_its_own_look, robin)
         house.play(a_line_of_today_is_set_aside, house, robin)
         house.play(addresses_and_texts_are_nearly_right, house, visitor, robin)
+        house.play(how_to_pay_has_limits, robin)
 
 
 main()

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """An operator looks into cases, changes rules, and keeps people, staff, and imports in order, all with endorsectl."""
 import functools
+import json
 import os
 import pathlib
 import shutil
@@ -11,6 +12,8 @@ from story import application, play
 from system import ROOT, System
 
 HOME = "--association MassAIMH"
+BASE = "/staff/MassAIMH"
+HOUR, RESTORED = 3_600_000, 2_056_716_000_000  # two hours before the story begins
 STORIES = {1: "deferral", 2: "early-submission", 3: "decline", 4: "little-information", 6: "withdrawal", 8: "unfinished"}
 
 
@@ -223,6 +226,76 @@ def the_record(told):
     told.member("operations").get("/staff/ops/record?days=7")
 
 
+def staff_read_the_rules(told):
+    robin, path = told.member("coordinator", "MassAIMH", "Rae Example"), pathlib.Path("rules/MassAIMH.conf")
+    shipped = path.read_text(encoding="utf-8")
+    for page in ("", "/rules", "/fees", "/own-pages", "/privacy/es"):
+        robin.get(f"{BASE}/more{page}")
+    shutil.copy("strict/MassAIMH.conf", path)
+    robin.get(f"{BASE}/more/rules")
+    told.type("policy reload\ndecision explain MassAIMH-0001 31")
+    # This fee is not exact as a binary fraction.
+    edition = 'edition "2035-01-01" { category "every" { renewal_fee = 19.99 } }\n'
+    for ratings, files in ((24, 0), (24, 24), (0, 24)):
+        write(path, shipped.replace("{\n", f"{{\n  keep_ratings_months = {ratings}\n  keep_files_months = {files}\n", 1) + edition)
+        told.type("policy reload")
+        robin.get(f"{BASE}/more/rules")
+    write(path, shipped)
+    told.type("policy reload")
+
+
+def a_restore_is_announced(told):
+    """Only the last step of a restore, which needs no backup."""
+    def announce(at, acts, is_listed, **more):
+        acts = [{"wall_ms": at - HOUR} | act for act in acts]
+        parts = [{"restored_ms": at, "part": 1 + n // 50, "acts": acts[n:n + 50]} for n in range(0, len(acts), 50)]
+        notices = {"MassAIMH": {"parts": parts, "is_listed": is_listed}, "ops": {"is_listed": is_listed}}
+        told.type("backup announce", json.dumps({"restored_ms": at, "since_ms": at - 2 * HOUR, "notices": notices} | more))
+        return f"/restores/{at}"
+
+    robin, auditor, registrar, stand_in = (told.member(role, "MassAIMH", f"{name} Example") for name, role in (
+        ("Noor", "coordinator"), ("Ash", "auditor"), ("Remy", "registrar"), ("Sky", "stand-in")))
+    sam = told.member("operations", name="Sam Example")
+    told.type(f"people erase p-0002 {HOME} --reason Asked --yes\nstaff erase kai@office.example --reason Asked")
+    told.skip_letters()
+    path = announce(RESTORED - 24 * HOUR, [
+        {"actor": "self", "what": "Signed", "about": "application/MassAIMH-0008"},
+        {"actor": "rater", "what": "Sent a rating", "about": "application/MassAIMH-0003"},
+        {"actor": "operator/sam", "what": "Made a copy", "about": "person/p-0001"},
+        {"role": 2, "what": "Voted", "about": "application/MassAIMH-0001"},
+        {"actor": "self", "what": "Registered", "about": "application/lost", "person": "p-0001"},
+        {"role": 1, "what": "Entered a payment", "about": "person/lost"}], True, last_kept={"other": 0}, resend_since_ms=RESTORED - 27 * HOUR)
+    told.type(f"people erasures {HOME}\n+outcomes --portal other")
+    robin.unseen.get(BASE + path).submit("Mark as done")
+    auditor.get(BASE + path), stand_in.get(BASE + path), sam.get("/staff/ops" + path)
+    registrar.get(BASE + path).submit("Mark as done").submit("Undo")
+    robin.get(BASE + path), robin.unseen.post(f"{BASE}{path}/undo"), robin.get(BASE + path)
+    robin.get(f"{BASE}/restores/1"), robin.post(f"{BASE}/restores/1/done")
+    told.end_step()
+    path = announce(RESTORED, [{"actor": "operator/sam", "what": f"Act {n + 1}"} for n in range(51)], False, replaces=True)
+    robin.get(BASE + path), robin.get(f"{BASE}{path}?page=2"), sam.get("/staff/ops" + path)
+    robin.get(f"{BASE}/record?word=restore")
+    told.type("backup announce", "{")
+    for order in ({"erasures": ["nobody", "no id"]}, {"erasures": [1]}, {"erasures": ["nobody/MassAIMH"]}, {"last_kept": {"far": 0}, "restored_ms": 1},
+                  {"endings": [{"kind": "portal", "id": "no id"}]}, {"endings": [{"kind": "portal", "id": "other", "data": {"shoe": 7}}]},
+                  {"endings": [{"kind": kind, "id": "other", "data": {"reason": "Left"} if kind == "portal" else {}}
+                               for kind in ("portal", "operator", "reader", "weather")]}):
+        told.type("backup announce", json.dumps(order))
+
+
+def score_files(told):
+    header = "essay_id,essay_set,rater1_domain1,rater2_domain1,rater3_domain1\n"
+    write("thirds.csv", header + "1,3,1,,\n2,3,0,3,\n3,3,0,3,2\n4,3,1,1,2\n")
+    write("single.csv", header + "1,3,1,,\n")
+    write("none.json", '{"seed": "s", "reviewers": [{"id": "r", "capacity": 1}], "exams": []}')
+    write("pair.conf", pathlib.Path(ROOT, "deploy/exam/rules/asap-3.conf").read_text(encoding="utf-8").replace('"wait"', '"pair"'))
+    told.type("+exam adjudicate --rules pair.conf --scores thirds.csv\nexam stats --scores single.csv\n+exam assign --problem none.json")
+    for count in (29, 30):
+        write(f"{count}.csv", header + "".join(f"{n + 1},3,{n % 4},{n % 4 - (n % 8 == 3)},\n" for n in range(count)))
+        write("crossed.csv", "essay,rater_1,rater_2,rater_3\n" + "".join(f"{n + 1},{n % 4},{n % 4 + n % 2},{n % 4 + n % 3}\n" for n in range(count)))
+        told.type(f"exam stats --scores {count}.csv\nexam stats --scores crossed.csv --text")
+
+
 def main():
     system = System()
     os.chdir(system.state)
@@ -236,7 +309,7 @@ def main():
         # These include the lines of programs that work at their own pace.
         told.mask(r'(?<=Journal lines read: )\d{3}|(?<="lines": )\d{3}', "<hundreds>")
         told.go_to(FIRST_DAY)
-        for scene in (applications, rules, people, staff, imports, the_record):
+        for scene in (applications, rules, people, staff, imports, the_record, staff_read_the_rules, a_restore_is_announced, score_files):
             told.play(scene, told)
 
 
