@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """People apply by themselves, and the coordinator only confirms.  GATEWAY 8, and intake SPEC 2.28 and 3.18."""
+import pathlib
 import re
 
 import apply_trainings
@@ -179,6 +180,7 @@ def a_portals_application_is_only_shown(house):
     noor.post(noor.url + "/withdraw")
     assert house.read(case)["state"] == "registered"
     assert not noor.get(noor.home + "/details").html.count('name="name"')
+    return noor
 
 
 def two_people_share_an_address(house):
@@ -308,6 +310,8 @@ def an_exam_needs_no_portal(house, robin):
     sees(enter("2035-01-05", "part-one"), "part one is passed, and part two is not passed")
     assert "did not receive" not in house.letter(mia.email, "not passed the exam")
     page = sees(mia.get(mia.url + "/exam"), "did not pass this time").submit("Send", note="I need a ramp.")
+    for sitting in "soon", "2035-01-06":
+        refused(page.submit("Ask for a retake", sitting=sitting))
     page.submit("Ask for a retake", sitting=house.office.day(400))
     sees(robin.get(mia.staff_url), "writes about the exam", "I need a ramp. I would like to retake")
     refused(enter("2035-01-05", "both"), "take it back first")
@@ -350,6 +354,114 @@ def the_erased_are_not_named(house):
     sees(una.name_rater("Nia Madeup", "nia@work.example", item="2"), "Nia Madeup")
 
 
+def address_of(length):
+    return f"{'a' * 64}@{'b' * 60}.{'c' * 60}.{'d' * (length - 195)}.example"
+
+
+def entries_end_at_their_limits(house, kit):
+    today, tomorrow = house.office.day(0), house.office.day(1)
+    refused(kit.add("work", fromOn="1949-12-31", untilOn=tomorrow, hoursPerWeek="0", families="10001"))
+    sees(kit.add("work", fromOn="1950-01-01", untilOn=today, families="0", title="x" * 160, description="Visits", agesServed="0 to 3"))
+    refused(kit.add("rsc", untilOn="2024-06-03", hoursHundredths="24.01"), "more hours than fit")
+    refused(kit.add("rsc", providerEmail=address_of(255), hoursHundredths="0"))
+    sees(kit.add("rsc", providerEmail=address_of(254), untilOn="2024-06-03", hoursHundredths=".29", frequency="Once"), "0.29 hours")
+    sees(kit.add("training", competencies=["safe-visits"])).submit("Remove")
+    form = kit.get(kit.url + "/paste")
+    back = refused(form.submit("Continue", text="Listening to babies\t2025-03-03\t3"), "Do you want it back?")
+    sees(back.submit("Check again", sure1="yes", topic="TRAINING_IMH").submit("Add these"), "Competencies named: 1")
+    for rows in (["Title\tDate\tHours\tType\tPresenter\tDescription", "Early\t1949-12-31\t0\tDEI", "First\t1950-01-01\t60\tDEI",
+                  f"Today\t{today}\t60.01\tDEI", f"Ahead\t{tomorrow}\t2080\tDEI", "Year\t2025-01-02\t2080.01\tDEI", "Title\tDate\tHours",
+                  "Only a heading", f"{'x' * 160}\t2025-01-03\t1\tDEI\t{'y' * 160}\t{'*' * 2000}",
+                  f"Wordy\t2025-01-04\t1\tDEI\t{'y' * 161}\t{'*' * 2001}", "Giving\t2025-01-05\t1\tProviding reflective supervision"],
+                 ["One\t13/2/25\t1", "Two\t2/13/25\t1", "Three\t3/2/25\t1"], ["Title\tDate\tMinutes", "One\t2/13/25\t45", "Two\t3/2/25\t1:30"],
+                 ["One,2025-01-06,1,5", "Two,2025-01-07,2"], ["One\t2025-01-06"], ["x" * 41 + ",b,c", *["a,,c"] * 299], ["a" * 90000],
+                 ["Title\tDate\tOther", "One\t2025-01-06\t2"]):
+        refused(form.submit("Continue", text="\n".join(rows)))
+
+
+def requests_to_raters_run_out(house, kit):
+    with house.told.looking_away():
+        for name in "Abe Bea Cal Dot Eli Fay Gus Hal Ivy Jon Kay".split():
+            page = sees(kit.name_rater(f"{name} Madeup", f"{name.lower()}@raters.example"))
+    assert "12 requests" not in page.text
+    sees(kit.name_rater("Lee Madeup", "lee@raters.example"), "12 requests")
+    refused(kit.name_rater("Max Madeup", "max@raters.example"), "12 requests")
+    refused(kit.post(kit.url + "/category", category="FA-IMH"), "only the coordinator can change it")
+    decline = house.link_of("abe@raters.example") + "/decline"
+    abe = Applicant(house, "abe@raters.example")
+    refused(abe.send(decline, {"do": "decline", "reason": "x" * 1001}))
+    sees(abe.send(decline, {"do": "decline", "reason": "x" * 1000}))
+    abe.get(decline), kit.get(kit.url + "/raters")
+
+
+def hours_for_a_renewal_are_checked(house, mia):
+    def shown(page):
+        return house.told.answer(page.path, page)
+
+    form = shown(shown(mia.get(mia.home).follow("Renewal and hours")).follow("Add hours"))
+    training, *_, supervision = (box.attributes["value"] for box in form.all("input") if box.attributes["name"] == "topic")
+    right = {"topic": training, "amount": "24", "from": house.office.day(0)}
+    longest = {"title": "x" * 160, "presenter": "y" * 160, "frequency": "w" * 100, "description": "*" * 2000}
+    for wrong in ({"topic": "", "amount": "", "from": "", "until": "soon"}, {"from": "2020-01-06", "until": "2020-01-05"},
+                  {"from": house.office.day(1), "until": house.office.day(1), "format": "TRAINING_SINGLE"},
+                  {"amount": "24.01", "format": "TRAINING_SERIES"}, {name: text + "!" for name, text in longest.items()},
+                  *({"topic": supervision, "amount": "1", "supervisor": name} for name in ("No One", "Mia Example", "x" * 255))):
+        refused(shown(form.submit("Save", **right | wrong)))
+    saved = sees(shown(form.submit("Save", **right | longest, format="TRAINING_CONFERENCE")))
+    shown(saved.follow("Edit")), shown(saved.follow("Add hours").submit("Save", **right)), shown(mia.get(form.path + "?entry=none"))
+    shown(saved.submit("Remove"))
+    mia.start("Mia Example", "MHS-IMH")
+    for hours in "24", "24.01", "2080", "2080.01":
+        mia.add("training", title=f"Course of {hours}", completedOn=right["from"], hoursHundredths=hours)
+    sees(mia.get(mia.home + "/hours"), "Course of 2080")
+
+
+def requests_end_at_their_limits(house):
+    visitor, door = Applicant(house, ""), house.office.door
+    for over in 0, 1:
+        name = "x" * (120 + over)
+        for path in f"/registry?name={name}", f"/registry/{MASS}?name={name}", f"/registry?name=xxx&page={20 + over}":
+            assert visitor.get(path).status == (200, 400)[over], path
+        with house.told.looking_away():
+            for query in f"cause={'x' * (64 + over)}", f"subject={'x' * (16 + over)}/one":
+                assert door.get("/v1/outcomes?" + query).status == (200, 400)[over], query
+        assert visitor.send("/renew", {"association": MASS, "email": address_of(254 + over)}).status == (200, 422)[over]
+        door.send("/v1/events", [], **{"Content-Type": "application/cloudevents-batch+json", "Idempotency-Key": "x" * (255 + over)})
+    for path in ("outcomes?subject=/one outcomes?subject=one outcomes?subject=person/.one outcomes?cause=a%20b outcomes?type=poem outcomes?after=-1 "
+                 "outcomes?after=%00 applications?after=.one applications/.one/documents applications/one/documents/.one people/one/documents "
+                 "people/one/documents?association=CoAIMH applications/one/ratings registry/Nowhere events?cursor=none sandbox/mail "
+                 f"associations/CoAIMH/fit registry/{MASS}?category=X registry/{MASS}?line=X registry/{MASS}?status=X").split():
+        assert door.get("/v1/" + path).status >= 400, path
+    for path, body in (("events?dryRun=maybe", {}), ("sandbox/clock", {}), ("sandbox/clock", {"by": "1d", "to": "2040-01-01T00:00:00Z"}),
+                       ("sandbox/clock", {"to": "2199-01-01T00:00:00Z"}), ("sandbox/applications/one/score", {}),
+                       ("sandbox/applications/.one/score", {"passed": True})):
+        assert door.send("/v1/" + path, body).status >= 400, path
+    door.send("/v1/sandbox/clock", {"by": "1d"}, **{"Idempotency-Key": "once"})
+    door.post(b""), door.post(b'[{}, {"id": ]', "application/cloudevents-batch+json")
+    for path in "", "?credential=OIL0-oil0-0000", "?credential=0000-0000-000", "?credential=0000-0000-0000-0", "?credential=0000-0000-0000-x":
+        visitor.get("/check" + path)
+    visitor.get("/listing/none"), visitor.get("/watcher/none"), visitor.send("/check", {"file": "only-its-name.png"})
+
+
+def the_pages_follow_the_rules(house, noor):
+    rules = pathlib.Path(house.rules, f"{MASS}.conf")
+    rules.write_text(rules.read_text().replace("  regions =", '  new_application_url = "https://portal.example/new" # assumed\n  regions =') +
+                     f'edition "{house.office.day(2)}" {{\n' +
+                     "".join(f"  {rule} # assumed\n" for rule in ("cohorts = true", "residents_only = true", "register_lead_days = 30")) + "}\n")
+    house.system.doors.ctl("policy", "reload")
+    house.pass_time("3d")
+    joy = Applicant(house, "joy@home.example").sign_in()
+    house.until("the rules", lambda: "in cohorts" in joy.get(joy.home + "/start").text)
+    with house.told.looking_away():  # The first page leaves out fees that come late.
+        sees(joy.get(f"/association/{MASS}"), "live in the area", "place in a cohort")
+        sees(joy.get(f"/association/{MASS}/find?ages=IMH&education="), "An address in the area", "A place in a cohort")
+    joy.start("Joy Example", "FA-IMH")
+    house.pass_time("1d")
+    sees(joy.get(joy.url), "You can submit it from")
+    noor.sign_in()
+    house.until("the portal's address", lambda: 'href="https://portal.example/new"' in noor.get(noor.url).html)
+
+
 def main():
     with told_house("apply") as house:
         ada = Applicant(house, "ada@home.example")
@@ -366,13 +478,21 @@ def main():
         house.play(their_word_sets_nothing, house, ada, robin)
         house.play(the_owner_takes_no_more_than_the_pages_send, house, ada, robin)
         house.play(a_draft_can_change, house, house.play(others_see_nothing, house, ada), robin)
-        house.play(a_portals_application_is_only_shown, house)
+        noor = house.play(a_portals_application_is_only_shown, house)
         house.play(from_the_last_rating_to_the_registry, house, ada, robin, raters)
         house.play(two_people_share_an_address, house)
         house.play(mistakes_are_explained, house, robin)
         apply_trainings.run(house, ada, robin)
-        apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, house.play(an_exam_needs_no_portal, house, robin), waive_all_and_approve)
+        mia = house.play(an_exam_needs_no_portal, house, robin)
+        apply_trainings.a_late_renewal_comes_before_a_reinstatement(house, robin, mia, waive_all_and_approve)
         house.play(the_erased_are_not_named, house)
+        kit = Applicant(house, "kit@home.example").sign_in()
+        kit.start("Kit Example", "FS-IMH")
+        house.play(entries_end_at_their_limits, house, kit)
+        house.play(requests_to_raters_run_out, house, kit)
+        house.play(hours_for_a_renewal_are_checked, house, mia)
+        house.play(requests_end_at_their_limits, house)
+        house.play(the_pages_follow_the_rules, house, noor)
 
 
 if __name__ == "__main__":
