@@ -173,7 +173,7 @@ static json_t *category_json(const struct fitting *at, int32_t category)
                 own->emerging && requirements_met_but(&list, own->emerging_without));
     wf_put(object, "missing", missing_json(at, &list));
     wf_put(object, "alsoNeeded", others);
-    wf_put_flag(object, "exam", application_has_exam(at->association, at->state, at->edition));
+    wf_put_flag(object, "exam", own->exam); /* Whoever asks would be a new applicant. */
     wf_put(object, "holdsOneOf", read_names(&endorse__v1__category__descriptor, own->holds_one_of));
     wf_put(object, "rscProviderCategories",
            read_names(&endorse__v1__category__descriptor, own->rsc_provider_categories));
