@@ -1,8 +1,9 @@
-/* links: wf_exam_import wf_table wf_base */
+/* links: witness_file wf_exam_import wf_table wf_base */
 /* A vendor's files, from their bytes to what is ready, asked, left out, or refused. */
 #include "exam_import.h"
 
 #include "wf_exam_answer_mark.h"
+#include "witness.h"
 
 #include <check.h>
 #include <glib.h>
@@ -53,6 +54,30 @@ static const json_t *row_of(const char *list, size_t index)
     return json_array_get(json_object_get(trial, list), index);
 }
 
+enum wf_service witness_open(void)
+{
+    return WF_STAFF;
+}
+
+/* The cases compare beginnings.  The witness gets every row, with its place and its choices. */
+static void witness_trial(void)
+{
+    json_auto_t *lists = json_deep_copy(trial);
+    const char *list = NULL;
+    json_t *rows = NULL;
+    witness_begin("A trial run.\n");
+    json_object_foreach(lists, list, rows)
+    {
+        for (size_t i = 0; i < json_array_size(rows); i++) {
+            json_t *row = json_array_get(rows, i);
+            (void)json_object_del(row, "field");
+            witness_result(list, json_incref(row));
+        }
+    }
+    g_autofree char *whole = json_dumps(lists, JSON_SORT_KEYS);
+    witness_result("checksum", json_sprintf("%08x", g_str_hash(whole)));
+}
+
 /* "APP-1=52", "APP-1 en[first][second]", "?question", "-left out", and "!refused", in this order. */
 static const char *try(void)
 {
@@ -66,6 +91,8 @@ static const char *try(void)
     wf_buffer_fini(&packed);
     json_decref(trial);
     trial = exam_trial(carried, &terms);
+    if (witness_is_on)
+        witness_trial();
     for (size_t i = 0; (row = row_of("scores", i)); i++)
         g_string_append_printf(all, " %s=%d", wf_text_in(row, "id"),
                                (int)wf_number_in(row, "correct"));
@@ -193,6 +220,15 @@ static const struct {
     {"e.csv", "ID,Q1,Q2,Language\nAPP-1," ONE "," TWO ",pt-BR", "?In which*", "pt-BR",
      "APP-1 pt-BR[*"},
 
+    READS("s.csv", "ID,Correct\nAPP-1,\nAPP-2,48\nAPP-2,48", "APP-2=48 -The row for Ada*"),
+    {"s.csv", "ID,Correct,Raw\nAPP-1,48,49", "?What is under*", "correct", "!s.csv: Two columns*"},
+    {"e.csv", "ID,Q1,Q2\nAPP-1," ONE "," TWO "\nAPP-1,So.,", "?The files have several*", "all",
+     "APP-1 en[" ONE "\n\nSo.][" TWO "]"},
+    {"e.csv", "ID,Q1,Q2\nAPP-1,I would ask her.," TWO, "?The whole answer*", "import",
+     "APP-1 en[*"},
+    READS("e.csv", "ID,Q1,Q2,Language\nAPP-1,a b c d e,f g h j k,Spanish", "APP-1 es[*"),
+    READS("APP-1.txt", "Name: Ada Sample", "*We found no essay*"),
+
     READS("a.docx", "%PDF-1.7", "!a.docx: This is a PDF*(.docx)*"),
     READS("a.doc", "\xd0\xcf\x11\xe0", "!a.doc: This is an older*"),
     READS("a.txt", "{\\rtf1{\\author Ada}}", "!a.txt: This is a rich*"),
@@ -235,6 +271,11 @@ static const struct {
     {"{\"hasOne\":true,\"isEarlier\":true}", SCORE("40/60"), "?*retake*Replace it?*", "?*"},
     {"{\"hasOne\":true,\"canCorrect\":false}", SCORE("40/60"), "-*cannot be changed*", "-*"},
     {"{\"wantsOne\":false}", SCORE("52/60"), "-*", "-*"},
+    {"{\"wantsEssays\":false}", "APP-1.txt", BOTH, "-No essays are awaited*", "-*"},
+    {"{\"isEarlier\":true,\"partTwo\":\"open\"}", "APP-1.txt", BOTH, ADAS, ADAS},
+    {"{\"isEarlier\":true,\"isLapsed\":true}", "APP-1.txt", BOTH, ADAS, ADAS},
+    {"{\"isEarlier\":true,\"stage\":\"lost\"}", "APP-1.txt", BOTH, ADAS, ADAS},
+    {"{\"isEarlier\":true,\"stage\":\"lost\"}", SCORE("52/60"), "?*as absent*", "APP-1=52"},
     {"{\"name\":\"Ada A4\"}", "Ada A4.txt", BOTH, ADAS, ADAS},
 };
 
@@ -465,6 +506,50 @@ START_TEST(files_that_mean_the_same_are_read_alike)
 }
 END_TEST
 
+/* The tilde stands for `most` times the filler, and then for one more. */
+static const struct {
+    const char *name, *content, *filler;
+    int most;
+    const char *within, *beyond;
+} edges[] = {
+    {ESSAYS("a b c d ~"), "e", 30000 - 8, "APP-1 en[*", "!*too long*"},
+    {"e.csv", "ID,Q1,Q2\nAPP-1,I b c d ~,I to c d~ f", "e", 30000 - 10, "APP-1 en[*",
+     "!*too long*"},
+    {ESSAYS("~z"), "e", 89, "?What is*ez”*", "?What is*e…”*"},
+    {"s.csv", "~ID,Correct\nAPP-1,48", "x,x\n", 29, "APP-1=48", "!s.csv: This sheet needs*"},
+    {"s.csv", "ID,Score~", "\nAPP-1,50", 4, "?What is under*", "APP-1=50"},
+    {"s.csv", "ID~,Correct\nAPP-1~,48", ",", 24, "APP-1=48", "APP-1=48"}, /* columns Z and AA */
+    {"e.csv", "ID,Q1,Q2,Misc\nAPP-1," ONE "," TWO ",~", "b ", 5, ADAS, "?What is under*"},
+    {"APP-1.txt", "Q1\nthe and to c d\nQ2\n~", "b ", 37, "APP-1 en[*", "?In which language*"},
+    {"7731.txt", "~Name: Ada Sample\n" BOTH, "X\n", 58, ADAS, "?Whose*"},
+    {"APP-1.txt", "Q1\n" ONE "\nBiting~\n" TWO, "-", 193, ADAS, "?*"},
+    {"APP-1.txt", "~", ONE "\n\n", 79, "?Which prompt*",
+     "?Which prompt*"}, /* its choices end at 80 */
+};
+
+START_TEST(a_limit_is_reached_and_then_passed)
+{
+    g_autoptr(GString) filling = g_string_new(NULL);
+    for (int i = 0; i < edges[_i / 2].most + _i % 2; i++)
+        g_string_append(filling, edges[_i / 2].filler);
+    g_autoptr(GString) content = with(edges[_i / 2].content, filling->str);
+    witness_is_on = witness_is_on && content->len < 10000;
+    exam_files_add(&files, edges[_i / 2].name, wf_bytes_of(content->str));
+    expect(_i % 2 ? edges[_i / 2].beyond : edges[_i / 2].within);
+}
+END_TEST
+
+START_TEST(the_last_byte_of_text_is_kept_and_no_sheet_is_cut)
+{
+    exam_files_add(&files, "s.csv", wf_bytes_of("ID,Correct\nAPP-1,48"));
+    files.size = (16 << 20) - files.size;
+    exam_files_add(&files, "s.csv", wf_bytes_of("ID,Correct\nAPP-3,48\nAPP-4,48"));
+    exam_files_add(&files, "s.csv", wf_bytes_of("ID,Correct\nAPP-5,048"));
+    exam_files_add(&files, "s.csv", wf_bytes_of("ID,Correct\nAPP-2,48"));
+    expect("APP-1=48 APP-2=48 !s.csv*2*16 MB* !s.csv*3*16 MB*");
+}
+END_TEST
+
 #define ENDS_WITH(run)                                                                             \
     "APP-1.docx", "word/document.xml",                                                             \
         PARAGRAPH(RUN("Q1: " ONE) "<w:r>" run                                                      \
@@ -526,6 +611,8 @@ int main(void)
     tcase_add_loop_test(imports, an_archive_is_known_by_its_name_or_its_parts, 0,
                         G_N_ELEMENTS(archives));
     tcase_add_test(imports, the_last_file_that_an_upload_may_have_is_read);
+    tcase_add_loop_test(imports, a_limit_is_reached_and_then_passed, 0, 2 * G_N_ELEMENTS(edges));
+    tcase_add_test(imports, the_last_byte_of_text_is_kept_and_no_sheet_is_cut);
     Suite *suite = suite_create("exam_import");
     suite_add_tcase(suite, imports);
     SRunner *runner = srunner_create(suite);
