@@ -80,6 +80,16 @@ def only_its_office_sees_it(office, seat):
         assert member.post(f"{base}/papers/{office.handle}", code=seat.code, do="take-back").status == 404
 
 
+def a_hold_and_wrong_buttons(office, seat):
+    office.exams.doors.ctl("exam", "hold", office.handle, "--reason", "A concern", "--as", "ann")
+    office.is_told("on hold")
+    office.chief.get(office.paper)
+    office.exams.doors.ctl("exam", "resume", office.handle, "--reason", "Settled", "--as", "ann")
+    for code, do in ((seat.code, "paint"), ("no code", "remind")):
+        assert "one of the buttons" in office.chief.post(office.paper, code=code, do=do).text
+    office.chief.get(BASE + "/committee")
+
+
 def a_late_reader_loses_it(office, seat):
     office.is_told("1 paper has a late reader")
     office.press("Remind")
@@ -109,6 +119,8 @@ def a_committee_decides(office, reader):
     office.press("Send to the committee")
     ada, barred = office.add("committee", "Ada Member"), office.add("committee", "Rae Reader", email=reader.address)
     office.is_told("1 paper has too few committee members")
+    for member in (ada, office.chief):
+        member.get(BASE + "/committee")
     page = barred.get(office.sheets)
     assert WORDS not in page.text and "We do not say which" in page.text, page
     assert "You cannot decide" in barred.post(office.sheets, proposal="0", reason="Mine.", **scores(5)).text
@@ -116,6 +128,7 @@ def a_committee_decides(office, reader):
     page = ada.get(BASE + "/today").follow("1 paper waits for your decision").follow("Paper " + office.handle[:6])
     assert WORDS in page.text and "Sheet 2" in page.text and "Plainname" not in page.html and "trait" not in page.text, page
     assert page.submit("Propose").status == 422
+    office.chief.get(BASE + "/today")
     page.submit("Propose", reason="\u00e9" * 100, **scores(4))
     stale = office.chief.get(office.sheets)
     assert "\u00e9" * 100 in stale.text and "2 of 3" in ben.get(office.sheets).submit("Confirm").text
@@ -198,6 +211,9 @@ def the_page_says_who_is_missing(office):
         assert words not in office.chief.get(office.paper).text
         office.chief.get(BASE + "/readers").follow(reader.name).follow("Change details").submit("Save", language=[], other="pt")
         office.chief.awaits(office.paper, words)
+    for reader in (one, other):
+        office.chief.unseen.get(BASE + "/readers").follow(reader.name).follow("Change details").submit("Save", qualified="MHS")
+    office.chief.awaits(office.paper, "No active reader is qualified")
 
 
 def main():
@@ -216,6 +232,7 @@ def main():
         first.hears("An answer to your request")
         exams.at_desk(first.reader).awaits(f"/seat/{first.code}", "has declined your request")
         play(a_late_reader_loses_it, office, late)
+        play(a_hold_and_wrong_buttons, office, late)
         play(the_page_says_who_is_missing, office)
         second = Seat(exams, exams.newcomer())
         play(a_correction_holds_the_result, office, second)

@@ -72,9 +72,11 @@ def check_names_tell_nothing(exams, chief, ann, anns):
 def check_portal(exams, chief):
     reader = exams.readers[0]
     stale = page_of(chief, reader).follow("Change details")
-    save(exams, exams.at_desk(reader), capacity="3", from1="2131-02-01", until1="2131-02-03")
+    desk = exams.at_desk(reader)
+    save(exams, desk, capacity="3", from1="2131-02-01", until1="2131-02-03")
     assert "were changed after you opened" in stale.submit("Save").text
     page_of(chief, reader).submit("Pause")
+    desk.get("/details")
     exams.enrol(reader, languages=["es"])
     page = page_of(chief, reader)
     assert all(words in page.text for words in ("Paused.", "of 3 in", "February 3, 2131", "Spanish")), page
@@ -105,6 +107,7 @@ def check_double_and_erasure(exams, chief, ann, anns):
     exams.enrol(twin)
     assert canary.name not in chief.get(BASE + "/readers").text
     chief.awaits(page_of(chief, twin).path, "Entered twice.")
+    chief.get(BASE + "/today")
     page.follow("End their reading").submit("End").follow("Erase").submit("Erase for good")
     chief.awaits(page_of(chief, twin).path, "Reading.")
     exams.wait_quiet()
@@ -118,12 +121,18 @@ def check_asked_again(exams, chief):
     def offers():
         return sum(row["seats"] for row in exams.doors.ctl("exam", "workload"))
 
+    invite(chief.unseen, "Sid Silent", "sid@readers.example")
     before = offers()
     exams.advance("4d")
     chief.sign_in()
     assert "Late" not in chief.awaits(BASE + "/papers", "which ends").text
     exams.advance("3d")
     wait_until("two new offers", lambda: offers() == before + 2)
+    exams.advance("1d")
+    chief.sign_in()
+    chief.awaits(BASE + "/today", "no answer after a week")
+    assert "We go on offering it" in chief.unseen.get(f"{BASE}/papers/{next(iter(exams.papers()))}").text
+    chief.get(BASE + "/readers?status=silent").follow("Sid Silent")
 
 
 def check_forms(exams, chief):
@@ -134,6 +143,9 @@ def check_forms(exams, chief):
     page = form.submit("Send the invitation", **terms, language=["en", "es"], other="pt").follow("Dee Sample")
     chief.post(page.path, do="write")
     desk = exams.at_desk(types.SimpleNamespace(key="dee", address=terms["email"], used=set()))
+    for lines, fits in ((["x" * 2000], True), (["x" * 2001], False), (["Clinic"] * 12, True), (["Clinic"] * 13, False)):
+        refused = desk.unseen.get("/details").submit("Save my details", workplaces="\n".join(lines), capacity="many")
+        assert ("It holds 12 short lines" not in refused.text) == fits, refused
     save(exams, desk, from1="2035-03-05", until1="2035-03-05", workplaces="Kept Clinic\r\nOther Clinic")
     for last_day in ("2035-03-05", "2035-03-04"):
         page.follow("Change details").submit("Save", qualified="MHM_C", **{"through-MHM_C": last_day})
@@ -145,6 +157,8 @@ def check_forms(exams, chief):
 def check_limit(exams):
     member = Member(types.SimpleNamespace(port=exams.port + 1))
     form = member.get("/").fields("Send me") | {"email": "no-one@home.example"}
+    stale = member.send("/link", {"email": form["email"]})
+    assert stale.status == 403 and "out of date" in stale.text and form["email"] in stale.html, stale
     wait_until("a limit", lambda: member.send("/link", form, headers={"X-Forwarded-For": "192.0.2.1"}).status == 429, pause=0)
     assert member.send("/link", form, headers={"X-Forwarded-For": "192.0.2.2"}).status == 200
 

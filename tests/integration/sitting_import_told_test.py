@@ -7,6 +7,7 @@ import types
 import zipfile
 
 from exam_installation import ASSOCIATION
+from renewal_office import as_workbook
 from system import wait_until
 from told_exams import ToldExams, day as day_in
 from workspace import Member, Workspace
@@ -45,6 +46,19 @@ def says(page, *texts):
     for text in texts:
         assert text in page.text, (text, page.text[:6000])
     return page
+
+
+def check_odd_files(exams, registrar, stranger):
+    """These are trial runs only."""
+    one, two = ([["ID", "Correct"], [case.id, 48]] for case in exams.cases[:2])
+    book = as_workbook(Morning=[["Results"], *one], Old=two, Empty=[], Short=one[:1], Broken=[["<"]])
+    trial(registrar, ("book.xlsx", book), ("noted.xlsx", as_workbook(comments={"B2": "Left early", "A9": "Checked"}, Only=two)))
+    for count in (100, 101):
+        rows = "".join(f"{exams.cases[0].id},48,Code {number}\n" for number in range(count))
+        page = says(trial(registrar.unseen, ("many.csv", f"ID,Correct,Status\n{rows}".encode())), f"{count} questions", "Code 99")
+        assert "Code 100" not in page.text and ("The others follow" in page.text) == (count == 101), page
+    stranger.get(f"/staff/VAIMH/sittings/{DAY}/import")
+    exams.seen.member("registrar", ASSOCIATION, name=exams.cases[0].name).get(f"/staff/{ASSOCIATION}/sittings/{DAY}/import")
 
 
 def check_replacing(exams, registrar, network):
@@ -199,6 +213,7 @@ def main():
         exams.publish(*(case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": DAY}) for case in exams.cases))
         exams.wait_quiet()
         registrar, network, stranger = (exams.seen.member("registrar", place) for place in (ASSOCIATION, "network", "VAIMH"))
+        exams.seen.play(check_odd_files, exams, registrar, stranger)
         exams.seen.play(check_replacing, exams, registrar, network)
         done = exams.seen.play(check_importing, exams, registrar, stranger)
         exams.seen.play(check_report, exams, registrar, network, stranger)

@@ -48,6 +48,7 @@ class Office:
 
 
 def schedules_and_moves(office):
+    office.registrar.get(f"{BASE}/sittings")
     form = says(office.registrar.get(f"{BASE}/today"), "2 examinees wait for a day").follow("Schedule your first sitting")
     says(form.submit("Schedule them", sittingOn=day(2)), "Please check at least one examinee.")
     says(form.follow("Check all").submit("Schedule them", sittingOn="2020-01-01"), "Left out", "earliest date for the sitting")
@@ -68,10 +69,14 @@ def a_delay_warns_and_fails_no_one(office):
     says(office.page_of(office.absent).follow("Record an absence").submit("Record the absence", reason="Ill"), "Absent.")
     office.mailed("Please choose a new day")
     wait_until("the condition", lambda: "exam-results-missing" in office.exams.conditions())
+    trial = office.registrar.unseen.get(f"{office.sitting}/import").submit(
+        "Start the trial run", **{"files[]": [("s.csv", f"ID,Correct\n{office.sitter.id},48\n{office.absent.id},48".encode())]})
+    says(trial, f"{office.absent.name} is recorded as absent", "Ready: 1 score", "held until you release them")
     form = office.page_of(office.sitter).follow("Enter part one")
     says(form.submit("Save the score", correct="61"), "from 0 to 60")
     page = says(form.submit("Save the score", correct="35"), "Not passed, 35 of 60")
     says(page.follow("Correct part one").submit("Correct the score", correct="53", reason="Swapped digits"), "Passed, 53 of 60")
+    page.follow("Correct part one").submit("Correct the score", correct="53", reason="Once more")
 
 
 def nothing_held_gets_out(office):
@@ -154,6 +159,8 @@ def the_earliest_day_of_a_retake_works(office):
     first = datetime.datetime.strptime(re.search(r"earliest day is (\w+ \d+, \d+)", form.text)[1], "%B %d, %Y").date()
     refused = says(form.submit("Save the request", sittingOn=str(first - datetime.timedelta(1))), "advance notice")
     page = says(refused.submit("Save the request", sittingOn=str(first)), "The request is saved.")
+    for path in ("today", "sittings-schedule", "exam-report?year=2034"):
+        office.registrar.get(f"{BASE}/{path}")
     page.follow("Take back the results").submit("Take them back", reason="A namesake's")
 
 
@@ -163,7 +170,7 @@ def an_earlier_attempt_is_appealed(office):
     says(page.follow("Enter an appeal of it").submit("Save the appeal", kind="APPEAL_CLERICAL"), "They appealed for a recount.")
     office.mailed("Your exam results", 2)
     page.follow("Call off the retake").submit("Call it off", reason="They asked")
-    says(office.coordinator.unseen.get(f"{BASE}/applications/{office.sitter.id}"), "No appeal is open")
+    says(office.coordinator.unseen.get(f"{BASE}/applications/{office.sitter.id}"), "No appeal is open", "registrar enters sittings")
 
 
 def the_network_sees_all_but_its_own(office):
@@ -174,6 +181,7 @@ def the_network_sees_all_but_its_own(office):
     page = member.get("/staff/network/examinees").submit("Find", name=office.absent.name).follow(office.absent.name)
     for ahead, passed in ((10, "part-one"), (20, "part-two")):
         page = page.follow("from elsewhere").submit("Save the result", untilOn=day(ahead), requirement=passed, reason="A letter")
+    member.get("/staff/network/exam-report?year=2035")
     assert says(page, "Passed.").text.count(", elsewhere") == 2, page
     says(page.follow("Take back the results").submit("Take them back", reason="A namesake's"), "Absent.")
     assert office.registrar.get(f"{BASE}/applications/{office.absent.id}").status == 404
@@ -183,13 +191,27 @@ def wrong_addresses_and_searches(office):
     for path in ("sittings/soon", "sittings/soon/do/hold", f"sittings/{day(3)}/do/paint", f"sittings/{day(9)}", "examinees/nobody",
                  f"examinees/{office.sitter.id}/do/paint", f"examinees/{office.sitter.id}/do/score?of={day(9)}",
                  f"sittings/{day(3)}?stage=scoring", f"sittings/{day(3)}/do/hold?all=no", f"sittings-schedule?on={day(9)}",
-                 "exam-report?year=2034", "exam-report?year=soon"):
+                 "exam-report?year=2034", "exam-report?year=soon", f"sittings/{day(3)}?stage=held", f"sittings/{day(3)}/do/release"):
         office.registrar.get(f"{BASE}/{path}")
     form = office.registrar.get(f"{BASE}/examinees")
-    for name in (office.sitter.name.upper(), office.absent.id, "No One", "x" * 201):
+    for name in (office.sitter.name.upper(), office.absent.id, "No One", "x" * 200, "x" * 201):
         form.submit("Find", name=name)
     office.registrar.post(f"{office.sitting}/do/hold", examinee=["nobody", "no id", office.sitter.id])
     office.registrar.post(f"{BASE}/examinees/{office.sitter.id}/do/appeal", kind="APPEAL_LOUD")
+    for count in (0, 150, 151):
+        page = office.coordinator.unseen.post(f"{BASE}/applications-chosen", act="remind", file=[office.sitter.id] * count)
+        assert ("for up to 150 files" in page.text) == (count != 150), page
+
+
+def scoring_takes_long(office):
+    office.advance("90d")
+
+
+def an_absence_from_one_part_is_undone(office):
+    page = office.page_of(office.absent).follow("Schedule the exam").submit("Save the day", sittingOn=day(146))
+    page = page.follow("Enter part one").submit("Save the score", correct="48")
+    page = page.follow("Record an absence").submit("Record the absence", reason="Left early")
+    page.follow("Wait for the missing part again").submit("Wait for it again", reason="The essays were found")
 
 
 def main():
@@ -197,7 +219,8 @@ def main():
         office = Office(exams)
         for scene in (schedules_and_moves, a_delay_warns_and_fails_no_one, nothing_held_gets_out, an_earlier_attempt_is_appealed,
                       retakes_appeals_and_wrong_essays, an_absence_stays, the_network_sees_all_but_its_own,
-                      the_earliest_day_of_a_retake_works, wrong_addresses_and_searches):
+                      the_earliest_day_of_a_retake_works, wrong_addresses_and_searches, scoring_takes_long,
+                      an_absence_from_one_part_is_undone):
             exams.seen.play(scene, office)
             for path in ("today", "sittings", f"sittings/{day(3)}", "exam-report"):
                 office.registrar.get(f"{BASE}/{path}")

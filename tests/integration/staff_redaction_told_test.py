@@ -75,6 +75,9 @@ def check_pages(exams, seen, registrar):
     stale = page.submit("See what", gathering="99", remove=[], do="release")
     assert stale.status == 422 and stale.fields("See what")["remove"] == boxes, stale
     assert page.submit("See what", words="nowhere").status == 422
+    for words, fits in (("\n".join(["Fraiberg"] * 100), True), ("\n".join(["Fraiberg"] * 101), False),
+                        ("no" + "where".rjust(7998), True), ("no" + "where".rjust(7999), False)):
+        assert ("This list is too long" not in registrar.unseen.get(page.path).submit("See what", words=words).text) == fits, len(words)
     preview = page.submit("See what")
     assert "Fraiberg" in preview.text and not re.search("Portuguese|Fall River|Heron|Quill", preview.text), preview
     assert handle not in listed.html + page.html + page.path + preview.html
