@@ -16,6 +16,7 @@ import urllib.error
 from portals import HttpPortal, cloud_event
 from story import letters_to, play
 from system import ROOT, System, dump, wait_until
+from workspace import Workspace
 
 import rater
 import reader
@@ -180,6 +181,9 @@ def check_exam(system):
             scored += 1
     assert scored == 2, scored
     wait_until("every result", lambda: all(paper["state"] == "released" for paper in system.doors.ctl("exam", "list")))
+    system.wait_quiet()
+    report = Workspace(system).add("registrar", "network", "Reg Later").get("/staff/network/exam-report?year=2026")
+    assert "Earlier results whose day is not known: 3." in report.text, report.text
 
 
 # ---- the number of the format ----
