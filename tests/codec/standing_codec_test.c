@@ -607,6 +607,29 @@ START_TEST(operators_see_state_and_category)
 }
 END_TEST
 
+START_TEST(spec_2_18_a_joined_record_passes_a_grant_on_as_it_came)
+{
+    struct standing_event event;
+    Endorse__V1__EndorsementGranted message = granted();
+    message.asked = 7;
+    message.minds_held = _i & 1;
+    message.is_return = message.is_sure_return = message.needs_statement = _i >> 1;
+    state = (struct standing){.association = "SCIMHA", .person = "p1", .joined_to = "p2"};
+    ck_assert_int_eq(decode(WF_MESSAGE_ENDORSEMENT_GRANTED, "SCIMHA~p1", &message.base, &event), 0);
+    ck_assert_int_eq(run(&event, at("2025-03-02")), WF_APPLIED);
+    size_t place = 0;
+    while (place < plan.send_count && plan.sends[place].message != WF_MESSAGE_ENDORSEMENT_GRANTED)
+        place++;
+    const Endorse__V1__EndorsementGranted *passed =
+        sent(place, WF_MESSAGE_ENDORSEMENT_GRANTED, "SCIMHA~p2");
+    ck_assert_int_eq(passed->asked, 7);
+    ck_assert_int_eq(passed->minds_held, message.minds_held);
+    ck_assert_int_eq(passed->needs_statement, message.needs_statement);
+    ck_assert_int_eq(passed->is_sure_return, message.is_sure_return);
+    ck_assert_int_eq(passed->is_return, _i == 3);
+}
+END_TEST
+
 int main(void)
 {
     (void)shipped_policies();
@@ -634,6 +657,7 @@ int main(void)
     tcase_add_test(cases, spec_1_stored_fields_there_and_back);
     tcase_add_test(cases, spec_1_format_1_is_still_read);
     tcase_add_test(cases, operators_see_state_and_category);
+    tcase_add_loop_test(cases, spec_2_18_a_joined_record_passes_a_grant_on_as_it_came, 0, 4);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

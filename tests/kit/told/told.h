@@ -41,7 +41,9 @@ struct told_program {
  * state; after a deadline the next one is later; a message is not longer than its row allows. */
 void told_play(const struct told_program *program, const char *path);
 /* The same for a file that says of each message: its sentence in a story, the fields whose value never reaches the
- * event ("unread"), and those that are refused when they are far too long or do not fit the rest ("checked"). */
+ * event ("unread"), and those that are refused when they are far too long or do not fit the rest ("checked").
+ * Under "limits", "<=8" means that 8 is taken and 9 is refused, "~8" that the event no longer changes after 8, and "!0"
+ * that 0 is refused.  These count items for "name[]" and bytes for a text, and are otherwise the value. */
 void told_decoders(const struct told_program *program, const char *path);
 
 /* For jobs. */

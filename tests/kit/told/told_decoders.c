@@ -16,7 +16,7 @@ struct trial {
     GPtrArray *memory;
     void *first; /* the event of the unchanged message */
     struct wf_error error;
-    GString *stories, *unread, *bounded;
+    GString *stories, *unread, *bounded, *limits;
 };
 
 static void *room(struct trial *trial, size_t size)
@@ -168,6 +168,113 @@ static void try_fields(struct trial *trial, ProtobufCMessage *message, const cha
     }
 }
 
+/* ---- the exact limit of each list, text, and number ---- */
+
+enum { EDGE_ITEMS = 2100, EDGE_NUMBER = 20000000 };
+
+struct edge {
+    struct trial *trial;
+    const ProtobufCFieldDescriptor *field; /* NULL: `at` is the length of a list */
+    void *at;
+};
+
+static void *decode_sized(const struct edge *edge, int size, struct wf_error *error)
+{
+    static char letters[TOO_MANY + 1];
+    if (!letters[0])
+        memset(letters, 'a', TOO_MANY);
+    if (!edge->field)
+        *(size_t *)edge->at = (size_t)size;
+    else if (edge->field->type == PROTOBUF_C_TYPE_STRING)
+        *(char **)edge->at = letters + TOO_MANY - size;
+    else if (edge->field->type == PROTOBUF_C_TYPE_BYTES)
+        *(ProtobufCBinaryData *)edge->at = (ProtobufCBinaryData){(size_t)size, (uint8_t *)letters};
+    else if (wf_field_size(edge->field->type) == sizeof(int64_t))
+        *(int64_t *)edge->at = size;
+    else
+        *(int32_t *)edge->at = size;
+    return decode(edge->trial, error);
+}
+
+/* With an event, whether this size gives that event.  Without one, whether this size is refused. */
+static bool is_past(const struct edge *edge, int size, const void *last)
+{
+    struct wf_error error = {0};
+    g_autofree void *event = decode_sized(edge, size, &error);
+    return last ? memcmp(event, last, edge->trial->handler->machine->event_size) == 0
+                : error.code != WF_OK && strcmp(error.text, edge->trial->error.text) != 0;
+}
+
+static int first_past(const struct edge *edge, int good, int past, const void *last)
+{
+    while (past - good > 1) {
+        int size = MIN(4 * good, good + (past - good) / 2);
+        *(is_past(edge, size, last) ? &past : &good) = size;
+    }
+    return past;
+}
+
+static void find_edge(const struct edge *edge, const char *name, int least, int usual, int most)
+{
+    g_autoptr(GString) found = g_string_new("");
+    for (int size = least; size <= 0; size++)
+        if (is_past(edge, size, NULL))
+            g_string_append_printf(found, "!%d", size);
+    if (!is_past(edge, most, NULL)) {
+        struct wf_error error = {0};
+        g_autofree void *last = decode_sized(edge, most, &error);
+        if (is_past(edge, most - 1, last) && !is_past(edge, usual, last))
+            g_string_append_printf(found, "~%d", first_past(edge, usual, most, last));
+    } else if (!is_past(edge, usual, NULL)) {
+        g_string_append_printf(found, "<=%d", first_past(edge, usual, most, NULL) - 1);
+    }
+    if (found->len)
+        g_string_append_printf(edge->trial->limits, "%s%s%s", name, edge->field ? "" : "[]",
+                               found->str);
+}
+
+static void find_list_edge(struct trial *trial, ProtobufCMessage *message,
+                           const ProtobufCFieldDescriptor *field, const char *name)
+{
+    size_t size = wf_field_size(field->type);
+    size_t *count = G_STRUCT_MEMBER_P(message, field->quantifier_offset);
+    char *items = room(trial, EDGE_ITEMS * size);
+    for (size_t i = 0; i < EDGE_ITEMS; i++)
+        memcpy(items + i * size, place_of(message, field), size);
+    G_STRUCT_MEMBER(void *, message, field->offset) = items;
+    find_edge(&(struct edge){trial, NULL, count}, name, 0, 1, EDGE_ITEMS);
+    *count = 1;
+}
+
+static void find_edges(struct trial *trial, ProtobufCMessage *message, const char *path)
+{
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        g_autofree char *name = g_strconcat(path, *path ? "." : " ", field->name, NULL);
+        if (field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF)
+            continue;
+        if (field->label == PROTOBUF_C_LABEL_REPEATED)
+            find_list_edge(trial, message, field, name);
+        struct edge edge = {trial, field, place_of(message, field)};
+        if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
+            find_edges(trial, *(void **)edge.at, name);
+            continue;
+        }
+        if (field->type == PROTOBUF_C_TYPE_STRING)
+            find_edge(&edge, name, 0, 2, TOO_MANY);
+        else if (field->type == PROTOBUF_C_TYPE_BYTES)
+            find_edge(&edge, name, 0, MAX((int)((ProtobufCBinaryData *)edge.at)->len, 1), TOO_MANY);
+        else if (field->type == PROTOBUF_C_TYPE_ENUM) /* wf_validate stops wilder values */
+            find_edge(&edge, name, 0, 1,
+                      (int)((const ProtobufCEnumDescriptor *)field->descriptor)->n_values);
+        else if (field->type != PROTOBUF_C_TYPE_BOOL)
+            find_edge(&edge, name, -1, 1, EDGE_NUMBER);
+        set(field, edge.at, false);
+    }
+}
+
+/* ---- the file ---- */
+
 static void tell(struct wf_buffer *text, const char *label, const char *words)
 {
     if (*words)
@@ -181,19 +288,21 @@ void told_decoders(const struct told_program *program, const char *path)
     for (size_t i = 0; i < program->handler_count; i++) {
         g_autoptr(GPtrArray) memory = g_ptr_array_new_with_free_func(g_free);
         g_autoptr(GString) stories = g_string_new(""), unread = g_string_new(""),
-                           bounded = g_string_new("");
-        struct trial trial = {program,          &program->handlers[i],
-                              .memory = memory, .stories = stories,
-                              .unread = unread, .bounded = bounded};
+                           bounded = g_string_new(""), limits = g_string_new("");
+        struct trial trial = {
+            program,          &program->handlers[i], .memory = memory, .stories = stories,
+            .unread = unread, .bounded = bounded,    .limits = limits};
         const struct wf_message_row *row = wf_message_row(trial.handler->message);
         trial.message = filled(&trial, row->descriptor);
         g_ptr_array_add(memory, trial.first = decode(&trial, &trial.error));
         add_story(&trial, " story", "");
         try_fields(&trial, trial.message, "");
+        find_edges(&trial, trial.message, "");
         wf_buffer_format(&text, "%s\n%s", told_type(row->type, type), stories->str);
         tell(&text, "refused: ", trial.error.text);
         tell(&text, "unread:", unread->str);
         tell(&text, "checked:", bounded->str);
+        tell(&text, "limits:", limits->str);
     }
     ck_assert(told_is_as_kept(path, wf_buffer_string(&text)));
     wf_buffer_fini(&text);
