@@ -348,7 +348,7 @@ static json_t *entries_in_full(const struct standing *standing)
 
 /* "payments" {rows: [{person, amount, on, until}]}: {rows}, with what is {payable}, the {last} payment, all those
  * from these days as {alike}, and the {removed} ones of that amount.  {inFull} has the IDs of the hours that an exception
- * counts in full. */
+ * counts in full.  The payment that a row names as its {entry} is alike on any day. */
 static json_t *view_payments(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -363,8 +363,10 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         json_t *all = json_object_get(shown, "payments"), *alike = json_array();
         for (size_t k = 0; k < json_array_size(all); k++) {
             json_t *payment = json_array_get(all, k);
-            if (wf_number_in(payment, "on") >= wf_number_in(row, "on") &&
-                wf_number_in(payment, "on") <= wf_number_in(row, "until"))
+            if (g_strcmp0(wf_text_in(payment, "id"),
+                          json_string_value(json_object_get(row, "entry"))) == 0 ||
+                (wf_number_in(payment, "on") >= wf_number_in(row, "on") &&
+                 wf_number_in(payment, "on") <= wf_number_in(row, "until")))
                 (void)json_array_append(alike, payment);
         }
         (void)json_array_append_new(answers, json_pack("{s:o s:O* s:O*}", "alike", alike, "last",

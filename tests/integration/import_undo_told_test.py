@@ -561,6 +561,38 @@ def check_hours_that_a_join_counted_once(office):
     sees(office.trial(*rows, kind="hours"), "0 ready", "1 with a question", "already on record")
 
 
+@untold()
+def check_edited_entries(office):
+    """Whatever was corrected stays and is named, and the rest of the list goes."""
+    *edited, resent, plain = names = "Fay Hulm", "Cyrus Dovrin", "Ines Quorn", "Lars Oxlip", "Mona Zwick"
+    day, earlier = f"{office.year}-10-02", f"{office.year}-10-01"
+    office.endorse(*map(office.row, names))
+    office.system.add_portal("mender", ASSOCIATION)
+
+    def report_again(name, subject, added, key, both, **data):
+        page = office.person(name)
+        entry = re.search(r"=(list-[^\"&]+)[^>]*>Remove<span[^>]*> the " + ("payment" if both else "hours"), page.html)[1]
+        for verb, fields in ("withdrawn", {"reason": "A typo."}), (added, data):
+            office.system.doors.publish("mender", [{
+                "specversion": "1.0", "id": f"{name.split()[0]}-{key}-{verb}", "source": "urn:portal:mender",
+                "subject": f"person/{page.path.rpartition('/')[2]}", "type": f"org.endorse.{subject}.{verb}.v1", "data": {key: entry, **both, **fields}}])
+
+    number = bring(office, True, "hours", [["Name", "Kind", "Title", "Hours", "Date"], *([name, "Training", "Sleep", "1.5", day] for name in names)])
+    for name, change in zip(edited, [{"amount": "15"}, {"on": earlier}, {"title": "Bedtimes"}]):
+        office.person(name).follow("Edit the hours").submit("Save", **change)
+    report_again(resent, "renewal.activity", "added", "activityId", {}, topic="TRAINING_IMH", trainingHundredths=300, fromOn=day, untilOn=day)
+    sees(office.get(f"/import/{number}/undo"), f"For {plain}", f"{edited[1]}: The hours from October 1", "because the entry was edited")
+    told = terminal(office, "undo", number, "--reason", "The wrong file.")
+    for name in names:
+        assert (f"({name}): the entry dated" in told) == ("Remove the hours" in office.person(name).text) == (name != plain), (name, told)
+
+    number = bring(office, False, "payments", [["Name", "Amount", "Paid on", "Purpose"], *([name, "11", day, "Renewal"] for name in names[2:])])
+    for name, amount, on in (names[2], 1200, day), (resent, 1100, earlier):
+        report_again(name, "renewal.fee", "paid", "paymentId", {"association": ASSOCIATION}, kind="FEE_RENEWAL", amountMinor=amount, currency="USD", paidOn=on)
+    sees(undo(office, number), f"undone for {plain}.", *(f"{name}: What was edited" for name in names[2:4]))
+    assert ["Remove the payment" in office.person(name).text for name in names[2:]] == [True, True, False]
+
+
 def check_those_who_had_renewed(office):
     """They count for the season of their import, and no longer after its Undo."""
     def renewed():
@@ -585,4 +617,4 @@ if __name__ == "__main__":
                     check_imports_on_today, check_repeated_undo, check_list_behind_the_record, check_letters,
                     check_what_a_reinstatement_rests_on, check_renewal_on_a_wrong_membership, check_those_who_had_renewed,
                     check_what_was_built_on_a_row, check_open_question_holds_nothing, check_namesakes, check_two_sittings,
-                    check_hours_that_a_join_counted_once, check_renewal_that_moved)
+                    check_hours_that_a_join_counted_once, check_renewal_that_moved, check_edited_entries)

@@ -8,12 +8,13 @@
 enum { IMPORT_UNDO_DAYS = 30 };
 #define IMPORT_RELEASE "release"
 #define IMPORT_UNDO "undo"
-/* Words of BulkShared.  The first four are an Undo's, for its `spared`, `returned`, `moved`, and hours in its `built_on`.
+/* Words of BulkShared.  The first five are an Undo's, for its `spared`, `returned`, `moved`, and `built_on`.
  * The last stands before a word of import_share(), for what a row replaces. */
 #define IMPORT_SPARED "joined"
 #define IMPORT_RETURNED_SINCE "returned"
 #define IMPORT_MOVED_SINCE "moved"
 #define IMPORT_EXCEPTED "excepted"
+#define IMPORT_EDITED "edited"
 #define IMPORT_REPLACES "replaces-"
 /* The first word of a row that was not imported because of an open question.  Such a row holds nothing. */
 #define IMPORT_IN_QUESTION "in-question"
@@ -80,7 +81,7 @@ struct import_undo {
         returned; /* as keys, those whose hours or membership stay, because they were reinstated since */
     json_t *moved; /* as keys, those whose entries stay, because a transfer took a renewal along */
     /* [{id, on, amount, isHours}]: hours that stay for an exception, and payments that stay.  One of those also
-     * `isRefunded`, `isApprovedWith`, or `isReturnedWith`. */
+     * `isRefunded`, `isApprovedWith`, or `isReturnedWith`.  Either kind also stays if it `isEdited`. */
     json_t *built_on;
     bool ends_import; /* so it is to be sent even without items */
 };

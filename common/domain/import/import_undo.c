@@ -377,6 +377,14 @@ static const char *why_kept(const json_t *payment, const json_t *standing)
     return wf_number_in(payment, "refunded") ? "isRefunded" : NULL;
 }
 
+/* A portal corrects a payment by withdrawing it and reporting it again, perhaps under the same ID. */
+static bool is_reported_anew(const json_t *row, const json_t *payment, const json_t *owner)
+{
+    return json_object_get(owner, "firstAmount") &&
+           (wf_number_in(payment, "amount") != wf_number_in(owner, "firstAmount") ||
+            wf_number_in(payment, "on") != wf_number_in(row, "on"));
+}
+
 static bool find_built_on(const struct planning *plan)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
@@ -393,7 +401,8 @@ static bool find_built_on(const struct planning *plan)
     for (size_t i = 0; i < json_array_size(asked); i++) {
         json_t *row = json_array_get(asked, i), *standing = json_array_get(standings, i);
         const char *entry = wf_text_in(row, "entry");
-        json_auto_t *all = import_both_alike(json_array_get(files, i), standing);
+        const json_t *file = json_array_get(files, i);
+        json_auto_t *all = import_both_alike(file, standing);
         bool is_built_on = wf_flag_in(json_object_get(standing, "inFull"), entry);
         g_autofree char *key = g_strconcat(wf_text_in(row, "id"), " ", entry, NULL);
         for (size_t k = 0; k < json_array_size(all); k++) {
@@ -401,12 +410,21 @@ static bool find_built_on(const struct planning *plan)
             const char *why = why_kept(one, json_object_get(held, wf_text_in(row, "person")));
             if (strcmp(wf_text_in(one, "id"), entry) != 0)
                 continue;
+            if (is_reported_anew(row, one, json_object_get(one, "application") ? file : standing)) {
+                why = "isEdited";
+                wf_put_number(row, "on", wf_number_in(one, "on"));
+            }
             wf_put_flag(plan->lapses, key, !why && wf_flag_in(one, "reopensLapsed"));
             if (!why)
                 continue;
             is_built_on = true;
             wf_put_flag(row, why, true);
             wf_put_number(row, "amount", wf_number_in(one, "amount"));
+        }
+        if (json_object_get(file, "editedFrom")) {
+            is_built_on = true;
+            wf_put_flag(row, "isEdited", true);
+            wf_put_number(row, "on", wf_number_in(file, "editedFrom"));
         }
         if (is_built_on)
             (void)json_object_set(plan->built_on, key, row);
@@ -707,7 +725,7 @@ static bool spare_moved(const struct planning *plan, const json_t *record)
 }
 
 /* True if the step is not to be sent.  The owner of a payment that stays refuses it, so that the Undo can be repeated.
- * Hours belong to the person's record, which knows of no exception. */
+ * Hours belong to the person's record, which knows of no exception.  What was edited stays for good. */
 static bool spare_built_on(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -716,6 +734,14 @@ static bool spare_built_on(const struct planning *plan, const json_t *record, co
     g_autofree char *key = g_strconcat(id, " ", entry, NULL);
     json_t *found = json_object_get(plan->built_on, key);
     (void)json_array_append(plan->undo->built_on, found);
+    if (wf_flag_in(found, "isEdited")) {
+        bool is_filed = import_is_for_application(step);
+        if (is_filed)
+            wf_put_flag(plan->undo->applications, id, true);
+        wf_bulk_add_shared(plan->undo->bulk, is_filed ? wf_text_in(found, "person") : id, 0,
+                           IMPORT_EDITED, 0);
+        return true;
+    }
     if (!wf_flag_in(found, "isHours"))
         return false;
     wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_EXCEPTED, 0);

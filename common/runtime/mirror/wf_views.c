@@ -53,6 +53,10 @@ void wf_view_removed(json_t *answer, const struct wf_removed *list, const json_t
     for (int32_t i = 0; i < list->count; i++) {
         const struct wf_removed_entry *one = &list->entries[i];
         json_int_t amount = wf_flag_in(row, "isSupervision") ? one->supervision : one->amount;
+        /* An import's Undo compares this with a payment that was reported again under its ID. */
+        if (strcmp(one->id, wf_text_in(row, "entry")) == 0 &&
+            !json_object_get(answer, "firstAmount"))
+            wf_put_number(answer, "firstAmount", amount);
         if (one->on > wf_number_in(row, "until") || one->until < wf_number_in(row, "on") ||
             (is_hours ? amount == 0 : amount != wf_number_in(row, "amount")))
             continue;

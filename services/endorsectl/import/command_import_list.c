@@ -108,14 +108,15 @@ static const char *state_of(const json_t *import, const json_t *history)
     return is_undone(import) ? "undone" : "nothing left";
 }
 
-/* Of an import that brought no endorsement. */
+/* Of an import that brought no endorsement.  Only its rows are counted, so the table shows no number of people. */
 static json_t *row_of_entries(const struct import_run *run, const json_t *history)
 {
     if (!wf_number_in(history, "at"))
         return NULL;
-    return json_pack("{s:s s:s s:O s:O s:i s:s s:O}", "import", run->id, "association",
+    return json_pack("{s:s s:s s:O s:O* s:i s:s s:O}", "import", run->id, "association",
                      run->association, "at", json_object_get(history, "at"), "count",
-                     json_object_get(history, "rows"), "endorsements", 0, "state",
+                     run->ctl->json ? json_object_get(history, "rows") : NULL, "endorsements", 0,
+                     "state",
                      wf_flag_in(history, "isRunning")   ? "in progress"
                      : import_waiting(NULL, history)    ? state_of(NULL, history)
                      : !wf_flag_in(history, "isUndone") ? "imported"
@@ -287,7 +288,13 @@ static void say_kept(const struct import_run *run, const struct import_undo *und
     say_each(run, undo->lapsing, TEXT_LAPSED_AGAIN);
     for (size_t i = 0; i < json_array_size(undo->built_on); i++) {
         const json_t *one = json_array_get(undo->built_on, i);
-        if (wf_flag_in(one, "isHours")) /* a payment is among the refusals */
+        char day[WF_DATE_TEXT];
+        wf_date_format((wf_date)wf_number_in(one, "on"), day);
+        if (wf_flag_in(one, "isEdited"))
+            ctl_prose(run->ctl->json ? stderr : stdout, 0,
+                      ctl_fill(TEXT_EDITED_SINCE, {"id", named(run, wf_text_in(one, "person"))},
+                               {"day", day}));
+        else if (wf_flag_in(one, "isHours")) /* any other payment is among the refusals */
             ctl_prose(run->ctl->json ? stderr : stdout, 0,
                       ctl_fill(TEXT_EXCEPTED_SINCE, {"id", named(run, wf_text_in(one, "id"))}));
     }

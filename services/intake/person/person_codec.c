@@ -87,14 +87,15 @@ static const struct record_member sanction_rows[] = {
 };
 
 static const struct record_member activity_rows[] = {
-    RECORD(1, TEXT, person_activity, id),          RECORD(2, INT, person_activity, topic),
-    RECORD(3, INT, person_activity, training),     RECORD(4, INT, person_activity, rsc),
-    RECORD(5, BOOL, person_activity, peer),        RECORD(6, BOOL, person_activity, reviewing),
-    RECORD(7, DATE, person_activity, from),        RECORD(8, DATE, person_activity, until),
-    RECORD(9, TEXT, person_activity, provider),    RECORD(10, BOOL, person_activity, is_asked),
-    RECORD(11, INT, person_activity, categories),  RECORD(12, BOOL, person_activity, is_followed),
-    RECORD(13, BOOL, person_activity, is_keepers), RECORD(14, TEXT, person_activity, association),
-    RECORD(15, LONG, person_activity, details),    RECORD(16, BOOL, person_activity, is_edited),
+    RECORD(1, TEXT, person_activity, id),           RECORD(2, INT, person_activity, topic),
+    RECORD(3, INT, person_activity, training),      RECORD(4, INT, person_activity, rsc),
+    RECORD(5, BOOL, person_activity, peer),         RECORD(6, BOOL, person_activity, reviewing),
+    RECORD(7, DATE, person_activity, from),         RECORD(8, DATE, person_activity, until),
+    RECORD(9, TEXT, person_activity, provider),     RECORD(10, BOOL, person_activity, is_asked),
+    RECORD(11, INT, person_activity, categories),   RECORD(12, BOOL, person_activity, is_followed),
+    RECORD(13, BOOL, person_activity, is_keepers),  RECORD(14, TEXT, person_activity, association),
+    RECORD(15, LONG, person_activity, details),     RECORD(16, BOOL, person_activity, is_edited),
+    RECORD(17, BOOL, person_activity, is_restated),
 };
 static const struct record_member span_rows[] = {
     RECORD(1, TEXT, person_span, association), RECORD(2, INT, person_span, category),

@@ -143,6 +143,8 @@ struct person_activity {
     char association[32]; /* or else whose staff or portal did; empty: the person, or not known */
     int64_t details;      /* a digest of its sealed title and the like; 0: it has none */
     bool is_edited;       /* its figures were replaced, so renewal may have others */
+    bool
+        is_restated; /* its details were edited, or it was removed and entered again, but not by an import */
 };
 struct person_span { /* a period of endorsement; category 0: vetted by the association */
     char association[32];

@@ -151,7 +151,7 @@ static bool was_approved(const struct application_state *file)
     return file->state == APPLICATION_EXAM_ELIGIBLE || file->state == APPLICATION_ENDORSED;
 }
 
-/* Where there are too many, those with the row's amount stay. */
+/* Where there are too many, those with the row's amount or entry stay. */
 static void add_payment(const struct looking *at, const char *id, const struct application_fee *fee,
                         json_t *alike)
 {
@@ -159,7 +159,9 @@ static void add_payment(const struct looking *at, const char *id, const struct a
     wf_date on = fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on;
     if (amount && (on < wf_number_in(at->row, "on") || on > wf_number_in(at->row, "until")))
         return;
-    (void)json_array_insert_new(alike, fee->amount_minor == amount ? 0 : json_array_size(alike),
+    bool is_meant =
+        fee->amount_minor == amount || strcmp(fee->payment, wf_text_in(at->row, "entry")) == 0;
+    (void)json_array_insert_new(alike, is_meant ? 0 : json_array_size(alike),
                                 json_pack("{s:s s:i s:I s:I s:s s:i s:b}", "id", fee->payment, "on",
                                           on, "amount", (json_int_t)fee->amount_minor, "refunded",
                                           (json_int_t)fee->refunded_minor, "application", id,
@@ -229,6 +231,15 @@ static int put_applications(struct looking *at, bool is_hours, json_t *answer,
     return 0;
 }
 
+/* An import's Undo names the entry that it would take back. */
+static void put_edited(const struct looking *at, json_t *answer)
+{
+    int32_t place = person_find_activity(&at->person, wf_text_in(at->row, "entry"));
+    const struct person_activity *one = place < 0 ? NULL : &at->person.activities[place];
+    if (one && (one->is_edited || one->is_restated))
+        wf_put_number(answer, "editedFrom", one->from);
+}
+
 static int answer_row(struct looking *at, const struct own *own, const char *of, json_t *answer,
                       struct wf_error *error)
 {
@@ -238,6 +249,7 @@ static int answer_row(struct looking *at, const struct own *own, const char *of,
         return 0;
     if (person_check_read(at->intake, id, &at->person, error))
         return -1;
+    put_edited(at, answer);
     bool is_hours = strcmp(of, "hours") == 0, is_payments = strcmp(of, "payments") == 0;
     if (is_hours || is_payments)
         wf_put(answer, "alike", json_array());

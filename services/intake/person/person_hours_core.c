@@ -209,6 +209,19 @@ void person_follow_providers(struct person_work *work)
     }
 }
 
+static bool is_bulk_step(const struct person_work *work)
+{
+    return wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);
+}
+
+static bool was_removed(const struct person_state *state, const char *id)
+{
+    bool was = false;
+    for (int32_t i = 0; i < state->removed_hours.count; i++)
+        was |= strcmp(state->removed_hours.entries[i].id, id) == 0;
+    return was;
+}
+
 /* The entry keeps its place, and stays with whoever entered it.  Renewal hears only of new figures. */
 static struct wf_verdict edit(struct person_work *work, int32_t place)
 {
@@ -217,8 +230,10 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
     if (!may_withdraw(work, kept))
         return refuse_foreign(work);
     kept->details = told->details;
-    if (is_same(kept, told))
+    if (is_same(kept, told)) {
+        kept->is_restated |= !is_bulk_step(work);
         return wf_applied();
+    }
     enum person_reason_id reason = implausible(work, told, place);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
@@ -254,6 +269,7 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     person_meet(work);
     place = after->activity_count++;
     after->activities[place] = *activity;
+    after->activities[place].is_restated = !is_bulk_step(work) && was_removed(after, activity->id);
     note_origin(work, &after->activities[place]);
     ask_or_pass(work, place);
     return wf_applied();
@@ -320,8 +336,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
     if (!may_withdraw(work, &after->activities[place]))
         return refuse_foreign(work);
     const struct person_activity *one = &after->activities[place];
-    if (!wf_is_bulk_step(work->event->meta.actor,
-                         work->event->meta.message_id)) /* an import's Undo */
+    if (!is_bulk_step(work)) /* an import's Undo */
         wf_removed_add(&after->removed_hours, one->id,
                        (struct wf_removed_entry){.on = one->from,
                                                  .until = one->until,

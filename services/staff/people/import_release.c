@@ -375,7 +375,9 @@ static json_t *built_on_of(struct page *page, const struct taking *taking)
     for (size_t i = 0; i < MIN(json_array_size(taking->plan.built_on), (size_t)NAMES_SHOWN); i++) {
         const json_t *one = json_array_get(taking->plan.built_on, i);
         bool is_hours = wf_flag_in(one, "isHours");
-        const char *why = wf_flag_in(one, "isApprovedWith")   ? TEXT_STAYS_APPROVED
+        const char *why = wf_flag_in(one, "isEdited")         ? TEXT_STAYS_EDITED
+                          : is_hours                          ? TEXT_STAYS_EXCEPTED
+                          : wf_flag_in(one, "isApprovedWith") ? TEXT_STAYS_APPROVED
                           : wf_flag_in(one, "isReturnedWith") ? TEXT_STAYS_RETURNED
                                                               : TEXT_STAYS_REFUNDED;
         (void)json_array_append_new(

@@ -55,6 +55,7 @@ static void add_kept(struct page *page, json_t *rows)
                     : g_strcmp0(why, IMPORT_RETURNED_SINCE) == 0 ? TEXT_RETURNED_SINCE
                     : g_strcmp0(why, IMPORT_MOVED_SINCE) == 0    ? TEXT_MOVED_SINCE
                     : g_strcmp0(why, IMPORT_EXCEPTED) == 0       ? TEXT_EXCEPTED_SINCE
+                    : g_strcmp0(why, IMPORT_EDITED) == 0         ? TEXT_EDITED_SINCE
                                                                  : TEXT_LATER_HAS_IT);
         wf_put_flag(item, "isApplication",
                     import_is_for_application(json_array_get(json_object_get(item, "undo"), 0)));
