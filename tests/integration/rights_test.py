@@ -3,12 +3,16 @@
 import datetime
 import json
 import pathlib
+import re
 import subprocess
 import types
 
+from applicant import Applicant
 from association import Association
 from files_house import MASS, VIRGINIA, files_house
+from own_pages import switch_on_own_pages
 from remedy import remedy
+from renewal_office import ASSOCIATION, open_office, stranger
 from story import go_to_renewal_season
 from system import PATIENCE, System, wait_until
 from uploads import stored, upload
@@ -406,7 +410,83 @@ def what_an_erased_person_gave_counts_until_that_day():
         assert counted() == (sorted([*before, "tess-after"]), before, 2), counted()
 
 
+KEPT = "whose name we cannot show"
+
+
+def an_edit_of_hours_keeps_an_erased_supervisor():
+    with open_office() as office:
+        system, ida, vera, sam = office.system, "Ida Kreb", "Vera Stoop", "Sam Other"
+        office.endorse(office.row(ida, "IFS"), office.row(vera, "IMHS"), office.row(sam, "IMHS"))
+        office.advance("1d")
+        person, erased = office.id_of(ida), office.id_of(vera)
+        sheet = ["Name", "Kind", "Hours", "Date", "Supervisor"], [ida, "Reflective supervision", "7", f"{office.year}-06-14", vera]
+        sees(office.trial(*sheet, kind="hours").submit("Import"), "1 row imported")
+        own, link = stranger(office), office.link(ida)
+        sees(own.get(link + "/hours").submit("Save", topic="Reflective supervision", amount="2", supervisor=vera,
+                                             **{"from": f"{office.year}-07-01"}))
+
+        def counts(hours):
+            system.wait_quiet()
+            return sees(office.person(ida), f"{hours} of 12 hours")
+
+        assert KEPT not in counts(9).follow("Edit the hours of June").text + own.get(link).follow("Edit").text
+        ctl(system, "people", "erase", erased, "--association", ASSOCIATION, "--reason", "Asked", "--yes")
+        office.advance("31m")
+        for fields in {}, {"frequency": "monthly"}:
+            for form in counts(9).follow("Edit the hours of June"), own.get(link).follow("Edit"):
+                sees(form.submit("Save", **fields))
+                counts(9)
+                sees(form, KEPT)
+                sees(form.submit("Save", supervisor=vera), KEPT, status=422)
+        for row in sheet[1], [*sheet[1][:-1], ""]:
+            sees(office.trial(sheet[0], row, kind="hours"), "0 ready", "1 with a question").submit("Import what is ready")
+            counts(9)
+        sees(counts(9).follow("Edit the hours of June").submit("Save", supervisor=sam), sam)
+        sees(counts(9).follow("Edit the hours of June").submit("Save", supervisor=""))
+        counts(2)
+        portal = Association(system, ASSOCIATION, "both", others=[MASS])
+        portal.tell(portal.event("standing.transferred", f"person/{person}", fromAssociation=ASSOCIATION, toAssociation=MASS,
+                                 on=portal.day()))
+        page = office.workspace.add("coordinator", MASS, "Max Example").get(f"/staff/{MASS}/people/{person}")
+        page = sees(sees(page.follow("Edit the hours of July"), KEPT).submit("Save", frequency="weekly"), "weekly")
+        sees(page.follow("Edit the hours of July"), KEPT)
+
+
+def an_edit_of_an_entry_keeps_an_erased_supervisor():
+    """Staff name the supervisor, so the entries hold no typed name."""
+    with files_house() as house:
+        robin, una = switch_on_own_pages(house.workspace, MASS), Applicant(house, "una@home.example")
+        wait_until("the pages", lambda: una.get(una.home).status == 200)
+        una.sign_in().start("Una Example", "FS-IMH")
+
+        def form(kind, is_own):
+            own = una.get(f"{una.url}/entries?of={kind}").follow("Change")
+            return own if is_own else robin.get(f"{una.staff_url}/do/edit-{kind}?item={own.fields('Save')['item'][0]}")
+
+        def named():
+            return set(re.findall(r"\bP-\w+", ctl(house.system, "--json", "show", "intake/application/" + una.id)))
+
+        herself = named()
+        una.add("work", kind="WORK_INTERNSHIP", supervisorName="")
+        sees(robin.get(una.staff_url + "/do/supervision").submit("Save", name="Vera Stoop", hoursHundredths="20", fromOn="2024-01-08",
+                                                                 untilOn="2024-12-02"))
+        sees(form("work", False).submit("Save", name="Vera Stoop"))
+        for person in named() - herself:
+            ctl(house.system, "people", "erase", person, "--association", MASS, "--reason", "Asked", "--yes")
+        house.pass_time("31m")
+        for kind in "rsc", "work":
+            for is_own in True, False:
+                sees(form(kind, is_own).submit("Save", fromOn=f"2021-01-1{is_own:d}"))
+                sees(form(kind, is_own), KEPT)
+            sees(form(kind, False).submit("Save", name=""))
+            sees(form(kind, False), KEPT)
+        sees(form("rsc", True).submit("Save", providerName="Sam Other"), "Sam Other")
+        sees(form("rsc", True).submit("Save", providerName=""), status=422)
+
+
 if __name__ == "__main__":
+    an_edit_of_hours_keeps_an_erased_supervisor()
+    an_edit_of_an_entry_keeps_an_erased_supervisor()
     what_an_erased_person_gave_counts_until_that_day()
     in_the_workspace()
     a_restore_repeats_completed_erasures_and_drops_waiting_ones()

@@ -355,8 +355,20 @@ void import_hours_read(struct import_hours *typed, struct import_row *row)
         read_day(typed->from, typed->earliest, typed->today, typed->faults + IMPORT_NO_FROM);
     if (typed->until[0])
         row->until = read_day(typed->until, row->on, typed->today, typed->faults + IMPORT_NO_UNTIL);
-    if (row->topic >= IMPORT_SUPERVISION && typed->supervisor[0])
+    if (row->topic < IMPORT_SUPERVISION)
+        return;
+    /* A field that comes back as it was shown keeps the supervisor, even if it was empty for lack of a name. */
+    if (strcmp(typed->supervisor, wf_text_in(typed->edited, "provider")) == 0)
+        (void)g_strlcpy(row->provider_id, wf_text_in(typed->edited, "providerId"),
+                        sizeof row->provider_id);
+    else if (typed->supervisor[0])
         row->provider = typed->supervisor;
+}
+
+bool import_hours_hide_supervisor(const json_t *entry)
+{
+    return wf_number_in(entry, "rsc") > 0 && wf_text_in(entry, "providerId")[0] &&
+           !wf_text_in(entry, "provider")[0];
 }
 
 json_t *import_hours_typed(const json_t *entry)

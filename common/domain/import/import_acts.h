@@ -77,10 +77,13 @@ enum import_hours_fault {
 struct import_hours {
     const char *topic, *amount, *from, *until, *supervisor; /* as they were typed */
     wf_date earliest, today;
+    const json_t *edited;             /* the entry that the form edits, or NULL */
     bool faults[IMPORT_HOURS_FAULTS]; /* each page has its own words for them */
 };
 /* Makes a row of the form, and notes its faults.  The row has a `provider` if the caller must look one up. */
 void import_hours_read(struct import_hours *typed, struct import_row *row);
+/* True if an entry has a supervisor whom its form cannot name, so that an empty field keeps them. */
+bool import_hours_hide_supervisor(const json_t *entry);
 /* An entry of intake's view "hours" as that form would have it: a new {topic, amount, from, until, supervisor}.  NULL if
  * it has both training and supervision, which only a portal can send. */
 json_t *import_hours_typed(const json_t *entry);

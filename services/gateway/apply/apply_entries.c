@@ -1,5 +1,6 @@
 /* Education, work, training, and reflective supervision, and the competencies that they cover.  GATEWAY 8.3. */
 #include "apply_trainings.h"
+#include "wf_sealed_text.h"
 
 #include "wf_slice.h"
 
@@ -81,10 +82,22 @@ static json_t *competencies_of(struct visit *visit)
 
 /* ---- saving ---- */
 
+static bool hides_supervisor(const json_t *entry)
+{
+    bool is_rsc = wf_text_in(entry, "providerId")[0];
+    const char *name = wf_text_in(entry, is_rsc ? "providerName" : "supervisorName");
+    return (is_rsc || wf_text_in(entry, "supervisorId")[0]) &&
+           (!name[0] || strcmp(name, WF_ERASED_TEXT) == 0);
+}
+
 /* An entry keeps its supervisor while the name stays, unless that was no one on a registry and now is. */
 static bool name_provider(struct visit *visit, const json_t *old, json_t *data, bool *is_new)
 {
     const char *name = wf_text_in(data, "providerName"), *email = wf_text_in(data, "providerEmail");
+    if (!name[0]) { /* Only a form that hides the supervisor takes no name. */
+        wf_put_text(data, "providerId", wf_text_in(old, "providerId"));
+        return true;
+    }
     const char *own = apply_id_for(visit, page_own(visit->page, g_utf8_casefold(name, -1)), "");
     const char *was =
         strcmp(wf_text_in(old, "providerName"), name) == 0 ? wf_text_in(old, "providerId") : "";
@@ -106,8 +119,9 @@ static bool name_provider(struct visit *visit, const json_t *old, json_t *data, 
 static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data)
 {
     const char *name = wf_text_in(data, "supervisorName");
-    bool stays =
-        strcmp(wf_text_in(old, "supervisorName"), name) == 0 && wf_text_in(old, "supervisorId")[0];
+    bool stays = (strcmp(wf_text_in(old, "supervisorName"), name) == 0 &&
+                  wf_text_in(old, "supervisorId")[0]) ||
+                 (!name[0] && hides_supervisor(old));
     const char *id = stays ? wf_text_in(old, "supervisorId") : "";
     if (!stays && name[0] && strcmp(wf_text_in(data, "kind"), "WORK_INTERNSHIP") == 0)
         id = apply_find_endorsed(visit, name);
@@ -250,6 +264,7 @@ void apply_entry(struct page *page)
         page_not_found(page);
         return;
     }
+    wf_put_flag(visit.model, "hides_supervisor", hides_supervisor(old));
     if (old && !page->web.is_post)
         apply_fill_fields(&visit, kind->name, old);
     const char *saved = page->web.is_post ? save(&visit, kind, old) : NULL;

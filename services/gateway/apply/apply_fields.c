@@ -56,6 +56,13 @@ static json_t *choices_of(const struct visit *visit, const struct field *field)
     return field->type == CHOICE ? apply_choices(visit, field->group) : NULL;
 }
 
+/* No one can be asked to type the name of a supervisor whom the form does not show. */
+static bool is_needed(const struct visit *visit, const struct field *field)
+{
+    return field->is_needed && !(strcmp(field->name, "providerName") == 0 &&
+                                 wf_flag_in(visit->model, "hides_supervisor"));
+}
+
 /* ---- reading ---- */
 
 static void complain(struct visit *visit, const struct field *field, const char *sentence)
@@ -116,7 +123,7 @@ void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
         bool is_choice = field->type >= CHOICE;
         if (field->type == FLAG)
             wf_put_flag(data, field->name, typed[0]);
-        else if (!typed[0] && field->is_needed)
+        else if (!typed[0] && is_needed(visit, field))
             complain(visit, field, is_choice ? TEXT_CHOOSE_ONE : TEXT_FILL_THIS);
         else if (!typed[0])
             continue;
@@ -175,7 +182,7 @@ json_t *apply_fields(struct visit *visit, const char *kind)
             "{s:s s:s s:s s:s s:s s:s s:b s:b}", "key", field->name, "label",
             apply_in(visit, field->words), "hint", has_hint ? apply_in(visit, field[1].words) : "",
             "value", page_field(page, field->name), "problem", page_error_of(page, field->name),
-            "marks", page_invalid_of(page, field->name), "is_optional", !field->is_needed,
+            "marks", page_invalid_of(page, field->name), "is_optional", !is_needed(visit, field),
             shapes[field->type], true);
         wf_put(row, "choices", choices_of(visit, field));
         (void)json_array_append_new(list, row);

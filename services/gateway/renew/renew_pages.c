@@ -327,6 +327,7 @@ void renew_show_hours(struct renewal *renewal)
         wf_put(model, page_format(page, "typed_%s", field), json_incref(value));
     put_format(model, typed ? wf_text_in(renewal->edited, "format") : page_field(page, "format"));
     wf_put_text(model, "entry", page_field(page, "entry"));
+    wf_put_flag(model, "hides_supervisor", import_hours_hide_supervisor(renewal->edited));
     put_dates(renewal, model);
     put_alike(renewal, model);
     show(renewal, "renew_hours.html", model);

@@ -289,11 +289,6 @@ static void save_hours(struct renewal *renewal, struct import_row *hours, json_t
 
 static void find_supervisor(struct renewal *renewal, const char *name, struct import_row *hours)
 {
-    if (strcmp(name, wf_text_in(renewal->edited, "provider")) == 0) {
-        (void)g_strlcpy(hours->provider_id, wf_text_in(renewal->edited, "providerId"),
-                        sizeof hours->provider_id);
-        return;
-    }
     const struct page_answer *found = ask_people(renewal, "provider", "find", name);
     int64_t count = found ? wf_number_in(found->json, "count") : 0;
     if (count == 1)
@@ -320,7 +315,7 @@ static void add_hours(struct renewal *renewal)
         page_field(page, "topic"),      page_field(page, "amount"),
         page_field(page, "from"),       page_field(page, "until"),
         page_field(page, "supervisor"), (wf_date)wf_number_in(renewal->standing, "hoursFrom"),
-        .today = renewal->today};
+        .today = renewal->today,        .edited = renewal->edited};
     struct import_row hours;
     import_hours_read(&typed, &hours);
     if (typed.earliest == 0)

@@ -111,6 +111,12 @@ static void add_newcomer(struct staff_form *form, const struct staff_row *row)
     wf_put_text(form->data, row->name, id);
 }
 
+static bool hides_supervisor(const struct staff_form *form)
+{
+    const char *id = wf_text_in(form->facts, "provider_id");
+    return json_object_get(form->facts, "as_sent") && id[0] && !staff_name(form->page, id)[0];
+}
+
 static void read_person(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -118,7 +124,8 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
     named.field = "name";
     /* An edit that leaves the name alone keeps the record, even if someone else has that name too. */
     if (json_object_get(form->facts, "as_sent") && !page_field(page, "email")[0] &&
-        strcmp(page_field(page, "name"), wf_text_in(form->facts, "provider_name")) == 0) {
+        (strcmp(page_field(page, "name"), wf_text_in(form->facts, "provider_name")) == 0 ||
+         (!page_field(page, "name")[0] && hides_supervisor(form)))) {
         wf_put_optional(form->data, row->name, wf_text_in(form->facts, "provider_id"));
         return;
     }
@@ -651,6 +658,7 @@ static void serve(struct page *page, const char *name, json_t *facts)
                     {"claim", wf_text_in(facts, "claim")}, {"owed", say_owed(page, facts)},
                     {"route", files_name("route", wf_text_in(facts, "route"))});
         wf_put_text(facts, "back", form.row->source);
+        wf_put_flag(facts, "hides_supervisor", hides_supervisor(&form));
         if (json_object_get(facts, "as_sent"))
             files_start_edit(&form);
         staff_form_show(&form, "files_form.html");

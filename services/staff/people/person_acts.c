@@ -138,28 +138,29 @@ static bool send_hours(struct staff_form *form, struct page_call call)
         [IMPORT_NO_FROM] = {"on", TEXT_NO_DATE},
         [IMPORT_NO_UNTIL] = {"until", TEXT_NO_DATE}};
     struct page *page = form->page;
-    struct import_hours typed = {page_field(page, "topic"), page_field(page, "amount"),
-                                 page_field(page, "on"), page_field(page, "until"),
-                                 .supervisor = page_field(page, "supervisor")};
+    const json_t *edited = json_object_get(form->facts, "edited");
+    struct import_hours typed = {page_field(page, "topic"),
+                                 page_field(page, "amount"),
+                                 page_field(page, "on"),
+                                 page_field(page, "until"),
+                                 .supervisor = page_field(page, "supervisor"),
+                                 .edited = edited};
     struct import_row row;
     struct import_act event;
     const char *problem = NULL;
-    const json_t *edited = json_object_get(form->facts, "edited");
     page_keep(page, call.data);
     import_hours_read(&typed, &row);
     for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
         if (typed.faults[i] && problems[i].name)
             page_problem(page, problems[i].name, problems[i].value);
     }
-    const char *id = !row.provider ? NULL
-                     : strcmp(row.provider, wf_text_in(edited, "provider")) == 0
-                         ? wf_text_in(edited, "providerId")
-                         : people_supervisor(page, row.provider, &problem);
+    const char *id = row.provider ? people_supervisor(page, row.provider, &problem) : NULL;
     if (id && !id[0])
         page_problem(page, "supervisor", problem);
     if (page_has_problems(page) || page_is_waiting(page))
         return false;
-    (void)g_strlcpy(row.provider_id, id ? id : "", sizeof row.provider_id);
+    if (id)
+        (void)g_strlcpy(row.provider_id, id, sizeof row.provider_id);
     (void)g_strlcpy(row.id, wf_text_in(form->facts, "id"), sizeof row.id);
     (void)g_strlcpy(row.whose.entry, edited ? wf_text_in(edited, "id") : page->web.form_id,
                     sizeof row.whose.entry);
@@ -365,6 +366,7 @@ static bool start_hours(const struct staff_form *form, json_t *person)
         (void)json_object_update_missing(typed, entry);
         wf_put(form->facts, "as_entered", typed);
         wf_put(form->facts, "edited", json_incref(entry));
+        wf_put_flag(form->facts, "hides_supervisor", import_hours_hide_supervisor(entry));
     }
     json_t *topics = json_array();
     for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++)
