@@ -175,8 +175,13 @@ static void fill_accepted(struct letter *letter)
     int32_t place = (int32_t)(letter->first - at->standing->designations);
     struct standing renewed = *at->standing;
     renewed.designations[place].term = letter->first->last;
-    for (int32_t i = 0; i < renewed.payment_count; i++) /* a receipt is for what we kept */
-        renewed.payments[i].lost_minor = renewed.payments[i].refunded_minor;
+    /* A receipt is for what we kept, without what carries over to the next renewal. */
+    wf_date used_until = standing_cycle_of(at->standing, letter->first->last.due)->paid_until;
+    for (int32_t i = 0; i < renewed.payment_count; i++) {
+        struct standing_payment *one = &renewed.payments[i];
+        one->lost_minor =
+            standing_payment_day(one) > used_until ? one->amount_minor : one->refunded_minor;
+    }
     put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
     if (letter->mail->until != 0)

@@ -429,10 +429,12 @@ static void put_renewal(json_t *answer, const struct roster *roster, const struc
     wf_put_number(answer, "due",
                   standing_payment_due(
                       &at, &(struct standing_payment){.paid_on = fee->on, .kind = fee->fee_kind}));
+    if (standing_will_carry(&at, (wf_date)wf_number_in(answer, "due"), fee->on))
+        wf_put_flag(answer, "willCarry", true);
     wf_put(answer, "endorsements", json_incref(json_object_get(shown, "endorsements")));
 }
 
-/* "fees" {rows: [{person, id, kind, amount, on}]}: {rows}, with {isTaken, text, due, endorsements} for each fee, as
+/* "fees" {rows: [{person, id, kind, amount, on}]}: {rows}, with {isTaken, text, due, willCarry, endorsements} for each fee, as
  * renewal would answer it.  A dry run cannot tell, since it ends at the person's record. */
 static json_t *view_fees(void *context, const json_t *asked, struct wf_error *error)
 {

@@ -80,6 +80,22 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
     return fits_next ? next : 0;
 }
 
+bool standing_will_carry(const struct standing_case *at, wf_date due, wf_date paid_on)
+{
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    bool is_open = false, is_waived = standing_waiver(at->standing, due, "renewal-fee") != NULL;
+    for (int32_t i = 0; due != 0 && i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if (!standing_is_open(one, due))
+            continue;
+        wf_date until = standing_paid_until(&view, one);
+        if (until != 0 && (!is_waived || paid_on <= until))
+            return false;
+        is_open = true;
+    }
+    return is_open && paid_on > standing_cycle_of(at->standing, due)->paid_until;
+}
+
 struct standing_spent standing_payment_spent(const struct standing_case *at,
                                              const struct standing_payment *payment)
 {

@@ -24,6 +24,8 @@ struct standing_payables standing_payables(const struct standing_case *at);
 /* The due date of the renewal for which a payment counts; 0: a return, or a renewal that is no longer kept. */
 wf_date standing_payment_due(const struct standing_case *at,
                              const struct standing_payment *payment);
+/* Whether the open renewal that is due on a day is free or waived, and so will not use a payment of that date. */
+bool standing_will_carry(const struct standing_case *at, wf_date due, wf_date paid_on);
 /* What became of a payment on record.  `due` also names the last renewal after its cycle is no longer kept. */
 struct standing_spent {
     wf_date due;

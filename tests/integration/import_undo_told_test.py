@@ -593,6 +593,20 @@ def check_edited_entries(office):
     assert ["Remove the payment" in office.person(name).text for name in names[2:]] == [True, True, False]
 
 
+@untold()
+def check_renewal_on_edited_hours(office):
+    """A letter counts although all of its reader's entries stay."""
+    name, other = names = "Wilma Yarrow", "Xavi Zeller"
+    day = f"{office.year}-10-01"
+    office.endorse(*map(office.row, names))
+    hours = bring(office, False, "hours", [["Name", "Kind", "Hours", "Date"], *([who, "Diversity training", "15", day] for who in names)])
+    office.person(name).follow("Edit the hours").submit("Save", amount="16")
+    bring(office, False, "payments", [["Name", "Amount", "Paid on", "Purpose"], [name, "25", day, "Renewal"]])
+    bring(office, False, "memberships", [["Name", "Member through"], [name, f"{office.year + 2}-06-30"]])
+    office.robin.get(f"{office.person(name).path}/renewal").submit("Save", ethics="yes", statement="yes")
+    sees(office.get(f"/import/{hours}/undo"), f"For {other}", "Renewal accepted")
+
+
 def check_those_who_had_renewed(office):
     """They count for the season of their import, and no longer after its Undo."""
     def renewed():
@@ -617,4 +631,5 @@ if __name__ == "__main__":
                     check_imports_on_today, check_repeated_undo, check_list_behind_the_record, check_letters,
                     check_what_a_reinstatement_rests_on, check_renewal_on_a_wrong_membership, check_those_who_had_renewed,
                     check_what_was_built_on_a_row, check_open_question_holds_nothing, check_namesakes, check_two_sittings,
-                    check_hours_that_a_join_counted_once, check_renewal_that_moved, check_edited_entries)
+                    check_hours_that_a_join_counted_once, check_renewal_that_moved, check_edited_entries,
+                    check_renewal_on_edited_hours)

@@ -1316,6 +1316,8 @@ static void note_renewal(const struct import_source *source, const struct import
         list, row,
         import_say(list, row->whose.fee_kind == FEE(LATE) ? TEXT_PAYS_LATE : TEXT_PAYS_RENEWAL,
                    {"renewal", renewal->str}));
+    if (wf_flag_in(found, "willCarry"))
+        import_add_note(list, row, TEXT_WILL_CARRY);
 }
 
 /* This comes after the dry runs, so that no row is asked about and then refused, and before the fees are tried, since

@@ -284,6 +284,8 @@ static bool add_renewals_letters(const struct planning *plan)
     for (void *at = json_object_iter(plan->undo->moved); at;
          at = json_object_iter_next(plan->undo->moved, at))
         (void)json_array_append_new(people, json_string(json_object_iter_key(at)));
+    for (size_t i = 0; i < json_array_size(plan->undo->built_on); i++)
+        add_once(people, json_object_get(json_array_get(plan->undo->built_on, i), "person"));
     json_auto_t *all = ask_log(plan, people, "letters");
     for (size_t i = 0; i < json_array_size(all); i++)
         add_letters(plan->undo, json_string_value(json_array_get(people, i)),
