@@ -298,6 +298,17 @@ static const char *entry_words(struct page *page, const json_t *person)
         {"day", people_day(page, entry, "from")});
 }
 
+static bool is_for_complete_renewal(const json_t *person, const json_t *payment)
+{
+    const json_t *payable = json_object_get(person, "payable");
+    for (size_t i = 0; payment && i < json_array_size(payable); i++) {
+        const json_t *row = json_array_get(payable, i);
+        if (wf_flag_in(row, "isComplete") && people_int(row, "due") == people_int(payment, "due"))
+            return true;
+    }
+    return false;
+}
+
 /* What a form that removes something is about, and the renewal that would open again. */
 static void add_removed(struct page *page, json_t *facts, const json_t *person)
 {
@@ -306,6 +317,7 @@ static void add_removed(struct page *page, json_t *facts, const json_t *person)
         g_str_has_suffix(page->second_id, "refund")) {
         entry = chosen_payment(page, person);
         wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
+        wf_put_flag(facts, "may_be_on_receipt", is_for_complete_renewal(person, entry));
     } else if (strcmp(page->second_id, "undo-waiver") == 0) {
         entry = files_find(json_object_get(person, "exceptions"), "id", id);
         wf_put(facts, "removed_waiver", entry ? people_waiver_model(page, person, entry) : NULL);
