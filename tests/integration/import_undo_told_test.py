@@ -288,7 +288,7 @@ def check_open_question_holds_nothing(office):
     first = bring(office, False, "payments", [head, both, asked])
     bring(office, False, "payments", [head, both, [*asked[:3], "777"], new])
     sees(office.get(f"/import/{first}/undo"), f"For {name}", f"Stays {name}", f"Open question {name} A later list had a row")
-    sees(undo(office, first), f"undone for {name}.")
+    sees(undo(office, first), "undone, except for what is named below")
     sees(office.trial(head, both, asked, kind="payments"), "1 ready", "already on record")
     first = bring(office, True, "payments", [head, asked])
     bring(office, False, "payments", [head, [*asked[:3], "778"], [name, "7.50", *new[2:3], "604"]])
@@ -547,6 +547,20 @@ def check_renewal_that_moved(office):
         sees(undo(office, number), f"undone for {other}.", f"{name}: They transferred")
     assert "told no one" not in sees(office.robin.get(paths[0]), "Remove the hours", "Remove the payment").text
     assert "Remove the hours" not in office.robin.get(paths[1]).text
+
+    def states():
+        return [row["state"] for row in office.system.doors.ctl("import", "list") if row["import"] in (hours, fee)]
+
+    assert "undone, except for what stays" in told and states() == ["partly undone"] * 2, told
+    told = terminal(office, "undo", hours, "--reason", "Again.")
+    assert f"({name}): they transferred" in told and "Nothing was taken back" in told, told
+    sees(office.get(f"/import/{fee}/undo"), f"Stays {name} They transferred")
+    there = office.workspace.add("coordinator", "VAIMH", "Wren Colleague")
+    there.get(paths[0].replace(ASSOCIATION, "VAIMH") + "/undo-transfer").submit("Undo the transfer", reason="A mistake.")
+    office.system.wait_quiet()
+    sees(undo(office, fee), f"undone for {name}.")
+    assert "The import is undone." in terminal(office, "undo", hours, "--reason", "Again.")
+    assert not re.search("Remove the (hours|payment)", office.robin.get(paths[0]).text) and states() == ["undone"] * 2
 
 
 @untold()

@@ -37,7 +37,7 @@ void import_take_results(struct import_list *list, const struct import_terms *te
  *   runs             the IDs of those that began from `since` on and have not been undone
  *   unanswered       how many rows its last run left with a question; 0 after an Undo
  *   undos            [{id, at}]
- *   rest             the ID of its last Undo, if that was refused for some and can be repeated
+ *   rest             the ID of its last Undo, if that was refused for some or left some out, and can be repeated
  *   last             the ID of its last bulk act of any kind, or of one that `isRunning`, with its `done` and `items`
  *   isUndone         no run came after its last Undo
  *   isReleased       no run came after its last release */
@@ -83,6 +83,7 @@ struct import_undo {
     /* [{id, on, amount, isHours}]: hours that stay for an exception, and payments that stay.  One of those also
      * `isRefunded`, `isApprovedWith`, or `isReturnedWith`.  Either kind also stays if it `isEdited`. */
     json_t *built_on;
+    size_t left_out;  /* how much it stores for a repeated Undo; the `unanswered` of its head */
     bool ends_import; /* so it is to be sent even without items */
 };
 /* The ID of the record in which one has ended, or else its own.  The members above have only such IDs. */

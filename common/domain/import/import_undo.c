@@ -25,14 +25,16 @@ static void add_bulk(json_t *history, const json_t *bulk, wf_time since)
     if (strcmp(kind, IMPORT_RELEASE) == 0)
         return;
     wf_put_flag(history, "isUndone", strcmp(kind, IMPORT_UNDO) == 0);
-    wf_put_number(history, "unanswered", wf_number_in(bulk, "unanswered"));
+    wf_put_number(history, "unanswered",
+                  wf_flag_in(history, "isUndone") ? 0 : wf_number_in(bulk, "unanswered"));
     if (wf_flag_in(history, "isUndone")) {
         (void)json_array_clear(runs);
         (void)json_array_append_new(json_object_get(history, "undos"),
                                     json_pack("{s:s s:I}", "id", wf_text_in(bulk, "id"), "at",
                                               (json_int_t)wf_number_in(bulk, "begunAt")));
         (void)json_object_del(history, "rest");
-        if (wf_number_in(bulk, "refused") && wf_number_in(history, "at"))
+        if ((wf_number_in(bulk, "refused") || wf_number_in(bulk, "unanswered")) &&
+            wf_number_in(history, "at"))
             wf_put_text(history, "rest", wf_text_in(bulk, "id"));
     }
     if (wf_flag_in(history, "isUndone") || wf_number_in(bulk, "begunAt") < since)
@@ -239,6 +241,16 @@ static bool add_run(const struct planning *plan, const char *run)
     return items != NULL;
 }
 
+static void take_up(const struct planning *plan, const json_t *row, wf_time since)
+{
+    const json_t *steps = json_object_get(row, "undo"),
+                 *withdrawal = find_step(steps, WF_MESSAGE_IMPORT_WITHDRAWN);
+    note_applicant(plan, row);
+    (void)record_in(withdrawal && !json_equal(withdrawal, plan->withdrawal) ? plan->handed
+                                                                            : plan->records,
+                    wf_text_in(row, "id"), since, steps);
+}
+
 /* Only what was refused is tried again, since another list may have brought the same entries back by now. */
 static bool add_rest(const struct planning *plan, const char *undo)
 {
@@ -246,13 +258,8 @@ static bool add_rest(const struct planning *plan, const char *undo)
         wf_bulk_rows(plan->port, WF_MESSAGE_BULKS_READ, "items",
                      json_pack("{s:s s:b s:b}", "bulk", undo, "onlyNoted", true, "withRest", true));
     for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t *item = json_array_get(items, i), *steps = json_object_get(item, "undo"),
-                     *withdrawal = find_step(steps, WF_MESSAGE_IMPORT_WITHDRAWN);
-        note_applicant(plan, item);
-        if (json_array_size(steps) > 0)
-            (void)record_in(withdrawal && !json_equal(withdrawal, plan->withdrawal) ? plan->handed
-                                                                                    : plan->records,
-                            wf_text_in(item, "id"), plan->since, steps);
+        if (json_array_size(json_object_get(json_array_get(items, i), "undo")) > 0)
+            take_up(plan, json_array_get(items, i), plan->since);
     }
     return items != NULL;
 }
@@ -323,11 +330,8 @@ static bool spare_returned(const struct planning *plan, const char *kind)
     json_auto_t *all = ask_log(plan, people, "returns");
     for (size_t i = 0; i < json_array_size(all); i++) {
         const char *id = json_string_value(json_array_get(people, i));
-        if (json_array_size(json_array_get(all, i)) == 0 ||
-            json_object_get(plan->undo->returned, id))
-            continue;
-        wf_put_flag(plan->undo->returned, id, true);
-        wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_RETURNED_SINCE, 0);
+        if (json_array_size(json_array_get(all, i)) > 0)
+            wf_put_flag(plan->undo->returned, id, true);
     }
     return all != NULL;
 }
@@ -453,6 +457,27 @@ static json_t *ask_shared(const struct planning *plan, const char *bulk)
                         json_pack("{s:s}", "bulk", bulk));
 }
 
+/* NULL for a row that an Undo has left to a later import. */
+static const char *why_left(const json_t *row)
+{
+    return json_string_value(json_array_get(json_object_get(row, "what"), 0));
+}
+
+/* What the last Undo left out is judged anew.  A return still counts if the file was imported again after it. */
+static bool add_left_out(const struct planning *plan, const char *undo)
+{
+    json_auto_t *rows = ask_shared(plan, undo);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (!why_left(row) || !wf_number_in(row, "since"))
+            continue;
+        take_up(plan, row, wf_number_in(row, "since"));
+        if (strcmp(why_left(row), IMPORT_RETURNED_SINCE) == 0)
+            wf_put_flag(plan->undo->returned, wf_text_in(row, "id"), true);
+    }
+    return rows != NULL;
+}
+
 /* What a later run of the same file says of a row replaces what an earlier one said. */
 static bool add_shared(const struct planning *plan, const char *import, const json_t *runs)
 {
@@ -551,8 +576,8 @@ static bool add_handed(const struct planning *plan, const json_t *undos)
             const json_t *row = json_array_get(rows, k), *steps = json_object_get(row, "undo");
             const char *id = wf_text_in(row, "id");
             bool withdraws = find_step(steps, WF_MESSAGE_IMPORT_WITHDRAWN) != NULL;
-            if (!shares(plan, plan->import, row, json_array_get(steps, 0)) &&
-                !(withdraws && json_object_get(endorsed, id)))
+            if (why_left(row) || (!shares(plan, plan->import, row, json_array_get(steps, 0)) &&
+                                  !(withdraws && json_object_get(endorsed, id))))
                 continue;
             note_applicant(plan, row);
             (void)record_in(plan->handed, id, wf_number_in(row, "since"), steps);
@@ -633,6 +658,13 @@ static void add_step(const struct planning *plan, const json_t *step, Endorse__V
     wf_bulk_add_undo(plan->undo->bulk, &read);
 }
 
+static void store_step(const struct planning *plan, const json_t *step)
+{
+    g_autofree guchar *payload = NULL;
+    struct wf_bulk_step read = read_step(step, &payload);
+    wf_bulk_add_shared_undo(plan->undo->bulk, &read);
+}
+
 static void hand_on(const struct planning *plan, const json_t *record, const char *heir,
                     const json_t *steps)
 {
@@ -641,10 +673,22 @@ static void hand_on(const struct planning *plan, const json_t *record, const cha
     if (import_is_for_application(json_array_get(steps, 0)))
         wf_put_flag(plan->undo->applications, id, true);
     wf_bulk_add_shared(plan->undo->bulk, id, 0, "", wf_number_in(record, "since"));
+    for (size_t i = 0; i < json_array_size(steps); i++)
+        store_step(plan, json_array_get(steps, i));
+}
+
+/* Stores the steps for a repeated Undo, since the reason may be gone by then. */
+static void leave_out(const struct planning *plan, const json_t *record, const char *why,
+                      const json_t *steps)
+{
+    enum { STEPS_IN_A_ROW = 32 };
+    const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
+    plan->undo->left_out++;
+    wf_bulk_add_shared(plan->undo->bulk, id, 0, why, wf_number_in(record, "since"));
     for (size_t i = 0; i < json_array_size(steps); i++) {
-        g_autofree guchar *payload = NULL;
-        struct wf_bulk_step read = read_step(json_array_get(steps, i), &payload);
-        wf_bulk_add_shared_undo(plan->undo->bulk, &read);
+        if (i > 0 && i % STEPS_IN_A_ROW == 0)
+            wf_bulk_add_shared(plan->undo->bulk, id, 0, why, wf_number_in(record, "since"));
+        store_step(plan, json_array_get(steps, i));
     }
 }
 
@@ -707,8 +751,6 @@ static bool spare_joined(const struct planning *plan, const json_t *record)
     if (wf_number_in(plan->joins, id) <= wf_number_in(record, "since") ||
         import_is_for_application(json_array_get(json_object_get(record, "steps"), 0)))
         return false;
-    if (!json_object_get(plan->undo->spared, id))
-        wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_SPARED, 0);
     wf_put_flag(plan->undo->spared, id, true);
     return true;
 }
@@ -720,14 +762,12 @@ static bool spare_moved(const struct planning *plan, const json_t *record)
     if (wf_number_in(plan->moves, id) <= wf_number_in(record, "since") ||
         import_is_for_application(json_array_get(json_object_get(record, "steps"), 0)))
         return false;
-    if (!json_object_get(plan->undo->moved, id))
-        wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_MOVED_SINCE, 0);
     wf_put_flag(plan->undo->moved, id, true);
     return true;
 }
 
 /* True if the step is not to be sent.  The owner of a payment that stays refuses it, so that the Undo can be repeated.
- * Hours belong to the person's record, which knows of no exception.  What was edited stays for good. */
+ * Hours belong to the person's record, which knows of no exception. */
 static bool spare_built_on(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -736,17 +776,12 @@ static bool spare_built_on(const struct planning *plan, const json_t *record, co
     g_autofree char *key = g_strconcat(id, " ", entry, NULL);
     json_t *found = json_object_get(plan->built_on, key);
     (void)json_array_append(plan->undo->built_on, found);
-    if (wf_flag_in(found, "isEdited")) {
-        bool is_filed = import_is_for_application(step);
-        if (is_filed)
-            wf_put_flag(plan->undo->applications, id, true);
-        wf_bulk_add_shared(plan->undo->bulk, is_filed ? wf_text_in(found, "person") : id, 0,
-                           IMPORT_EDITED, 0);
-        return true;
-    }
-    if (!wf_flag_in(found, "isHours"))
+    if (!wf_flag_in(found, "isEdited") && !wf_flag_in(found, "isHours"))
         return false;
-    wf_bulk_add_shared(plan->undo->bulk, id, 0, IMPORT_EXCEPTED, 0);
+    if (import_is_for_application(step))
+        wf_put_flag(plan->undo->applications, id, true);
+    json_auto_t *steps = json_pack("[O]", step);
+    leave_out(plan, record, wf_flag_in(found, "isEdited") ? IMPORT_EDITED : IMPORT_EXCEPTED, steps);
     return true;
 }
 
@@ -756,9 +791,14 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
 {
     const json_t *all = json_object_get(record, "steps");
     const char *id = wf_text_in(record, "id"), *heir = heir_of(plan, record, withdrawal);
-    if (json_object_get(plan->undo->returned, id) || spare_joined(plan, record) ||
-        spare_moved(plan, record))
+    const char *why = json_object_get(plan->undo->returned, id) ? IMPORT_RETURNED_SINCE
+                      : spare_joined(plan, record)              ? IMPORT_SPARED
+                      : spare_moved(plan, record)               ? IMPORT_MOVED_SINCE
+                                                                : NULL;
+    if (why) {
+        leave_out(plan, record, why, all);
         return;
+    }
     json_auto_t *steps = json_array();
     for (size_t i = 0; i < json_array_size(all); i++) {
         json_t *step = json_array_get(all, i);
@@ -887,9 +927,9 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
         built_on,   lapses,
         withdrawal, removal,
         undo};
-    bool have_come =
-        known && add_joined(&plan) &&
-        (!json_object_get(history, "rest") || add_rest(&plan, wf_text_in(history, "rest")));
+    const char *rest = wf_text_in(history, "rest");
+    bool have_come = known && add_joined(&plan) &&
+                     (!rest[0] || (add_rest(&plan, rest) && add_left_out(&plan, rest)));
     for (size_t i = 0; have_come && i < json_array_size(runs); i++)
         have_come = add_run(&plan, json_string_value(json_array_get(runs, i)));
     if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan) ||
@@ -898,6 +938,8 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
         return false;
     add_undos(&plan,
               strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
+    /* A later import inherits only what is stored. */
+    undo->ends_import |= rest[0] && json_object_size(undo->kept) > 0;
     return add_renewals_letters(&plan);
 }
 

@@ -300,7 +300,7 @@ static int send_rows(struct job *job)
     const struct import_terms terms = {run->kind, run->association, run->id, run->currency, true};
     struct wf_bulk *bulk = import_bulk_of(&job->list, &terms);
     json_auto_t *items = import_carry_out(run, bulk, import_kind_name(run->kind),
-                                          import_kind_title(run->kind), false);
+                                          import_kind_title(run->kind), NULL);
     wf_bulk_free(&bulk);
     if (items)
         import_take_results(&job->list, &terms, items, TEXT_ERASE_BY_COMMAND);

@@ -350,6 +350,17 @@ static void say_pace(struct ctl *ctl, size_t people)
         (void)puts(ctl_fill(TEXT_EMAILS_TAKE, {"time", wf_wait_words(told->wait_ms)}));
 }
 
+static const char *how_undone(const struct import_undo *undo, const json_t *items)
+{
+    if (!undo->left_out && json_object_size(undo->kept) == 0)
+        return TEXT_UNDONE;
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        if (wf_number_in(json_array_get(items, i), "changed"))
+            return TEXT_PARTLY_UNDONE;
+    }
+    return TEXT_NOTHING_UNDONE;
+}
+
 /* `reason` is NULL for a release.  *done is replaced if it would say too much. */
 static int tell_people(struct import_run *run, const char *reason, const char **done)
 {
@@ -363,14 +374,15 @@ static int tell_people(struct import_run *run, const char *reason, const char **
     if (check_import(run, history, reason != NULL))
         return -1;
     if (reason && import_plan_undo(&port, run->association, run->id, histories, &plan)) {
-        items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT, plan.ends_import);
+        items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT, &plan);
         if (plan.ends_import || json_array_size(plan.items) > 0)
             record_undo(run, &plan, reason);
         say_kept(run, &plan, TEXT_LATER_HAS_IT);
         say_letters(run, plan.letters);
+        *done = how_undone(&plan, items);
     } else if (!reason && import_plan_release(&port, run->association, run->id, histories, &plan)) {
         say_pace(run->ctl, json_array_size(plan.items));
-        items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT, false);
+        items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT, NULL);
         if (items)
             ctl_record(run->ctl, run->association, TEXT_RELEASED_IMPORT, NULL, NULL);
         say_kept(run, &plan, TEXT_STILL_WAITS);

@@ -23,9 +23,10 @@ struct import_run {
 /* The `ask` of struct import_source, for a struct import_run.  Answers live until the program ends. */
 json_t *import_ask(void *run, enum wf_message owner, const char *view, json_t *arguments);
 struct wf_bulk_port import_port(struct import_run *run);
-/* Hands intake the bulk act, and waits for it.  Returns a new array of its "items", or NULL with the run's error. */
+/* Hands intake the bulk act, and waits for it.  Returns a new array of its "items", or NULL with the run's error.
+ * `undo` is NULL for any other kind. */
 json_t *import_carry_out(struct import_run *run, const struct wf_bulk *bulk, const char *kind,
-                         const char *title, bool needs_no_item);
+                         const char *title, const struct import_undo *undo);
 
 /* ---- import_people.c ---- */
 int import_key_read(struct import_run *run) WF_MUST_CHECK;

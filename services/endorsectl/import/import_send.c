@@ -40,7 +40,7 @@ struct wf_bulk_port import_port(struct import_run *run)
 }
 
 json_t *import_carry_out(struct import_run *run, const struct wf_bulk *bulk, const char *kind,
-                         const char *title, bool needs_no_item)
+                         const char *title, const struct import_undo *undo)
 {
     struct wf_bulk_port port = import_port(run);
     struct wf_bulk_head head = {ctl_random_key(),
@@ -48,7 +48,8 @@ json_t *import_carry_out(struct import_run *run, const struct wf_bulk *bulk, con
                                 kind,
                                 title,
                                 .import = run->id,
-                                .needs_no_item = needs_no_item};
+                                .needs_no_item = undo && undo->ends_import,
+                                .unanswered = undo ? undo->left_out : 0};
     if (wf_bulk_is_idle(bulk, &head))
         return json_array();
     if (!wf_bulk_begin(bulk, &port, &head))

@@ -237,6 +237,7 @@ static void take(struct page_work *thread, void *context)
                       (struct wf_bulk_head){.kind = taking->is_undo ? IMPORT_UNDO : IMPORT_RELEASE,
                                             .title = title_of(taking),
                                             .import = taking->import,
+                                            .unanswered = taking->plan.left_out,
                                             .needs_no_item = taking->plan.ends_import});
     wf_bulk_free(&taking->plan.bulk);
     staff_work_end(&taking->work);
@@ -462,7 +463,7 @@ static void show_result(struct page *page, const struct taking *taking)
     for (size_t i = 0; taking->is_undo && i < json_array_size(taking->work.results); i++) {
         const json_t *item = json_array_get(taking->work.results, i);
         if (wf_number_in(item, "changed") &&
-            json_object_get(not_done, import_whom(&taking->plan, wf_text_in(item, "id"))))
+            json_object_get(stays, import_whom(&taking->plan, wf_text_in(item, "id"))))
             (void)json_object_clear(done);
     }
     const char *said = json_object_size(stays) ? kept : TEXT_IS_ENDED;
