@@ -399,6 +399,18 @@ static void fill_active(struct letter *letter)
     put_date(letter, "since_on", letter->first->since);
 }
 
+/* A transfer ends a correction that still waits, here or at the courier, so its own letter must make it. */
+static bool leaves_reopened(const struct letter *letter)
+{
+    for (int32_t i = 0; i < letter->at->standing->designation_count; i++) {
+        const struct standing_designation *one = &letter->at->standing->designations[i];
+        if ((letter->mail->designations >> i & 1) != 0 && one->reopened.due != 0 &&
+            one->reopened.due == one->left.due)
+            return !wf_event_predates(&letter->event->meta, WF_REVISION_OWN_OUTAGE);
+    }
+    return false;
+}
+
 /* It names no due date: that depends on what only the other standing knows, such as a membership there. */
 static void fill_transferred(struct letter *letter)
 {
@@ -406,7 +418,10 @@ static void fill_transferred(struct letter *letter)
     const struct wf_association *target =
         wf_policy_association(at->policy->book, letter->event->target);
     fill_since(letter);
-    if (letter->event->gives_back && letter->first->moved.on == 0)
+    bool is_undo = letter->event->gives_back && letter->first->moved.on == 0;
+    if (leaves_reopened(letter))
+        put_text(letter, "cause", is_undo ? TEXT_CAUSE_MOVED_BACK_OPEN : TEXT_CAUSE_MOVED_OPEN);
+    else if (is_undo)
         put_text(letter, "cause", TEXT_CAUSE_MOVED_BACK);
     put_text(letter, "new-association", target->name);
     put_text(letter, "new-coordinator", target->contact.name);
