@@ -12,23 +12,6 @@ bool standing_is_reopened(const struct standing_designation *one)
     return one->reopened.due != 0 && standing_is_open(one, one->reopened.due);
 }
 
-bool standing_tell_reopened(struct standing_work *work, wf_date due)
-{
-    unsigned untold = 0;
-    for (int32_t i = 0; i < work->after->designation_count; i++) {
-        const struct standing_designation *one = &work->after->designations[i];
-        if (standing_is_reopened(one) && one->term.due == due && !one->reopened.is_told)
-            untold |= 1u << i;
-    }
-    struct standing_mail *mail =
-        untold != 0 ? standing_cycle_mail(work, STANDING_MAIL_REOPENED, due) : NULL;
-    for (int32_t i = 0; mail != NULL && i < work->after->designation_count; i++)
-        work->after->designations[i].reopened.is_told |= (untold >> i & 1) != 0;
-    if (mail != NULL) /* another one that is open was never confirmed */
-        mail->designations = (uint16_t)untold;
-    return mail != NULL;
-}
-
 /* Whether the renewal that opens again was late, or would have been without what the event took back.  The mistake
  * then cost no day on which it could have been on time. */
 static bool was_late(const struct standing_work *work, unsigned designations, wf_date due)

@@ -329,21 +329,29 @@ static unsigned owes(const struct standing_work *work, const struct standing_des
                                                                 : lacks;
 }
 
+/* A letter asks only for what the designations that it names lack. */
+static void make_about(const struct standing_work *work, struct standing_mail *mail, unsigned among)
+{
+    mail->designations = mail->missing = 0;
+    mail->member_through = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        if ((among >> i & 1) == 0 || !standing_is_open(one, mail->cycle_due))
+            continue;
+        mail->designations = (uint16_t)(mail->designations | 1u << i);
+        mail->missing = (uint16_t)(mail->missing | owes(work, one));
+        if (member_through(work, one) > mail->member_through)
+            mail->member_through = member_through(work, one);
+    }
+}
+
 static struct standing_mail needs_of(const struct standing_work *work, wf_date due)
 {
     struct standing_mail needs = {.cycle_due = due,
                                   .due = standing_in_time_until(work, due),
                                   .until = standing_last_day(work, due),
                                   .listed_until = standing_listed_until(work, due)};
-    for (int32_t i = 0; i < work->after->designation_count; i++) {
-        const struct standing_designation *one = &work->after->designations[i];
-        if (!standing_is_open(one, due))
-            continue;
-        needs.designations = (uint16_t)(needs.designations | 1u << i);
-        needs.missing = (uint16_t)(needs.missing | owes(work, one));
-        if (member_through(work, one) > needs.member_through)
-            needs.member_through = member_through(work, one);
-    }
+    make_about(work, &needs, ~0u);
     return needs;
 }
 
@@ -374,6 +382,24 @@ struct standing_mail *standing_cycle_mail(struct standing_work *work,
     *mail = needs;
     mail->template = template;
     return mail;
+}
+
+bool standing_tell_reopened(struct standing_work *work, wf_date due)
+{
+    unsigned untold = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        if (standing_is_reopened(one) && one->term.due == due && !one->reopened.is_told &&
+            owes(work, one) != 0)
+            untold |= 1u << i;
+    }
+    struct standing_mail *mail =
+        untold != 0 ? standing_cycle_mail(work, STANDING_MAIL_REOPENED, due) : NULL;
+    for (int32_t i = 0; mail != NULL && i < work->after->designation_count; i++)
+        work->after->designations[i].reopened.is_told |= (untold >> i & 1) != 0;
+    if (mail != NULL) /* another one that is open was never confirmed */
+        make_about(work, mail, untold);
+    return mail != NULL;
 }
 
 void standing_ask_later(struct standing_work *work)

@@ -110,6 +110,8 @@ int64_t standing_late_fee(const struct standing_work *work, wf_date due);
 /* A mail about the designations that owe something for the renewal due on a day; NULL: none does. */
 struct standing_mail *standing_cycle_mail(struct standing_work *work,
                                           enum standing_template template, wf_date due);
+/* Writes the letter that takes back the confirmation of the renewal due on a day.  False: none is owed. */
+bool standing_tell_reopened(struct standing_work *work, wf_date due);
 struct standing_mail *standing_mail_add(struct standing_work *work,
                                         enum standing_template template);
 
@@ -371,8 +373,6 @@ void standing_step_back(const struct standing_work *work, struct standing_design
 /* Reopens a renewal that depended on the date of endorsement that `was` had. */
 void standing_judge_redated(struct standing_work *work, const struct standing_designation *one,
                             const struct standing_designation *was);
-/* Writes the letter that takes back the confirmation of the renewal due on a day.  False: none is owed. */
-bool standing_tell_reopened(struct standing_work *work, wf_date due);
 
 /* ---- standing_import_core.c: SPEC 2.17, 2.18 ---- */
 /* Moves the active designations to the person's other record. */

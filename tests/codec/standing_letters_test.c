@@ -424,6 +424,11 @@ static const struct {
     {VIRGINIAN "; 2026-03-01 member 2035-06-30; 2026-04-01 order; 2026-04-05 leave 2026-09-01; "
                "2026-06-01 ethics",
      "2026-06-01 return", "*since January 1, 2026.*"},
+    {"at VAIMH; 2026-03-01 grant FA endorsed 2022-06-01; 2026-03-01 grant FS endorsed 2022-06-01; "
+     "2026-11-01 member 2030-06-30; 2026-11-01 hours h1 training 15 dei 2026-02-01..2026-09-01; "
+     "2026-11-01 ethics; 2026-11-01 attest; 2026-11-01 fee renewal 80; 2026-11-01 submit FA",
+     "2026-11-02 no-hours h1; 2026-11-03 comes",
+     "*an Infant Family Associate (IFA) was renewed*Still missing:\n    - 15 hours of training*"},
 };
 
 START_TEST(a_letter_follows_and_names_the_right_things)
