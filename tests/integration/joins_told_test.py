@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Two records of one person, two people who look alike, and two ways to be reinstated."""
 from renewal_office import ASSOCIATION, HEADINGS, as_csv, email_of, figures_of, sees, stranger
-from told_office import told_office, wait_until
+from told_office import told_office, untold, wait_until
 
 WHY = "As agreed on the phone."
 
@@ -290,10 +290,35 @@ def a_person_has_a_language(office):
     assert wait_until("a letter", lambda: office.letters(name, "correo"))
 
 
+@untold()
+def a_transfer_has_a_way_back_after_a_join(office):
+    name, other, base = "Zinnia Moved", "Zee Native", "/staff/VAIMH"
+    sam = office.workspace.add("coordinator", "VAIMH")
+    office.endorse(office.row(name, "IFS"))
+    trial = sam.get(base + "/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, office.row(other))))
+    sees(trial.submit("Import").follow("Release").submit("Release the import"))
+    stays, ended = office.id_of(name), sam.send(base + "/people", {"find": other}).follow(other).path.rpartition("/")[2]
+    path = f"{base}/people/{stays}"
+    sees(office.get(f"/people/{stays}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY))
+    wait_until("the transfer", lambda: "Undo the transfer" in sam.get(path).text)
+    stale = sam.get(path + "/undo-transfer")
+    sees(sam.get(f"{path}/join?other={ended}"), "does not offer “Undo the transfer”").submit("Join", stays=stays, reason=WHY)
+    wait_until("the join", lambda: "How to send it back" in sam.get(path).text)
+    assert "goes back to" not in sees(sam.get(path).follow("How to send it back"), "They also hold", "gave it up").text
+    sees(stale.submit("Undo", reason=WHY), "We changed nothing", "They also hold", status=422)
+    alone = sees(sam.get(path + "/give-up?held=FA-IMH").submit("End this", reason=WHY))
+    undone = sees(alone.follow("Undo the transfer").submit("Undo", reason=WHY))
+    assert "put-back?held=FA-IMH" in undone.html, undone.text
+    sees(sam.get(path + "/put-back?held=FA-IMH").submit("Put", reason=WHY), "Active since May 20, 2019", "Transfer undone")
+    wait_until("the way back", lambda: "Active since May 20, 2019" in office.get(f"/people/{stays}").text)
+    sees(sam.get(path + "/undo-transfer"), "There is no transfer to undo")
+
+
 if __name__ == "__main__":
     with told_office("joins") as opened:
         opened.told.mask(r"\w+ \w+(?= has a payment of \$3 )", "Someone")  # Of several, the one with the first ID is named.
         opened.play(an_ended_record_leads_to_the_one_that_goes_on, applications_follow_a_join, typed_people_are_recognized,
                     a_join_asks_about_alike_entries, a_join_shows_who_rated, a_join_asks_before_it_overrides_an_ending,
                     nobody_is_taken_for_someone_like_them, a_first_due_date_without_a_form_does_not_lower_the_rate,
-                    a_join_keeps_the_past_of_both_records, a_reinstatement_takes_one_way_and_one_fee, a_person_has_a_language)
+                    a_join_keeps_the_past_of_both_records, a_reinstatement_takes_one_way_and_one_fee, a_person_has_a_language,
+                    a_transfer_has_a_way_back_after_a_join)

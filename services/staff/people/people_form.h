@@ -11,7 +11,7 @@
 
 /* person_ends.c */
 extern const struct staff_field cause_field, association_field, offered_field, elsewhere_field,
-    held_field, language_field;
+    held_field, language_field, origin_field;
 
 const struct page_answer *people_send(struct staff_form *form, struct page_call call);
 

@@ -358,6 +358,9 @@ static json_t *facts_of(struct page *page, json_t *person)
     payment_add_facts(page, person, facts);
     wf_put_text(facts, "currency", wf_policy_edition(page->policy, page->today)->currency);
     people_ends_facts(page, facts, person);
+    wf_put_flag(facts, "has_no_undo",
+                g_strcmp0(page->second_id, "undo-transfer") == 0 &&
+                    !wf_text_in(facts, "moved_from")[0]);
     return facts;
 }
 

@@ -40,6 +40,15 @@ static void read_held(struct staff_form *form, const struct staff_row *row)
     put_kind(form->data, page_field(form->page, "held"), "category", "ageLine");
 }
 
+/* The form may have been opened while the transfer could still be undone. */
+static void read_origin(struct staff_form *form, const struct staff_row *row)
+{
+    const char *from = wf_text_in(form->facts, row->source);
+    if (!from[0])
+        page_problem(form->page, NULL, TEXT_NO_TRANSFER_UNDO);
+    wf_put_text(form->data, row->name, from);
+}
+
 static void add_choice(json_t *choices, const char *value, const char *label)
 {
     (void)json_array_append_new(choices, json_pack("{s:s s:s}", "value", value, "label", label));
@@ -111,6 +120,7 @@ const struct staff_field association_field = {read_choice, .choices = associatio
 const struct staff_field offered_field = {read_category, .choices = offered};
 const struct staff_field elsewhere_field = {read_category, .choices = all_endorsements};
 const struct staff_field held_field = {.read = read_held};
+const struct staff_field origin_field = {.read = read_origin};
 
 /* ---- pages ---- */
 
@@ -126,6 +136,17 @@ static const char *moved_from(const json_t *held)
                        : "";
     }
     return from ? from : "";
+}
+
+/* Where an active endorsement just came from, if another one prevents the Undo.  Else "". */
+static const char *partly_from(const json_t *held)
+{
+    for (size_t i = 0; !moved_from(held)[0] && i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE) && wf_text_in(one, "movedFrom")[0])
+            return wf_text_in(one, "movedFrom");
+    }
+    return "";
 }
 
 static const char *association_name(const struct page *page, const char *id)
@@ -164,6 +185,7 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
     wf_put_text(facts, "today_iso", people_iso(page, page->today));
     wf_put_flag(facts, "has_moved",
                 files_find(held, "hasMoved", json_true()) && people_int(person, "due") == 0);
+    wf_put_text(facts, "partly_from", association_name(page, partly_from(held)));
     wf_put_text(facts, "moved_from", moved_from(held));
     wf_put_text(facts, "moved_from_name", association_name(page, moved_from(held)));
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
@@ -253,6 +275,7 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "keeps_one", json_array_size(active) > 0);
     wf_put(model, "removable", removable);
     wf_put(model, "taken_out", taken_out);
+    wf_put_text(model, "partly_from", association_name(page, partly_from(held)));
     wf_put_text(model, "moved_from", association_name(page, moved_from(held)));
     wf_put(model, "lapsed_by_date", overdue);
     wf_put(model, "active", active);
