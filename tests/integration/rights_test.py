@@ -484,7 +484,52 @@ def an_edit_of_an_entry_keeps_an_erased_supervisor():
         sees(form("rsc", True).submit("Save", providerName=""), status=422)
 
 
+def no_transfer_goes_where_an_erasure_waits(system, mass, robin, vera):
+    endorse(mass, "mover", MASS, "Mia Mover", "mia@home.example")
+    robin.get(f"/staff/{MASS}/people/mover/transfer").submit("Transfer", toAssociation=VIRGINIA, reason="Moved.")
+    is_listed(system, VIRGINIA, "Mia Mover", True)
+    waiting = order_erasure(robin, MASS, "mover")
+
+    def send_back():
+        return vera.get(f"/staff/{VIRGINIA}/people/mover/undo-transfer").submit("Undo the transfer", reason="A mistake.")
+
+    assert "erase" not in sees(send_back(), "so it stays where it is", "ask that association", status=422).text
+    sees(waiting.submit("Undo"), "Nothing was erased")
+    sees(send_back())
+    is_listed(system, MASS, "Mia Mover", True)
+
+
+def hours_and_their_portal_follow_a_join(system, mass, virginia, robin, vera):
+    endorse(mass, "705", MASS, "Tia Twice", "tia@home.example")
+    robin.get(f"/staff/{MASS}/people/705/transfer").submit("Transfer", toAssociation=VIRGINIA, reason="Moved.")
+    is_listed(system, VIRGINIA, "Tia Twice", True)
+    virginia.tell(virginia.event("person.name.changed", "person/802", displayName="Tia Twice"),
+                  virginia.event("renewal.activity.added", "person/802", activityId="h1", topic="TRAINING_IMH", trainingHundredths=1600,
+                                 fromOn=virginia.day(), untilOn=virginia.day()))
+    sees(vera.post(f"/staff/{VIRGINIA}/people/705/join", other="802", stays="705", reason="One person."))
+    system.wait_quiet()
+    assert "undo-hours" not in sees(robin.get(f"/staff/{MASS}/people/705"), "Entered by another association").html
+    assert "undo-hours" in vera.get(f"/staff/{VIRGINIA}/people/705").html
+    assert virginia.door.get("/v1/people/705").status == 200
+    told = len(virginia.told("person/705"))
+    sees(vera.get(f"/staff/{VIRGINIA}/people/705/sanction").submit("sanction", reason="The board wrote."))
+    wait_until("an outcome", lambda: len(virginia.told("person/705")) > told)
+    for portal, is_refused in (mass, True), (virginia, False):
+        portal.tell(event := portal.event("renewal.activity.withdrawn", "person/705", activityId="h1", reason="A mistake."))
+        assert ("refused" in str(portal.answer(event))) == is_refused, portal.answer(event)
+
+
+def after_a_transfer():
+    with System(settings='sandbox = "yes"\n') as system:
+        mass, virginia = Association(system, MASS, "first"), Association(system, VIRGINIA, "second")
+        workspace = Workspace(system)
+        robin, vera = workspace.add("coordinator", MASS), workspace.add("coordinator", VIRGINIA, name="Vera Sample")
+        no_transfer_goes_where_an_erasure_waits(system, mass, robin, vera)
+        hours_and_their_portal_follow_a_join(system, mass, virginia, robin, vera)
+
+
 if __name__ == "__main__":
+    after_a_transfer()
     an_edit_of_hours_keeps_an_erased_supervisor()
     an_edit_of_an_entry_keeps_an_erased_supervisor()
     what_an_erased_person_gave_counts_until_that_day()

@@ -125,6 +125,8 @@ static bool is_erased_for(const struct person_state *state, const struct person_
     const struct person_associations *serves = &event->sender.serves;
     const char *association = association_of(event);
     bool is_erased = false, is_held = false;
+    if (event->kind == PERSON_EVENT_SAID) /* the other record has already ended */
+        return false;
     if (event->kind == PERSON_EVENT_TRANSFERRED && !event->sender.awaits_renewal &&
         person_is_erased_at(state, event->is.fact.target))
         return true;

@@ -59,7 +59,7 @@ struct checking {
 bool person_check_is_report(enum wf_message message)
 {
     return message == WF_MESSAGE_STANDING_CHANGED || message == WF_MESSAGE_RENEWAL_NOTED ||
-           message == WF_MESSAGE_STANDING_FACT_REFUSED;
+           message == WF_MESSAGE_STANDING_FACT_REFUSED || message == WF_MESSAGE_PERSON_SAID;
 }
 
 bool person_check_wanted(enum wf_message message)
@@ -316,6 +316,35 @@ static size_t list_of(struct person_associations *list, char **texts)
     return (size_t)list->count;
 }
 
+static void note_served(struct checking *checking)
+{
+    checking->found.serves = checking->serves;
+    checking->found.n_serves = list_of(&checking->sender.serves, checking->serves);
+    checking->found.keeper_serves = checking->keeper_serves;
+    checking->found.n_keeper_serves =
+        list_of(&checking->sender.keeper_serves, checking->keeper_serves);
+}
+
+/* The keeper of a record that ends in this one counts as the sender of its data. */
+static int check_said(struct checking *checking, struct wf_error *error)
+{
+    struct person_state *person = checking->person;
+    char former[sizeof person->keeper];
+    if (read_record(checking->intake, &person_machine, checking->meta->from.id, person, error))
+        return -1;
+    memcpy(former, person->keeper, sizeof former);
+    if (!former[0] || strcmp(person->joined, checking->meta->self.id) != 0)
+        return 0;
+    if (read_record(checking->intake, &person_machine, checking->meta->self.id, person, error))
+        return -1;
+    if (strcmp(former, person->keeper) == 0)
+        return 0;
+    if (look_up(checking, former, error))
+        return -1;
+    note_served(checking);
+    return 0;
+}
+
 static bool says_who(enum wf_message message)
 {
     return message == WF_MESSAGE_PERSON_NAME_CHANGED ||
@@ -329,6 +358,8 @@ static int check_report(struct checking *checking, struct wf_error *error)
     struct person_state *person = checking->person;
     struct person_associations *serves = &checking->sender.keeper_serves;
     char place[STAFF_PLACE_MAX + 1];
+    if (checking->meta->message == WF_MESSAGE_PERSON_SAID)
+        return check_said(checking, error);
     const char *association = text_of(checking->message, "association");
     if (!association[0])
         association = wf_staff_association(text_of(checking->message, "portal"), place);
@@ -391,11 +422,7 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     (void)g_snprintf(ruled, sizeof ruled, "portal/%s", text_of(event, "portal"));
     if (look_up(checking, message == WF_MESSAGE_PERSON_RULED ? ruled : actor, error))
         return -1;
-    checking->found.serves = checking->serves;
-    checking->found.n_serves = list_of(&checking->sender.serves, checking->serves);
-    checking->found.keeper_serves = checking->keeper_serves;
-    checking->found.n_keeper_serves =
-        list_of(&checking->sender.keeper_serves, checking->keeper_serves);
+    note_served(checking);
     checking->found.passes_keeper =
         wf_is_staff(actor) && text_of(event, "association")[0] &&
         !person_associations_have(&checking->sender.keeper_serves, text_of(event, "association"));
@@ -418,6 +445,8 @@ int person_check(struct intake *intake, const struct wf_event_meta *meta, struct
 {
     struct wf_arena arena;
     wf_arena_init(&arena, CHECK_ARENA);
+    if (meta->message == WF_MESSAGE_PERSON_SAID) /* a whole record may not fit, and is not needed */
+        payload.length = 0;
     struct checking checking = {
         .intake = intake,
         .meta = meta,

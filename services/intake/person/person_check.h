@@ -14,7 +14,7 @@ struct application_state;
 struct intake;
 
 bool person_check_wanted(enum wf_message message);
-/* True for renewal's reports to a person, of which only the audience is looked up. */
+/* True for what renewal or a joined record reports to a person, of which only the audience is looked up. */
 bool person_check_is_report(enum wf_message message);
 /* Runs after the event's seal step, and appends to what that kept.  `payload` is the event as it came. */
 int person_check(struct intake *intake, const struct wf_event_meta *meta, struct wf_bytes payload,

@@ -305,24 +305,26 @@ static void take_details(struct person_state *state, const struct person_activit
     }
 }
 
-void person_take_activity(struct person_work *work, const struct person_activity *activity)
+struct person_activity *person_take_activity(struct person_work *work,
+                                             const struct person_activity *activity)
 {
     struct person_state *after = work->after;
     if (is_there(work, activity)) {
         take_details(after, activity);
-        return;
+        return NULL;
     }
     if (strcmp(activity->provider, work->event->meta.self.id) == 0)
-        return;
+        return NULL;
     if (after->activity_count == PERSON_ACTIVITIES)
         drop_old_activities(work);
     if (after->activity_count == PERSON_ACTIVITIES)
-        return; /* as many hours as any renewal needs */
+        return NULL; /* as many hours as any renewal needs */
     struct person_activity *taken = &after->activities[after->activity_count];
     *taken = *activity;
     for (unsigned number = 2; person_find_activity(after, taken->id) >= 0; number++)
         wf_id_numbered(activity->id, number, taken->id);
     ask_or_pass(work, after->activity_count++);
+    return taken;
 }
 
 struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)

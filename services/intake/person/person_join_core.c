@@ -109,6 +109,58 @@ static void take_opposed(struct person_state *after, const struct person_state *
         (void)person_note_opposed(after, &said->opposed[i], true);
 }
 
+/* Lists where the ended record's keeper had the person.  Its periods stand in for its standings, which are not sent. */
+static void list_kept_at(const struct person_work *work, struct person_associations *list)
+{
+    const struct person_state *said = &work->event->is.said;
+    const struct person_associations *serves = &work->event->sender.serves;
+    for (int32_t i = 0; i < serves->count; i++) {
+        const char *association = serves->ids[i];
+        bool had = person_tie_to(said, association, serves) >= PERSON_ENTERED;
+        for (int32_t j = 0; j < said->span_count; j++)
+            had |=
+                !said->spans[j].is_verified && strcmp(said->spans[j].association, association) == 0;
+        if (had && !person_is_erased_at(said, association))
+            person_associations_add(list, association);
+    }
+}
+
+static void take_keeper(struct person_work *work, const char *association)
+{
+    struct person_state *after = work->after;
+    bool has_portal = false;
+    if (!person_belongs_to(after, association)) /* a portal on record would open a case there */
+        return;
+    for (int32_t i = 0; i < after->portal_count; i++)
+        has_portal |= person_is_portal(after->portals[i].portal) &&
+                      strcmp(after->portals[i].association, association) == 0;
+    /* This record's keeper got the outcomes for want of a portal on record, and must not lose them. */
+    if (!has_portal && person_associations_have(&work->event->sender.keeper_serves, association))
+        person_remember_portal(after, association, after->keeper);
+    person_remember_portal(after, association, work->event->is.said.keeper);
+}
+
+/* The hours of another keeper must not pass for those of this record's. */
+static void take_keeper_and_hours(struct person_work *work, const struct person_state *said)
+{
+    struct person_associations kept_at = {0};
+    bool is_other = strcmp(said->keeper, work->after->keeper) != 0 &&
+                    !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE);
+    if (is_other)
+        list_kept_at(work, &kept_at);
+    for (int32_t i = 0; i < kept_at.count; i++)
+        take_keeper(work, kept_at.ids[i]);
+    if (kept_at.count == 0) /* the keeper may be gone */
+        person_associations(said, &kept_at);
+    for (int32_t i = 0; i < said->activity_count; i++) {
+        struct person_activity *taken = person_take_activity(work, &said->activities[i]);
+        if (taken && taken->is_keepers && is_other) {
+            taken->is_keepers = false;
+            memcpy(taken->association, kept_at.ids[0], sizeof taken->association);
+        }
+    }
+}
+
 static void tell_everybody(struct person_work *work)
 {
     const struct person_state *after = work->after;
@@ -146,8 +198,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
         if (!person_is_erased_at(said, said->portals[i].association))
             person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
     }
-    for (int32_t i = 0; i < said->activity_count; i++)
-        person_take_activity(work, &said->activities[i]);
+    take_keeper_and_hours(work, said);
     wf_removed_take(&after->removed_hours, &said->removed_hours);
     tell_everybody(work);
     return wf_applied();

@@ -149,8 +149,10 @@ void person_forget_activities(struct person_work *work);
 /* Starts following the providers of hours stored by an earlier release, which asked only once. */
 void person_follow_providers(struct person_work *work);
 person_rule person_rule_activity;
-/* Adds hours from a joined record, skipping duplicates.  `activity` points into the event. */
-void person_take_activity(struct person_work *work, const struct person_activity *activity);
+/* Adds hours from a joined record, skipping duplicates.  `activity` points into the event.
+ * Returns the new entry, or NULL if none was added. */
+struct person_activity *person_take_activity(struct person_work *work,
+                                             const struct person_activity *activity);
 person_rule person_rule_activity_withdrawn;
 /* What was held on all of those days, as bits by Category, where bit 0 means vetted. */
 uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date from,
