@@ -302,7 +302,7 @@ def a_transfer_has_a_way_back_after_a_join(office):
     sees(office.get(f"/people/{stays}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY))
     wait_until("the transfer", lambda: "Undo the transfer" in sam.get(path).text)
     stale = sam.get(path + "/undo-transfer")
-    sees(sam.get(f"{path}/join?other={ended}"), "does not offer “Undo the transfer”").submit("Join", stays=stays, reason=WHY)
+    sees(sam.get(f"{path}/join?other={ended}"), "may not offer “Undo the transfer”", "both records had").submit("Join", stays=stays, reason=WHY)
     wait_until("the join", lambda: "How to send it back" in sam.get(path).text)
     assert "goes back to" not in sees(sam.get(path).follow("How to send it back"), "They also hold", "gave it up").text
     sees(stale.submit("Undo", reason=WHY), "We changed nothing", "They also hold", status=422)
