@@ -331,7 +331,7 @@ groups:
       example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
     standing.transferred:
       sender: association
-      does: Moves the person's active endorsements to another association, with their original dates. A completed renewal still counts there. To take a transfer back, transfer them back.
+      does: Moves the person's active endorsements to another association, with their original dates. A completed renewal still counts there. To undo a transfer within 30 days, swap the two associations and add `isMistake`.
       brings: *judged
       example: {fromAssociation: MassAIMH, toAssociation: VAIMH, "on": 2026-11-02}
     standing.leave.started:
@@ -409,7 +409,7 @@ fields:
   hoursPerWeek: Whole hours of work in a week.
   imported: The application began elsewhere. No emails are sent until it is submitted here.
   importId: Your ID for everything that is imported together.
-  isMistake: With `archived`, an imported category was never held, and leaves the figures too. With `added`, that removal is undone, with all its dates.
+  isMistake: With `archived`, an imported category was never held, and leaves the figures too. With `added`, that removal is undone, with all its dates. With `transferred`, only what came from `toAssociation` in the last 30 days goes back, and what the person held before stays.
   items: The number of questions.
   keptBy: The ID of the person or office that keeps the form.
   AppealRequested.kind: The kind of appeal.

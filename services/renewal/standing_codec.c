@@ -180,6 +180,7 @@ READING(transferred, Transferred)
     check_self(reader, event, from->from_association, NULL);
     PAYLOAD_FIELD(reader, event->target, transferred, from, to_association);
     READ_DAY(reader, event->on, from, on);
+    event->is_undone = from->is_mistake;
 }
 
 /* Accepts any hours that a portal can send, because intake has already checked them. */
@@ -468,6 +469,8 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->target, from, transferred_from);
     PAYLOAD_TEXT(reader, event->mover, from, transferred_by);
     READ_DAY(reader, event->since, from, active_since_on);
+    READ_DAY(reader, event->due_before, from, due_before_on);
+    event->is_undone = from->undoes_transfer;
     event->began_earlier = from->began_earlier;
     event->gives_rsc = from->gives_rsc;
     event->is_audited = from->is_audited;

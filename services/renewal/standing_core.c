@@ -55,6 +55,13 @@ static void application_note(struct standing_designation *designation,
     memcpy(designation->edition, event->edition, sizeof designation->edition);
 }
 
+static void note_arrival(const struct standing_work *work, struct standing_designation *one)
+{
+    memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
+    one->moved.on = work->today;
+    one->moved.found = STANDING_IS_NOTHING;
+}
+
 /* A returning person keeps their original dates, so the rules for a first renewal do not apply
  * again. */
 static void come_back(struct standing_work *work, struct standing_designation *one,
@@ -96,12 +103,17 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->term.due = event->until;
         one->is_due_given = true;
     }
-    one->term.hours_from = standing_hours_begin(work, one->term.due);
     one->term.brought = event->until;
-    if (event->target[0] != '\0') {
-        memcpy(one->moved.association, event->target, sizeof event->target);
-        one->moved.on = work->today;
+    if (event->due_before !=
+        0) { /* an Undo skips no renewal, even if its transfer is not on record */
+        one->term.due = one->term.brought = event->due_before;
+        one->is_due_given = true;
     }
+    one->term.hours_from = standing_hours_begin(work, one->term.due);
+    if (event->target[0] != '\0')
+        note_arrival(work, one);
+    if (standing_replaced(work->after, one) != NULL && !standing_is_moving_back(work, &was))
+        standing_keep_own(work, one, &was);
     if (was.left.due == one->term.due && was.endorsed_on == event->on) { /* a transfer came back */
         one->term = was.left;
         one->last = was.left_last;
@@ -167,6 +179,40 @@ static bool take_audit(struct standing_work *work)
     return work->event->is_audited && standing_audit_order(work).step == WF_APPLIED;
 }
 
+/* The designation keeps its origin, and this approval stands beside it. */
+static void approve_again(struct standing_work *work, struct standing_designation *one)
+{
+    const struct standing_event *event = work->event;
+    struct standing_designation own = *one;
+    own.endorsed_on = own.since = own.active_since = event->on;
+    own.applied_on = event->applied_on;
+    own.began_earlier = own.is_due_given = false;
+    own.term = (struct standing_term){
+        .due = first_due(work->association, event->applied_on, event->on, work->today)};
+    own.term.hours_from = standing_hours_begin(work, own.term.due);
+    application_note(&own, event);
+    standing_keep_own(work, one, &own);
+    one->also.on = event->on;
+    one->also.applied_on = event->applied_on;
+    memcpy(one->also.application, event->reference, sizeof one->also.application);
+}
+
+/* A transfer brings what is active here already.  An import stays the origin, since it may wait for its release. */
+static void arrive_beside(struct standing_work *work, struct standing_designation *one)
+{
+    const struct standing_designation own = *one;
+    (void)standing_keep_older(work, one);
+    if (own.imported_on != 0)
+        memcpy(one->application, own.application, sizeof one->application);
+    (void)take_extension(work, one);
+    standing_report(work, one);
+    if (standing_has_just_moved(&own, work->today))
+        return;
+    note_arrival(work, one);
+    standing_keep_own(work, one, &own);
+    approve_again(work, one);
+}
+
 static struct wf_verdict standing_grant(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -176,15 +222,22 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
+    /* It is active here anyway, or its approval was taken back while it was away. */
+    if (event->is_undone && one != NULL &&
+        (one->status == STANDING_IS_ACTIVE ||
+         (one->status != STANDING_IS_ARCHIVED && one->left.due != 0)))
+        return wf_ignored();
     after->gives_rsc |= event->gives_rsc;
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
         bool audits = take_audit(work);
+        if (event->target[0] != '\0') {
+            arrive_beside(work, one);
+            return wf_applied();
+        }
         if (strcmp(one->application, event->reference) == 0)
             return event->asked != 0 || audits ? wf_applied() : wf_ignored();
         if (event->minds_held) {
-            one->also.on = event->on;
-            one->also.applied_on = event->applied_on;
-            memcpy(one->also.application, event->reference, sizeof one->also.application);
+            approve_again(work, one);
             return wf_applied();
         }
         if (event->until != 0) { /* a duplicate from the person's other record */
@@ -197,7 +250,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     }
     if (one == NULL)
         one = &after->designations[after->designation_count++];
-    bool is_moving_back = one->left.due != 0 && one->endorsed_on == event->on;
+    bool is_moving_back = one->left.due != 0 && (event->is_undone || one->endorsed_on == event->on);
     bool is_undo = standing_undoes_move(event, one, work->today);
     standing_mind_grant(work, one);
     if (is_undo && after->phase != STANDING_SANCTIONED)
@@ -216,7 +269,8 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (is_moving_back)
         standing_take_up_aside(work);
     /* The transfers of earlier releases brought no due date, and did not say where they came from. */
-    if (event->is_transfer && (event->until != 0 || event->target[0] != '\0' || is_undo) &&
+    if (event->is_transfer &&
+        (event->until != 0 || event->target[0] != '\0' || is_undo || event->is_undone) &&
         one->term.due == after->cycle.due)
         standing_give_time(work, work->today);
     (void)take_extension(work, one);

@@ -181,6 +181,7 @@ struct standing_designation {
     struct {                /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
+        enum standing_status found; /* of the association's own, which is kept in `replaced` */
     } moved;
     struct { /* of one that ended, or without `by`, that was taken out alone.  SPEC 2.13, 2.21 */
         enum standing_ending by;
@@ -435,6 +436,7 @@ struct standing_event {
     wf_date extended_until;     /* GRANTED: the time that the other standing had given */
     wf_date moved_on;           /* GRANTED: the date of the transfer; 0 in earlier releases */
     wf_date since;              /* GRANTED: a transfer's first day without a break; the same */
+    wf_date due_before;         /* GRANTED: what was due before the transfer that it undoes */
     bool began_earlier;         /* GRANTED: as the designation that a transfer took */
     bool is_transfer;           /* GRANTED: by the standing at another association */
     uint32_t asked;             /* GRANTED: not 0 if the application waits for an answer */
@@ -460,7 +462,7 @@ struct standing_event {
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
     struct standing_granted right;        /* CORRECTED; what is 0 stays */
-    bool is_undone;                       /* CORRECTED, FEE_REFUNDED, MISTAKEN */
+    bool is_undone; /* CORRECTED, FEE_REFUNDED, MISTAKEN, and both ends of a transfer */
     struct standing_activity activity;
     struct standing_exception exception;
     bool hands_all;                 /* JOINED: false in facts of earlier releases */
@@ -677,6 +679,9 @@ bool standing_leave_ran_out(const struct standing *standing,
 bool standing_has_moved(const struct standing_designation *one);
 /* Whether that transfer undid the one by which it came. */
 bool standing_was_sent_back(const struct standing_designation *one);
+/* Whether the event is a transfer that undoes the one by which it came. */
+bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
+                        wf_date today);
 /* Whether the event is the grant by which that Undo arrives where the designation came from. */
 bool standing_undoes_move(const struct standing_event *event,
                           const struct standing_designation *one, wf_date today);

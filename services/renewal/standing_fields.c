@@ -240,6 +240,7 @@ static const struct record_member designation[] = {
     RECORD(105, INT, standing_designation, released.given),
     RECORD(107, INT, standing_designation, time_brought),
     RECORD(108, BOOL, standing_designation, reopened.precedes_failure),
+    RECORD(109, INT, standing_designation, moved.found),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -1,6 +1,8 @@
 /* Only "active or not" decides what counts, so a new way to leave needs no line here.  SPEC 4.4. */
 #include "standing_history.h"
 
+#include <string.h>
+
 static bool is_active(const struct standing_point *point)
 {
     return point->status == STANDING_IS_ACTIVE;
@@ -64,6 +66,12 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
         (was->status != is->status || was->since != is->since ||
          (event->since != 0 && was->endorsed_on != is->endorsed_on)))
         found[count++] = standing_point_of(was);
+    /* What the association had before is back, and that status alone would not take the arrival back. */
+    if (standing_goes_back(event, was, today) && was->moved.found > STANDING_IS_ACTIVE)
+        found[count++] = (struct standing_point){.status = STANDING_IS_ARCHIVED,
+                                                 .since = today,
+                                                 .figure = STANDING_FIGURE_MOVED_IN,
+                                                 .on = today};
     /* A transfer brings its original dates, so only this step knows when it arrived.  Both associations count it on one day. */
     if (event->is_transfer && was->status != STANDING_IS_ACTIVE &&
         is->status == STANDING_IS_ACTIVE &&
@@ -143,8 +151,16 @@ size_t standing_history_join(const struct standing_point *own, size_t own_count,
     const struct standing_point *const next[] = {own, joined};
     size_t count = 0, at[] = {0, 0};
     bool holds[] = {false, false};
+    size_t whole_count = joined_count;
     while (joined_count > 0 && is_active(&joined[joined_count - 1]))
         joined_count--;
+    /* A record that began with a transfer does not show that the other was active before it. */
+    if (own_count > 0 && own->figure == STANDING_FIGURE_MOVED_IN && joined_count < whole_count &&
+        joined[joined_count].on <= own->on) {
+        memcpy(both, joined, (joined_count + 1) * sizeof *both);
+        memcpy(both + joined_count + 1, own + 1, (own_count - 1) * sizeof *both);
+        return joined_count + own_count;
+    }
     while (at[0] < own_count || at[1] < joined_count) {
         /* On one day, an arrival comes first, so that it makes no break. */
         bool side = at[0] == own_count ||

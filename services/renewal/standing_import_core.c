@@ -242,7 +242,9 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
             return standing_refuse(STANDING_BECAUSE_IMPORT_SETTLED);
         if (!is_known)
             take_release_time(work, &one->released);
-        if (one->also.on != 0 || (work->event->spares_changed && is_changed(after, one)))
+        /* What was transferred would stay on the other association's registry. */
+        if (one->also.on != 0 || standing_has_moved(one) ||
+            (work->event->spares_changed && is_changed(after, one)))
             return standing_refuse(STANDING_BECAUSE_IMPORT_CHANGED);
         is_known = true;
         *one = (struct standing_designation){
@@ -282,8 +284,11 @@ void standing_hand_on(struct standing_work *work)
 struct wf_verdict standing_join(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (work->event->handed.person[0] != '\0')
-        return standing_take_over(work);
+    if (work->event->handed.person[0] != '\0') {
+        struct wf_verdict verdict = standing_take_over(work);
+        standing_join_transfers(work);
+        return verdict;
+    }
     if (strcmp(after->joined_to, work->event->reference) == 0)
         return wf_ignored();
     memcpy(after->joined_to, work->event->reference, sizeof after->joined_to);

@@ -421,8 +421,9 @@ static void fill_transferred(struct letter *letter)
     bool is_undo = letter->event->gives_back && letter->first->moved.on == 0;
     if (leaves_reopened(letter))
         put_text(letter, "cause", is_undo ? TEXT_CAUSE_MOVED_BACK_OPEN : TEXT_CAUSE_MOVED_OPEN);
-    else if (is_undo)
+    else if (is_undo || letter->event->is_undone)
         put_text(letter, "cause", TEXT_CAUSE_MOVED_BACK);
+    put_still_held(letter);
     put_text(letter, "new-association", target->name);
     put_text(letter, "new-coordinator", target->contact.name);
     put_text(letter, "new-contact",

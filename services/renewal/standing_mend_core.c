@@ -454,25 +454,33 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
 
 /* ---- a mistaken grant ---- */
 
-/* Removes what is kept for a designation and returns it.  Its status is NOTHING if there was none. */
-static struct standing_designation take_replaced(struct standing *standing,
-                                                 const struct standing_designation *one)
+const struct standing_designation *standing_replaced(const struct standing *standing,
+                                                     const struct standing_designation *one)
 {
-    struct standing_designation taken = {0};
     for (int32_t i = 0; i < standing->replaced_count; i++) {
-        struct standing_designation *kept = &standing->replaced[i];
-        if (kept->category != one->category || kept->age_line != one->age_line)
-            continue;
-        taken = *kept;
-        memmove(kept, &standing->replaced[--standing->replaced_count], sizeof *kept);
-        memset(&standing->replaced[standing->replaced_count], 0, sizeof *kept);
+        const struct standing_designation *kept = &standing->replaced[i];
+        if (kept->category == one->category && kept->age_line == one->age_line)
+            return kept;
     }
+    return NULL;
+}
+
+struct standing_designation standing_take_replaced(struct standing *standing,
+                                                   const struct standing_designation *one)
+{
+    struct standing_designation *kept =
+        (struct standing_designation *)standing_replaced(standing, one);
+    if (kept == NULL)
+        return (struct standing_designation){0};
+    const struct standing_designation taken = *kept;
+    memmove(kept, &standing->replaced[--standing->replaced_count], sizeof *kept);
+    memset(&standing->replaced[standing->replaced_count], 0, sizeof *kept);
     return taken;
 }
 
 void standing_keep_replaced(struct standing *standing, const struct standing_designation *one)
 {
-    (void)take_replaced(standing, one);
+    (void)standing_take_replaced(standing, one);
     memcpy(&standing->replaced[standing->replaced_count++], one, sizeof *one);
 }
 
@@ -480,12 +488,12 @@ bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one)
 {
     return work->event->is_transfer && one->status == STANDING_IS_ARCHIVED && one->left.due != 0 &&
-           one->endorsed_on == work->event->on;
+           (work->event->is_undone || one->endorsed_on == work->event->on);
 }
 
 void standing_supersede_grant(struct standing_work *work, struct standing_designation *one)
 {
-    struct standing_designation was = take_replaced(work->after, one);
+    struct standing_designation was = standing_take_replaced(work->after, one);
     if (one->status == STANDING_IS_ACTIVE && one->since == one->active_since)
         one->since = was.active_since;
     one->active_since = was.active_since;
@@ -495,6 +503,7 @@ void standing_supersede_grant(struct standing_work *work, struct standing_design
     standing_take_term_back(work, one, &was);
     memcpy(one->application, was.application, sizeof one->application);
     memcpy(one->edition, was.edition, sizeof one->edition);
+    standing_keep_own(work, one, &was);
     standing_report(work, one);
 }
 
@@ -504,8 +513,8 @@ void standing_mind_grant(struct standing_work *work, const struct standing_desig
     struct standing *after = work->after;
     if (standing_is_moving_back(work, one))
         return;
-    (void)take_replaced(after, one);
-    if (work->event->asked == 0 || after->joined_to[0] != '\0')
+    (void)standing_take_replaced(after, one);
+    if ((work->event->asked == 0 && work->event->target[0] == '\0') || after->joined_to[0] != '\0')
         return;
     if (one->status != STANDING_IS_NOTHING)
         standing_keep_replaced(after, one);
@@ -519,8 +528,7 @@ void standing_mind_grant(struct standing_work *work, const struct standing_desig
         (struct standing_way_back){after->lifted_on, after->cycle.no_sanction_on, after->return_on};
 }
 
-/* With nothing active, the person is where the grant found them.  If a sanction came since, its undo leads there. */
-static void go_back(struct standing_work *work, struct standing_sanction *later)
+void standing_go_back(struct standing_work *work, struct standing_sanction *later)
 {
     struct standing *after = work->after;
     const struct standing_before_grant *kept = &after->before_grant;
@@ -566,13 +574,19 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
         standing_find(work->after, work->event->category, work->event->age_line);
     if (standing_passes_on(work->after, work->event))
         return wf_applied();
+    const struct standing_designation *own = one ? standing_replaced(work->after, one) : NULL;
+    /* The Undo of a transfer must not bring back what is withdrawn here. */
+    if (own != NULL && own->status == STANDING_IS_ACTIVE && own->active_since == work->event->on) {
+        (void)standing_take_replaced(work->after, one);
+        one->moved.found = STANDING_IS_NOTHING;
+    }
     if (one != NULL && one->also.on != 0 &&
         (one->also.on == work->event->on ||
          (one->active_since == work->event->on && one->imported_on == 0)))
         return withdraw_one_of_two(work, one);
     if (one == NULL || one->status == STANDING_IS_NOTHING || one->active_since != work->event->on)
         return wf_ignored();
-    struct standing_designation replaced = take_replaced(work->after, one);
+    struct standing_designation replaced = standing_take_replaced(work->after, one);
     bool is_kept = replaced.status != STANDING_IS_NOTHING && replaced.status == one->status_over;
     wf_date sanctioned_on = is_kept || work->after->before_grant.is_kept ? one->sanctioned_on : 0;
     one->status = one->status_over;
@@ -588,7 +602,7 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
     struct standing_sanction *later = standing_sanction_instead(work->after, one, sanctioned_on);
     standing_report(work, one);
     standing_rest_again(work);
-    go_back(work, later);
+    standing_go_back(work, later);
     return wf_applied();
 }
 

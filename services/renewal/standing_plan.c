@@ -217,7 +217,10 @@ static void move_away(const struct standing_case *at, const struct standing *bef
     char target[sizeof event->target + sizeof after->person + 1];
     (void)snprintf(target, sizeof target, "%s~%s", association, person);
     for (int32_t i = 0; i < after->designation_count; i++) {
-        const struct standing_designation *one = &after->designations[i];
+        const struct standing_designation *was = &before->designations[i];
+        bool is_undo = standing_goes_back(event, was, at->today);
+        bool stays = is_undo && was->moved.found == STANDING_IS_ACTIVE;
+        const struct standing_designation *one = is_undo ? was : &after->designations[i];
         char applied[WF_DATE_TEXT];
         char endorsed[WF_DATE_TEXT];
         char until[WF_DATE_TEXT] = "";
@@ -225,11 +228,9 @@ static void move_away(const struct standing_case *at, const struct standing *bef
             continue;
         wf_date_format(one->applied_on, applied);
         wf_date_format(one->endorsed_on, endorsed);
-        wf_date due = is_joined
-                          ? one->term.due
-                          : standing_due_taken_along(at->association, &before->designations[i]);
+        wf_date due = is_joined ? one->term.due : standing_due_taken_along(at->association, was);
         /* The standing that it returns to has kept its due date, which only a renewal here replaces. */
-        if (standing_was_sent_back(one) && one->left_last.renewal_on == 0)
+        if (is_undo && (stays || was->last.renewal_on == 0))
             due = 0;
         if (due != 0)
             wf_date_format(due, until);
@@ -244,7 +245,12 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.edition = (char *)one->edition;
         message.renewed_until_on = until;
         char moved[WF_DATE_TEXT] = "", extended[WF_DATE_TEXT] = "";
-        if (!is_joined && one->moved.on != 0) {
+        char due_before[WF_DATE_TEXT] = "";
+        if (is_undo && due == 0 && was->term.brought != 0)
+            wf_date_format(was->term.brought, due_before);
+        message.undoes_transfer = is_undo;
+        message.due_before_on = due_before;
+        if (!is_joined && !is_undo && one->moved.on != 0) {
             message.transferred_from = (char *)after->association;
             wf_date_format(MAX(one->since, one->active_since), moved);
             if (standing_held_until(before, i) > one->left.due)
@@ -253,8 +259,8 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.transferred_on = moved;
         /* A record that was joined passes on what a transfer brought. */
         char since[WF_DATE_TEXT] = "";
-        if (!is_joined || event->since != 0)
-            wf_date_format(is_joined ? event->since : before->designations[i].since, since);
+        if (is_joined ? event->since != 0 : !stays)
+            wf_date_format(is_joined ? event->since : was->since, since);
         message.active_since_on = since;
         message.began_earlier = is_joined ? event->began_earlier : one->began_earlier;
         message.gives_rsc = is_joined ? event->gives_rsc : before->gives_rsc;
@@ -284,7 +290,7 @@ static void hand_on(const struct standing *all, const struct standing *after, bo
     g_autofree struct standing *handed = g_memdup2(all, sizeof *all);
     Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
     struct wf_fields fields = {0};
-    handed->activity_count = handed->replaced_count = 0;
+    handed->activity_count = 0;
     standing_write(handed, &fields);
     Endorse__V1__StoredField *rows = g_new(Endorse__V1__StoredField, fields.count + 1);
     Endorse__V1__StoredField **list = g_new(Endorse__V1__StoredField *, fields.count + 1);

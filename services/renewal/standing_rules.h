@@ -239,10 +239,9 @@ void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days
 struct wf_verdict standing_hear_mail(struct standing_work *work);
 void standing_recall(struct standing_work *work);
 
-/* ---- standing_ways_core.c: SPEC 2.10, 2.13 to 2.15 ---- */
+/* ---- standing_ways_core.c: SPEC 2.10, 2.13, 2.15 ---- */
 struct wf_verdict standing_archive(struct standing_work *work);
 struct wf_verdict standing_unarchive(struct standing_work *work);
-struct wf_verdict standing_move_away(struct standing_work *work);
 struct wf_verdict standing_sanction(struct standing_work *work);
 struct wf_verdict standing_lift(struct standing_work *work);
 struct wf_verdict standing_take_leave(struct standing_work *work);
@@ -330,6 +329,14 @@ bool standing_forgives_return(const struct standing *standing,
 /* The due date for someone who returns on a day.  Skips any before today. */
 wf_date standing_return_due(const struct standing_work *work, wf_date on);
 
+/* ---- standing_transfer_core.c: SPEC 2.14 ---- */
+struct wf_verdict standing_move_away(struct standing_work *work);
+/* If `one` has just come by a transfer, the Undo of that will leave `own` in its place. */
+void standing_keep_own(struct standing_work *work, struct standing_designation *one,
+                       const struct standing_designation *own);
+/* After a join, a transfer that brought one of the two records can still be undone. */
+void standing_join_transfers(struct standing_work *work);
+
 /* ---- standing_mend_core.c: corrections and judgement.  SPEC 2.15, 2.16 ---- */
 struct wf_verdict standing_withdraw_fee(struct standing_work *work);
 struct wf_verdict standing_refund_fee(struct standing_work *work);
@@ -337,6 +344,14 @@ struct wf_verdict standing_withdraw_form(struct standing_work *work);
 /* Keeps what a grant is about to replace. */
 void standing_mind_grant(struct standing_work *work, const struct standing_designation *one);
 void standing_keep_replaced(struct standing *standing, const struct standing_designation *one);
+/* What is kept for a designation, or NULL. */
+const struct standing_designation *standing_replaced(const struct standing *standing,
+                                                     const struct standing_designation *one);
+/* Removes that and returns it.  Its status is NOTHING if there was none. */
+struct standing_designation standing_take_replaced(struct standing *standing,
+                                                   const struct standing_designation *one);
+/* With nothing active, the person is where the grant found them.  If a sanction came since, its undo leads there. */
+void standing_go_back(struct standing_work *work, struct standing_sanction *later);
 /* Whether the grant is a transfer that brings back what this standing sent away. */
 bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one);

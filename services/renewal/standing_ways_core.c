@@ -1,8 +1,5 @@
-/* Changes of status: archive, transfer, sanction, leave, and retirement, and undoing a mistaken
- * one.  SPEC 2.10, 2.13 to 2.15. */
+/* Changes of status: archive, sanction, leave, and retirement, and undoing a mistaken one.  SPEC 2.10, 2.13, 2.15. */
 #include "standing_rules.h"
-
-#include "wf_staff.h"
 
 #include <string.h>
 
@@ -226,116 +223,6 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
     standing_report(work, designation);
     standing_cycle_settle(work);
     standing_take_up_aside(work);
-    return wf_applied();
-}
-
-/* A first renewal with exemptions is the new association's to set.  Time that came only from arriving here stays
- * here, or a trip to an association with a longer cycle and back would skip renewals. */
-wf_date standing_due_taken_along(const struct wf_association *association,
-                                 const struct standing_designation *one)
-{
-    const struct wf_edition *edition = standing_edition(association, one->term.due);
-    if (one->term.brought != 0)
-        return one->term.brought;
-    return standing_first_free(one, edition) != 0 ? 0 : one->term.due;
-}
-
-bool standing_has_just_moved(const struct standing_designation *one, wf_date today)
-{
-    return one->moved.on != 0 && today - one->moved.on <= STANDING_UNDO_DAYS &&
-           one->ended.by == STANDING_ENDED_BY_NOTHING;
-}
-
-static bool goes_back(const struct standing_work *work, const struct standing_designation *one)
-{
-    return standing_has_just_moved(one, work->today) &&
-           strcmp(one->moved.association, work->event->target) == 0;
-}
-
-static bool all_go_back(const struct standing_work *work)
-{
-    for (int32_t i = 0; i < work->after->designation_count; i++) {
-        const struct standing_designation *one = &work->after->designations[i];
-        if (one->status == STANDING_IS_ACTIVE && !goes_back(work, one))
-            return false;
-    }
-    return true;
-}
-
-/* A transfer that undoes another is none to undo in its turn. */
-static void note_move(const struct standing_work *work, struct standing_designation *one)
-{
-    bool is_undo = goes_back(work, one);
-    memset(&one->moved, 0, sizeof one->moved);
-    if (is_undo)
-        return;
-    memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
-    one->moved.on = work->today;
-}
-
-bool standing_has_moved(const struct standing_designation *one)
-{
-    return one->status == STANDING_IS_ARCHIVED && one->term.due == 0 && one->left.due != 0;
-}
-
-bool standing_was_sent_back(const struct standing_designation *one)
-{
-    return standing_has_moved(one) && one->moved.on == 0;
-}
-
-/* Only a transfer that is no Undo says where it comes from.  The sender's calendar may be a day behind. */
-bool standing_undoes_move(const struct standing_event *event,
-                          const struct standing_designation *one, wf_date today)
-{
-    return event->is_transfer && event->target[0] == '\0' && one->status == STANDING_IS_ARCHIVED &&
-           one->left.due != 0 && one->endorsed_on == event->on &&
-           standing_has_just_moved(one, today - 1);
-}
-
-/* Transfers the active designations that the other association offers, with their original
- * dates.  SPEC 2.14. */
-struct wf_verdict standing_move_away(struct standing_work *work)
-{
-    struct standing *after = work->after;
-    const struct wf_association *target =
-        wf_policy_association(work->policy->book, work->event->target);
-    if (target == NULL)
-        return standing_refuse(STANDING_BECAUSE_ASSOCIATION_UNKNOWN);
-    if (target == work->association)
-        return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
-    if (standing_is_future(work))
-        return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    /* Only a standing that kept the due date would not skip one that has passed. */
-    if (work->today > standing_in_time_until(work, after->cycle.due) ||
-        (work->event->gives_back && work->today > after->cycle.due && !all_go_back(work)))
-        return standing_refuse(STANDING_BECAUSE_OVERDUE);
-    /* Portals have always been able to transfer during an audit, so theirs takes it along. */
-    if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(work->event->mover))
-        return standing_refuse(STANDING_BECAUSE_AUDIT_UNSETTLED);
-    wf_date since = since_of(work);
-    unsigned moves = 0;
-    for (int32_t i = 0; i < after->designation_count; i++) {
-        struct standing_designation *one = &after->designations[i];
-        if (one->status != STANDING_IS_ACTIVE ||
-            !wf_policy_offers(wf_policy_edition(target, since), one->category, one->age_line))
-            continue;
-        if (work->event->gives_back) {
-            one->active_since = one->since;
-            one->left = one->term;
-            one->left_last = one->last;
-            note_move(work, one);
-        }
-        one->status = STANDING_IS_ARCHIVED;
-        one->since = since;
-        one->term = one->last = (struct standing_term){0}; /* it cannot be taken back here */
-        standing_report(work, one);
-        moves |= 1u << i;
-    }
-    if (moves == 0)
-        return standing_refuse(STANDING_BECAUSE_NOT_OFFERED_THERE);
-    work->effects->moves = (uint16_t)moves;
-    standing_cycle_settle(work);
-    tell(work, STANDING_MAIL_TRANSFERRED, (uint16_t)moves, since);
     return wf_applied();
 }
 

@@ -292,26 +292,28 @@ def a_person_has_a_language(office):
 
 @untold()
 def a_transfer_has_a_way_back_after_a_join(office):
-    name, other, base = "Zinnia Moved", "Zee Native", "/staff/VAIMH"
-    sam = office.workspace.add("coordinator", "VAIMH")
-    office.endorse(office.row(name, "IFS"))
-    trial = sam.get(base + "/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, office.row(other))))
+    """The association's own record has another endorsement, the same one, or the same one lapsed."""
+    base, sam = "/staff/VAIMH", office.workspace.add("coordinator", "VAIMH")
+    cases = {"Wander": ("IFA", ""), "Roam": ("IFS", ""), "Stray": ("IFS", "lapsed")}
+    office.endorse(*(office.row(f"Wren {name}", "IFS") for name in cases))
+    rows = [[f"Winnie {name}", email_of(f"Winnie {name}"), kind, "2021-03-04", "2023-12-31" if status else f"{office.year}-12-31", status]
+            for name, (kind, status) in cases.items()]
+    headings = ["Name", "Email", "Endorsement", "Endorsed on", "Renewed through", "Status"]
+    trial = sam.get(base + "/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(headings, *rows)))
     sees(trial.submit("Import").follow("Release").submit("Release the import"))
-    stays, ended = office.id_of(name), sam.send(base + "/people", {"find": other}).follow(other).path.rpartition("/")[2]
-    path = f"{base}/people/{stays}"
-    sees(office.get(f"/people/{stays}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY))
-    wait_until("the transfer", lambda: "Undo the transfer" in sam.get(path).text)
-    stale = sam.get(path + "/undo-transfer")
-    sees(sam.get(f"{path}/join?other={ended}"), "may not offer “Undo the transfer”", "both records had").submit("Join", stays=stays, reason=WHY)
-    wait_until("the join", lambda: "How to send it back" in sam.get(path).text)
-    assert "goes back to" not in sees(sam.get(path).follow("How to send it back"), "They also hold", "gave it up").text
-    sees(stale.submit("Undo", reason=WHY), "We changed nothing", "They also hold", status=422)
-    alone = sees(sam.get(path + "/give-up?held=FA-IMH").submit("End this", reason=WHY))
-    undone = sees(alone.follow("Undo the transfer").submit("Undo", reason=WHY))
-    assert "put-back?held=FA-IMH" in undone.html, undone.text
-    sees(sam.get(path + "/put-back?held=FA-IMH").submit("Put", reason=WHY), "Active since May 20, 2019", "Transfer undone")
-    wait_until("the way back", lambda: "Active since May 20, 2019" in office.get(f"/people/{stays}").text)
-    sees(sam.get(path + "/undo-transfer"), "There is no transfer to undo")
+    figures = figures_of(sam, base + "/figures")
+    for name, (_, status) in cases.items():
+        stays, ends = office.id_of(f"Wren {name}"), sam.send(base + "/people", {"find": f"Winnie {name}"}).follow("Winnie").path.rpartition("/")[2]
+        path = f"{base}/people/{stays}"
+        sees(office.get(f"/people/{stays}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY))
+        wait_until("the transfer", lambda path=path: "Undo the transfer" in sam.get(path).text)
+        sees(sam.get(f"{path}/join?other={ends}").submit("Join", stays=stays, reason=WHY))
+        wait_until("the join", lambda path=path: all(words in sam.get(path).text for words in ("Undo the transfer", "Joined with")))
+        stale = sam.get(path + "/undo-transfer")
+        sees(sam.get(path + "/undo-transfer").submit("Undo", reason=WHY), "Lapsed" if status else "Active since March 4, 2021")
+        wait_until("the way back", lambda stays=stays: "Active since May 20, 2019" in office.get(f"/people/{stays}").text)
+        sees(stale.submit("Undo", reason=WHY), "There is no transfer to undo", status=422)
+    assert figures_of(sam, base + "/figures") == figures, (figures, figures_of(sam, base + "/figures"))
 
 
 if __name__ == "__main__":

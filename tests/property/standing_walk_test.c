@@ -297,6 +297,7 @@ static void mistake_goes_back(const struct wf_association *association,
         return;
     if (event.kind == STANDING_ON_REINSTATEMENT && wrong.phase == STANDING_RETURNING)
         return; /* only a complete one can be undone */
+    const struct standing_event slip = event;
     event.kind = mistakes[which].undo;
     event.change = mistakes[which].change;
     event.is_undone = event.is_transfer = true;
@@ -305,7 +306,7 @@ static void mistake_goes_back(const struct wf_association *association,
         const struct standing_designation *one = &state->designations[i];
         if (event.kind != STANDING_ON_GRANTED ? i > 0 : (effects.moves >> i & 1) == 0)
             continue;
-        if (event.kind == STANDING_ON_GRANTED && wrong.designations[i].moved.on == 0)
+        if (standing_goes_back(&slip, one, today))
             return; /* that was itself an Undo */
         event.category = one->category;
         event.age_line = one->age_line;

@@ -122,6 +122,12 @@ static const struct {
      "2026: moved-in end 2027: start end"},
     {MOVED_IN_DECEMBER, "2027-02-01", "2026: moved-in end 2027: start end"},
     {MOVED_IN_DECEMBER "; 2027-02-10 transfer VAIMH", "2027-03-01", "2026: 2027:"},
+    {OLD "; 2026-05-01 grant FA endorsed 2019-05-20 app far transferred out-of VAIMH; 2026-05-02 "
+         "transfer VAIMH undone",
+     "2026-06-01", "2026: start end 2027: start end"},
+    {"2025-03-01 grant FA endorsed 2022-06-01; 2026-05-01 grant FA endorsed 2019-05-20 app far "
+     "transferred out-of VAIMH; 2026-05-02 transfer VAIMH undone",
+     "2026-06-01", "2026: 2027:"},
     {OLD " transferred", "2026-04-01", "2026: moved-in end 2027: start end"},
     {OLD "; 2026-05-01 transfer VAIMH; 2026-05-02 grant FA endorsed 2022-06-01 transferred",
      "2026-06-01", "2026: start end 2027: start end"},

@@ -142,6 +142,30 @@ START_TEST(an_approval_from_before_the_join_can_be_taken_back)
 }
 END_TEST
 
+START_TEST(the_undo_of_a_transfer_leaves_what_the_other_record_had)
+{
+    static const char *const others[] = {
+        VA FA, VA "2025-03-01 grant FA endorsed 2018-06-01",
+        VA "2026-03-01 import FA i1 endorsed 2011-03-25 until 2026-08-31",
+        VA "2026-03-01 import FA i1 endorsed 2011-03-25 until 2020-12-31 lapsed"};
+    struct standing both[] = {live(others[_i / 2], "2026-04-02"),
+                              live(VA "2026-04-01 grant FA endorsed 2019-05-20 app far until "
+                                      "2028-12-31 transferred out-of MassAIMH",
+                                   "2026-04-02")};
+    (void)join(&both[_i % 2], &both[1 - _i % 2], "2026-04-02", false);
+    script_play("2026-04-03 transfer MassAIMH undone");
+    const struct standing_designation *own = &both[0].designations[0],
+                                      *left = &state.designations[0];
+    ck_assert_int_eq(effects.moves, 1);
+    ck_assert_int_eq(left->status, own->status);
+    ck_assert_int_eq(left->since, own->since);
+    ck_assert_int_eq(left->endorsed_on, own->endorsed_on);
+    ck_assert_int_eq(left->term.due, own->term.due);
+    ck_assert_str_eq(left->application, own->application);
+    ck_assert(left->moved.on == 0 && left->also.on == 0 && state.replaced_count == 0);
+}
+END_TEST
+
 START_TEST(a_leave_that_a_join_ends_has_its_letter)
 {
     struct standing away = live(VA FA "; 2026-04-01 leave 2027-03-31", "2026-05-01");
@@ -308,6 +332,7 @@ int main(void)
     tcase_add_loop_test(tests, reminders_follow_the_deadline_that_goes_on, 0, 2);
     tcase_add_loop_test(tests, more_time_and_lost_days_are_not_added_up, 0, 2);
     tcase_add_test(tests, a_letter_about_missing_items_outlasts_a_join);
+    tcase_add_loop_test(tests, the_undo_of_a_transfer_leaves_what_the_other_record_had, 0, 8);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     tcase_add_test(tests, a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back);
     suite_add_tcase(suite, tests);

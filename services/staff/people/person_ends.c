@@ -124,24 +124,10 @@ const struct staff_field origin_field = {.read = read_origin};
 
 /* ---- pages ---- */
 
-/* A transfer takes all that is active, so it is an Undo only if all of that came by the last one.  Else "". */
+/* Where an active endorsement just came from, or "". */
 static const char *moved_from(const json_t *held)
 {
-    const char *from = NULL;
     for (size_t i = 0; i < json_array_size(held); i++) {
-        const json_t *one = json_array_get(held, i);
-        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE))
-            from = !from || strcmp(from, wf_text_in(one, "movedFrom")) == 0
-                       ? wf_text_in(one, "movedFrom")
-                       : "";
-    }
-    return from ? from : "";
-}
-
-/* Where an active endorsement just came from, if another one prevents the Undo.  Else "". */
-static const char *partly_from(const json_t *held)
-{
-    for (size_t i = 0; !moved_from(held)[0] && i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
         if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE) && wf_text_in(one, "movedFrom")[0])
             return wf_text_in(one, "movedFrom");
@@ -185,7 +171,6 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
     wf_put_text(facts, "today_iso", people_iso(page, page->today));
     wf_put_flag(facts, "has_moved",
                 files_find(held, "hasMoved", json_true()) && people_int(person, "due") == 0);
-    wf_put_text(facts, "partly_from", association_name(page, partly_from(held)));
     wf_put_text(facts, "moved_from", moved_from(held));
     wf_put_text(facts, "moved_from_name", association_name(page, moved_from(held)));
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
@@ -275,7 +260,6 @@ void people_add_ends(struct page *page, json_t *model, const json_t *person)
     wf_put_flag(model, "keeps_one", json_array_size(active) > 0);
     wf_put(model, "removable", removable);
     wf_put(model, "taken_out", taken_out);
-    wf_put_text(model, "partly_from", association_name(page, partly_from(held)));
     wf_put_text(model, "moved_from", association_name(page, moved_from(held)));
     wf_put(model, "lapsed_by_date", overdue);
     wf_put(model, "active", active);

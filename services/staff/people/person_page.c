@@ -426,17 +426,6 @@ static bool ends_lapse(const json_t *person, const json_t *joined)
     return does;
 }
 
-static bool has_arrived(const json_t *person)
-{
-    const json_t *held = json_object_get(person, "endorsements");
-    for (size_t i = 0; i < json_array_size(held); i++) {
-        const json_t *one = json_array_get(held, i);
-        if (people_int(one, "status") == PEOPLE_STATUS(ACTIVE) && wf_text_in(one, "movedFrom")[0])
-            return true;
-    }
-    return false;
-}
-
 /* The owners try the join on copies.  Returns the result with its questions, or NULL until they have answered. */
 static json_t *try_join(struct page *page, const json_t *stays, const json_t *ends)
 {
@@ -465,7 +454,6 @@ static json_t *try_join(struct page *page, const json_t *stays, const json_t *en
     json_t *result = page_keep(page, person_model(page, joined));
     json_t *overridden = page_keep(page, json_array());
     wf_put_flag(result, "ends_lapse", ends_lapse(stays, joined) || ends_lapse(ends, joined));
-    wf_put_flag(result, "has_arrival", has_arrived(stays) || has_arrived(ends));
     add_overridden(page, stays, joined, overridden);
     add_overridden(page, ends, joined, overridden);
     if (json_array_size(overridden) > 0)

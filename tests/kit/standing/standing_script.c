@@ -1,7 +1,7 @@
 /* Words of an event (CAT is FA FS FRS ERS MHS MHM_C MHM_P MHM_RF, LINE is IMH ECMH; both may be left out: FS IMH):
  *   tick
  *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back] [asked] [transferred] [audited]    endorsed today, applied 40 days before
- *     a transfer's grant can also have [out-of ASSOCIATION] [moved DATE] [extended DATE]
+ *     a transfer's grant can also have [out-of ASSOCIATION] [moved DATE] [extended DATE], or [undone] [was-due DATE]
  *   submit CAT LINE [gives] [on DATE]
  *   fee renewal|late|reinstatement|registration AMOUNT [ID] [in CURRENCY]
  *   ethics [on DATE]      attest [on DATE]
@@ -11,7 +11,7 @@
  *   sanction [on DATE]    lift [on DATE]     retire [on DATE]     return [on DATE]
  *   leave UNTIL [on DATE]
  *   audit yes|no [on DATE]
- *   transfer ASSOCIATION [on DATE] [by SENDER]
+ *   transfer ASSOCIATION [on DATE] [by SENDER] [undone]
  *   erase
  * and what takes back or decides:
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT | refund ID undone      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
@@ -146,6 +146,8 @@ static bool read_date(struct reading *reading, const char *word)
         event->extended_until = day(follow(reading));
     else if (strcmp(word, "moved") == 0)
         event->moved_on = day(follow(reading));
+    else if (strcmp(word, "was-due") == 0)
+        event->due_before = day(follow(reading));
     else if (strcmp(word, "never") == 0)
         event->on = event->bought = 0;
     else
@@ -409,8 +411,9 @@ static struct standing_event read_event(const char *text, const char *today)
             event.age_line = line;
         else if (strcmp(word, "earlier") == 0)
             event.gives_back = false;
-        else if ((event.kind == STANDING_ON_FEE_REFUNDED || event.kind == STANDING_ON_MISTAKEN) &&
-                 strcmp(word, "undone") == 0)
+        else if (strcmp(word, "undone") == 0 &&
+                 (event.kind == STANDING_ON_FEE_REFUNDED || event.kind == STANDING_ON_MISTAKEN ||
+                  event.kind == STANDING_ON_TRANSFERRED || event.kind == STANDING_ON_GRANTED))
             event.is_undone = true;
         else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "staff") == 0)
             event.is_checked = true;

@@ -1,0 +1,208 @@
+/* A transfer to another association, and its Undo.  SPEC 2.14. */
+#include "standing_rules.h"
+
+#include "wf_staff.h"
+
+#include <string.h>
+
+/* A first renewal with exemptions is the new association's to set.  Time that came only from arriving here stays
+ * here, or a trip to an association with a longer cycle and back would skip renewals. */
+wf_date standing_due_taken_along(const struct wf_association *association,
+                                 const struct standing_designation *one)
+{
+    const struct wf_edition *edition = standing_edition(association, one->term.due);
+    if (one->term.brought != 0)
+        return one->term.brought;
+    return standing_first_free(one, edition) != 0 ? 0 : one->term.due;
+}
+
+bool standing_has_just_moved(const struct standing_designation *one, wf_date today)
+{
+    return one->moved.on != 0 && today - one->moved.on <= STANDING_UNDO_DAYS &&
+           one->ended.by == STANDING_ENDED_BY_NOTHING;
+}
+
+static bool has_just_arrived(const struct standing_designation *one, wf_date today)
+{
+    return one->status == STANDING_IS_ACTIVE && standing_has_just_moved(one, today);
+}
+
+bool standing_has_moved(const struct standing_designation *one)
+{
+    return one->status == STANDING_IS_ARCHIVED && one->term.due == 0 && one->left.due != 0;
+}
+
+bool standing_was_sent_back(const struct standing_designation *one)
+{
+    return standing_has_moved(one) && one->moved.on == 0;
+}
+
+/* Unless it is called a mistake, a transfer takes the association's own endorsement along, and is then a real move. */
+bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
+                        wf_date today)
+{
+    return event->kind == STANDING_ON_TRANSFERRED && has_just_arrived(one, today) &&
+           strcmp(one->moved.association, event->target) == 0 &&
+           (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
+}
+
+/* Only a transfer that is no Undo says where it comes from.  The sender's calendar may be a day behind. */
+bool standing_undoes_move(const struct standing_event *event,
+                          const struct standing_designation *one, wf_date today)
+{
+    return event->is_transfer && event->target[0] == '\0' && one->status == STANDING_IS_ARCHIVED &&
+           one->left.due != 0 && (event->is_undone || one->endorsed_on == event->on) &&
+           standing_has_just_moved(one, today - 1);
+}
+
+/* ---- what the association had before ---- */
+
+void standing_keep_own(struct standing_work *work, struct standing_designation *one,
+                       const struct standing_designation *own)
+{
+    if (!has_just_arrived(one, work->today) || one->moved.found == STANDING_IS_ACTIVE ||
+        own->status == STANDING_IS_NOTHING)
+        return;
+    one->moved.found = own->status;
+    standing_keep_replaced(work->after, own);
+}
+
+static const struct standing_designation *like(const struct standing *record,
+                                               const struct standing_designation *one)
+{
+    return standing_find((struct standing *)record, one->category, one->age_line);
+}
+
+void standing_join_transfers(struct standing_work *work)
+{
+    const struct standing *const records[] = {work->before, work->event->handed.all};
+    for (int32_t i = 0; i < work->after->designation_count && !work->effects->hands_on; i++) {
+        struct standing_designation *one = &work->after->designations[i];
+        const struct standing_designation *both[] = {like(records[0], one), like(records[1], one)};
+        bool side = both[0] == NULL || !has_just_arrived(both[0], work->today);
+        const struct standing_designation *arrival = both[side], *other = both[!side];
+        if (arrival == NULL || !has_just_arrived(arrival, work->today))
+            continue;
+        const struct standing_designation *found = standing_replaced(records[side], arrival);
+        one->moved = arrival->moved;
+        one->moved.found = STANDING_IS_NOTHING;
+        if (found != NULL && arrival->moved.found != STANDING_IS_NOTHING)
+            standing_keep_own(work, one, found);
+        if (other != NULL && !has_just_arrived(other, work->today))
+            standing_keep_own(work, one, other);
+    }
+}
+
+/* What has happened here since stays, such as a form, a renewal, or a break. */
+static void go_on_with_own(struct standing_work *work, struct standing_designation *one,
+                           const struct standing_designation *own)
+{
+    const struct standing_designation united = *one;
+    if (one->since <= one->moved.on)
+        one->since = one->active_since = own->since;
+    one->endorsed_on = own->endorsed_on;
+    one->applied_on = own->applied_on;
+    one->began_earlier = own->began_earlier;
+    one->imported_on = own->imported_on;
+    one->granted = own->granted;
+    one->also = own->also;
+    memcpy(one->application, own->application, sizeof one->application);
+    memcpy(one->edition, own->edition, sizeof one->edition);
+    memset(&one->moved, 0, sizeof one->moved);
+    if (one->term.due > own->term.due && one->last.due < own->term.due) {
+        one->term = own->term;
+        one->last = own->last;
+        one->is_due_given = own->is_due_given;
+        one->time_brought = 0;
+    }
+    standing_renew_again(work, one, &united);
+}
+
+/* ---- leaving ---- */
+
+/* True if the association's own is back in its place. */
+static bool leave(struct standing_work *work, struct standing_designation *one, wf_date since)
+{
+    bool is_undo = standing_goes_back(work->event, one, work->today);
+    if (is_undo && one->moved.found != STANDING_IS_NOTHING &&
+        standing_replaced(work->after, one) != NULL) {
+        const struct standing_designation own = standing_take_replaced(work->after, one);
+        if (own.status == STANDING_IS_ACTIVE)
+            go_on_with_own(work, one, &own);
+        else
+            memcpy(one, &own, sizeof *one);
+        return true;
+    }
+    if (work->event->gives_back) {
+        one->active_since = one->since;
+        one->left = one->term;
+        one->left_last = one->last;
+        memset(&one->moved, 0, sizeof one->moved);
+    }
+    if (work->event->gives_back && !is_undo) { /* an Undo is no transfer to undo in its turn */
+        memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
+        one->moved.on = work->today;
+    }
+    one->status = STANDING_IS_ARCHIVED;
+    one->since = since;
+    one->term = one->last = (struct standing_term){0}; /* it cannot be taken back here */
+    return false;
+}
+
+/* Whether anything active would make a real move. */
+static bool moves_on(const struct standing_work *work)
+{
+    for (int32_t i = 0; i < work->after->designation_count && !work->event->is_undone; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        if (one->status == STANDING_IS_ACTIVE && !standing_goes_back(work->event, one, work->today))
+            return true;
+    }
+    return false;
+}
+
+struct wf_verdict standing_move_away(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    struct standing *after = work->after;
+    const struct wf_association *target = wf_policy_association(work->policy->book, event->target);
+    if (target == NULL)
+        return standing_refuse(STANDING_BECAUSE_ASSOCIATION_UNKNOWN);
+    if (target == work->association)
+        return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
+    if (standing_is_future(work))
+        return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
+    /* Only a standing that kept the due date would not skip one that has passed. */
+    if (work->today > standing_in_time_until(work, after->cycle.due) ||
+        (event->gives_back && work->today > after->cycle.due && moves_on(work)))
+        return standing_refuse(STANDING_BECAUSE_OVERDUE);
+    /* Portals have always been able to transfer during an audit, so theirs takes it along. */
+    if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(event->mover))
+        return standing_refuse(STANDING_BECAUSE_AUDIT_UNSETTLED);
+    wf_date since = event->on == 0 || event->on > work->today ? work->today : event->on;
+    const struct wf_edition *edition = wf_policy_edition(target, since);
+    unsigned moves = 0;
+    bool is_own_back = false;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        struct standing_designation *one = &after->designations[i];
+        if (event->is_undone ? !standing_goes_back(event, one, work->today)
+                             : one->status != STANDING_IS_ACTIVE ||
+                                   !wf_policy_offers(edition, one->category, one->age_line))
+            continue;
+        is_own_back |= leave(work, one, since);
+        standing_report(work, one);
+        moves |= 1u << i;
+    }
+    if (moves == 0)
+        return standing_refuse(event->is_undone ? STANDING_BECAUSE_TRANSFER_UNKNOWN
+                                                : STANDING_BECAUSE_NOT_OFFERED_THERE);
+    work->effects->moves = (uint16_t)moves;
+    standing_cycle_settle(work);
+    if (is_own_back && after->cycle.due < work->before->cycle.due) {
+        standing_give_time(work, work->today);
+        standing_go_back(work, NULL);
+    }
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_TRANSFERRED);
+    mail->designations = (uint16_t)moves;
+    mail->due = since;
+    return wf_applied();
+}
