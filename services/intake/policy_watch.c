@@ -75,6 +75,17 @@ void policy_watch_person(struct intake *intake, const struct person_state *state
         note(intake, state, state->standings[i].association);
 }
 
+bool policy_watch_is_needed(const struct person_state *state, const char *association)
+{
+    bool is = false;
+    for (int32_t i = 0; i < state->link_count; i++)
+        is |= state->links[i].role == LINKED_APPLICANT &&
+              strcmp(state->links[i].association, association) == 0;
+    for (int32_t i = 0; i < state->standing_count; i++)
+        is |= strcmp(state->standings[i].association, association) == 0;
+    return is;
+}
+
 /* "One.conf, Two.conf", or NULL.  The caller frees it. */
 static char *missing_files(const struct intake *intake)
 {

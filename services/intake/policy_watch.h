@@ -10,6 +10,8 @@ struct person_state;
 /* Call it whenever the files have been read and take effect.  True if one is gone. */
 bool policy_watch_files(struct intake *intake);
 void policy_watch_person(struct intake *intake, const struct person_state *state);
+/* Whether that notes the association.  A record must be read again when this changes. */
+bool policy_watch_is_needed(const struct person_state *state, const char *association);
 /* Reads the staff's roles and sets the condition.  Call it only when every person has been noted. */
 int policy_watch_look(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 /* Sets the condition at once after a reload. */

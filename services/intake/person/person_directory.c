@@ -6,6 +6,7 @@
 #include "person_check.h"
 #include "person_codec.h"
 #include "person_doubts.h"
+#include "policy_watch.h"
 #include "reader_roll.h"
 #include "wf_arena.h"
 #include "wf_log.h"
@@ -120,8 +121,9 @@ static const char *say_ties(const struct person_state *state, struct wf_buffer *
     person_associations_on_record(state, &all);
     wf_buffer_format(words, "%d %s %d ", state->state, state->keeper, state->known.named_count);
     for (int32_t i = 0; i < all.count; i++)
-        wf_buffer_format(words, "%s:%d:%d ", all.ids[i], person_belongs_to(state, all.ids[i]),
-                         person_doubt_at(state, all.ids[i], &all));
+        wf_buffer_format(words, "%s:%d:%d:%d ", all.ids[i], person_belongs_to(state, all.ids[i]),
+                         person_doubt_at(state, all.ids[i], &all),
+                         policy_watch_is_needed(state, all.ids[i]));
     for (int32_t i = 0; i < state->known.hold_count; i++)
         wf_buffer_format(words, "%s:%d ", state->known.holds[i].association,
                          person_doubt_at(state, state->known.holds[i].association, &all));

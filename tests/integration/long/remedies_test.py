@@ -132,7 +132,11 @@ def lost_rules():
         assert reload() == (0, "")
         robin = Workspace(system).add("coordinator", "Staffed")
         system.add_portal("applied", "Applied")
-        system.doors.publish("applied", application(77, "applied", association="Applied").opening())
+        opening = application(77, "applied", association="Applied").opening()
+        system.doors.publish("applied", [event for event in opening if event["subject"].startswith("person/")])
+        system.wait_quiet()
+        ctl("people", "mixed")  # Intake reads the member's record before it has an application.
+        system.doors.publish("applied", opening)
         system.wait_quiet()
         ctl("backup", "save")
         for name, words in (("MassAIMH", "now applies in its place"), ("Unused", "no longer served")):
