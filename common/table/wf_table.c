@@ -31,7 +31,7 @@ struct wf_table {
     GPtrArray *cells;
     GArray *rows, *sheets;
     size_t chosen, work_left, cell_max;
-    unsigned rows_max;
+    unsigned rows_max, headings; /* The rows of headings are not counted. */
     bool is_csv;
 };
 
@@ -174,7 +174,7 @@ int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, stru
         return -1;
     if (!text.length)
         return 0;
-    if (rows_so_far(table) > table->rows_max)
+    if (rows_so_far(table) > table->rows_max + table->headings)
         return wf_fail(error, WF_INVALID, "the file has more than %u rows; please split it",
                        table->rows_max);
     if (column >= WF_TABLE_COLUMNS_MAX)
@@ -337,8 +337,8 @@ static int choose_first(struct wf_table *table, struct wf_error *error)
                : 0;
 }
 
-static int read_table(struct wf_bytes file, unsigned rows_max, size_t work_max, size_t cell_max,
-                      struct wf_table **result, struct wf_error *error)
+static int read_table(struct wf_bytes file, unsigned headings, unsigned rows_max, size_t work_max,
+                      size_t cell_max, struct wf_table **result, struct wf_error *error)
 {
     struct wf_table *table = calloc(1, sizeof *table);
     WF_ASSERT(table);
@@ -346,6 +346,7 @@ static int read_table(struct wf_bytes file, unsigned rows_max, size_t work_max, 
     table->cells = g_ptr_array_new();
     table->rows = g_array_new(FALSE, FALSE, sizeof(struct row));
     table->sheets = g_array_new(FALSE, FALSE, sizeof(struct sheet));
+    table->headings = headings;
     table->rows_max = rows_max;
     table->cell_max = cell_max;
     table->work_left = MIN(work_max, WORK_FREE + WORK_PER_BYTE * file.length);
@@ -368,14 +369,14 @@ int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error
     *table = NULL;
     return check_size(file.length, WF_TABLE_FILE_MAX, error)
                ? -1
-               : read_table(file, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX, WF_TABLE_CELL_MAX,
+               : read_table(file, 0, WF_TABLE_ROWS_MAX, 16 * WF_TABLE_FILE_MAX, WF_TABLE_CELL_MAX,
                             table, error);
 }
 
 int wf_table_read_upload(struct wf_bytes file, unsigned rows_max, struct wf_table **table,
                          struct wf_error *error)
 {
-    return read_table(file, rows_max, UPLOAD_WORK_MAX, WF_TABLE_CELL_MAX, table, error);
+    return read_table(file, 1, rows_max, UPLOAD_WORK_MAX, WF_TABLE_CELL_MAX, table, error);
 }
 
 int table_read_prose(struct wf_bytes file, unsigned rows_max, size_t *work_left,
@@ -383,7 +384,7 @@ int table_read_prose(struct wf_bytes file, unsigned rows_max, size_t *work_left,
 {
     size_t allowed =
         MIN(MIN(*work_left, (size_t)UPLOAD_WORK_MAX), WORK_FREE + WORK_PER_BYTE * file.length);
-    int result = read_table(file, rows_max, allowed, PROSE_CELL_MAX, table, error);
+    int result = read_table(file, 0, rows_max, allowed, PROSE_CELL_MAX, table, error);
     *work_left -= allowed - (*table ? (*table)->work_left : 0);
     return result;
 }
@@ -412,7 +413,7 @@ static int read_path(const char *path, bool is_large, struct wf_table **table,
     *table = NULL;
     int result = load(path, is_large ? WF_TABLE_LARGE_FILE_MAX : WF_TABLE_FILE_MAX, &bytes, error);
     if (!result && is_large)
-        result = read_table(wf_buffer_bytes(&bytes), WF_TABLE_LARGE_ROWS_MAX,
+        result = read_table(wf_buffer_bytes(&bytes), 0, WF_TABLE_LARGE_ROWS_MAX,
                             (size_t)16 * WF_TABLE_LARGE_FILE_MAX, WF_TABLE_CELL_MAX, table, error);
     else if (!result)
         result = wf_table_read(wf_buffer_bytes(&bytes), table, error);

@@ -27,7 +27,7 @@ struct wf_table; /* owned by the caller */
 /* WF_INVALID names the row, and what to do: no table, too large, damaged, protected, another format. */
 int wf_table_read(struct wf_bytes file, struct wf_table **table,
                   struct wf_error *error) WF_MUST_CHECK;
-/* The same for a program that serves others meanwhile: it stops at `rows_max`, and unpacks less. */
+/* The same for a program that serves others meanwhile: it stops at `rows_max` rows below the headings, and unpacks less. */
 int wf_table_read_upload(struct wf_bytes file, unsigned rows_max, struct wf_table **table,
                          struct wf_error *error) WF_MUST_CHECK;
 /* wf_table_read from a path.  WF_CONFIG: it cannot be opened. */

@@ -218,7 +218,7 @@ def check_limits_of_a_trial(office):
         page = sees(trial(["", *office.row(unlike(n))[1:]] for n in range(1000 + over)))
         assert ("Not all of them fit" in page.text) == over and page.text.count("This row has no name") == 1000, page
         page = form.submit("Start", file=("list.csv", b"a,b\n" * (20001 + over)))
-        assert ("has more than 20" in page.text) == over, page
+        assert ("has more than 20000 rows" in page.text) == over, page
         page = form.submit("Start", file=("list.csv", bytes(5600 * 1024 + over)))
         assert ("larger than 5.5 MB" in page.text) == over, page
     for count in 99, 101:

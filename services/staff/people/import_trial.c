@@ -99,13 +99,12 @@ static int read_file(struct wf_bytes file, struct trial *trial)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_CHOOSE_FILE);
     if (file.length > FILE_MOST)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_TOO_LARGE);
-    if (wf_table_read_upload(file, TRIAL_ROWS_MAX + 1, &trial->table, &trial->error))
+    if (wf_table_read_upload(file, TRIAL_ROWS_MAX, &trial->table, &trial->error))
         return -1;
-    size_t rows = wf_table_rows(trial->table);
-    if (rows > 1 && rows <= TRIAL_ROWS_MAX + 1)
+    if (wf_table_rows(trial->table) > 1)
         return import_list_read(trial->table, &trial->answers, &trial->list, &trial->error);
     wf_table_free(&trial->table);
-    return wf_fail(&trial->error, WF_INVALID, "%s", rows > 1 ? TEXT_TOO_MANY_ROWS : TEXT_NO_ROWS);
+    return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_NO_ROWS);
 }
 
 /* The same sheet of the same file is the same import, also when its last rows are answered later. */
