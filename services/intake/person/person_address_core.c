@@ -44,6 +44,10 @@ static void name_sender(const struct person_work *work, char association[static 
         found = if_writes(state, state->enrolments[i].association);
     for (int32_t i = 0; !found[0] && i < state->link_count; i++)
         found = if_writes(state, state->links[i].association);
+    /* Someone who was imported may have only endorsements.  Their periods come with a join, and the standings later. */
+    bool minds_spans = !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE);
+    for (int32_t i = 0; minds_spans && !found[0] && i < state->span_count; i++)
+        found = state->spans[i].is_verified ? "" : if_writes(state, state->spans[i].association);
     memcpy(association, found, strlen(found));
 }
 
