@@ -442,6 +442,11 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
     if (from->awaits_renewal)
         PAYLOAD_TEXT(reader, event->mover, from, portal);
     event->activity.provider_categories = from->provider_categories;
+    PAYLOAD_TEXT(reader, event->sent_to, from, sent_to);
+    if (from->former_ids.len > sizeof event->activity.former)
+        refuse(reader, "formerIds is too long");
+    else if (from->former_ids.len > 0)
+        memcpy(&event->activity.former, from->former_ids.data, from->former_ids.len);
     ProtobufCMessage *inner =
         wf_unpack(wf_message_row(fact->message)->descriptor, data, &service->arena);
     if (inner != NULL)

@@ -481,6 +481,9 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (ended != STANDING_BECAUSE_NONE)
         return standing_refuse(ended);
     standing_follow_correction(was, &followed);
+    enum standing_reason unclear = standing_follow_join(was, &followed);
+    if (unclear != STANDING_BECAUSE_NONE)
+        return standing_refuse(unclear);
     bool is_moved = work.association != NULL && standing_mind_days(&work);
     struct wf_verdict verdict = cells[what->kind][next.phase](&work);
     if (verdict.step == WF_IGNORED && is_moved && what->kind == STANDING_ON_TICK)

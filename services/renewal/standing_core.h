@@ -5,6 +5,7 @@
 #define STANDING_CORE_H
 
 #include "wf_days.h"
+#include "wf_former.h"
 #include "wf_policy.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
@@ -222,6 +223,7 @@ struct standing_payment {
     wf_date heard_on;       /* it was entered; 0: by an earlier release */
     wf_date after_due;      /* it came for a later renewal than this one, and never pays this one */
     wf_date counts_on; /* stands for its date, once that renewal took time beyond it; 0: none */
+    struct wf_former former;
 };
 
 /* An entry of hours, stored once for all designations.  SPEC 2.11. */
@@ -232,6 +234,7 @@ struct standing_activity {
     wf_date from, until;
     bool peer, reviewing, provider_named;
     uint32_t provider_categories; /* bits by Category held at the time; bit 0: vetted */
+    struct wf_former former;
 };
 
 /* An exception to the rules, granted by the association.  SPEC 2.16. */
@@ -243,6 +246,9 @@ struct standing_exception {
     char why[STANDING_WHY_MAX + 1];
     wf_date due; /* of the cycle that it is for; 0: a return */
     wf_date on;  /* it was granted; 0: an earlier release did not keep that */
+    struct wf_former former;
+    struct wf_former_id
+        awaited; /* `entry` is an ended record's ID, and those hours are not here yet */
 };
 
 /* How far someone who is inactive has come with their return. */
@@ -465,6 +471,8 @@ struct standing_event {
     bool is_undone; /* CORRECTED, FEE_REFUNDED, MISTAKEN, and both ends of a transfer */
     struct standing_activity activity;
     struct standing_exception exception;
+    char sent_to[WF_ID_MAX + 1];    /* the ended record whose IDs of entries it uses, or "" */
+    struct wf_former paid_as;       /* FEE: the core sets this for a forwarded payment */
     bool hands_all;                 /* JOINED: false in facts of earlier releases */
     bool same_payments;             /* JOINED: those alike on both records were entered twice */
     struct {                        /* JOINED: the record that ends in this one */
@@ -637,6 +645,10 @@ bool standing_gives_rsc(const struct standing *standing, const struct standing_e
 /* The exception that waives a requirement, by its code, for the cycle that ends on a day; NULL: none. */
 const struct standing_exception *standing_waiver(const struct standing *standing, wf_date due,
                                                  const char *requirement);
+bool standing_has_same_figures(const struct standing_activity *a,
+                               const struct standing_activity *b);
+/* The ID of the hours that an exception counts in full; "": none that is here. */
+const char *standing_excepted_entry(const struct standing_exception *exception);
 /* Minor units that count for its renewal. */
 int64_t standing_paid(const struct standing_policy *policy, const struct standing *standing,
                       int32_t designation);

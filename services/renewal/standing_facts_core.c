@@ -237,6 +237,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     struct standing_payment payment = {
         .amount_minor = event->amount_minor, .paid_on = event->on, .kind = event->fee_kind};
     memcpy(payment.id, event->reference, sizeof payment.id);
+    payment.former = event->paid_as;
     for (int32_t i = 0; i < after->payment_count; i++) {
         if (strcmp(after->payments[i].id, payment.id) == 0)
             return wf_ignored();

@@ -252,6 +252,7 @@ static const struct record_member payment[] = {
     RECORD(7, INT, standing_payment, heard_on),
     RECORD(8, INT, standing_payment, after_due),
     RECORD(9, INT, standing_payment, counts_on),
+    RECORD(10, BYTES, standing_payment, former),
 };
 static const struct record_member activity[] = {
     RECORD(1, TEXT, standing_activity, id),
@@ -264,12 +265,14 @@ static const struct record_member activity[] = {
     RECORD(8, BOOL, standing_activity, reviewing),
     RECORD(9, BOOL, standing_activity, provider_named),
     RECORD(10, INT, standing_activity, provider_categories),
+    RECORD(11, BYTES, standing_activity, former),
 };
 static const struct record_member exception[] = {
-    RECORD(1, TEXT, standing_exception, id),    RECORD(2, TEXT, standing_exception, requirement),
-    RECORD(3, TEXT, standing_exception, entry), RECORD(4, TEXT, standing_exception, decided_by),
-    RECORD(5, TEXT, standing_exception, why),   RECORD(6, INT, standing_exception, due),
-    RECORD(7, INT, standing_exception, on),
+    RECORD(1, TEXT, standing_exception, id),       RECORD(2, TEXT, standing_exception, requirement),
+    RECORD(3, TEXT, standing_exception, entry),    RECORD(4, TEXT, standing_exception, decided_by),
+    RECORD(5, TEXT, standing_exception, why),      RECORD(6, INT, standing_exception, due),
+    RECORD(7, INT, standing_exception, on),        RECORD(8, BYTES, standing_exception, former),
+    RECORD(9, BYTES, standing_exception, awaited),
 };
 static const struct record_member sanction[] = {
     RECORD(1, INT, standing_sanction, on),

@@ -62,9 +62,10 @@ static void insert(struct standing *standing, const struct standing_activity *ac
         place--;
     }
     activities[place] = *activity;
+    standing_find_awaited(standing);
 }
 
-static bool has_same_figures(const struct standing_activity *a, const struct standing_activity *b)
+bool standing_has_same_figures(const struct standing_activity *a, const struct standing_activity *b)
 {
     return a->topic == b->topic && a->training_hundredths == b->training_hundredths &&
            a->rsc_hundredths == b->rsc_hundredths && a->from == b->from && a->until == b->until &&
@@ -82,7 +83,8 @@ static struct wf_verdict replace(struct standing_work *work, int32_t place)
     drop(after, place);
     insert(after, activity);
     for (int32_t i = after->exception_count; i-- > 0;) {
-        if (strcmp(after->exceptions[i].entry, was.id) == 0 && !has_same_figures(&was, activity))
+        if (strcmp(standing_excepted_entry(&after->exceptions[i]), was.id) == 0 &&
+            !standing_has_same_figures(&was, activity))
             standing_drop_exception(after, i);
     }
     if (work->association != NULL) {
@@ -94,7 +96,7 @@ static struct wf_verdict replace(struct standing_work *work, int32_t place)
     return wf_applied();
 }
 
-/* Intake sends an entry again when it is edited, and when it learns more about the provider. */
+/* Intake sends an entry again when it is edited, when it learns more about the provider, and when a join finds its twin. */
 struct wf_verdict standing_activity_keep(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -102,11 +104,14 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
     int32_t place = find(after, activity->id);
     if (place >= 0) {
         const struct standing_activity *kept = &after->activities[place];
-        if (work->event->replaces && (!has_same_figures(kept, activity) ||
+        if (work->event->replaces && (!standing_has_same_figures(kept, activity) ||
                                       kept->provider_categories != activity->provider_categories))
             return replace(work, place);
-        if (kept->provider_categories == activity->provider_categories)
+        if (kept->provider_categories == activity->provider_categories &&
+            memcmp(&kept->former, &activity->former, sizeof kept->former) == 0)
             return wf_ignored();
+        after->activities[place].former = activity->former;
+        standing_find_awaited(after);
         after->activities[place].provider_categories = activity->provider_categories;
         if (work->association != NULL)
             standing_try(work);
@@ -226,7 +231,7 @@ static wf_date excepted_for(const struct counting *counting,
     for (int32_t i = 0; i < standing->exception_count && due != counting->designation->term.due;
          i++) {
         if (standing->exceptions[i].due != 0 &&
-            strcmp(standing->exceptions[i].entry, activity->id) == 0)
+            strcmp(standing_excepted_entry(&standing->exceptions[i]), activity->id) == 0)
             due = standing->exceptions[i].due;
     }
     return due;

@@ -385,12 +385,50 @@ static bool is_alike(const struct standing_payment *a, const struct standing_pay
            (a->kind == STANDING_FEE_REINSTATEMENT) == (b->kind == STANDING_FEE_REINSTATEMENT);
 }
 
-static bool has_payment(const struct standing *standing, const char *id)
+/* Each of these three returns the ID of the entry that has `id` here or, with a `record`, had it there; or else NULL. */
+#define FINDING(name, count, entries)                                                              \
+    static const char *name(const struct standing *standing, const char *record, const char *id)   \
+    {                                                                                              \
+        for (int32_t i = 0; i < standing->count; i++) {                                            \
+            if (record ? wf_former_has(&standing->entries[i].former, wf_former_id(record, id))     \
+                       : strcmp(standing->entries[i].id, id) == 0)                                 \
+                return standing->entries[i].id;                                                    \
+        }                                                                                          \
+        return NULL;                                                                               \
+    }
+FINDING(find_payment, payment_count, payments)
+FINDING(find_exception, exception_count, exceptions)
+FINDING(find_hours, activity_count, activities)
+typedef const char *find_f(const struct standing *standing, const char *record, const char *id);
+
+static bool keeps_former(const struct standing_work *work)
 {
-    bool has = false;
-    for (int32_t i = 0; i < standing->payment_count; i++)
-        has |= strcmp(standing->payments[i].id, id) == 0;
-    return has;
+    return !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE);
+}
+
+static void note_former(const struct standing_work *work, struct wf_former *own, const char *id,
+                        const struct wf_former *theirs)
+{
+    if (keeps_former(work))
+        wf_former_take(own, work->event->handed.person, id, theirs);
+}
+
+const char *standing_excepted_entry(const struct standing_exception *exception)
+{
+    return wf_former_is_set(exception->awaited) ? "" : exception->entry;
+}
+
+void standing_find_awaited(struct standing *standing)
+{
+    for (int32_t i = 0; i < standing->exception_count; i++) {
+        struct standing_exception *one = &standing->exceptions[i];
+        for (int32_t k = 0; k < standing->activity_count && wf_former_is_set(one->awaited); k++) {
+            if (!wf_former_has(&standing->activities[k].former, one->awaited))
+                continue;
+            memcpy(one->entry, standing->activities[k].id, sizeof one->entry);
+            one->awaited = (struct wf_former_id){0};
+        }
+    }
 }
 
 /* Each payment has at most one twin on the other record, since two alike on one record are two real ones. */
@@ -398,17 +436,21 @@ struct twins {
     bool own[STANDING_PAYMENTS_MAX], theirs[STANDING_PAYMENTS_MAX];
 };
 
-static void find_twins(struct standing *after, const struct standing *theirs, bool needs_same_id,
-                       struct twins *twins)
+static void find_twins(struct standing_work *work, const struct standing *theirs,
+                       bool needs_same_id, struct twins *twins)
 {
+    struct standing *after = work->after;
     for (int32_t i = 0; i < theirs->payment_count; i++) {
         const struct standing_payment *payment = &theirs->payments[i];
+        /* A forwarded repeat of the payment may have overtaken the join. */
+        const char *repeat = find_payment(after, theirs->person, payment->id);
         for (int32_t k = 0; k < after->payment_count && !twins->theirs[i]; k++) {
             struct standing_payment *twin = &after->payments[k];
             if (twins->own[k] || !is_alike(twin, payment) ||
-                (needs_same_id && strcmp(twin->id, payment->id) != 0))
+                (needs_same_id && strcmp(twin->id, repeat ? repeat : payment->id) != 0))
                 continue;
             twins->own[k] = twins->theirs[i] = true;
+            note_former(work, &twin->former, payment->id, &payment->former);
             if (payment->refunded_minor > twin->refunded_minor) {
                 twin->refunded_minor = payment->refunded_minor;
                 twin->lost_minor = payment->lost_minor;
@@ -418,37 +460,100 @@ static void find_twins(struct standing *after, const struct standing *theirs, bo
 }
 
 /* A day and an amount prove nothing.  It takes the same ID too, or the word of whoever joins the records. */
-static void take_payments(struct standing *after, const struct standing *theirs, bool are_same)
+static void take_payments(struct standing_work *work, const struct standing *theirs)
 {
+    struct standing *after = work->after;
     struct twins twins = {0};
-    find_twins(after, theirs, true, &twins);
-    if (are_same)
-        find_twins(after, theirs, false, &twins);
+    find_twins(work, theirs, true, &twins);
+    if (work->event->same_payments)
+        find_twins(work, theirs, false, &twins);
     for (int32_t i = 0; i < theirs->payment_count; i++) {
         struct standing_payment payment = theirs->payments[i];
-        for (unsigned number = 2; has_payment(after, payment.id); number++)
+        note_former(work, &payment.former, payment.id, &theirs->payments[i].former);
+        for (unsigned number = 2; find_payment(after, NULL, payment.id); number++)
             wf_id_numbered(theirs->payments[i].id, number, payment.id);
         if (!twins.theirs[i])
             standing_keep_payment(after, &payment);
     }
 }
 
-static void take_exceptions(struct standing *after, const struct standing *theirs)
+static void take_exceptions(struct standing_work *work, const struct standing *theirs)
 {
+    struct standing *after = work->after;
     for (int32_t i = theirs->exception_count;
          i-- > 0 && after->exception_count < STANDING_EXCEPTIONS_MAX;) {
         const struct standing_exception *one = &theirs->exceptions[i];
         struct standing_exception *taken = &after->exceptions[after->exception_count];
-        bool is_taken = false;
-        if (one->requirement[0] != '\0' && standing_waiver(after, one->due, one->requirement))
+        if ((one->requirement[0] != '\0' && standing_waiver(after, one->due, one->requirement)) ||
+            find_exception(after, theirs->person, one->id))
             continue;
         *taken = *one;
-        for (int32_t k = 0; k < after->exception_count; k++)
-            is_taken |= strcmp(after->exceptions[k].id, one->id) == 0;
-        if (is_taken)
-            wf_id_numbered(one->id, (unsigned)after->exception_count + 2, taken->id);
+        for (unsigned number = (unsigned)after->exception_count + 2;
+             find_exception(after, NULL, taken->id); number++)
+            wf_id_numbered(one->id, number, taken->id);
+        note_former(work, &taken->former, one->id, &one->former);
+        /* Intake brings the hours, before or after this step, and perhaps under another ID. */
+        if (keeps_former(work) && standing_excepted_entry(one)[0] != '\0')
+            taken->awaited = wf_former_id(theirs->person, one->entry);
         after->exception_count++;
     }
+    standing_find_awaited(after);
+}
+
+/* ---- events that an ended record forwards ---- */
+
+/* The same ID, day, and amount make the same payment on whichever record, as in a join. */
+static bool repeats_payment(const struct standing *standing, const struct standing_event *event)
+{
+    const struct standing_payment told = {
+        .amount_minor = event->amount_minor, .paid_on = event->on, .kind = event->fee_kind};
+    bool does = false;
+    for (int32_t i = 0; i < standing->payment_count && event->kind == STANDING_ON_FEE; i++)
+        does |= strcmp(standing->payments[i].id, event->reference) == 0 &&
+                is_alike(&standing->payments[i], &told);
+    return does;
+}
+
+static enum standing_reason follow_hours(const struct standing *standing, const char *record,
+                                         struct standing_exception *exception)
+{
+    const char *here = find_hours(standing, record, exception->entry);
+    if (here != NULL)
+        memcpy(exception->entry, here, sizeof exception->entry);
+    else if (find_hours(standing, NULL, exception->entry))
+        return STANDING_BECAUSE_ENTRY_UNCLEAR;
+    else if (exception->entry[0] != '\0')
+        exception->awaited = wf_former_id(record, exception->entry);
+    return STANDING_BECAUSE_NONE;
+}
+
+enum standing_reason standing_follow_join(const struct standing *standing,
+                                          struct standing_event *event)
+{
+    bool grants = event->kind == STANDING_ON_EXCEPTION, pays = event->kind == STANDING_ON_FEE;
+    bool is_money =
+        pays || event->kind == STANDING_ON_FEE_WITHDRAWN || event->kind == STANDING_ON_FEE_REFUNDED;
+    if (event->sent_to[0] == '\0' ||
+        !(is_money || grants || event->kind == STANDING_ON_EXCEPTION_WITHDRAWN))
+        return STANDING_BECAUSE_NONE;
+    find_f *find = is_money ? find_payment : find_exception;
+    char *id = grants ? event->exception.id : event->reference, told[WF_ID_MAX + 1];
+    memcpy(told, id, sizeof told);
+    const char *here = find(standing, event->sent_to, told);
+    if (here != NULL) {
+        memcpy(id, here, sizeof told);
+        return STANDING_BECAUSE_NONE;
+    }
+    if (!pays && !grants)
+        return find(standing, NULL, told) ? STANDING_BECAUSE_ENTRY_UNCLEAR : STANDING_BECAUSE_NONE;
+    if (repeats_payment(standing, event))
+        return STANDING_BECAUSE_NONE;
+    for (unsigned number = 2; find(standing, NULL, id); number++)
+        wf_id_numbered(told, number, id);
+    wf_former_add(grants ? &event->exception.former : &event->paid_as,
+                  wf_former_id(event->sent_to, told));
+    return grants ? follow_hours(standing, event->sent_to, &event->exception)
+                  : STANDING_BECAUSE_NONE;
 }
 
 /* ---- the rest ---- */
@@ -534,9 +639,9 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     take_state(work, theirs);
     take_cycles(work, theirs);
     settle_last(work);
-    take_payments(after, theirs, work->event->same_payments);
+    take_payments(work, theirs);
     wf_removed_take(&after->removed_payments, &theirs->removed_payments);
-    take_exceptions(after, theirs);
+    take_exceptions(work, theirs);
     take_audit(after, theirs);
     after->gives_rsc |= theirs->gives_rsc;
     if (theirs->asks_at != 0) /* its letter about missing items had not left yet */

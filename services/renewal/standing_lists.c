@@ -340,7 +340,7 @@ static json_t *entries_in_full(const struct standing *standing)
 {
     json_t *entries = json_object();
     for (int32_t i = 0; i < standing->exception_count; i++) {
-        if (standing->exceptions[i].entry[0])
+        if (standing_excepted_entry(&standing->exceptions[i])[0])
             wf_put_flag(entries, standing->exceptions[i].entry, true);
     }
     return entries;

@@ -2,6 +2,7 @@
 
 #include "standing_roster.h"
 #include "wf_category_names.h"
+#include "wf_id_numbered.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 #include "wf_steps.h"
@@ -236,14 +237,28 @@ json_t *standing_view_letters(void *context, const json_t *asked, struct wf_erro
 
 /* ---- the trial of a join ---- */
 
-/* The two IDs may be the same, and only the hours matter here. */
+/* This stands in for intake, so that exceptions find their hours. */
 static void add_hours(struct standing *sum, const struct standing *theirs, const char *doubles)
 {
     g_auto(GStrv) ids = g_strsplit(doubles, " ", 0);
     for (int32_t i = 0; i < theirs->activity_count && sum->activity_count < STANDING_ACTIVITIES_MAX;
          i++) {
-        if (!g_strv_contains((const char *const *)ids, theirs->activities[i].id))
-            sum->activities[sum->activity_count++] = theirs->activities[i];
+        const struct standing_activity *one = &theirs->activities[i];
+        int32_t place = 0;
+        if (g_strv_contains((const char *const *)ids, one->id)) {
+            while (place < sum->activity_count &&
+                   !standing_has_same_figures(&sum->activities[place], one))
+                place++;
+        } else {
+            place = sum->activity_count++;
+            sum->activities[place] = *one;
+            for (int32_t k = 0; k < place; k++) {
+                if (strcmp(sum->activities[k].id, one->id) == 0)
+                    wf_id_numbered(one->id, 2, sum->activities[place].id);
+            }
+        }
+        if (place < sum->activity_count)
+            wf_former_take(&sum->activities[place].former, theirs->person, one->id, &one->former);
     }
 }
 

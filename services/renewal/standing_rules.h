@@ -405,6 +405,11 @@ bool standing_is_unreleased(const struct standing *standing);
 void standing_give_up(struct standing_work *work);
 /* The one that continues adds them to its own. */
 struct wf_verdict standing_take_over(struct standing_work *work);
+/* Makes an event that an ended record forwarded name its entries by the IDs that they have here, or says why it cannot. */
+enum standing_reason standing_follow_join(const struct standing *standing,
+                                          struct standing_event *event);
+/* Gives each exception that awaits hours of an ended record their ID, if they are here. */
+void standing_find_awaited(struct standing *standing);
 
 /* ---- standing_remind_core.c: SPEC 2.19 ---- */
 /* The due date of the renewal that is open or can still be done late; 0: none. */

@@ -612,6 +612,19 @@ START_TEST(spec_3_7_the_key_is_tried_until_it_is_gone)
 }
 END_TEST
 
+START_TEST(spec_3_8_an_undo_that_a_join_overtook_takes_nothing)
+{
+    for (int is_fee = 0; is_fee < 2; is_fee++) {
+        begin(is_fee ? PERSON_EVENT_STANDING_FACT : PERSON_EVENT_ACTIVITY_WITHDRAWN, "operator/o1");
+        strcpy(event->meta.message_id, "bulk:1");
+        strcpy(event->sent_to, "p2");
+        event->is.fact.withdraws_fee = is_fee;
+        step();
+        refused("joined-since");
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("person hours");
@@ -639,6 +652,7 @@ int main(void)
     tcase_add_test(tests, spec_3_4_where_any_membership_counts_the_latest_does);
     tcase_add_test(tests, spec_3_7_erasure_leaves_references_only);
     tcase_add_test(tests, spec_3_7_the_key_is_tried_until_it_is_gone);
+    tcase_add_test(tests, spec_3_8_an_undo_that_a_join_overtook_takes_nothing);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -391,7 +391,7 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
 {
     enum wf_message message = (enum wf_message)checking->meta->message;
     const ProtobufCMessage *event = checking->message;
-    const char *actor = checking->meta->actor, *sealed_for = NULL;
+    const char *actor = checking->meta->actor, *sealed_for = NULL, *sent_to = "";
     char ruled[WF_ID_MAX + 1];
     if (message == WF_MESSAGE_PERSON_JOINING || message == WF_MESSAGE_PERSON_FORWARDED)
         actor = text_of(event, "portal");
@@ -399,6 +399,7 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
         const Endorse__V1__PersonForwarded *from = (const void *)event;
         message = wf_message_find(from->type);
         sealed_for = from->person_id;
+        sent_to = from->sent_to;
         event = wf_unpack(wf_message_row(message)->descriptor,
                           (struct wf_bytes){from->data.data, from->data.len}, arena);
         WF_ASSERT(event); /* its seal step has read it */
@@ -415,8 +416,9 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
                               error)
             : read_record(checking->intake, &person_machine, id, checking->person, error))
         return -1;
-    bool may_edit = message == WF_MESSAGE_ACTIVITY_ADDED &&
-                    person_find_activity(checking->person, text_of(event, "activity_id")) >= 0;
+    bool may_edit =
+        message == WF_MESSAGE_ACTIVITY_ADDED &&
+        person_find_meant(checking->person, sent_to, text_of(event, "activity_id")) >= 0;
     if (!may_edit && is_plain(checking, actor, message))
         return 0;
     (void)g_snprintf(ruled, sizeof ruled, "portal/%s", text_of(event, "portal"));

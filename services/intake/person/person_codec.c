@@ -95,7 +95,7 @@ static const struct record_member activity_rows[] = {
     RECORD(11, INT, person_activity, categories),   RECORD(12, BOOL, person_activity, is_followed),
     RECORD(13, BOOL, person_activity, is_keepers),  RECORD(14, TEXT, person_activity, association),
     RECORD(15, LONG, person_activity, details),     RECORD(16, BOOL, person_activity, is_edited),
-    RECORD(17, BOOL, person_activity, is_restated),
+    RECORD(17, BOOL, person_activity, is_restated), RECORD(18, BYTES, person_activity, former),
 };
 static const struct record_member span_rows[] = {
     RECORD(1, TEXT, person_span, association), RECORD(2, INT, person_span, category),
@@ -918,6 +918,7 @@ static int decode_as(enum wf_message message, const ProtobufCMessage *payload,
     if (event->kind == PERSON_EVENT_STANDING_FACT) {
         event->is.fact.imports = event->meta.message == WF_MESSAGE_STANDING_IMPORTED;
         event->is.fact.releases = event->meta.message == WF_MESSAGE_IMPORT_RELEASED;
+        event->is.fact.withdraws_fee = event->meta.message == WF_MESSAGE_STANDING_FEE_WITHDRAWN;
         event->is.fact.sanctions = event->meta.message == WF_MESSAGE_SANCTION_REPORTED;
     }
     return reader.bad ? -1 : 0;
@@ -938,6 +939,7 @@ static int decode_forwarded(const Endorse__V1__PersonForwarded *from, struct per
     memset(event->meta.message_id, 0, sizeof event->meta.message_id);
     PAYLOAD_TEXT(&reader, event->meta.actor, from, portal);
     PAYLOAD_TEXT(&reader, event->meta.message_id, from, event_id);
+    PAYLOAD_TEXT(&reader, event->sent_to, from, sent_to);
     event->meta.happened = from->happened_ms;
     wf_arena_init(&arena, PERSON_ARENA);
     const ProtobufCMessage *payload = wf_unpack(row->descriptor, data, &arena);

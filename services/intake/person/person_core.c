@@ -183,6 +183,8 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     struct person_work work = {
         .policy = policy, .event = event, .now = now, .after = after, .effects = effects};
     enum person_reason_id reason = person_admit(person, work.event);
+    if (reason == PERSON_REASON_NONE && person_undo_comes_late(work.event))
+        reason = PERSON_REASON_JOINED_STAYS;
     bool is_compared =
         reason == PERSON_REASON_OTHER_PORTAL &&
         (work.event->kind == PERSON_EVENT_NAME || work.event->kind == PERSON_EVENT_ADDRESS);

@@ -6,6 +6,7 @@
 
 #include "intake_policy.h"
 #include "sanction.h"
+#include "wf_former.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
 #include "wf_step.h"
@@ -145,6 +146,7 @@ struct person_activity {
     bool is_edited;       /* its figures were replaced, so renewal may have others */
     bool
         is_restated; /* its details were edited, or it was removed and entered again, but not by an import */
+    struct wf_former former;
 };
 struct person_span { /* a period of endorsement; category 0: vetted by the association */
     char association[32];
@@ -317,6 +319,7 @@ struct person_event {
     struct {                        /* STANDING_CHANGED by a transfer; else "" */
         char from[32], to[32], sender[WF_ID_MAX + 1];
     } transfer;
+    char sent_to[WF_ID_MAX + 1]; /* the ended record that first forwarded it; else "" */
     uint32_t raw_size;
     uint8_t raw[PERSON_RAW]; /* an external event, packed for forwarding */
     union {
@@ -358,7 +361,7 @@ struct person_event {
             char target[32];        /* TRANSFERRED */
             wf_date until, bought;  /* membership */
             bool imports, releases; /* an endorsement is imported, or an import released */
-            bool undoes_import, sanctions;
+            bool undoes_import, sanctions, withdraws_fee;
             char import[WF_ID_MAX + 1]; /* IMPORT_UNDONE, and which part */
             int32_t part;
             uint32_t size;
@@ -450,8 +453,7 @@ enum person_effect_id {
     PERSON_PASS_MEMBERSHIP, /* association, until; index: 1 if it cuts a longer one back */
     PERSON_PASS_ACTIVITY,   /* index of the activity, association; "": all with a
                              standing */
-    PERSON_PASS_WITHDRAWN,  /* the current withdrawal of hours, to all with a
-                             standing */
+    PERSON_PASS_WITHDRAWN,  /* index of the activity before the step; to all with a standing */
     PERSON_ASK_PROVIDER,    /* index of the activity */
     PERSON_LEAVE_PROVIDER,  /* portal: the person whose hours are gone */
     PERSON_JOIN_OTHER,      /* asks the other record to end in this one */
@@ -491,6 +493,8 @@ extern const struct wf_reason person_reasons[PERSON_REASON_COUNT];
 bool person_is_portal(const char *actor);
 /* Returns the index of the entry of hours with this ID, or -1. */
 int32_t person_find_activity(const struct person_state *state, const char *id);
+/* The same for an ID in an event.  With `sent_to`, it is the ID that the entry had on that ended record. */
+int32_t person_find_meant(const struct person_state *state, const char *sent_to, const char *id);
 /* True if the event would change an entry of hours that is on record. */
 bool person_edits_hours(const struct person_state *state, const struct person_event *event);
 /* True if an operator imported the person for this association, or for any if it is NULL. */

@@ -43,12 +43,34 @@ static bool is_same(const struct person_activity *a, const struct person_activit
            a->until == b->until && strcmp(a->provider, b->provider) == 0;
 }
 
+int32_t person_find_meant(const struct person_state *state, const char *sent_to, const char *id)
+{
+    if (!sent_to[0])
+        return person_find_activity(state, id);
+    struct wf_former_id former = wf_former_id(sent_to, id);
+    for (int32_t i = 0; i < state->activity_count; i++) {
+        if (wf_former_has(&state->activities[i].former, former))
+            return i;
+    }
+    return -1;
+}
+
+/* The same ID and figures make the same entry on whichever record, as in a join. */
+static int32_t find_told(const struct person_state *state, const struct person_event *event)
+{
+    const struct person_activity *told = &event->is.activity;
+    int32_t place = person_find_meant(state, event->sent_to, told->id);
+    if (place >= 0)
+        return place;
+    place = person_find_activity(state, told->id);
+    return place >= 0 && is_same(&state->activities[place], told) ? place : -1;
+}
+
 /* Without `replaces`, only the details can change, and an event without any leaves them. */
 bool person_edits_hours(const struct person_state *state, const struct person_event *event)
 {
     const struct person_activity *told = &event->is.activity;
-    int32_t place =
-        event->kind == PERSON_EVENT_ACTIVITY ? person_find_activity(state, told->id) : -1;
+    int32_t place = event->kind == PERSON_EVENT_ACTIVITY ? find_told(state, event) : -1;
     if (place < 0)
         return false;
     const struct person_activity *kept = &state->activities[place];
@@ -238,6 +260,8 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
     *kept = *told;
+    memcpy(kept->id, was.id, sizeof kept->id);
+    kept->former = was.former;
     kept->is_edited = true;
     kept->is_keepers = was.is_keepers;
     memcpy(kept->association, was.association, sizeof kept->association);
@@ -246,19 +270,33 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
     return wf_applied();
 }
 
+/* The entry gets a number behind its ID if that is taken. */
+static struct person_activity *append(struct person_state *state,
+                                      const struct person_activity *activity)
+{
+    struct person_activity *added = &state->activities[state->activity_count];
+    *added = *activity;
+    for (unsigned number = 2; person_find_activity(state, added->id) >= 0; number++)
+        wf_id_numbered(activity->id, number, added->id);
+    state->activity_count++;
+    return added;
+}
+
 struct wf_verdict person_rule_activity(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_activity *activity = &work->event->is.activity;
     if (!may_add(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    int32_t place = person_find_activity(after, activity->id);
+    int32_t place = find_told(after, work->event);
     if (person_edits_hours(after, work->event))
         return edit(work, place);
     if (place >= 0)
         return is_same(&after->activities[place], activity)
                    ? wf_applied()
                    : person_refuse(PERSON_REASON_ACTIVITY_DIFFERS);
+    if (work->event->is.hours.replaces && person_find_activity(after, activity->id) >= 0)
+        return person_refuse(PERSON_REASON_ENTRY_UNCLEAR);
     enum person_reason_id reason = implausible(work, activity, -1);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
@@ -267,11 +305,12 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     if (after->activity_count == PERSON_ACTIVITIES)
         return person_refuse(PERSON_REASON_ACTIVITIES_FULL);
     person_meet(work);
-    place = after->activity_count++;
-    after->activities[place] = *activity;
-    after->activities[place].is_restated = !is_bulk_step(work) && was_removed(after, activity->id);
-    note_origin(work, &after->activities[place]);
-    ask_or_pass(work, place);
+    struct person_activity *added = append(after, activity);
+    if (work->event->sent_to[0])
+        wf_former_add(&added->former, wf_former_id(work->event->sent_to, activity->id));
+    added->is_restated = !is_bulk_step(work) && was_removed(after, added->id);
+    note_origin(work, added);
+    ask_or_pass(work, after->activity_count - 1);
     return wf_applied();
 }
 
@@ -305,6 +344,39 @@ static void take_details(struct person_state *state, const struct person_activit
     }
 }
 
+static void note_former(struct person_work *work, struct person_activity *own,
+                        const struct person_activity *theirs)
+{
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        wf_former_take(&own->former, work->event->meta.from.id, theirs->id, &theirs->former);
+}
+
+/* Alike hours with the same ID pair up first.  Under different IDs, they do if the join says so or they overlap. */
+void person_note_twins(struct person_work *work)
+{
+    const struct person_state *said = &work->event->is.said;
+    bool has_twin[PERSON_ACTIVITIES] = {0}, is_twin[PERSON_ACTIVITIES] = {0};
+    if (wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return;
+    for (int round = 0; round < 2; round++) {
+        for (int32_t i = 0; i < said->activity_count; i++) {
+            const struct person_activity *theirs = &said->activities[i];
+            bool may_differ =
+                round > 0 && (work->event->same_hours || (theirs->rsc > 0 && theirs->provider[0]));
+            for (int32_t k = 0; k < work->after->activity_count && !is_twin[i]; k++) {
+                struct person_activity *own = &work->after->activities[k];
+                if (has_twin[k] || !is_same(own, theirs) ||
+                    (!may_differ && strcmp(own->id, theirs->id) != 0))
+                    continue;
+                has_twin[k] = is_twin[i] = true;
+                note_former(work, own, theirs);
+                if (!own->is_asked) /* An exception of the record that ends may wait for it. */
+                    pass_to_all(work, k);
+            }
+        }
+    }
+}
+
 struct person_activity *person_take_activity(struct person_work *work,
                                              const struct person_activity *activity)
 {
@@ -319,18 +391,19 @@ struct person_activity *person_take_activity(struct person_work *work,
         drop_old_activities(work);
     if (after->activity_count == PERSON_ACTIVITIES)
         return NULL; /* as many hours as any renewal needs */
-    struct person_activity *taken = &after->activities[after->activity_count];
-    *taken = *activity;
-    for (unsigned number = 2; person_find_activity(after, taken->id) >= 0; number++)
-        wf_id_numbered(activity->id, number, taken->id);
-    ask_or_pass(work, after->activity_count++);
+    struct person_activity *taken = append(after, activity);
+    note_former(work, taken, activity);
+    ask_or_pass(work, after->activity_count - 1);
     return taken;
 }
 
 struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 {
     struct person_state *after = work->after;
-    int32_t place = person_find_activity(after, work->event->is.withdrawn.activity);
+    const char *id = work->event->is.withdrawn.activity;
+    int32_t place = person_find_meant(after, work->event->sent_to, id);
+    if (place < 0 && person_find_activity(after, id) >= 0)
+        return person_refuse(PERSON_REASON_ENTRY_UNCLEAR);
     if (place < 0)
         return person_refuse(PERSON_REASON_ACTIVITY_UNKNOWN);
     if (!may_add(work))
@@ -346,7 +419,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
                                                  .supervision = one->rsc});
     cut_activity(work, place);
     if (after->standing_count > 0)
-        person_push(work, PERSON_PASS_WITHDRAWN, 0);
+        person_push(work, PERSON_PASS_WITHDRAWN, place);
     return wf_applied();
 }
 

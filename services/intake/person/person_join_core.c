@@ -152,6 +152,7 @@ static void take_keeper_and_hours(struct person_work *work, const struct person_
         take_keeper(work, kept_at.ids[i]);
     if (kept_at.count == 0) /* the keeper may be gone */
         person_associations(said, &kept_at);
+    person_note_twins(work);
     for (int32_t i = 0; i < said->activity_count; i++) {
         struct person_activity *taken = person_take_activity(work, &said->activities[i]);
         if (taken && taken->is_keepers && is_other) {

@@ -354,7 +354,7 @@ static bool is_first_there(const struct person_state *state, int32_t place)
 /* Sends a fact in the form of a portal event.  With `is_its_event`, a refusal goes back to the sending
  * portal. */
 static void send(struct person_planning *person, const char *association, enum wf_message as,
-                 struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
+                 struct wf_bytes data, bool is_its_event, const struct person_activity *hours)
 {
     const struct wf_event_meta *meta = &person->event->meta;
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
@@ -363,7 +363,13 @@ static void send(struct person_planning *person, const char *association, enum w
         return;
     message.type = (char *)wf_message_row(as)->type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
-    message.provider_categories = provider_categories;
+    message.provider_categories = hours ? hours->categories : 0;
+    if (hours && wf_former_is_set(hours->former.ids[0]))
+        message.former_ids =
+            (ProtobufCBinaryData){.data = (uint8_t *)&hours->former, .len = sizeof hours->former};
+    /* Hours arrive under the ID that they have here, but only the standing knows its payments and exceptions. */
+    if (person->event->kind == PERSON_EVENT_STANDING_FACT && is_its_event)
+        message.sent_to = (char *)person->event->sent_to;
     message.gives_back = true;
     message.corrects_date = as == WF_MESSAGE_MEMBERSHIP_EXPIRED && !person_is_portal(meta->actor);
     message.undoes_import = wf_is_bulk_step(meta->actor, meta->message_id) &&
@@ -378,15 +384,14 @@ static void send(struct person_planning *person, const char *association, enum w
 
 /* An empty `association` means every association where they have a standing. */
 static void send_to(struct person_planning *person, const char *association, enum wf_message as,
-                    struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
+                    struct wf_bytes data, bool is_its_event, const struct person_activity *hours)
 {
     const struct person_state *state = person->after;
     if (association[0])
-        send(person, association, as, data, is_its_event, provider_categories);
+        send(person, association, as, data, is_its_event, hours);
     for (int32_t i = 0; i < state->standing_count && !association[0]; i++) {
         if (is_first_there(state, i))
-            send(person, state->standings[i].association, as, data, is_its_event,
-                 provider_categories);
+            send(person, state->standings[i].association, as, data, is_its_event, hours);
     }
 }
 
@@ -395,7 +400,8 @@ static void person_pass_fact(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     struct wf_bytes data = {.data = event->is.fact.data, .length = event->is.fact.size};
-    send(person, event->is.fact.association, (enum wf_message)event->meta.message, data, true, 0);
+    send(person, event->is.fact.association, (enum wf_message)event->meta.message, data, true,
+         NULL);
 }
 
 /* Sends the end date of the membership that now counts there. */
@@ -421,7 +427,7 @@ static void person_pass_member(struct person_planning *person, const struct pers
     wf_pack(ended ? &expired.base : &verified.base, &packed);
     send(person, effect->association,
          ended ? WF_MESSAGE_MEMBERSHIP_EXPIRED : WF_MESSAGE_MEMBERSHIP_VERIFIED,
-         wf_buffer_bytes(&packed), is_its_event, 0);
+         wf_buffer_bytes(&packed), is_its_event, NULL);
     wf_buffer_fini(&packed);
 }
 
@@ -447,19 +453,20 @@ static void person_pass_hours(struct person_planning *person, const struct perso
     data.replaces = activity->is_edited;
     wf_pack(&data.base, &packed);
     send_to(person, effect->association, WF_MESSAGE_ACTIVITY_ADDED, wf_buffer_bytes(&packed),
-            person->event->kind == PERSON_EVENT_ACTIVITY, activity->categories);
+            person->event->kind == PERSON_EVENT_ACTIVITY, activity);
     wf_buffer_fini(&packed);
 }
 
-static void person_pass_withdrawn(struct person_planning *person)
+static void person_pass_withdrawn(struct person_planning *person,
+                                  const struct person_effect *effect)
 {
     const struct person_event *event = person->event;
     Endorse__V1__ActivityWithdrawn data = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
     struct wf_buffer packed = {0};
-    data.activity_id = (char *)event->is.withdrawn.activity;
+    data.activity_id = (char *)person->before->activities[effect->index].id;
     data.reason = (char *)event->is.withdrawn.reason;
     wf_pack(&data.base, &packed);
-    send_to(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, wf_buffer_bytes(&packed), true, 0);
+    send_to(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, wf_buffer_bytes(&packed), true, NULL);
     wf_buffer_fini(&packed);
 }
 
@@ -474,7 +481,7 @@ static void person_hand_standing(struct person_planning *person, const char *ass
     data.same_payments = person->event->same_payments &&
                          (serves->count == 0 || person_associations_have(serves, association));
     wf_pack(&data.base, &packed);
-    send(person, association, WF_MESSAGE_PERSON_JOINED, wf_buffer_bytes(&packed), false, 0);
+    send(person, association, WF_MESSAGE_PERSON_JOINED, wf_buffer_bytes(&packed), false, NULL);
     wf_buffer_fini(&packed);
 }
 
@@ -640,6 +647,7 @@ static void person_send_forwarded(struct person_planning *person)
     message.event_id = (char *)event->meta.message_id;
     message.portal = (char *)event->meta.actor;
     message.happened_ms = event->meta.happened;
+    message.sent_to = (char *)(event->sent_to[0] ? event->sent_to : person->id);
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_FORWARDED, person->after->joined,
                  &message.base);
 }
@@ -959,7 +967,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
         person_pass_hours(person, effect);
         break;
     case PERSON_PASS_WITHDRAWN:
-        person_pass_withdrawn(person);
+        person_pass_withdrawn(person, effect);
         break;
     case PERSON_ASK_PROVIDER:
         person_ask_provider(person, &person->after->activities[effect->index]);

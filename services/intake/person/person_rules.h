@@ -73,6 +73,9 @@ person_rule person_rule_import_claimed;
 /* ---- person_undo_core.c ---- */
 /* After every applied event: keeps what an import replaced, and forgets it once anyone else has spoken. */
 void person_follow_changes(struct person_work *work, const struct person_state *before);
+/* True if an import's Undo takes back a payment or hours of a record that has ended since the Undo was planned.  The
+ * join may have counted them once with the other record's, so they stay. */
+bool person_undo_comes_late(const struct person_event *event);
 person_rule person_rule_import_undone;
 
 /* ---- person_admit_core.c ---- */
@@ -149,6 +152,8 @@ void person_forget_activities(struct person_work *work);
 /* Starts following the providers of hours stored by an earlier release, which asked only once. */
 void person_follow_providers(struct person_work *work);
 person_rule person_rule_activity;
+/* Gives the hours that both records have the IDs of the one that ends.  It runs before any are taken. */
+void person_note_twins(struct person_work *work);
 /* Adds hours from a joined record, skipping duplicates.  `activity` points into the event.
  * Returns the new entry, or NULL if none was added. */
 struct person_activity *person_take_activity(struct person_work *work,

@@ -233,6 +233,13 @@ static struct wf_verdict undo_record(struct person_work *work)
     return wf_applied();
 }
 
+bool person_undo_comes_late(const struct person_event *event)
+{
+    return event->sent_to[0] && wf_is_bulk_step(event->meta.actor, event->meta.message_id) &&
+           (event->kind == PERSON_EVENT_ACTIVITY_WITHDRAWN ||
+            (event->kind == PERSON_EVENT_STANDING_FACT && event->is.fact.withdraws_fee));
+}
+
 struct wf_verdict person_rule_import_undone(struct person_work *work)
 {
     static const enum person_reason_id stays[] = {[PERSON_PART_MEMBERSHIP] =

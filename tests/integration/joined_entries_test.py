@@ -1,0 +1,185 @@
+#!/usr/bin/python3
+"""A portal goes on using the subject of a record that was joined into another, and its IDs of entries repeat from one
+person to the next."""
+import itertools
+
+from portals import HttpPortal, cloud_event
+from renewal_office import ASSOCIATION, email_of, open_office
+from system import wait_until
+
+KEYS, WHY = itertools.count(), "As agreed."
+
+
+class Record:
+    def __init__(self, office, name):
+        self.office, self.name, self.id = office, name, name.split()[0].lower()
+        self.send("person.name.changed", displayName=name)
+        self.send("person.address.changed", email=email_of(name))
+        self.send("standing.imported", category="FA", ageLine="IMH", endorsedOn="2019-05-20", renewedUntilOn=office.due, importId="old")
+        self.send("standing.import.released", importId="old")
+
+    def send(self, kind, ends="applied", /, **data):
+        """`ends` is the result, or the reason for a refusal."""
+        here = {} if kind.startswith(("person.", "renewal.activity")) else {"association": ASSOCIATION}
+        event = cloud_event(f"e{next(KEYS)}", kind, f"person/{self.id}", **here, **data)
+        assert (answer := self.office.portal.post(event)).status == 202, answer
+        self.office.system.wait_quiet()
+        said = self.office.portal.get(f"/v1/events/{event['id']}?subject={event['subject']}").json
+        assert ends in (said["result"], said.get("reason")), (event, said)
+
+    def join(self, other, **more):
+        self.send("person.joined", otherPersonId=other.id, reason=WHY, **more)
+
+    def pay(self, entry, amount, ends="applied"):
+        self.send("renewal.fee.paid", ends, paymentId=entry, kind="FEE_RENEWAL", amountMinor=amount * 100, currency="USD",
+                  paidOn=f"{self.office.year}-10-{amount:02}")
+
+    def unpay(self, entry, ends="applied"):
+        self.send("renewal.fee.withdrawn", ends, paymentId=entry, reason=WHY)
+
+    def train(self, entry, hours, ends="applied", years_ago=0, **more):
+        day = f"{self.office.year - years_ago}-06-{hours:02}"
+        self.send("renewal.activity.added", ends, activityId=entry, topic="TRAINING_IMH", trainingHundredths=hours * 100, fromOn=day,
+                  untilOn=day, **more)
+
+    def untrain(self, entry, ends="applied"):
+        self.send("renewal.activity.withdrawn", ends, activityId=entry, reason=WHY)
+
+    def count(self, exception, entry, ends="applied"):
+        self.send("standing.exception.granted", ends, exceptionId=exception, entryId=entry, decidedBy="board", reason=WHY)
+
+    def standing(self):
+        return self.office.system.doors.ctl("show", f"{ASSOCIATION}~{self.id}")["stories"][0]["state"]
+
+    def paid(self):
+        return {one["id"]: one["amountMinor"] // 100 for one in self.standing()["paid"]}
+
+    def counted(self):
+        return sorted(one["entry"] for one in self.standing()["exceptions"])
+
+    def hours(self):
+        rows = self.office.portal.get(f"/v1/people/{self.id}/hours").json["hours"]
+        assert len(rows) == self.standing()["hours"], rows
+        return {one["activityId"]: one["trainingHundredths"] // 100 for one in rows}
+
+
+def records(office, *names):
+    """Each has a payment p1 and hours a1: the first of 1, the second of 2, and so on."""
+    made = [Record(office, name) for name in names]
+    for size, one in enumerate(made, 1):
+        one.pay("p1", size)
+        one.train("a1", size)
+    return made
+
+
+def payments_are_found(office):
+    stays, ended = records(office, "Abe Alder", "Bea Birch")
+    stays.pay("p2", 5)
+    stays.join(ended)
+    ended.pay("p1", 2, "unchanged")
+    ended.send("renewal.fee.refunded", paymentId="p1", amountMinor=200, refundedOn=f"{office.year}-10-09", reason=WHY)
+    ended.unpay("p1")
+    for entry in "p1", "p2":
+        ended.unpay(entry, "entry-unclear")
+    ended.unpay("p3", "payment-unknown")
+    assert stays.paid() == {"p1": 1, "p2": 5}
+    for ends in "applied", "unchanged":
+        ended.pay("p2", 3, ends)
+    ended.pay("p3", 4)
+    assert stays.paid() == {"p1": 1, "p2": 5, "p2.002": 3, "p3": 4}
+    ended.unpay("p2")
+    ended.unpay("p3")
+    stays.unpay("p1")
+    assert stays.paid() == {"p2": 5}
+
+
+def hours_are_found(office):
+    stays, ended = records(office, "Cal Cedar", "Dot Dogwood")
+    stays.join(ended)
+    ended.train("a1", 2, "unchanged")
+    ended.train("a1", 1, "activity-differs")
+    ended.train("a1", 3, replaces=True)
+    assert stays.hours() == {"a1": 1, "a1.002": 3}
+    ended.untrain("a1")
+    ended.untrain("a1", "entry-unclear")
+    ended.untrain("a2", "activity-unknown")
+    ended.train("a1", 4, "entry-unclear", replaces=True)
+    assert stays.hours() == {"a1": 1}
+    ended.train("a1", 4)
+    ended.train("a2", 5)
+    assert stays.hours() == {"a1": 1, "a1.002": 4, "a2": 5}
+    ended.untrain("a1")
+    ended.untrain("a2")
+    assert stays.hours() == {"a1": 1}
+
+
+def exceptions_keep_their_hours(office):
+    stays, ended = records(office, "Eve Elm", "Fox Fir")
+    stays.train("a2", 5)
+    stays.count("x1", "a2")
+    ended.count("x1", "a1")
+    stays.join(ended)
+    assert stays.counted() == ["a1.002", "a2"]
+    ended.count("x1", "a1", "unchanged")
+    ended.send("standing.exception.withdrawn", exceptionId="x1", reason=WHY)
+    ended.send("standing.exception.withdrawn", "entry-unclear", exceptionId="x1", reason=WHY)
+    ended.count("x2", "a2", "entry-unclear")
+    assert stays.counted() == ["a2"]
+    ended.count("x1", "a1")
+    assert stays.counted() == ["a1.002", "a2"]
+
+
+def the_trial_of_a_join_counts_excepted_hours(office):
+    stays, ended = Record(office, "Lev Larch"), Record(office, "Max Maple")
+    for one, entry, hours in (stays, "a1", 1), (ended, "a1", 7), (stays, "a2", 8), (ended, "a2", 8):
+        one.train(entry, hours, years_ago=2)
+    for entry in "a1", "a2":
+        ended.count("x" + entry, entry)
+    result = office.get(f"/people/{stays.id}/join?other={ended.id}").text.partition("After the join")[2]
+    assert "Missing: Fee" in result and "Missing: Training" not in result, result
+
+
+def twins_are_found(office):
+    stays, ended = records(office, "Gus Gum", "Hal Hazel")
+    for one, entry in (stays, "mine"), (ended, "twin"):
+        one.pay(entry, 5)
+        one.train(entry, 5)
+    ended.count("x1", "twin")
+    stays.join(ended, samePayments=True, sameHours=True)
+    ended.pay("twin", 5, "unchanged")
+    ended.train("twin", 5, "unchanged")
+    assert stays.counted() == ["mine"]
+    ended.unpay("twin")
+    ended.untrain("twin")
+    assert stays.paid() == {"p1": 1, "p1.002": 2} and stays.hours() == {"a1": 1, "a1.002": 2}
+
+
+def a_chain_of_joins_is_followed(office):
+    last, middle, first = records(office, "Ida Ivy", "Jo Juniper", "Kit Kapok")
+    first.count("x1", "a1")
+    middle.join(first)
+    last.join(middle)
+    assert [last.hours()[entry] for entry in last.counted()] == [3]
+    for ended, left in (first, [1, 2]), (middle, [1]):
+        ended.unpay("p1")
+        ended.untrain("a1")
+        assert sorted(last.paid().values()) == sorted(last.hours().values()) == left
+
+
+def the_association_writes_to_the_former_address(office):
+    stays, ended = Record(office, "Ned Nettle"), Record(office, "Oda Oak")
+    stays.join(ended)
+    stays.send("person.address.changed", email="ned@work.example")
+    office.advance("31m")
+    for one, subject in (stays, "address"), (ended, "We joined"):
+        letter = wait_until("the letter", lambda: office.letters(one.name, subject))[0]
+        assert "Alliance" not in letter.text and "South Carolina" in letter.text, letter.text
+
+
+if __name__ == "__main__":
+    with open_office() as opened:
+        opened.system.add_portal("own", ASSOCIATION)
+        opened.portal = HttpPortal(opened.system, "own")
+        for scene in (payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
+                      the_trial_of_a_join_counts_excepted_hours, the_association_writes_to_the_former_address):
+            scene(opened)
