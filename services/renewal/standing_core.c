@@ -59,6 +59,8 @@ static void note_arrival(const struct standing_work *work, struct standing_desig
 {
     memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
     one->moved.on = work->today;
+    one->moved.category = one->category;
+    one->moved.age_line = one->age_line;
     one->moved.found = STANDING_IS_NOTHING;
 }
 
@@ -506,7 +508,9 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (next.phase != was->phase || next.phase_since == 0 ||
         (next.phase == STANDING_CURRENT && next.cycle.due != was->cycle.due))
         next.phase_since = work.today;
-    if (standing_is_unreleased(&next))
+    /* After a transfer, the other association writes to them, whether or not an import here is released. */
+    if (standing_is_unreleased(&next) &&
+        !(what->kind == STANDING_ON_TRANSFERRED && what->gives_back))
         done.mail_count = 0;
     standing_note_letters(&work);
     standing_recall(&work);

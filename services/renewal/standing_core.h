@@ -182,6 +182,7 @@ struct standing_designation {
     struct {                /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
+        int32_t category, age_line; /* as it arrived, before any correction */
         enum standing_status found; /* of the association's own, which is kept in `replaced` */
     } moved;
     struct { /* of one that ended, or without `by`, that was taken out alone.  SPEC 2.13, 2.21 */

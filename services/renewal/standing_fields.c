@@ -241,6 +241,8 @@ static const struct record_member designation[] = {
     RECORD(107, INT, standing_designation, time_brought),
     RECORD(108, BOOL, standing_designation, reopened.precedes_failure),
     RECORD(109, INT, standing_designation, moved.found),
+    RECORD(110, INT, standing_designation, moved.category),
+    RECORD(111, INT, standing_designation, moved.age_line),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

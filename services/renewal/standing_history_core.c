@@ -61,6 +61,19 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
         ((was->leave_on != 0 && is->leave_on == 0) ||
          (was->retired_on != 0 && is->retired_on == 0) || (was->lapsed_since != 0 && is->overdue)))
         return points_beneath(is, found);
+    /* The association's own approval is taken back, so it has had only what the transfer brought. */
+    if (event->kind == STANDING_ON_GRANT_WITHDRAWN && was->moved.found == STANDING_IS_ACTIVE &&
+        is->moved.found == STANDING_IS_NOTHING && is->status == STANDING_IS_ACTIVE) {
+        found[0] = (struct standing_point){.status = STANDING_IS_NOTHING};
+        found[1] = (struct standing_point){STANDING_IS_ACTIVE,
+                                           is->since,
+                                           STANDING_FIGURE_MOVED_IN,
+                                           is->moved.on,
+                                           is->moved.on,
+                                           0,
+                                           0};
+        return 2;
+    }
     /* An earlier endorsement that a transfer brings does not make the one here a reinstatement. */
     if (place < before->designation_count &&
         (was->status != is->status || was->since != is->since ||

@@ -59,6 +59,7 @@ static void report(const struct standing_case *at, const struct standing_event *
     message.listed_until_on = listed_until;
     message.held_from_on = held_from;
     message.application_id = (char *)(one->imported_on == 0 ? one->application : "");
+    message.has_moved = standing_has_moved(one);
     message.ended_by = (Endorse__V1__EndingCause)one->ended.by;
     Endorse__V1__MistakenEndorsement corrects = ENDORSE__V1__MISTAKEN_ENDORSEMENT__INIT;
     char wrong[WF_DATE_TEXT], right[WF_DATE_TEXT];
@@ -248,6 +249,10 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         char due_before[WF_DATE_TEXT] = "";
         if (is_undo && due == 0 && was->term.brought != 0)
             wf_date_format(was->term.brought, due_before);
+        if (is_undo && was->moved.category != 0) {
+            message.category = (Endorse__V1__Category)was->moved.category;
+            message.age_line = (Endorse__V1__AgeLine)was->moved.age_line;
+        }
         message.undoes_transfer = is_undo;
         message.due_before_on = due_before;
         if (!is_joined && !is_undo && one->moved.on != 0) {

@@ -118,6 +118,16 @@ static void go_on_with_own(struct standing_work *work, struct standing_designati
     standing_renew_again(work, one, &united);
 }
 
+/* A leave gets the days back that it had left, like a renewal.  SPEC 2.15. */
+static void go_back_to(const struct standing_work *work, struct standing_designation *one,
+                       const struct standing_designation *own)
+{
+    wf_date left = own->leave_until - one->moved.on;
+    memcpy(one, own, sizeof *one);
+    if (one->status == STANDING_IS_ON_LEAVE && one->leave_until - work->today < STANDING_FAIR_DAYS)
+        one->leave_until = work->today + (left > STANDING_FAIR_DAYS ? left : STANDING_FAIR_DAYS);
+}
+
 /* ---- leaving ---- */
 
 /* True if the association's own is back in its place. */
@@ -130,7 +140,7 @@ static bool leave(struct standing_work *work, struct standing_designation *one, 
         if (own.status == STANDING_IS_ACTIVE)
             go_on_with_own(work, one, &own);
         else
-            memcpy(one, &own, sizeof *one);
+            go_back_to(work, one, &own);
         return true;
     }
     if (work->event->gives_back) {
@@ -188,6 +198,8 @@ struct wf_verdict standing_move_away(struct standing_work *work)
                              : one->status != STANDING_IS_ACTIVE ||
                                    !wf_policy_offers(edition, one->category, one->age_line))
             continue;
+        if (since < one->endorsed_on && wf_is_staff(event->mover))
+            return standing_refuse(STANDING_BECAUSE_ENDS_BEFORE_START);
         is_own_back |= leave(work, one, since);
         standing_report(work, one);
         moves |= 1u << i;
@@ -204,5 +216,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_TRANSFERRED);
     mail->designations = (uint16_t)moves;
     mail->due = since;
+    if (is_own_back && after->leave_until != 0)
+        standing_tell_leave(work);
     return wf_applied();
 }

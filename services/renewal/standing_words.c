@@ -202,7 +202,7 @@ void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *o
         return;
     }
     for (int32_t i = 0; i < standing->designation_count; i++) {
-        if (standing->designations[i].unreleased) {
+        if (standing->designations[i].unreleased && !has_moved_away(standing)) {
             wf_say(out, TEXT_UNRELEASED, {"import", standing->designations[i].application});
             return;
         }

@@ -323,6 +323,22 @@ def a_correction_minds_what_came_since(house, robin, raters):
     wait_until("the name off both registries", lambda: not any(
         "Returner moved" in house.system.doors.registry_names(at) for at in (MASS, "VAIMH")), 15)
 
+    # The other association renames the endorsement, or has it already.  Its Undo sends back what came.
+    sam = house.workspace.add("coordinator", "VAIMH")
+    for name in "renamed", "united":
+        form = reinstate(name)
+        if name == "united":
+            tell("standing.imported", "person/united", association="VAIMH", category="FA", ageLine="IMH", importId="own",
+                 endorsedOn="2015-03-03", renewedUntilOn=day(300))
+        tell("standing.transferred", f"person/{name}", fromAssociation=MASS, toAssociation="VAIMH", on=day())
+        is_refused(name, form, "endorsement-moved", "transferred back first")
+        sees(sam.get(f"/staff/VAIMH/people/{name}/category?held=FA-IMH").submit("Save", newCategory="FS-IMH", reason="A mistake."))
+        is_refused(name, form, "endorsement-moved", "transferred back first")
+        tell("standing.transferred", f"person/{name}", fromAssociation="VAIMH", toAssociation=MASS, on=day(), isMistake=True)
+        held = [(one["category"], one["status"]) for one in portal.get(f"/v1/people/{name}").json["standings"] if one["association"] == MASS]
+        assert held == [("FA", "STANDING_ACTIVE")], held
+        assert house.letter(f"{name}@home.example", "undoes the recent move")
+
     # The same changes come during the hold.  One endorsement stays as it was, and one is back before the hold ends.
     for name in "freed", "gone", "back", "still":
         sees(reinstate(name).submit("Take it back", reason="A mistake."), "Undo")

@@ -128,6 +128,10 @@ static const struct {
     {"2025-03-01 grant FA endorsed 2022-06-01; 2026-05-01 grant FA endorsed 2019-05-20 app far "
      "transferred out-of VAIMH; 2026-05-02 transfer VAIMH undone",
      "2026-06-01", "2026: 2027:"},
+    {"2026-03-01 grant FA app near asked; 2026-05-01 grant FA endorsed 2026-03-10 app far "
+     "transferred out-of VAIMH; 2026-05-02 no-grant FA on 2026-03-01; 2026-05-03 transfer VAIMH "
+     "undone",
+     "2026-06-01", "2026: 2027:"},
     {OLD " transferred", "2026-04-01", "2026: moved-in end 2027: start end"},
     {OLD "; 2026-05-01 transfer VAIMH; 2026-05-02 grant FA endorsed 2022-06-01 transferred",
      "2026-06-01", "2026: start end 2027: start end"},

@@ -175,16 +175,22 @@ void person_check_grant(const struct person_state *person, const char *id,
     if ((file->state != APPLICATION_ENDORSED && file->state != APPLICATION_EMERGING) ||
         file->grant.is_awaited)
         return;
+    bool has_left = false, is_active_elsewhere = false;
     for (int32_t i = 0; i < person->standing_count; i++) {
         const struct person_standing *one = &person->standings[i];
         bool is_its = strcmp(one->application, id) == 0;
+        bool is_here = strcmp(one->association, wish->association) == 0;
+        has_left |= is_here && is_its && one->has_moved;
+        is_active_elsewhere |= !is_here && one->status == STANDING_ACTIVE;
         if (one->category != wish->category || one->age_line != wish->age_line)
             continue;
-        if (strcmp(one->association, wish->association) == 0)
+        if (is_here)
             *is_superseded = !is_its && (wish->returning || one->status != 0);
         else if (is_its && one->status == STANDING_ACTIVE)
             *has_moved = true;
     }
+    /* The other association may have corrected its category, or united it with one of its own. */
+    *has_moved |= has_left && is_active_elsewhere;
 }
 
 static int check_application(struct checking *checking, struct wf_error *error)

@@ -73,6 +73,7 @@ static const struct record_member standing_rows[] = {
     RECORD(5, DATE, person_standing, since),       RECORD(6, DATE, person_standing, renewal_due),
     RECORD(7, TEXT, person_standing, application), RECORD(8, INT, person_standing, ended),
     RECORD(20, INT, person_standing, ended_by),    RECORD(21, INT, person_standing, listed_until),
+    RECORD(22, BOOL, person_standing, has_moved),
 };
 static const struct record_member death_rows[] = {
     RECORD(1, TEXT, person_death, association),
@@ -379,6 +380,7 @@ static void decode_standing(struct wf_payload_reader *reader, const ProtobufCMes
     if (from->held_from_on[0])
         PAYLOAD_DATE(reader, event->held_from, from, held_from_on);
     event->is.standing.ended_by = (int32_t)from->ended_by;
+    event->is.standing.has_moved = from->has_moved;
     if (from->transfer) {
         PAYLOAD_TEXT(reader, event->transfer.from, from->transfer, from_association);
         PAYLOAD_TEXT(reader, event->transfer.to, from->transfer, to_association);

@@ -112,6 +112,7 @@ struct person_standing {
     char application[WF_ID_MAX + 1];
     int32_t ended;    /* how often it stopped being active; each time revokes a credential */
     int32_t ended_by; /* the protocol's EndingCause */
+    bool has_moved;   /* a transfer took it to another association */
 };
 struct person_mistake {         /* what a standing had before staff corrected it */
     int32_t category, age_line; /* 0: nothing was corrected */
