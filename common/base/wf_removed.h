@@ -43,6 +43,14 @@ static inline void wf_removed_add(struct wf_removed *list, const char id[static 
     last->supervision = entry.supervision;
 }
 
+static inline bool wf_removed_has(const struct wf_removed *list, const char *id)
+{
+    bool has = false;
+    for (int32_t i = 0; i < list->count; i++)
+        has |= strcmp(list->entries[i].id, id) == 0;
+    return has;
+}
+
 static inline void wf_removed_take(struct wf_removed *list, const struct wf_removed *joined)
 {
     for (int32_t i = 0; i < joined->count; i++)

@@ -189,6 +189,7 @@ static void approve_again(struct standing_work *work, struct standing_designatio
     own.endorsed_on = own.since = own.active_since = event->on;
     own.applied_on = event->applied_on;
     own.began_earlier = own.is_due_given = false;
+    memset(&own.moved, 0, sizeof own.moved);
     own.term = (struct standing_term){
         .due = first_due(work->association, event->applied_on, event->on, work->today)};
     own.term.hours_from = standing_hours_begin(work, own.term.due);
@@ -208,8 +209,6 @@ static void arrive_beside(struct standing_work *work, struct standing_designatio
         memcpy(one->application, own.application, sizeof one->application);
     (void)take_extension(work, one);
     standing_report(work, one);
-    if (standing_has_just_moved(&own, work->today))
-        return;
     note_arrival(work, one);
     standing_keep_own(work, one, &own);
     approve_again(work, one);
@@ -224,10 +223,12 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
-    /* It is active here anyway, or its approval was taken back while it was away. */
-    if (event->is_undone && one != NULL &&
-        (one->status == STANDING_IS_ACTIVE ||
-         (one->status != STANDING_IS_ARCHIVED && one->left.due != 0)))
+    /* A join or an approval has made it active here again, so only a later due date is news. */
+    if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
+        return standing_take_due(work, one, event->until != 0 ? event->until : event->due_before);
+    /* Its approval was taken back just as it left. */
+    if (event->is_undone && one != NULL && one->status != STANDING_IS_ARCHIVED &&
+        one->left.due != 0)
         return wf_ignored();
     after->gives_rsc |= event->gives_rsc;
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
@@ -495,6 +496,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
         return standing_refuse(STANDING_BECAUSE_NOT_ENDORSED);
     if (verdict.step != WF_APPLIED)
         return verdict;
+    standing_note_joined_forms(&work);
     standing_mind_death(&work);
     if (work.association != NULL)
         standing_judge_absence(&work);

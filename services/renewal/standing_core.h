@@ -175,11 +175,12 @@ struct standing_designation {
     bool is_last_redated; /* its last renewal was judged by a corrected date */
     wf_date
         last_lapsed_on; /* that renewal ended this lapse, when no late day was left; 0: it did not */
-    wf_date last_done_on;   /* that renewal became complete; 0: not known */
-    wf_date due_at_result;  /* its due date when an audit last got a result; 0: it was not held */
-    int32_t lost_while_out; /* bits by enum standing_loss: withdrawn while it was inactive */
-    wf_date time_brought;   /* extra time from a transfer, until its cycle begins here; 0: none */
-    struct {                /* its last transfer, unless that undid another.  SPEC 2.14 */
+    wf_date last_done_on;    /* that renewal became complete; 0: not known */
+    wf_date due_at_result;   /* its due date when an audit last got a result; 0: it was not held */
+    int32_t lost_while_out;  /* bits by enum standing_loss: withdrawn while it was inactive */
+    wf_date joined_form_due; /* only an ended record sent its form for this due date; 0: none */
+    wf_date time_brought;    /* extra time from a transfer, until its cycle begins here; 0: none */
+    struct {                 /* its last transfer, unless that undid another.  SPEC 2.14 */
         char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
         wf_date on;                                               /* it was recorded */
         int32_t category, age_line; /* as it arrived, before any correction */

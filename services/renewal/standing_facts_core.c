@@ -239,8 +239,14 @@ struct wf_verdict standing_pay(struct standing_work *work)
     memcpy(payment.id, event->reference, sizeof payment.id);
     payment.former = event->paid_as;
     for (int32_t i = 0; i < after->payment_count; i++) {
-        if (strcmp(after->payments[i].id, payment.id) == 0)
-            return wf_ignored();
+        if (strcmp(after->payments[i].id, payment.id) != 0)
+            continue;
+        /* A repeat may have another day, but a joined record's payment of another day is another one. */
+        if (!wf_former_is_set(after->payments[i].former.ids[0]) || event->sent_to[0] != '\0')
+            payment.paid_on = after->payments[i].paid_on;
+        bool is_repeat = standing_is_alike(&after->payments[i], &payment) ||
+                         wf_event_predates(&event->meta, WF_REVISION_OWN_OUTAGE);
+        return is_repeat ? wf_ignored() : standing_refuse(STANDING_BECAUSE_FEE_DIFFERS);
     }
     enum standing_reason reason = kind_of_fee(work);
     if (reason != STANDING_BECAUSE_NONE)

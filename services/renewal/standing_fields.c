@@ -243,6 +243,7 @@ static const struct record_member designation[] = {
     RECORD(109, INT, standing_designation, moved.found),
     RECORD(110, INT, standing_designation, moved.category),
     RECORD(111, INT, standing_designation, moved.age_line),
+    RECORD(112, INT, standing_designation, joined_form_due),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -299,6 +299,19 @@ struct wf_verdict standing_join(struct standing_work *work)
     return wf_applied();
 }
 
+struct wf_verdict standing_take_due(struct standing_work *work, struct standing_designation *one,
+                                    wf_date due)
+{
+    if (due <= one->term.due)
+        return wf_ignored();
+    one->term.due = one->term.brought = due;
+    one->is_due_given = true;
+    one->last = (struct standing_term){0};
+    standing_report(work, one);
+    standing_cycle_settle(work);
+    return wf_applied();
+}
+
 /* Keeps the earlier start and the later due date. */
 struct wf_verdict standing_keep_older(struct standing_work *work, struct standing_designation *one)
 {
@@ -316,12 +329,7 @@ struct wf_verdict standing_keep_older(struct standing_work *work, struct standin
         memcpy(one->application, event->reference, sizeof one->application);
         memcpy(one->edition, event->edition, sizeof one->edition);
     }
-    if (is_longer) {
-        one->term.due = one->term.brought = event->until;
-        one->is_due_given = true;
-        one->last = (struct standing_term){0};
-    }
+    (void)standing_take_due(work, one, event->until);
     standing_report(work, one);
-    standing_cycle_settle(work);
     return wf_applied();
 }

@@ -174,19 +174,21 @@ static bool take_first_date(const struct standing_work *work, const struct stand
     return reopens;
 }
 
-/* A leave, a sanction, or an ending does not cancel the renewal or the form that came before it. */
+/* A leave, a sanction, a transfer, or an ending does not cancel the renewal or the form that came before it. */
 static void take_renewal(struct standing_designation *active,
                          const struct standing_designation *other)
 {
     if (other->status == STANDING_IS_NOTHING)
         return;
-    if (other->last.due >= active->term.due && other->last.renewal_on != 0) {
-        active->term = other->term;
-        active->last = other->last;
+    const struct standing_term *term = standing_has_moved(other) ? &other->left : &other->term;
+    const struct standing_term *last = standing_has_moved(other) ? &other->left_last : &other->last;
+    if (last->due >= active->term.due && last->renewal_on != 0) {
+        active->term = *term;
+        active->last = *last;
         active->last_done_on = other->last_done_on;
         active->lost_while_out = other->lost_while_out;
     }
-    take_form(&active->term, &other->term);
+    take_form(&active->term, term);
 }
 
 /* The last day on which the person asked or paid to get a lapsed one back, or 0. */
@@ -379,7 +381,7 @@ static void settle_last(struct standing_work *work)
 
 /* ---- payments and exceptions ---- */
 
-static bool is_alike(const struct standing_payment *a, const struct standing_payment *b)
+bool standing_is_alike(const struct standing_payment *a, const struct standing_payment *b)
 {
     return a->paid_on == b->paid_on && a->amount_minor == b->amount_minor &&
            (a->kind == STANDING_FEE_REINSTATEMENT) == (b->kind == STANDING_FEE_REINSTATEMENT);
@@ -446,7 +448,7 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
         const char *repeat = find_payment(after, theirs->person, payment->id);
         for (int32_t k = 0; k < after->payment_count && !twins->theirs[i]; k++) {
             struct standing_payment *twin = &after->payments[k];
-            if (twins->own[k] || !is_alike(twin, payment) ||
+            if (twins->own[k] || !standing_is_alike(twin, payment) ||
                 (needs_same_id && strcmp(twin->id, repeat ? repeat : payment->id) != 0))
                 continue;
             twins->own[k] = twins->theirs[i] = true;
@@ -470,6 +472,9 @@ static void take_payments(struct standing_work *work, const struct standing *the
     for (int32_t i = 0; i < theirs->payment_count; i++) {
         struct standing_payment payment = theirs->payments[i];
         note_former(work, &payment.former, payment.id, &theirs->payments[i].former);
+        /* A withdrawal of this record's own payment may come again. */
+        if (keeps_former(work) && wf_removed_has(&after->removed_payments, payment.id))
+            wf_id_numbered(theirs->payments[i].id, 2, payment.id);
         for (unsigned number = 2; find_payment(after, NULL, payment.id); number++)
             wf_id_numbered(theirs->payments[i].id, number, payment.id);
         if (!twins.theirs[i])
@@ -510,7 +515,7 @@ static bool repeats_payment(const struct standing *standing, const struct standi
     bool does = false;
     for (int32_t i = 0; i < standing->payment_count && event->kind == STANDING_ON_FEE; i++)
         does |= strcmp(standing->payments[i].id, event->reference) == 0 &&
-                is_alike(&standing->payments[i], &told);
+                standing_is_alike(&standing->payments[i], &told);
     return does;
 }
 
@@ -527,12 +532,53 @@ static enum standing_reason follow_hours(const struct standing *standing, const 
     return STANDING_BECAUSE_NONE;
 }
 
+/* The due date of the form that a withdrawal would remove, or 0. */
+static wf_date form_due(const struct standing *standing, int32_t category, int32_t age_line)
+{
+    const struct standing_designation *one =
+        standing_find((struct standing *)standing, category, age_line);
+    if (one == NULL)
+        return 0;
+    return one->term.renewal_on != 0   ? one->term.due
+           : one->last.renewal_on != 0 ? one->last.due
+                                       : 0;
+}
+
+void standing_note_joined_forms(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    bool is_form = event->kind == STANDING_ON_SUBMITTED;
+    for (int32_t i = 0;
+         i < work->after->designation_count && (is_form || event->handed.all != NULL); i++) {
+        struct standing_designation *one = &work->after->designations[i];
+        wf_date due = form_due(work->after, one->category, one->age_line);
+        if (is_form && (one->category != event->category || one->age_line != event->age_line))
+            continue;
+        if (is_form && event->sent_to[0] == '\0')
+            one->joined_form_due = 0;
+        else if (due > form_due(work->before, one->category, one->age_line))
+            one->joined_form_due = due;
+    }
+}
+
+/* A form has no ID, so an ended record can withdraw only one that no other record has sent. */
+static bool may_be_own_form(const struct standing *standing, const struct standing_event *event)
+{
+    wf_date due = form_due(standing, event->category, event->age_line);
+    return due != 0 &&
+           due != standing_find((struct standing *)standing, event->category, event->age_line)
+                      ->joined_form_due;
+}
+
 enum standing_reason standing_follow_join(const struct standing *standing,
                                           struct standing_event *event)
 {
     bool grants = event->kind == STANDING_ON_EXCEPTION, pays = event->kind == STANDING_ON_FEE;
     bool is_money =
         pays || event->kind == STANDING_ON_FEE_WITHDRAWN || event->kind == STANDING_ON_FEE_REFUNDED;
+    if (event->sent_to[0] != '\0' && event->kind == STANDING_ON_FORM_WITHDRAWN &&
+        may_be_own_form(standing, event))
+        return STANDING_BECAUSE_ENTRY_UNCLEAR;
     if (event->sent_to[0] == '\0' ||
         !(is_money || grants || event->kind == STANDING_ON_EXCEPTION_WITHDRAWN))
         return STANDING_BECAUSE_NONE;

@@ -803,8 +803,13 @@ struct wf_verdict standing_except(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing_exception *exception = &work->event->exception;
-    if (find_exception(after, exception->id) >= 0)
-        return wf_ignored();
+    int32_t place = find_exception(after, exception->id);
+    if (place >= 0)
+        return strcmp(after->exceptions[place].requirement, exception->requirement) == 0 &&
+                       (work->event->sent_to[0] != '\0' ||
+                        strcmp(after->exceptions[place].entry, exception->entry) == 0)
+                   ? wf_ignored()
+                   : standing_refuse(STANDING_BECAUSE_EXCEPTION_DIFFERS);
     if (after->phase == STANDING_NONE || after->phase == STANDING_EMERITUS)
         return standing_refuse(after->phase == STANDING_NONE ? STANDING_BECAUSE_NOT_ENDORSED
                                                              : STANDING_BECAUSE_EMERITUS);

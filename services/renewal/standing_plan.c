@@ -249,10 +249,6 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         char due_before[WF_DATE_TEXT] = "";
         if (is_undo && due == 0 && was->term.brought != 0)
             wf_date_format(was->term.brought, due_before);
-        if (is_undo && was->moved.category != 0) {
-            message.category = (Endorse__V1__Category)was->moved.category;
-            message.age_line = (Endorse__V1__AgeLine)was->moved.age_line;
-        }
         message.undoes_transfer = is_undo;
         message.due_before_on = due_before;
         if (!is_joined && !is_undo && one->moved.on != 0) {

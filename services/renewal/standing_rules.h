@@ -393,6 +393,9 @@ void standing_judge_redated(struct standing_work *work, const struct standing_de
 /* Moves the active designations to the person's other record. */
 struct wf_verdict standing_join(struct standing_work *work);
 void standing_hand_on(struct standing_work *work);
+/* Takes the due date of another standing, if that is later. */
+struct wf_verdict standing_take_due(struct standing_work *work, struct standing_designation *one,
+                                    wf_date due);
 struct wf_verdict standing_keep_older(struct standing_work *work, struct standing_designation *one);
 struct wf_verdict standing_import(struct standing_work *work);
 struct wf_verdict standing_release(struct standing_work *work);
@@ -405,6 +408,10 @@ bool standing_is_unreleased(const struct standing *standing);
 void standing_give_up(struct standing_work *work);
 /* The one that continues adds them to its own. */
 struct wf_verdict standing_take_over(struct standing_work *work);
+/* Whether two payments have the same day, amount, and purpose. */
+bool standing_is_alike(const struct standing_payment *a, const struct standing_payment *b);
+/* After a step, notes each form that only an ended record has sent. */
+void standing_note_joined_forms(struct standing_work *work);
 /* Makes an event that an ended record forwarded name its entries by the IDs that they have here, or says why it cannot. */
 enum standing_reason standing_follow_join(const struct standing *standing,
                                           struct standing_event *event);

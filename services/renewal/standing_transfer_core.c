@@ -37,12 +37,18 @@ bool standing_was_sent_back(const struct standing_designation *one)
     return standing_has_moved(one) && one->moved.on == 0;
 }
 
+static bool is_renamed(const struct standing_designation *one)
+{
+    return one->moved.category != 0 &&
+           (one->moved.category != one->category || one->moved.age_line != one->age_line);
+}
+
 /* Unless it is called a mistake, a transfer takes the association's own endorsement along, and is then a real move. */
 bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
                         wf_date today)
 {
     return event->kind == STANDING_ON_TRANSFERRED && has_just_arrived(one, today) &&
-           strcmp(one->moved.association, event->target) == 0 &&
+           strcmp(one->moved.association, event->target) == 0 && !is_renamed(one) &&
            (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
 }
 
@@ -88,7 +94,7 @@ void standing_join_transfers(struct standing_work *work)
         one->moved.found = STANDING_IS_NOTHING;
         if (found != NULL && arrival->moved.found != STANDING_IS_NOTHING)
             standing_keep_own(work, one, found);
-        if (other != NULL && !has_just_arrived(other, work->today))
+        if (other != NULL)
             standing_keep_own(work, one, other);
     }
 }
@@ -108,7 +114,10 @@ static void go_on_with_own(struct standing_work *work, struct standing_designati
     one->also = own->also;
     memcpy(one->application, own->application, sizeof one->application);
     memcpy(one->edition, own->edition, sizeof one->edition);
-    memset(&one->moved, 0, sizeof one->moved);
+    one->moved =
+        own->moved; /* an earlier transfer can be undone next, unless what that one found is lost */
+    if (own->moved.found != STANDING_IS_NOTHING)
+        memset(&one->moved, 0, sizeof one->moved);
     if (one->term.due > own->term.due && one->last.due < own->term.due) {
         one->term = own->term;
         one->last = own->last;
@@ -170,6 +179,19 @@ static bool moves_on(const struct standing_work *work)
     return false;
 }
 
+/* Whether an Undo would leave behind something that came with the transfer. */
+static bool would_strand(const struct standing_work *work)
+{
+    for (int32_t i = 0; i < work->after->designation_count && work->event->is_undone; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        if (one->moved.category != 0 && standing_has_just_moved(one, work->today) &&
+            strcmp(one->moved.association, work->event->target) == 0 &&
+            !standing_goes_back(work->event, one, work->today))
+            return true;
+    }
+    return false;
+}
+
 struct wf_verdict standing_move_away(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -188,6 +210,8 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     /* Portals have always been able to transfer during an audit, so theirs takes it along. */
     if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(event->mover))
         return standing_refuse(STANDING_BECAUSE_AUDIT_UNSETTLED);
+    if (would_strand(work))
+        return standing_refuse(STANDING_BECAUSE_TRANSFER_CHANGED);
     wf_date since = event->on == 0 || event->on > work->today ? work->today : event->on;
     const struct wf_edition *edition = wf_policy_edition(target, since);
     unsigned moves = 0;

@@ -137,7 +137,10 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     standing_items_say(&items, &missing, NULL);
     const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
     struct standing_work view = standing_view(at->policy, standing, at->today);
+    wf_date window = opens != 0 ? standing_opens(&view, standing->cycle.due) : 0;
     wf_date missed = standing->phase == STANDING_LAPSED ? standing_owed_due(&view) : 0;
+    if (window != 0 && window <= at->today)
+        text = TEXT_HAS_BEGUN;
     if (standing->phase == STANDING_CURRENT && standing->audit == STANDING_AUDIT_FAILED)
         text = TEXT_IS_BLOCKED;
     if (missed != 0) {

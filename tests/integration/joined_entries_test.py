@@ -166,6 +166,26 @@ def a_chain_of_joins_is_followed(office):
         assert sorted(last.paid().values()) == sorted(last.hours().values()) == left
 
 
+def a_repeated_withdrawal_spares_the_other_record(office):
+    stays, ended = records(office, "Repa Stays", "Repo Ended")
+    for ends in "applied", "unknown":
+        stays.unpay("p1", ends.replace("unknown", "payment-unknown"))
+        stays.untrain("a1", ends.replace("unknown", "activity-unknown"))
+        if ends == "applied":
+            stays.join(ended)
+    assert list(stays.paid().values()) == list(stays.hours().values()) == [2], (stays.paid(), stays.hours())
+
+
+def an_ended_record_withdraws_only_its_own_form(office):
+    form = {"category": "FA", "ageLine": "IMH"}
+    for name, senders, ends in ("Forma", "e", "applied"), ("Formb", "s", "entry-unclear"), ("Formc", "se", "entry-unclear"):
+        both = {"s": Record(office, f"{name}s Stays"), "e": Record(office, f"{name}e Ended")}
+        for sender in senders:  # A form that is short of hours is refused, but kept.
+            both[sender].send("renewal.submitted", "refused", submittedOn=f"{office.year}-10-02", **form)
+        both["s"].join(both["e"])
+        both["e"].send("renewal.withdrawn", ends, reason=WHY, **form)
+
+
 def the_association_writes_to_the_former_address(office):
     stays, ended = Record(office, "Ned Nettle"), Record(office, "Oda Oak")
     stays.join(ended)
@@ -181,5 +201,6 @@ if __name__ == "__main__":
         opened.system.add_portal("own", ASSOCIATION)
         opened.portal = HttpPortal(opened.system, "own")
         for scene in (payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
-                      the_trial_of_a_join_counts_excepted_hours, the_association_writes_to_the_former_address):
+                      the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
+                      an_ended_record_withdraws_only_its_own_form, the_association_writes_to_the_former_address):
             scene(opened)

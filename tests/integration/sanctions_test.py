@@ -334,7 +334,12 @@ def a_correction_minds_what_came_since(house, robin, raters):
         is_refused(name, form, "endorsement-moved", "transferred back first")
         sees(sam.get(f"/staff/VAIMH/people/{name}/category?held=FA-IMH").submit("Save", newCategory="FS-IMH", reason="A mistake."))
         is_refused(name, form, "endorsement-moved", "transferred back first")
-        tell("standing.transferred", f"person/{name}", fromAssociation="VAIMH", toAssociation=MASS, on=day(), isMistake=True)
+        back = {"fromAssociation": "VAIMH", "toAssociation": MASS, "on": day(), "isMistake": True}
+        portal.post(cloud_event("early", "standing.transferred", f"person/{name}", **back))
+        house.system.wait_quiet()
+        assert portal.get(f"/v1/events/early?subject=person/{name}").json["reason"] == "transfer-changed"
+        sees(sam.get(f"/staff/VAIMH/people/{name}/undo-correction?held=FS-IMH").submit("Undo", reason="A mistake."))
+        tell("standing.transferred", f"person/{name}", **back)
         held = [(one["category"], one["status"]) for one in portal.get(f"/v1/people/{name}").json["standings"] if one["association"] == MASS]
         assert held == [("FA", "STANDING_ACTIVE")], held
         assert house.letter(f"{name}@home.example", "undoes the recent move")

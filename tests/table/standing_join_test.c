@@ -54,6 +54,8 @@ static const struct {
      false},
     {"it has ended since", RENEWED "; 2026-11-01 end resignation", FA, "2026-11-02",
      "current due 2027-12-31: FA-IMH active", 1, 25, false},
+    {"it has moved since", RENEWED "; 2026-11-01 transfer VAIMH", FA, "2026-11-02",
+     "current due 2027-12-31: FA-IMH active", 1, 25, false},
     {"a first renewal that was not the first", VA FA, PASSED, "2026-11-02",
      "open due 2026-12-31: FA-IMH active", 0, -1, false},
     {"unless the other has renewed", VA_SENT MEMBER, PASSED, "2026-11-02",

@@ -236,14 +236,6 @@ static bool is_bulk_step(const struct person_work *work)
     return wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);
 }
 
-static bool was_removed(const struct person_state *state, const char *id)
-{
-    bool was = false;
-    for (int32_t i = 0; i < state->removed_hours.count; i++)
-        was |= strcmp(state->removed_hours.entries[i].id, id) == 0;
-    return was;
-}
-
 /* The entry keeps its place, and stays with whoever entered it.  Renewal hears only of new figures. */
 static struct wf_verdict edit(struct person_work *work, int32_t place)
 {
@@ -270,13 +262,17 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
     return wf_applied();
 }
 
-/* The entry gets a number behind its ID if that is taken. */
+/* The entry gets a number behind its ID if that is taken.  Another record's also gets one if this record has withdrawn
+ * that ID, since the withdrawal may come again. */
 static struct person_activity *append(struct person_state *state,
-                                      const struct person_activity *activity)
+                                      const struct person_activity *activity, bool is_of_other)
 {
     struct person_activity *added = &state->activities[state->activity_count];
     *added = *activity;
-    for (unsigned number = 2; person_find_activity(state, added->id) >= 0; number++)
+    for (unsigned number = 2;
+         person_find_activity(state, added->id) >= 0 ||
+         (is_of_other && number == 2 && wf_removed_has(&state->removed_hours, added->id));
+         number++)
         wf_id_numbered(activity->id, number, added->id);
     state->activity_count++;
     return added;
@@ -305,10 +301,10 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     if (after->activity_count == PERSON_ACTIVITIES)
         return person_refuse(PERSON_REASON_ACTIVITIES_FULL);
     person_meet(work);
-    struct person_activity *added = append(after, activity);
+    struct person_activity *added = append(after, activity, false);
     if (work->event->sent_to[0])
         wf_former_add(&added->former, wf_former_id(work->event->sent_to, activity->id));
-    added->is_restated = !is_bulk_step(work) && was_removed(after, added->id);
+    added->is_restated = !is_bulk_step(work) && wf_removed_has(&after->removed_hours, added->id);
     note_origin(work, added);
     ask_or_pass(work, after->activity_count - 1);
     return wf_applied();
@@ -391,7 +387,8 @@ struct person_activity *person_take_activity(struct person_work *work,
         drop_old_activities(work);
     if (after->activity_count == PERSON_ACTIVITIES)
         return NULL; /* as many hours as any renewal needs */
-    struct person_activity *taken = append(after, activity);
+    struct person_activity *taken =
+        append(after, activity, !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE));
     note_former(work, taken, activity);
     ask_or_pass(work, after->activity_count - 1);
     return taken;
