@@ -151,7 +151,8 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
     one->term = one->left;
     one->last = one->left_last;
     one->left = one->left_last = (struct standing_term){0};
-    memset(&one->moved, 0, sizeof one->moved);
+    memcpy(&one->moved, &one->came, sizeof one->moved);
+    memset(&one->came, 0, sizeof one->came);
     if (renewed_until <= one->term.due)
         return;
     one->last = (struct standing_term){0};

@@ -141,6 +141,13 @@ struct standing_granted {
     wf_date due; /* 0: it is not part of the correction */
 };
 
+struct standing_move {
+    char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
+    wf_date on;                                               /* it was recorded */
+    int32_t category, age_line; /* as it arrived, before any correction */
+    enum standing_status found; /* of the association's own, which is kept in `replaced` */
+};
+
 struct standing_designation {
     int32_t category, age_line; /* numbers of the protocol */
     enum standing_status status;
@@ -180,12 +187,8 @@ struct standing_designation {
     int32_t lost_while_out;  /* bits by enum standing_loss: withdrawn while it was inactive */
     wf_date joined_form_due; /* only an ended record sent its form for this due date; 0: none */
     wf_date time_brought;    /* extra time from a transfer, until its cycle begins here; 0: none */
-    struct {                 /* its last transfer, unless that undid another.  SPEC 2.14 */
-        char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
-        wf_date on;                                               /* it was recorded */
-        int32_t category, age_line; /* as it arrived, before any correction */
-        enum standing_status found; /* of the association's own, which is kept in `replaced` */
-    } moved;
+    struct standing_move moved; /* its last transfer, unless that undid another.  SPEC 2.14 */
+    struct standing_move came;  /* while it is away: the transfer that had brought it here */
     struct { /* of one that ended, or without `by`, that was taken out alone.  SPEC 2.13, 2.21 */
         enum standing_ending by;
         int32_t number; /* counts the endings in the order of their records */

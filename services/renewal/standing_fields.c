@@ -244,6 +244,11 @@ static const struct record_member designation[] = {
     RECORD(110, INT, standing_designation, moved.category),
     RECORD(111, INT, standing_designation, moved.age_line),
     RECORD(112, INT, standing_designation, joined_form_due),
+    RECORD(113, TEXT, standing_designation, came.association),
+    RECORD(114, INT, standing_designation, came.on),
+    RECORD(115, INT, standing_designation, came.found),
+    RECORD(116, INT, standing_designation, came.category),
+    RECORD(117, INT, standing_designation, came.age_line),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -304,6 +304,9 @@ struct wf_verdict standing_take_due(struct standing_work *work, struct standing_
 {
     if (due <= one->term.due)
         return wf_ignored();
+    /* The other standing's renewal has used the earlier hours, and a form here was for the earlier date. */
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        one->term = (struct standing_term){.hours_from = standing_hours_begin(work, due)};
     one->term.due = one->term.brought = due;
     one->is_due_given = true;
     one->last = (struct standing_term){0};

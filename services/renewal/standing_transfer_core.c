@@ -156,6 +156,8 @@ static bool leave(struct standing_work *work, struct standing_designation *one, 
         one->active_since = one->since;
         one->left = one->term;
         one->left_last = one->last;
+        if (!is_undo && has_just_arrived(one, work->today))
+            memcpy(&one->came, &one->moved, sizeof one->came);
         memset(&one->moved, 0, sizeof one->moved);
     }
     if (work->event->gives_back && !is_undo) { /* an Undo is no transfer to undo in its turn */

@@ -44,6 +44,7 @@ void standing_say_event_in(const struct wf_edition *edition, const struct standi
            : what->change == STANDING_CHANGE_RETURN                    ? TEXT_RETURN_WITHDRAWN
            : what->kind == STANDING_ON_MAIL && what->is_late           ? TEXT_MAIL_LATE
            : what->kind == STANDING_ON_MAIL && what->is_bounced        ? TEXT_MAIL_BOUNCED
+           : what->kind == STANDING_ON_TRANSFERRED && what->is_undone  ? TEXT_SENT_BACK
            : what->kind == STANDING_ON_MISTAKEN && what->is_undone     ? TEXT_PUT_BACK
            : what->kind == STANDING_ON_FEE_REFUNDED && what->is_undone ? TEXT_REFUND_WITHDRAWN
                                                                        : texts[what->kind],

@@ -309,6 +309,8 @@ def a_transfer_has_a_way_back_after_a_join(office):
         wait_until("the transfer", lambda path=path: "Undo the transfer" in sam.get(path).text)
         sees(sam.get(f"{path}/join?other={ends}").submit("Join", stays=stays, reason=WHY))
         wait_until("the join", lambda path=path: all(words in sam.get(path).text for words in ("Undo the transfer", "Joined with")))
+        letter = wait_until("its letter", lambda name=name: office.letters(f"Winnie {name}", "We joined"))[0]
+        assert "Virginia" in letter.text and "South Carolina" not in letter.text, letter.text
         stale = sam.get(path + "/undo-transfer")
         sees(sam.get(path + "/undo-transfer").submit("Undo", reason=WHY), "Lapsed" if status else "Active since March 4, 2021")
         wait_until("the way back", lambda stays=stays: "Active since May 20, 2019" in office.get(f"/people/{stays}").text)

@@ -29,25 +29,26 @@ static const char *if_writes(const struct person_state *state, const char *assoc
                : association;
 }
 
-/* The association of the staff who acted, or else the first one that the record names; "" if there is none. */
-static void name_sender(const struct person_work *work, char association[static 32])
+/* The association of the staff who acted, or else the first one that `record` names; "" if there is none. */
+static void name_sender(const struct person_work *work, const struct person_state *record,
+                        char association[static 32])
 {
     const struct person_state *state = work->after;
     const char *found = "";
     if (wf_actor_association(work->event->meta.actor, association)[0])
         return;
-    for (int32_t i = 0; !found[0] && i < state->portal_count; i++)
-        found = if_writes(state, state->portals[i].association);
-    for (int32_t i = 0; !found[0] && i < state->membership_count; i++)
-        found = if_writes(state, state->memberships[i].association);
-    for (int32_t i = 0; !found[0] && i < state->enrolment_count; i++)
-        found = if_writes(state, state->enrolments[i].association);
-    for (int32_t i = 0; !found[0] && i < state->link_count; i++)
-        found = if_writes(state, state->links[i].association);
+    for (int32_t i = 0; !found[0] && i < record->portal_count; i++)
+        found = if_writes(state, record->portals[i].association);
+    for (int32_t i = 0; !found[0] && i < record->membership_count; i++)
+        found = if_writes(state, record->memberships[i].association);
+    for (int32_t i = 0; !found[0] && i < record->enrolment_count; i++)
+        found = if_writes(state, record->enrolments[i].association);
+    for (int32_t i = 0; !found[0] && i < record->link_count; i++)
+        found = if_writes(state, record->links[i].association);
     /* Someone who was imported may have only endorsements.  Their periods come with a join, and the standings later. */
     bool minds_spans = !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE);
-    for (int32_t i = 0; minds_spans && !found[0] && i < state->span_count; i++)
-        found = state->spans[i].is_verified ? "" : if_writes(state, state->spans[i].association);
+    for (int32_t i = 0; minds_spans && !found[0] && i < record->span_count; i++)
+        found = record->spans[i].is_verified ? "" : if_writes(state, record->spans[i].association);
     memcpy(association, found, strlen(found));
 }
 
@@ -85,15 +86,21 @@ static void tell_replaced(struct person_work *work, const struct person_state *b
         memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association, standing->association,
                sizeof standing->association);
     else if (may_be_written_to(before))
-        name_sender(work, person_push(work, PERSON_TELL_FORMER, 0)->association);
+        name_sender(work, work->after, person_push(work, PERSON_TELL_FORMER, 0)->association);
 }
 
 /* The record that continues writes for the one that ended, whose address is used no more. */
 static void tell_joined(struct person_work *work)
 {
     const struct person_state *said = &work->event->is.said;
-    if (may_be_written_to(said) && !person_is_same_text(&said->email, &work->after->email))
-        name_sender(work, person_push(work, PERSON_TELL_FORMER, 0)->association);
+    if (!may_be_written_to(said) || person_is_same_text(&said->email, &work->after->email))
+        return;
+    char *association = person_push(work, PERSON_TELL_FORMER, 0)->association;
+    /* The record that continues may have begun at an association that never had the other. */
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        name_sender(work, said, association);
+    if (!association[0])
+        name_sender(work, work->after, association);
 }
 
 void person_follow_address(struct person_work *work, const struct person_state *before)
