@@ -142,10 +142,17 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     application_note(one, event);
 }
 
+/* A renewal during a mistaken transfer stands for one renewal here, however long the other association's cycle is. */
+static wf_date renewed_meanwhile(const struct standing_work *work, wf_date due)
+{
+    wf_date next = standing_due_after(work->association, due);
+    return work->event->until < next ? work->event->until : next;
+}
+
 /* All is as it was here, also a due date that has passed since.  Only a renewal or a break meanwhile counts. */
 static void undo_move(struct standing_work *work, struct standing_designation *one)
 {
-    wf_date renewed_until = work->event->until;
+    wf_date renewed_until = renewed_meanwhile(work, one->left.due);
     one->status = STANDING_IS_ACTIVE;
     one->since = work->event->since > one->active_since ? work->event->since : one->active_since;
     one->term = one->left;
@@ -226,7 +233,9 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     /* A join or an approval has made it active here again, so only a later due date is news. */
     if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
-        return standing_take_due(work, one, event->until != 0 ? event->until : event->due_before);
+        return standing_take_due(work, one,
+                                 event->until != 0 ? renewed_meanwhile(work, one->term.due)
+                                                   : event->due_before);
     /* Its approval was taken back just as it left. */
     if (event->is_undone && one != NULL && one->status != STANDING_IS_ARCHIVED &&
         one->left.due != 0)

@@ -144,14 +144,20 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
     const struct standing *after = at->standing;
     g_autofree char *history = g_strconcat("history:", after->association, NULL);
     for (int32_t i = 0; i < after->designation_count; i++) {
-        const struct standing_designation *one = &after->designations[i];
+        const struct standing_designation *was = &before->designations[i],
+                                          *one = &after->designations[i];
         struct standing_point passed[2];
         size_t count = standing_points_passed(event, before, after, i, at->today, passed);
         bool forgets_import = one->renewed_before == 0 && (event->kind == STANDING_ON_GRANTED ||
                                                            event->kind == STANDING_ON_ERASED);
         bool is_lost = standing_has_lost_while_out(at->policy, before, i, at->today);
-        wf_date dues[] = {is_lost ? 0 : standing_renewal_passed(before, after, i),
-                          forgets_import ? renewed_before(&before->designations[i]) : 0};
+        /* A renewal during a transfer that is undone counts where the person belongs. */
+        bool goes_along =
+            standing_goes_back(event, was, at->today) && was->last_done_on >= was->moved.on;
+        bool came_along =
+            standing_undoes_move(event, was, at->today) && one->term.due > was->left.due;
+        wf_date dues[] = {is_lost || goes_along ? 0 : standing_renewal_passed(before, after, i),
+                          forgets_import ? renewed_before(was) : 0, came_along ? was->left.due : 0};
         for (size_t n = 0; n < count; n++)
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan),
                  event->kind == STANDING_ON_JOINED ? BEFORE_JOIN : (int64_t)n, i, passed[n].status,
@@ -166,7 +172,6 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
             if (dues[n] != 0)
                 keep_renewal(plan, after, one, dues[n]);
         }
-        const struct standing_designation *was = &before->designations[i];
         if (event->is_transfer && standing_has_moved(was) && was->left_last.due != 0 &&
             (was->left_last.due == one->term.due ||
              was->left_last.due == standing_renewed_for(after, i)))

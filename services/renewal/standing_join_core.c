@@ -489,8 +489,15 @@ static void take_exceptions(struct standing_work *work, const struct standing *t
          i-- > 0 && after->exception_count < STANDING_EXCEPTIONS_MAX;) {
         const struct standing_exception *one = &theirs->exceptions[i];
         struct standing_exception *taken = &after->exceptions[after->exception_count];
-        if ((one->requirement[0] != '\0' && standing_waiver(after, one->due, one->requirement)) ||
-            find_exception(after, theirs->person, one->id))
+        struct standing_exception *same =
+            (struct standing_exception *)standing_waiver(after, one->due, one->requirement);
+        bool is_waived = one->requirement[0] != '\0' && same != NULL;
+        /* Two waivers of one requirement are two decisions, unless they have one ID. */
+        if (is_waived && (!keeps_former(work) || strcmp(same->id, one->id) == 0)) {
+            note_former(work, &same->former, one->id, &one->former);
+            continue;
+        }
+        if (find_exception(after, theirs->person, one->id))
             continue;
         *taken = *one;
         for (unsigned number = (unsigned)after->exception_count + 2;

@@ -186,6 +186,16 @@ def an_ended_record_withdraws_only_its_own_form(office):
         both["e"].send("renewal.withdrawn", ends, reason=WHY, **form)
 
 
+def two_waivers_of_one_requirement_are_two(office):
+    stays, ended = Record(office, "Waiva Stays"), Record(office, "Waivo Ended")
+    for one in stays, ended:
+        one.send("standing.exception.granted", exceptionId=one.id, requirement="renewal-fee", decidedBy="board", reason=WHY)
+    stays.join(ended)
+    for left, one in (1, stays), (0, ended):
+        one.send("standing.exception.withdrawn", exceptionId=one.id, reason=WHY)
+        assert len(stays.standing().get("exceptions", [])) == left, stays.standing()
+
+
 def the_association_writes_to_the_former_address(office):
     stays, ended = Record(office, "Ned Nettle"), Record(office, "Oda Oak")
     stays.join(ended)
@@ -202,5 +212,5 @@ if __name__ == "__main__":
         opened.portal = HttpPortal(opened.system, "own")
         for scene in (payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
-                      an_ended_record_withdraws_only_its_own_form, the_association_writes_to_the_former_address):
+                      an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two, the_association_writes_to_the_former_address):
             scene(opened)

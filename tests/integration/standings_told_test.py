@@ -5,7 +5,7 @@ import itertools
 import types
 
 from portals import HttpPortal, cloud_event
-from renewal_office import HEADINGS, as_csv, email_of
+from renewal_office import HEADINGS, as_csv, email_of, figures_of
 from told_office import told_office, untold
 from workspace import Member
 
@@ -220,6 +220,26 @@ def a_check_bounces_after_a_transfer(office):
     office.told.ctl("show", jo.id, any_order=True)
 
 
+def a_renewal_goes_back_with_a_mistaken_transfer(office):
+    def renewed():
+        office.system.wait_quiet()
+        return [figures_of(office.staff[at], f"/staff/{at}/figures").get("Renewed", 0) for at in (AUDITING, YEARLY)]
+
+    with untold():
+        there, here = renewed()
+        kai = Life(office, "Kai Kestrel", "FA", at=AUDITING)
+        kai.send("standing.transferred", fromAssociation=AUDITING, toAssociation=YEARLY, on="2036-10-11")
+        office.system.wait_quiet()
+        kai.at = YEARLY
+        kai.send("membership.verified", untilOn="2037-12-31")
+        kai.hours("all", "2036-03-01", "2036-03-02", 15)
+        kai.pay("check", 30, "2036-10-11")
+        kai.sign("2036-10-11")
+        assert renewed() == [there, here + 1]
+        kai.send("standing.transferred", fromAssociation=YEARLY, toAssociation=AUDITING, on="2036-10-11", isMistake=True)
+        assert renewed() == [there + 1, here]
+
+
 def the_last_days_pass(office):
     ben, fay = LIVES.ben, LIVES.fay
     LIVES.mo.send("standing.extended", untilOn="2037-01-10", reason=WHY, decidedBy="board")
@@ -320,5 +340,6 @@ if __name__ == "__main__":
     with told_office("standings", RULES) as opened:
         opened.told.has_drawn_ids = False
         opened.play(a_portal_brings_its_people, hours_count_or_say_why_not, forms_refuse_mistakes, people_leave_and_come_back,
-                    every_renewal_is_audited, a_check_bounces_after_a_transfer, the_last_days_pass, records_are_copied_joined_and_erased,
+                    every_renewal_is_audited, a_check_bounces_after_a_transfer, a_renewal_goes_back_with_a_mistaken_transfer,
+                    the_last_days_pass, records_are_copied_joined_and_erased,
                     acts_that_do_not_apply_say_why, today_names_three_and_counts_more)
