@@ -118,7 +118,8 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         standing_keep_own(work, one, &was);
     if (was.left.due == one->term.due && was.endorsed_on == event->on) { /* a transfer came back */
         one->term = was.left;
-        one->last = was.left_last;
+        if (!standing_was_sent_back(&was)) /* an Undo took its renewal along */
+            one->last = was.left_last;
     }
     if (standing_is_moving_back(work, &was)) { /* its grant here can still be taken back */
         one->active_since = was.active_since > event->on ? was.active_since : event->on;

@@ -240,6 +240,8 @@ struct wf_verdict standing_hear_mail(struct standing_work *work);
 void standing_recall(struct standing_work *work);
 
 /* ---- standing_ways_core.c: SPEC 2.10, 2.13, 2.15 ---- */
+/* Gives a sanctioned designation the status that it would have had otherwise. */
+void standing_without_sanction(struct standing_designation *one, wf_date today);
 struct wf_verdict standing_archive(struct standing_work *work);
 struct wf_verdict standing_unarchive(struct standing_work *work);
 struct wf_verdict standing_sanction(struct standing_work *work);

@@ -66,11 +66,15 @@ bool standing_undoes_move(const struct standing_event *event,
 void standing_keep_own(struct standing_work *work, struct standing_designation *one,
                        const struct standing_designation *own)
 {
-    if (!has_just_arrived(one, work->today) || one->moved.found == STANDING_IS_ACTIVE ||
-        own->status == STANDING_IS_NOTHING)
+    struct standing_designation kept = *own;
+    if (one->moved.category == 0 || !standing_has_just_moved(one, work->today) ||
+        one->moved.found == STANDING_IS_ACTIVE || own->status == STANDING_IS_NOTHING)
         return;
-    one->moved.found = own->status;
-    standing_keep_replaced(work->after, own);
+    /* No transfer is undone until that sanction is withdrawn, or the person has returned from it. */
+    if (own->status == STANDING_IS_SANCTIONED && work->after->phase == STANDING_SANCTIONED)
+        standing_without_sanction(&kept, work->today);
+    one->moved.found = kept.status;
+    standing_keep_replaced(work->after, &kept);
 }
 
 static const struct standing_designation *like(const struct standing *record,

@@ -659,6 +659,12 @@ static enum standing_status status_by_ways(const struct standing_designation *on
     return is_leave_over ? STANDING_IS_LAPSED : STANDING_IS_ON_LEAVE;
 }
 
+void standing_without_sanction(struct standing_designation *one, wf_date today)
+{
+    one->sanctioned_on = 0;
+    one->status = status_by_ways(one, today, &one->since);
+}
+
 /* Removes a change from the record.  Returns its date, or 0 if this designation did not have it. */
 static wf_date forget(struct standing_designation *one, enum standing_change change)
 {

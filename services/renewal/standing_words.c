@@ -137,6 +137,11 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
     standing_items_say(&items, &missing, NULL);
     const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
+    for (int32_t i = 0; i < standing->designation_count && has_moved_away(standing); i++) {
+        if (standing_was_sent_back(&standing->designations[i]) &&
+            standing->designations[i].since == state_since(standing))
+            text = TEXT_WAS_SENT_BACK;
+    }
     struct standing_work view = standing_view(at->policy, standing, at->today);
     wf_date window = opens != 0 ? standing_opens(&view, standing->cycle.due) : 0;
     wf_date missed = standing->phase == STANDING_LAPSED ? standing_owed_due(&view) : 0;

@@ -318,6 +318,23 @@ def a_transfer_has_a_way_back_after_a_join(office):
     assert figures_of(sam, base + "/figures") == figures, (figures, figures_of(sam, base + "/figures"))
 
 
+def an_operator_joins_what_two_associations_share(office):
+    base, sam, names = "/staff/VAIMH", office.workspace.add("coordinator", "VAIMH"), ("Leo Twice", "Leon Twice")
+    office.endorse(*(office.row(name, "IFS") for name in names))
+    stays, ends = map(office.id_of, names)
+    for one in stays, ends:
+        sees(office.get(f"/people/{one}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY))
+        wait_until("the transfer", lambda one=one: "Undo the transfer" in sam.get(f"{base}/people/{one}").text)
+    sees(sam.get(f"{base}/people/{stays}/join?other={ends}").submit("Join", stays=stays, reason=WHY), "endorsectl people join", status=422)
+    join = "people", "join", stays, ends, "--association", "VAIMH"
+    assert all(name in office.ctl(*join) for name in names)
+    assert "are joined" in office.ctl(*join, "--yes", "--reason", WHY)
+    assert not office.ctl(*join, "--yes", "--reason", WHY)
+    wait_until("one name", lambda: [name for name in office.system.doors.registry_names("VAIMH") if "Twice" in name] == [names[0]])
+    sees(sam.get(base + "/record"), "Joined two records of one person", WHY)
+    sees(office.get(f"/people/{stays}"), "Earlier record")
+
+
 if __name__ == "__main__":
     with told_office("joins") as opened:
         opened.told.mask(r"\w+ \w+(?= has a payment of \$3 )", "Someone")  # Of several, the one with the first ID is named.
@@ -325,4 +342,4 @@ if __name__ == "__main__":
                     a_join_asks_about_alike_entries, a_join_shows_who_rated, a_join_asks_before_it_overrides_an_ending,
                     nobody_is_taken_for_someone_like_them, a_first_due_date_without_a_form_does_not_lower_the_rate,
                     a_join_keeps_the_past_of_both_records, a_reinstatement_takes_one_way_and_one_fee, a_person_has_a_language,
-                    a_transfer_has_a_way_back_after_a_join)
+                    a_transfer_has_a_way_back_after_a_join, an_operator_joins_what_two_associations_share)

@@ -238,6 +238,8 @@ def a_renewal_goes_back_with_a_mistaken_transfer(office):
         assert renewed() == [there, here + 1]
         kai.send("standing.transferred", fromAssociation=YEARLY, toAssociation=AUDITING, on="2036-10-11", isMistake=True)
         assert renewed() == [there + 1, here]
+        kai.send("standing.transferred", fromAssociation=AUDITING, toAssociation=YEARLY, on="2036-10-11")
+        assert renewed() == [there + 1, here]
 
 
 def the_last_days_pass(office):

@@ -168,6 +168,19 @@ START_TEST(the_undo_of_a_transfer_leaves_what_the_other_record_had)
 }
 END_TEST
 
+START_TEST(the_undo_of_a_transfer_leaves_what_was_sanctioned_by_mistake)
+{
+    struct standing own = live(VA FA "; 2026-03-10 sanction", "2026-04-02");
+    struct standing came =
+        live(VA "2026-04-01 grant FA endorsed 2019-05-20 app far transferred out-of MassAIMH",
+             "2026-04-02");
+    (void)join(&own, &came, "2026-04-02", false);
+    script_play("2026-04-03 no-change sanction; 2026-04-03 transfer MassAIMH undone");
+    ck_assert_int_eq(state.designations[0].status, STANDING_IS_ACTIVE);
+    ck_assert_int_eq(state.designations[0].since, day("2022-06-01"));
+}
+END_TEST
+
 START_TEST(a_leave_that_a_join_ends_has_its_letter)
 {
     struct standing away = live(VA FA "; 2026-04-01 leave 2027-03-31", "2026-05-01");
@@ -335,6 +348,7 @@ int main(void)
     tcase_add_loop_test(tests, more_time_and_lost_days_are_not_added_up, 0, 2);
     tcase_add_test(tests, a_letter_about_missing_items_outlasts_a_join);
     tcase_add_loop_test(tests, the_undo_of_a_transfer_leaves_what_the_other_record_had, 0, 8);
+    tcase_add_test(tests, the_undo_of_a_transfer_leaves_what_was_sanctioned_by_mistake);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     tcase_add_test(tests, a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back);
     suite_add_tcase(suite, tests);

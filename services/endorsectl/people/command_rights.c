@@ -1,4 +1,4 @@
-/* endorsectl people: finding a person, their copy of what is held, and their erasure. */
+/* endorsectl people: finding a person, their copy of what is held, a join of their records, and their erasure. */
 #include "command_exam.h"
 #include "ctl_erasures.h"
 #include "ctl_installation.h"
@@ -8,6 +8,7 @@
 #include "wf_held.h"
 #include "wf_staff.h"
 
+#include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
@@ -15,7 +16,7 @@
 
 #include "rights_texts.def"
 
-enum { FOUND_MOST = 50 };
+enum { FOUND_MOST = 50, JOIN_LOOKS = 100, JOIN_LOOK_MS = 100 };
 
 /* One command, which reads as the association's coordinator would. */
 struct request {
@@ -47,6 +48,11 @@ static json_t *ask(void *context, enum wf_message message, const char *to, json_
 static json_t *view(struct request *request, json_t *arguments)
 {
     return ask(request, WF_MESSAGE_PEOPLE_READ, "intake", arguments);
+}
+
+static const json_t *read_person(struct request *request, const char *id)
+{
+    return view(request, json_pack("{s:s s:s}", "view", "one", "person", id));
 }
 
 /* Returns an exit code. */
@@ -121,8 +127,7 @@ static json_t *read_rating(void *context, const char *to, uint32_t number)
 /* A record that was joined stands for the one that continues. */
 static json_t *gather(struct request *request, bool is_copy)
 {
-    const json_t *one =
-        view(request, json_pack("{s:s s:s}", "view", "one", "person", request->person));
+    const json_t *one = read_person(request, request->person);
     if (!one)
         return NULL;
     if (json_object_get(one, "joinedTo"))
@@ -176,6 +181,57 @@ int ctl_people_export(struct ctl *ctl)
     return CTL_OK;
 }
 
+/* ---- a join that no single association may make ---- */
+
+/* The record that continues only passes the act on, so the other one says whether it has ended. */
+static bool has_ended(struct request *request, const char *id)
+{
+    for (int look = 0; look < JOIN_LOOKS; look++) {
+        if (json_object_get(read_person(request, id), "joinedTo"))
+            return true;
+        g_usleep(JOIN_LOOK_MS * G_TIME_SPAN_MILLISECOND);
+    }
+    return false;
+}
+
+int ctl_people_join(struct ctl *ctl)
+{
+    struct request request;
+    Endorse__V1__PersonJoined act = ENDORSE__V1__PERSON_JOINED__INIT;
+    const char *reason = ctl_value(ctl, "--reason"), *other = ctl->words[1];
+    bool is_sure = ctl_flag(ctl, "--yes");
+    act.same_payments = ctl_flag(ctl, "--same-payments");
+    act.same_hours = ctl_flag(ctl, "--same-hours");
+    int code = begin_with_id(&request, ctl);
+    if (code || !wf_id_is_valid(other))
+        return code ? code : ctl_refuse(CTL_NO, TEXT_NO_PERSON);
+    const json_t *stays = read_person(&request, request.person);
+    const json_t *ends = stays ? read_person(&request, other) : NULL;
+    if (!ends)
+        return ctl_complain(&request.error);
+    if (json_object_get(stays, "joinedTo") || json_object_get(ends, "joinedTo"))
+        return ctl_refuse(CTL_NO, TEXT_JOINED_ALREADY);
+    if (wf_flag_in(ends, "mustStay"))
+        return ctl_refuse(CTL_NO, TEXT_MUST_STAY);
+    if (!is_sure && !ctl->json)
+        (void)printf("%s %s %s %s\n%s %s %s %s\n", TEXT_RECORD_STAYS, request.person,
+                     wf_text_in(stays, "name"), wf_text_in(stays, "email"), TEXT_RECORD_ENDS, other,
+                     wf_text_in(ends, "name"), wf_text_in(ends, "email"));
+    if (!is_sure)
+        return ctl_refuse(CTL_NO, TEXT_JOIN_NEEDS_YES);
+    if (!reason || !reason[0])
+        return ctl_usage(ctl);
+    act.other_person_id = (char *)other;
+    act.reason = (char *)TEXT_SEE_RECORD;
+    if (ctl_send(ctl, WF_MESSAGE_PERSON_JOINED, ctl_address(WF_INTAKE, "person", request.person),
+                 &act.base, &request.error))
+        return ctl_complain(&request.error);
+    if (!has_ended(&request, other))
+        return ctl_refuse(CTL_NO, ctl_fill(TEXT_NOT_JOINED, {"person", other}));
+    record(&request, TEXT_RECORD_JOIN, reason);
+    return ctl_done(ctl, ctl_fill(TEXT_JOINED, {"person", request.person}));
+}
+
 /* ---- erasure ---- */
 
 static int print_check(struct request *request)
@@ -208,8 +264,7 @@ static int order(struct request *request, bool is_undone)
 /* The record that continues holds the order, and only it can say whether it took it. */
 static void follow_join(struct request *request)
 {
-    const json_t *one =
-        view(request, json_pack("{s:s s:s}", "view", "one", "person", request->person));
+    const json_t *one = read_person(request, request->person);
     if (json_object_get(one, "joinedTo"))
         request->person = wf_text_in(one, "joinedTo");
 }

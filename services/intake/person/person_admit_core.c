@@ -185,8 +185,9 @@ enum person_reason_id person_admit(const struct person_state *state,
     switch (person_edits_hours(state, event) ? NEEDS_SAY : needs[event->kind]) {
     case NEEDS_RECORD:
         may = is_staff ? speaks_for_any(state, event) : person_may_keep(state, event);
-        if (event->kind == PERSON_EVENT_JOINING && strcmp(state->keeper, actor) != 0)
-            may = may && may_end(state, event);
+        if (may && event->kind == PERSON_EVENT_JOINING && strcmp(state->keeper, actor) != 0 &&
+            !may_end(state, event))
+            return is_staff ? PERSON_REASON_RECORD_SHARED : foreign;
         break;
     case NEEDS_SAY:
         may = speaks_for_any(state, event) || (!is_staff && person_may_keep(state, event));

@@ -1,10 +1,17 @@
 /* Joining two records of one person.  SPEC 3.8. */
 #include "person_belonging_core.h"
 #include "person_rules.h"
+#include "person_staff_core.h"
 
 #include <string.h>
 
 /* ---- joining two records: the one that continues (SPEC 3.8) ---- */
+
+/* Staff and operators can join records whoever keeps them. */
+static bool is_another_portals(const struct person_work *work)
+{
+    return person_is_portal(person_actor_of(work->event)) && person_is_kept_elsewhere(work);
+}
 
 struct wf_verdict person_rule_join(struct person_work *work)
 {
@@ -12,7 +19,7 @@ struct wf_verdict person_rule_join(struct person_work *work)
     const char *other = work->event->is.join.person;
     if (strcmp(other, work->event->meta.self.id) == 0)
         return person_refuse(PERSON_REASON_JOINED_WITH_SELF);
-    if (person_is_kept_elsewhere(work))
+    if (is_another_portals(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     for (int32_t i = 0; i < after->other_count; i++) {
         if (strcmp(after->others[i].id, other) == 0) {
@@ -252,7 +259,7 @@ static bool strands_others(const struct person_work *work)
 struct wf_verdict person_rule_end_in(struct person_work *work)
 {
     struct person_state *after = work->after;
-    if (person_is_kept_elsewhere(work))
+    if (is_another_portals(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (strands_others(work))
         return person_refuse(PERSON_REASON_JOINED_SHARED);
