@@ -48,6 +48,11 @@ static enum standing_reason day_of_form(const struct standing_work *work,
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
     if (is_before_return(work, one))
         return STANDING_BECAUSE_RETURNED_SINCE;
+    /* Its own renewal has begun, but only one cycle runs at a time. */
+    if (!one->overdue && due > work->after->cycle.due && !is_for_last && on >= opens &&
+        wf_date_add_months(on, 12) > due &&
+        !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return STANDING_BECAUSE_OTHER_FIRST;
     if (!one->overdue && (due > work->after->cycle.due || (is_for_last && on < opens)))
         return STANDING_BECAUSE_ALREADY_RENEWED;
     if (on > standing_last_day(work, due) ||

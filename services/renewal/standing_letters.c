@@ -419,7 +419,9 @@ static void fill_transferred(struct letter *letter)
         wf_policy_association(at->policy->book, letter->event->target);
     fill_since(letter);
     bool is_undo = letter->event->gives_back && letter->first->moved.on == 0;
-    if (leaves_reopened(letter))
+    if (letter->first->status == STANDING_IS_ACTIVE)
+        put_text(letter, "cause", TEXT_CAUSE_MOVED_BACK_OWN);
+    else if (leaves_reopened(letter))
         put_text(letter, "cause", is_undo ? TEXT_CAUSE_MOVED_BACK_OPEN : TEXT_CAUSE_MOVED_OPEN);
     else if (is_undo || letter->event->is_undone)
         put_text(letter, "cause", TEXT_CAUSE_MOVED_BACK);
