@@ -17,7 +17,8 @@ struct wf_former {
     struct wf_former_id ids[WF_FORMER_MAX];
 };
 
-/* The digest is FNV-1a.  It is stored, so it must never change. */
+/* The digest is FNV-1a.  It is stored, so it must never change.  With "" as the record, it is a second ID on the record
+ * that continues: that of a duplicate which the join counted once. */
 static inline struct wf_former_id wf_former_id(const char *record, const char *entry)
 {
     const char *const parts[] = {record, "/", entry};

@@ -453,6 +453,8 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
                 continue;
             twins->own[k] = twins->theirs[i] = true;
             note_former(work, &twin->former, payment->id, &payment->former);
+            if (!needs_same_id && keeps_former(work))
+                wf_former_add(&twin->former, wf_former_id("", payment->id));
             if (payment->refunded_minor > twin->refunded_minor) {
                 twin->refunded_minor = payment->refunded_minor;
                 twin->lost_minor = payment->lost_minor;
@@ -577,6 +579,25 @@ static bool may_be_own_form(const struct standing *standing, const struct standi
                       ->joined_form_due;
 }
 
+/* On the record that continues, a payment also answers to the ID of its duplicate.  A repeat finds it under the number
+ * that a join has put behind its ID. */
+static void follow_payment(const struct standing *standing, struct standing_event *event)
+{
+    const struct standing_payment told = {
+        .amount_minor = event->amount_minor, .paid_on = event->on, .kind = event->fee_kind};
+    const char *here = find_payment(standing, "", event->reference);
+    char numbered[WF_ID_MAX + 1];
+    wf_id_numbered(event->reference, 2, numbered);
+    for (int32_t i = 0; i < standing->payment_count && event->kind == STANDING_ON_FEE; i++) {
+        const struct standing_payment *one = &standing->payments[i];
+        if (strcmp(one->id, numbered) == 0 && wf_former_is_set(one->former.ids[0]) &&
+            standing_is_alike(one, &told))
+            here = one->id;
+    }
+    if (here != NULL && find_payment(standing, NULL, event->reference) == NULL)
+        memcpy(event->reference, here, sizeof event->reference);
+}
+
 enum standing_reason standing_follow_join(const struct standing *standing,
                                           struct standing_event *event)
 {
@@ -586,6 +607,8 @@ enum standing_reason standing_follow_join(const struct standing *standing,
     if (event->sent_to[0] != '\0' && event->kind == STANDING_ON_FORM_WITHDRAWN &&
         may_be_own_form(standing, event))
         return STANDING_BECAUSE_ENTRY_UNCLEAR;
+    if (event->sent_to[0] == '\0' && is_money)
+        follow_payment(standing, event);
     if (event->sent_to[0] == '\0' ||
         !(is_money || grants || event->kind == STANDING_ON_EXCEPTION_WITHDRAWN))
         return STANDING_BECAUSE_NONE;

@@ -98,7 +98,9 @@ void standing_join_transfers(struct standing_work *work)
         one->moved.found = STANDING_IS_NOTHING;
         if (found != NULL && arrival->moved.found != STANDING_IS_NOTHING)
             standing_keep_own(work, one, found);
-        if (other != NULL)
+        /* Two records that came from one association are joined there too, and go back as one. */
+        if (other != NULL && !(has_just_arrived(other, work->today) &&
+                               strcmp(other->moved.association, arrival->moved.association) == 0))
             standing_keep_own(work, one, other);
     }
 }

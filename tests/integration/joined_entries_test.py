@@ -173,6 +173,8 @@ def a_repeated_withdrawal_spares_the_other_record(office):
         stays.untrain("a1", ends.replace("unknown", "activity-unknown"))
         if ends == "applied":
             stays.join(ended)
+    stays.pay("p1", 2, "unchanged")
+    stays.train("a1", 2, "unchanged")
     assert list(stays.paid().values()) == list(stays.hours().values()) == [2], (stays.paid(), stays.hours())
 
 
@@ -184,6 +186,18 @@ def an_ended_record_withdraws_only_its_own_form(office):
             both[sender].send("renewal.submitted", "refused", submittedOn=f"{office.year}-10-02", **form)
         both["s"].join(both["e"])
         both["e"].send("renewal.withdrawn", ends, reason=WHY, **form)
+
+
+def a_duplicate_is_not_added_again_to_the_record_that_continues(office):
+    stays, ended = Record(office, "Synca Stays"), Record(office, "Synco Ended")
+    for one in stays, ended:
+        one.pay(one.id, 4)
+        one.train(one.id, 4)
+    stays.join(ended, samePayments=True, sameHours=True)
+    stays.pay(ended.id, 4, "unchanged")
+    stays.train(ended.id, 4, "unchanged")
+    stays.train(ended.id, 3, replaces=True)
+    assert (stays.paid(), stays.hours()) == ({stays.id: 4}, {stays.id: 3}), (stays.paid(), stays.hours())
 
 
 def two_waivers_of_one_requirement_are_two(office):
@@ -212,5 +226,6 @@ if __name__ == "__main__":
         opened.portal = HttpPortal(opened.system, "own")
         for scene in (payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
-                      an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two, the_association_writes_to_the_former_address):
+                      an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,
+                      a_duplicate_is_not_added_again_to_the_record_that_continues, the_association_writes_to_the_former_address):
             scene(opened)

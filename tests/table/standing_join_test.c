@@ -181,6 +181,15 @@ START_TEST(the_undo_of_a_transfer_leaves_what_was_sanctioned_by_mistake)
 }
 END_TEST
 
+START_TEST(two_records_that_came_together_go_back_as_one)
+{
+    struct standing one = live(VA FA " transferred out-of MassAIMH", "2026-03-02"), other = one;
+    (void)join(&one, &other, "2026-03-02", false);
+    script_play("2026-03-03 transfer MassAIMH undone");
+    ck_assert(standing_was_sent_back(&state.designations[0]));
+}
+END_TEST
+
 START_TEST(a_leave_that_a_join_ends_has_its_letter)
 {
     struct standing away = live(VA FA "; 2026-04-01 leave 2027-03-31", "2026-05-01");
@@ -349,6 +358,7 @@ int main(void)
     tcase_add_test(tests, a_letter_about_missing_items_outlasts_a_join);
     tcase_add_loop_test(tests, the_undo_of_a_transfer_leaves_what_the_other_record_had, 0, 8);
     tcase_add_test(tests, the_undo_of_a_transfer_leaves_what_was_sanctioned_by_mistake);
+    tcase_add_test(tests, two_records_that_came_together_go_back_as_one);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     tcase_add_test(tests, a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back);
     suite_add_tcase(suite, tests);

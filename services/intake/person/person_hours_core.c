@@ -45,7 +45,7 @@ static bool is_same(const struct person_activity *a, const struct person_activit
 
 int32_t person_find_meant(const struct person_state *state, const char *sent_to, const char *id)
 {
-    if (!sent_to[0])
+    if (!sent_to[0] && person_find_activity(state, id) >= 0)
         return person_find_activity(state, id);
     struct wf_former_id former = wf_former_id(sent_to, id);
     for (int32_t i = 0; i < state->activity_count; i++) {
@@ -55,14 +55,19 @@ int32_t person_find_meant(const struct person_state *state, const char *sent_to,
     return -1;
 }
 
-/* The same ID and figures make the same entry on whichever record, as in a join. */
+/* The same ID and figures make the same entry on whichever record, also if a join has put a number behind the ID. */
 static int32_t find_told(const struct person_state *state, const struct person_event *event)
 {
     const struct person_activity *told = &event->is.activity;
     int32_t place = person_find_meant(state, event->sent_to, told->id);
     if (place >= 0)
         return place;
+    char numbered[WF_ID_MAX + 1];
+    wf_id_numbered(told->id, 2, numbered);
     place = person_find_activity(state, told->id);
+    int32_t renamed = person_find_activity(state, numbered);
+    if (place < 0 && renamed >= 0 && wf_former_is_set(state->activities[renamed].former.ids[0]))
+        place = renamed;
     return place >= 0 && is_same(&state->activities[place], told) ? place : -1;
 }
 
@@ -366,6 +371,8 @@ void person_note_twins(struct person_work *work)
                     continue;
                 has_twin[k] = is_twin[i] = true;
                 note_former(work, own, theirs);
+                if (strcmp(own->id, theirs->id) != 0)
+                    wf_former_add(&own->former, wf_former_id("", theirs->id));
                 if (!own->is_asked) /* An exception of the record that ends may wait for it. */
                     pass_to_all(work, k);
             }
