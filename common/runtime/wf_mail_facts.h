@@ -16,8 +16,9 @@
     "link %u" /* of a request: the first generation that still asks for an answer */
 #define WF_FACT_DAY                                                                                \
     "day %s %d" /* a deadline and its cycle: "<first day> <day now> <day of the last move>" */
-#define WF_FACT_CLOSED "closed"   /* since when an application is withdrawn or expired, in ms */
-#define WF_FACT_ADVISOR "advisor" /* when its last advisor left, in ms */
+#define WF_FACT_CLOSED "closed"     /* since when an application is withdrawn or expired, in ms */
+#define WF_FACT_RETURNED "returned" /* when a transferred endorsement last came back, in ms */
+#define WF_FACT_ADVISOR "advisor"   /* when its last advisor left, in ms */
 
 /* An empty value removes the fact. */
 static inline void wf_plan_mail_fact(struct wf_plan *plan, const char *id, const char *member,

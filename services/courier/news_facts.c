@@ -221,6 +221,8 @@ void news_facts_apply(const struct news_facts *facts, wf_time written, struct ef
         came_after(facts, WF_FACT_CLOSED, written) && news_needs_application(mail);
     verdict->is_dropped |= came_after(facts, WF_FACT_ADVISOR, written) &&
                            g_str_has_prefix(mail->template_name, "advisor-");
+    verdict->is_dropped |= came_after(facts, WF_FACT_RETURNED, written) &&
+                           strcmp(mail->template_name, "standing-transferred") == 0;
     remove_gone(facts, written, mail, verdict);
     if (verdict->is_changed)
         clear(mail, "designation"); /* its entry on the registry is gone */

@@ -143,7 +143,7 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     application_note(one, event);
 }
 
-/* A renewal during a mistaken transfer stands for one renewal here, however long the other association's cycle is. */
+/* A renewal during a mistaken transfer stands for at most one cycle here, however long the other association's cycle is. */
 static wf_date renewed_meanwhile(const struct standing_work *work, wf_date due)
 {
     wf_date next = standing_due_after(work->association, due);

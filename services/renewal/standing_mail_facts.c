@@ -115,6 +115,13 @@ void standing_mail_facts(const struct standing_case *at, const struct standing *
     }
     unsigned gone = only_in(before, at->standing), come = only_in(at->standing, before);
     note_titles(at, come, "", id, plan);
+    for (int32_t i = 0; i < before->designation_count; i++) {
+        if ((come >> i & 1) == 0 || !standing_has_moved(&before->designations[i]))
+            continue;
+        g_autofree char *now = g_strdup_printf("%" PRId64, wf_plan_now(plan));
+        wf_plan_mail_fact(plan, id, WF_FACT_RETURNED, now);
+        break;
+    }
     for (; gone != 0; gone &= gone - 1) {
         struct wf_buffer value = {0};
         wf_buffer_format(&value, "%" PRId64 " ", wf_plan_now(plan));

@@ -200,6 +200,14 @@ def a_duplicate_is_not_added_again_to_the_record_that_continues(office):
     assert (stays.paid(), stays.hours()) == ({stays.id: 4}, {stays.id: 3}), (stays.paid(), stays.hours())
 
 
+def an_import_warns_of_a_record_without_a_name(office):
+    event = cloud_event("nameless", "membership.verified", "person/q1", association=ASSOCIATION, untilOn=office.due)
+    assert office.portal.post(event).status == 202
+    office.system.wait_quiet()
+    trial = office.trial(["ID", "Name", "Endorsement", "Endorsed on", "Renewed through"], ["q1", "Quinn Example", "IFA", "2019-05-20", office.due])
+    assert "That record has no name" in trial.text, trial.text
+
+
 def two_waivers_of_one_requirement_are_two(office):
     stays, ended = Record(office, "Waiva Stays"), Record(office, "Waivo Ended")
     for one in stays, ended:
@@ -227,5 +235,6 @@ if __name__ == "__main__":
         for scene in (payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,
-                      a_duplicate_is_not_added_again_to_the_record_that_continues, the_association_writes_to_the_former_address):
+                      a_duplicate_is_not_added_again_to_the_record_that_continues, an_import_warns_of_a_record_without_a_name,
+                      the_association_writes_to_the_former_address):
             scene(opened)

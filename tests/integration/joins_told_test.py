@@ -330,6 +330,7 @@ def an_operator_joins_what_two_associations_share(office):
     assert all(name in office.ctl(*join) for name in names)
     assert "are joined" in office.ctl(*join, "--yes", "--reason", WHY)
     assert not office.ctl(*join, "--yes", "--reason", WHY)
+    assert "Virginia" in wait_until("its letter", lambda: office.letters(names[1], "We joined"))[0].text
     wait_until("one name", lambda: [name for name in office.system.doors.registry_names("VAIMH") if "Twice" in name] == [names[0]])
     sees(sam.get(base + "/record"), "Joined two records of one person", WHY)
     sees(office.get(f"/people/{stays}"), "Earlier record")

@@ -78,6 +78,8 @@ const char *import_row_record(struct import_list *list, const struct import_row 
                                  import_has_part(row, IMPORT_PART_ADDRESS) ? TEXT_ADDRESS_TAKEN
                                                                            : TEXT_ADDRESS_NOT_TAKEN,
                                  {"email", row->email}));
+    if (row->whose.name && strcmp(row->whose.name, row->id) == 0)
+        text = joined(list, text, " ", TEXT_NAMELESS);
     return joined(list, text, " ", row->whose.has);
 }
 

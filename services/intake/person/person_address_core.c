@@ -89,16 +89,34 @@ static void tell_replaced(struct person_work *work, const struct person_state *b
         name_sender(work, work->after, person_push(work, PERSON_TELL_FORMER, 0)->association);
 }
 
+/* One that has endorsed the ended record and has the other too, if possible where that is still active; or else "". */
+static const char *association_of_both(const struct person_state *stays,
+                                       const struct person_state *ended)
+{
+    const char *found = "";
+    for (int32_t i = 0; i < ended->span_count; i++) {
+        const struct person_span *span = &ended->spans[i];
+        if (!span->is_verified && person_belongs_to(stays, span->association) &&
+            if_writes(stays, span->association)[0] && (!found[0] || span->until == WF_NO_DATE))
+            found = span->association;
+    }
+    return found;
+}
+
 /* The record that continues writes for the one that ended, whose address is used no more. */
-static void tell_joined(struct person_work *work)
+static void tell_joined(struct person_work *work, const struct person_state *before)
 {
     const struct person_state *said = &work->event->is.said;
     if (!may_be_written_to(said) || person_is_same_text(&said->email, &work->after->email))
         return;
     char *association = person_push(work, PERSON_TELL_FORMER, 0)->association;
-    /* The record that continues may have begun at an association that never had the other. */
-    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
-        name_sender(work, said, association);
+    /* Either record may have begun at an association that never had the other. */
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE)) {
+        const char *both = association_of_both(before, said);
+        memcpy(association, both, strlen(both));
+        if (!association[0])
+            name_sender(work, said, association);
+    }
     if (!association[0])
         name_sender(work, work->after, association);
 }
@@ -108,7 +126,7 @@ void person_follow_address(struct person_work *work, const struct person_state *
     struct person_state *after = work->after;
     person_follow_sign_in(work, before);
     if (after->state == PERSON_KNOWN && work->event->kind == PERSON_EVENT_SAID)
-        tell_joined(work);
+        tell_joined(work, before);
     if (person_is_same_text(&before->email, &after->email))
         return;
     after->has_bounced = false;
