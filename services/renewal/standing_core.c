@@ -106,8 +106,8 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->is_due_given = true;
     }
     one->term.brought = event->until;
-    if (event->due_before !=
-        0) { /* an Undo skips no renewal, even if its transfer is not on record */
+    /* An Undo skips no renewal, even if its transfer is not on record. */
+    if (event->due_before != 0) {
         one->term.due = one->term.brought = event->due_before;
         one->is_due_given = true;
     }

@@ -120,8 +120,8 @@ static void go_on_with_own(struct standing_work *work, struct standing_designati
     one->also = own->also;
     memcpy(one->application, own->application, sizeof one->application);
     memcpy(one->edition, own->edition, sizeof one->edition);
-    one->moved =
-        own->moved; /* an earlier transfer can be undone next, unless what that one found is lost */
+    /* An earlier transfer can be undone next, unless what that one found is lost. */
+    one->moved = own->moved;
     if (own->moved.found != STANDING_IS_NOTHING)
         memset(&one->moved, 0, sizeof one->moved);
     if (one->term.due > own->term.due && one->last.due < own->term.due) {
