@@ -63,6 +63,12 @@ static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_mes
            row != wf_message_row(WF_MESSAGE_EXAM_READER_ENROLLED);
 }
 
+/* No association's staff may end a record that another shares, so an operator sends that join. */
+static bool is_of_operator(const struct wf_message_row *row, enum wf_service from)
+{
+    return from == WF_ENDORSECTL && row == wf_message_row(WF_MESSAGE_PERSON_JOINED);
+}
+
 /* An applicant's pages send what a portal would publish, but nothing that someone else must vouch for. */
 static bool is_of_applicant(const Endorse__V1__Request *request, const struct wf_message_row *row,
                             enum wf_service from)
@@ -106,7 +112,7 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
     if (is_bulk_step(request))
         from = wf_is_staff(request->actor) ? WF_STAFF : WF_ENDORSECTL;
     bool is_event = is_of_portal(request, row, from) || is_of_staff(request, row, from) ||
-                    is_of_applicant(request, row, from);
+                    is_of_applicant(request, row, from) || is_of_operator(row, from);
     if (request->dry_key[0] && !is_event)
         return "only a portal's event can have a dry run";
     *status = WF_REPLY_DENIED;
