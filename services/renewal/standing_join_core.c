@@ -571,7 +571,7 @@ void standing_note_joined_forms(struct standing_work *work)
 }
 
 /* A form has no ID, so an ended record can withdraw only one that no other record has sent. */
-static bool may_be_own_form(const struct standing *standing, const struct standing_event *event)
+static bool may_be_others_form(const struct standing *standing, const struct standing_event *event)
 {
     wf_date due = form_due(standing, event->category, event->age_line);
     return due != 0 &&
@@ -605,7 +605,7 @@ enum standing_reason standing_follow_join(const struct standing *standing,
     bool is_money =
         pays || event->kind == STANDING_ON_FEE_WITHDRAWN || event->kind == STANDING_ON_FEE_REFUNDED;
     if (event->sent_to[0] != '\0' && event->kind == STANDING_ON_FORM_WITHDRAWN &&
-        may_be_own_form(standing, event))
+        may_be_others_form(standing, event))
         return STANDING_BECAUSE_ENTRY_UNCLEAR;
     if (event->sent_to[0] == '\0' && is_money)
         follow_payment(standing, event);
