@@ -410,6 +410,9 @@ bool standing_is_unreleased(const struct standing *standing);
 void standing_give_up(struct standing_work *work);
 /* The one that continues adds them to its own. */
 struct wf_verdict standing_take_over(struct standing_work *work);
+
+/* ---- standing_join_entries_core.c: SPEC 2.18 ---- */
+void standing_take_entries(struct standing_work *work, const struct standing *theirs);
 /* Whether two payments have the same day, amount, and purpose. */
 bool standing_is_alike(const struct standing_payment *a, const struct standing_payment *b);
 /* After a step, notes each form that only an ended record has sent. */

@@ -1,0 +1,264 @@
+/* The payments, exceptions, and forms of joined records, and which of them an event means.  SPEC 2.18. */
+#include "standing_rules.h"
+
+#include "wf_id_numbered.h"
+
+#include <string.h>
+
+bool standing_is_alike(const struct standing_payment *a, const struct standing_payment *b)
+{
+    return a->paid_on == b->paid_on && a->amount_minor == b->amount_minor &&
+           (a->kind == STANDING_FEE_REINSTATEMENT) == (b->kind == STANDING_FEE_REINSTATEMENT);
+}
+
+/* Each of these three returns the ID of the entry that has `id` here or, with a `record`, had it there; or else NULL. */
+#define FINDING(name, count, entries)                                                              \
+    static const char *name(const struct standing *standing, const char *record, const char *id)   \
+    {                                                                                              \
+        for (int32_t i = 0; i < standing->count; i++) {                                            \
+            if (record ? wf_former_has(&standing->entries[i].former, wf_former_id(record, id))     \
+                       : strcmp(standing->entries[i].id, id) == 0)                                 \
+                return standing->entries[i].id;                                                    \
+        }                                                                                          \
+        return NULL;                                                                               \
+    }
+FINDING(find_payment, payment_count, payments)
+FINDING(find_exception, exception_count, exceptions)
+FINDING(find_hours, activity_count, activities)
+typedef const char *find_f(const struct standing *standing, const char *record, const char *id);
+
+static bool keeps_former(const struct standing_work *work)
+{
+    return !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE);
+}
+
+static void note_former(const struct standing_work *work, struct wf_former *own, const char *id,
+                        const struct wf_former *theirs)
+{
+    if (keeps_former(work))
+        wf_former_take(own, work->event->handed.person, id, theirs);
+}
+
+const char *standing_excepted_entry(const struct standing_exception *exception)
+{
+    return wf_former_is_set(exception->awaited) ? "" : exception->entry;
+}
+
+void standing_find_awaited(struct standing *standing)
+{
+    for (int32_t i = 0; i < standing->exception_count; i++) {
+        struct standing_exception *one = &standing->exceptions[i];
+        for (int32_t k = 0; k < standing->activity_count && wf_former_is_set(one->awaited); k++) {
+            if (!wf_former_has(&standing->activities[k].former, one->awaited))
+                continue;
+            memcpy(one->entry, standing->activities[k].id, sizeof one->entry);
+            one->awaited = (struct wf_former_id){0};
+        }
+    }
+}
+
+/* Each payment has at most one twin on the other record, since two alike on one record are two real ones. */
+struct twins {
+    bool own[STANDING_PAYMENTS_MAX], theirs[STANDING_PAYMENTS_MAX];
+};
+
+static void find_twins(struct standing_work *work, const struct standing *theirs,
+                       bool needs_same_id, struct twins *twins)
+{
+    struct standing *after = work->after;
+    for (int32_t i = 0; i < theirs->payment_count; i++) {
+        const struct standing_payment *payment = &theirs->payments[i];
+        /* A forwarded repeat of the payment may have overtaken the join. */
+        const char *repeat = find_payment(after, theirs->person, payment->id);
+        for (int32_t k = 0; k < after->payment_count && !twins->theirs[i]; k++) {
+            struct standing_payment *twin = &after->payments[k];
+            if (twins->own[k] || !standing_is_alike(twin, payment) ||
+                (needs_same_id && strcmp(twin->id, repeat ? repeat : payment->id) != 0))
+                continue;
+            twins->own[k] = twins->theirs[i] = true;
+            note_former(work, &twin->former, payment->id, &payment->former);
+            if (!needs_same_id && keeps_former(work))
+                wf_former_add(&twin->former, wf_former_id("", payment->id));
+            if (payment->refunded_minor > twin->refunded_minor) {
+                twin->refunded_minor = payment->refunded_minor;
+                twin->lost_minor = payment->lost_minor;
+            }
+        }
+    }
+}
+
+/* A day and an amount prove nothing.  It takes the same ID too, or the word of whoever joins the records. */
+static void take_payments(struct standing_work *work, const struct standing *theirs)
+{
+    struct standing *after = work->after;
+    struct twins twins = {0};
+    find_twins(work, theirs, true, &twins);
+    if (work->event->same_payments)
+        find_twins(work, theirs, false, &twins);
+    for (int32_t i = 0; i < theirs->payment_count; i++) {
+        struct standing_payment payment = theirs->payments[i];
+        note_former(work, &payment.former, payment.id, &theirs->payments[i].former);
+        /* A withdrawal of this record's own payment may come again. */
+        if (keeps_former(work) && wf_removed_has(&after->removed_payments, payment.id))
+            wf_id_numbered(theirs->payments[i].id, 2, payment.id);
+        for (unsigned number = 2; find_payment(after, NULL, payment.id); number++)
+            wf_id_numbered(theirs->payments[i].id, number, payment.id);
+        if (!twins.theirs[i])
+            standing_keep_payment(after, &payment);
+    }
+}
+
+static void take_exceptions(struct standing_work *work, const struct standing *theirs)
+{
+    struct standing *after = work->after;
+    for (int32_t i = theirs->exception_count;
+         i-- > 0 && after->exception_count < STANDING_EXCEPTIONS_MAX;) {
+        const struct standing_exception *one = &theirs->exceptions[i];
+        struct standing_exception *taken = &after->exceptions[after->exception_count];
+        struct standing_exception *same =
+            (struct standing_exception *)standing_waiver(after, one->due, one->requirement);
+        bool is_waived = one->requirement[0] != '\0' && same != NULL;
+        /* Two waivers of one requirement are two decisions, unless they have one ID. */
+        if (is_waived && (!keeps_former(work) || strcmp(same->id, one->id) == 0)) {
+            note_former(work, &same->former, one->id, &one->former);
+            continue;
+        }
+        if (find_exception(after, theirs->person, one->id))
+            continue;
+        *taken = *one;
+        for (unsigned number = (unsigned)after->exception_count + 2;
+             find_exception(after, NULL, taken->id); number++)
+            wf_id_numbered(one->id, number, taken->id);
+        note_former(work, &taken->former, one->id, &one->former);
+        /* Intake brings the hours, before or after this step, and perhaps under another ID. */
+        if (keeps_former(work) && standing_excepted_entry(one)[0] != '\0')
+            taken->awaited = wf_former_id(theirs->person, one->entry);
+        after->exception_count++;
+    }
+    standing_find_awaited(after);
+}
+
+void standing_take_entries(struct standing_work *work, const struct standing *theirs)
+{
+    take_payments(work, theirs);
+    wf_removed_take(&work->after->removed_payments, &theirs->removed_payments);
+    take_exceptions(work, theirs);
+}
+
+/* ---- events that an ended record forwards ---- */
+
+/* The same ID, day, and amount make the same payment on whichever record, as in a join. */
+static bool repeats_payment(const struct standing *standing, const struct standing_event *event)
+{
+    const struct standing_payment told = {
+        .amount_minor = event->amount_minor, .paid_on = event->on, .kind = event->fee_kind};
+    bool does = false;
+    for (int32_t i = 0; i < standing->payment_count && event->kind == STANDING_ON_FEE; i++)
+        does |= strcmp(standing->payments[i].id, event->reference) == 0 &&
+                standing_is_alike(&standing->payments[i], &told);
+    return does;
+}
+
+static enum standing_reason follow_hours(const struct standing *standing, const char *record,
+                                         struct standing_exception *exception)
+{
+    const char *here = find_hours(standing, record, exception->entry);
+    if (here != NULL)
+        memcpy(exception->entry, here, sizeof exception->entry);
+    else if (find_hours(standing, NULL, exception->entry))
+        return STANDING_BECAUSE_ENTRY_UNCLEAR;
+    else if (exception->entry[0] != '\0')
+        exception->awaited = wf_former_id(record, exception->entry);
+    return STANDING_BECAUSE_NONE;
+}
+
+/* The due date of the form that a withdrawal would remove, or 0. */
+static wf_date form_due(const struct standing *standing, int32_t category, int32_t age_line)
+{
+    const struct standing_designation *one =
+        standing_find((struct standing *)standing, category, age_line);
+    if (one == NULL)
+        return 0;
+    return one->term.renewal_on != 0   ? one->term.due
+           : one->last.renewal_on != 0 ? one->last.due
+                                       : 0;
+}
+
+void standing_note_joined_forms(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    bool is_form = event->kind == STANDING_ON_SUBMITTED;
+    for (int32_t i = 0;
+         i < work->after->designation_count && (is_form || event->handed.all != NULL); i++) {
+        struct standing_designation *one = &work->after->designations[i];
+        wf_date due = form_due(work->after, one->category, one->age_line);
+        if (is_form && (one->category != event->category || one->age_line != event->age_line))
+            continue;
+        if (is_form && event->sent_to[0] == '\0')
+            one->joined_form_due = 0;
+        else if (due > form_due(work->before, one->category, one->age_line))
+            one->joined_form_due = due;
+    }
+}
+
+/* A form has no ID, so an ended record can withdraw only one that no other record has sent. */
+static bool may_be_others_form(const struct standing *standing, const struct standing_event *event)
+{
+    wf_date due = form_due(standing, event->category, event->age_line);
+    return due != 0 &&
+           due != standing_find((struct standing *)standing, event->category, event->age_line)
+                      ->joined_form_due;
+}
+
+/* On the record that continues, a payment also answers to the ID of its duplicate.  A repeat finds it under the number
+ * that a join has put behind its ID. */
+static void follow_payment(const struct standing *standing, struct standing_event *event)
+{
+    const struct standing_payment told = {
+        .amount_minor = event->amount_minor, .paid_on = event->on, .kind = event->fee_kind};
+    const char *here = find_payment(standing, "", event->reference);
+    char numbered[WF_ID_MAX + 1];
+    wf_id_numbered(event->reference, 2, numbered);
+    for (int32_t i = 0; i < standing->payment_count && event->kind == STANDING_ON_FEE; i++) {
+        const struct standing_payment *one = &standing->payments[i];
+        if (strcmp(one->id, numbered) == 0 && wf_former_is_set(one->former.ids[0]) &&
+            standing_is_alike(one, &told))
+            here = one->id;
+    }
+    if (here != NULL && find_payment(standing, NULL, event->reference) == NULL)
+        memcpy(event->reference, here, sizeof event->reference);
+}
+
+enum standing_reason standing_follow_join(const struct standing *standing,
+                                          struct standing_event *event)
+{
+    bool grants = event->kind == STANDING_ON_EXCEPTION, pays = event->kind == STANDING_ON_FEE;
+    bool is_money =
+        pays || event->kind == STANDING_ON_FEE_WITHDRAWN || event->kind == STANDING_ON_FEE_REFUNDED;
+    if (event->sent_to[0] != '\0' && event->kind == STANDING_ON_FORM_WITHDRAWN &&
+        may_be_others_form(standing, event))
+        return STANDING_BECAUSE_ENTRY_UNCLEAR;
+    if (event->sent_to[0] == '\0' && is_money)
+        follow_payment(standing, event);
+    if (event->sent_to[0] == '\0' ||
+        !(is_money || grants || event->kind == STANDING_ON_EXCEPTION_WITHDRAWN))
+        return STANDING_BECAUSE_NONE;
+    find_f *find = is_money ? find_payment : find_exception;
+    char *id = grants ? event->exception.id : event->reference, told[WF_ID_MAX + 1];
+    memcpy(told, id, sizeof told);
+    const char *here = find(standing, event->sent_to, told);
+    if (here != NULL) {
+        memcpy(id, here, sizeof told);
+        return STANDING_BECAUSE_NONE;
+    }
+    if (!pays && !grants)
+        return find(standing, NULL, told) ? STANDING_BECAUSE_ENTRY_UNCLEAR : STANDING_BECAUSE_NONE;
+    if (repeats_payment(standing, event))
+        return STANDING_BECAUSE_NONE;
+    for (unsigned number = 2; find(standing, NULL, id); number++)
+        wf_id_numbered(told, number, id);
+    wf_former_add(grants ? &event->exception.former : &event->paid_as,
+                  wf_former_id(event->sent_to, told));
+    return grants ? follow_hours(standing, event->sent_to, &event->exception)
+                  : STANDING_BECAUSE_NONE;
+}
