@@ -1,5 +1,5 @@
-/* wf_removed.h - the payments or hours that were last removed from a record.  A later export often still has them, so
- * an import asks before it brings one back.  Pure. */
+/* wf_removed.h - the payments, hours, or exceptions that were last removed from a record.  A later export often still has
+ * them, so an import asks before it brings one back.  A join gives their IDs to no other entry.  Pure. */
 #ifndef WF_REMOVED_H
 #define WF_REMOVED_H
 

@@ -416,7 +416,7 @@ struct standing {
     struct standing_designation returned[STANDING_DESIGNATIONS_MAX]; /* as that return found them */
     struct standing_activity activities[STANDING_ACTIVITIES_MAX];    /* by first day, then id */
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
-    struct wf_removed removed_payments;
+    struct wf_removed removed_payments, removed_exceptions;
 };
 
 enum { STANDING_FORMER_MAX = 608 }; /* an email address, sealed and in hexadecimal */

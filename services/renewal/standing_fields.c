@@ -311,6 +311,8 @@ static const struct record_collection collections[] = {
                       designation, NULL),
     RECORD_COLLECTION("removed", standing, removed_payments.count, removed_payments.entries,
                       WF_REMOVED_MAX, removed, NULL),
+    RECORD_COLLECTION("withdrawn", standing, removed_exceptions.count, removed_exceptions.entries,
+                      WF_REMOVED_MAX, removed, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 

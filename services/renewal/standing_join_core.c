@@ -36,6 +36,7 @@ void standing_give_up(struct standing_work *work)
     memset(after->payments, 0, sizeof after->payments);
     memset(&after->removed_payments, 0, sizeof after->removed_payments);
     memset(after->exceptions, 0, sizeof after->exceptions);
+    memset(&after->removed_exceptions, 0, sizeof after->removed_exceptions);
     memset(&after->cycle, 0, sizeof after->cycle);
     memset(&after->last, 0, sizeof after->last);
     after->payment_count = after->exception_count = 0;

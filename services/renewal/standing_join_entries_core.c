@@ -126,8 +126,11 @@ static void take_exceptions(struct standing_work *work, const struct standing *t
         if (find_exception(after, theirs->person, one->id))
             continue;
         *taken = *one;
+        /* A withdrawal of this record's own exception may come again. */
         for (unsigned number = (unsigned)after->exception_count + 2;
-             find_exception(after, NULL, taken->id); number++)
+             find_exception(after, NULL, taken->id) ||
+             wf_removed_has(&after->removed_exceptions, taken->id);
+             number++)
             wf_id_numbered(one->id, number, taken->id);
         note_former(work, &taken->former, one->id, &one->former);
         /* Intake brings the hours, before or after this step, and perhaps under another ID. */

@@ -842,6 +842,9 @@ struct wf_verdict standing_withdraw_exception(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_EXCEPTION_UNKNOWN);
     if (strcmp(work->after->exceptions[place].requirement, "renewal-fee") == 0)
         mind_refunds(work, work->after->exceptions[place].due);
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        wf_removed_add(&work->after->removed_exceptions, work->after->exceptions[place].id,
+                       (struct wf_removed_entry){0});
     standing_drop_exception(work->after, place);
     standing_judge_last(work, STANDING_LOST_EXCEPTION);
     return wf_applied();

@@ -168,7 +168,10 @@ def a_chain_of_joins_is_followed(office):
 
 def a_repeated_withdrawal_spares_the_other_record(office):
     stays, ended = records(office, "Repa Stays", "Repo Ended")
+    for one in stays, ended:
+        one.count("x1", "a1")
     for ends in "applied", "unknown":
+        stays.send("standing.exception.withdrawn", ends.replace("unknown", "exception-unknown"), exceptionId="x1", reason=WHY)
         stays.unpay("p1", ends.replace("unknown", "payment-unknown"))
         stays.untrain("a1", ends.replace("unknown", "activity-unknown"))
         if ends == "applied":
@@ -176,6 +179,7 @@ def a_repeated_withdrawal_spares_the_other_record(office):
     stays.pay("p1", 2, "unchanged")
     stays.train("a1", 2, "unchanged")
     assert list(stays.paid().values()) == list(stays.hours().values()) == [2], (stays.paid(), stays.hours())
+    assert stays.counted() == list(stays.hours())
 
 
 def an_ended_record_withdraws_only_its_own_form(office):
