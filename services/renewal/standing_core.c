@@ -232,6 +232,10 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
+    /* The due date that it left with rests on a renewal that has opened again since. */
+    if (event->is_undone && event->until == 0 && one != NULL && one->status == STANDING_IS_ACTIVE &&
+        standing_is_reopened(one))
+        return wf_ignored();
     /* A join or an approval has made it active here again, so only a later due date is news. */
     if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
         return standing_take_due(work, one,
@@ -300,7 +304,7 @@ bool standing_is_future(const struct standing_work *work)
 
 /* ---- erasure (SPEC 2.8) ---- */
 
-/* Keeps only the ID and the categories, each marked as erased. */
+/* Keeps only IDs and the categories, each marked as erased.  The figures must still count joined records as one. */
 static struct wf_verdict standing_erase(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -308,6 +312,8 @@ static struct wf_verdict standing_erase(struct standing_work *work)
     memset(after, 0, sizeof *after);
     memcpy(after->association, was.association, sizeof after->association);
     memcpy(after->person, was.person, sizeof after->person);
+    if (!wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        memcpy(after->joined_to, was.joined_to, sizeof after->joined_to);
     after->phase = STANDING_ERASED;
     after->phase_since = was.phase_since;
     after->designation_count = was.designation_count;

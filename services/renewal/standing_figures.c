@@ -29,6 +29,9 @@ enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
 enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN, IMPORTED_ON };
 /* The ORDER of a record's last point before another record's took its place. */
 enum { BEFORE_JOIN = 3 };
+/* The ORDER of a join itself, on the record that continues.  ON has a digest of the other's ID, and STATUS says whether
+ * the place took that record's designation.  Earlier releases kept none. */
+enum { AT_JOIN = 4 };
 /* In "paid:<association>:<year>". */
 enum { PAID_ON, AMOUNT, MARK, IS_FOR_RETURN };
 
@@ -105,7 +108,7 @@ static void keep_renewal(struct wf_plan *plan, const struct standing *standing,
     KEEP(plan, index, standing->person, 0, one->category, one->age_line, due);
 }
 
-/* A transfer kept the last renewal.  After its Undo the state answers for that again, and it may have reopened. */
+/* A transfer of an earlier release kept the last renewal.  After its Undo the state answers for that again, and it may have reopened. */
 static void drop_renewal(struct wf_plan *plan, const struct standing *standing,
                          const struct standing_designation *one)
 {
@@ -120,8 +123,9 @@ static void drop_renewal(struct wf_plan *plan, const struct standing *standing,
 
 /* The record that goes on has room for two renewals of a designation, and the two that were joined may show more. */
 static void plan_joined_renewals(struct wf_plan *plan, const struct standing *record,
-                                 const struct standing *after)
+                                 const struct standing_case *at)
 {
+    const struct standing *after = at->standing;
     for (int32_t i = 0; i < record->designation_count; i++) {
         const struct standing_designation *was = &record->designations[i];
         const struct standing_designation *one =
@@ -129,13 +133,42 @@ static void plan_joined_renewals(struct wf_plan *plan, const struct standing *re
         if (was->status == STANDING_IS_NOTHING || one == NULL)
             continue;
         wf_date shown = standing_renewed_for(after, (int32_t)(one - after->designations));
-        const wf_date dues[] = {standing_renewed_for(record, i), renewed_before(was)};
+        bool is_lost = standing_has_lost_while_out(at->policy, record, i, at->today);
+        bool stays_away = standing_has_moved(was) && one->status != STANDING_IS_ACTIVE;
+        const wf_date dues[] = {is_lost ? 0 : standing_renewed_for(record, i), renewed_before(was)};
         for (size_t n = 0; n < G_N_ELEMENTS(dues); n++) {
-            if (dues[n] != 0 && one->term.due > dues[n] && dues[n] != shown &&
+            if (dues[n] != 0 && (one->term.due > dues[n] || stays_away) && dues[n] != shown &&
                 dues[n] != one->renewed_before)
                 keep_renewal(plan, after, one, dues[n]);
         }
     }
+}
+
+/* Two records of one person often have the same dates, so those cannot tell whose history goes on. */
+static void plan_join(struct wf_plan *plan, const char *history, const struct standing_event *event,
+                      const struct standing *before, const struct standing *after)
+{
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        const struct standing_designation *was = &before->designations[i],
+                                          *one = &after->designations[i];
+        bool came = was->status != STANDING_IS_ACTIVE &&
+                    (was->status != one->status || was->since != one->since);
+        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), AT_JOIN, i, came, 0,
+             STANDING_FIGURE_END, g_str_hash(event->handed.person), 0);
+    }
+}
+
+/* The due date that a renewal during a mistaken transfer has met here, or 0. */
+static wf_date renewal_brought(const struct standing_event *event,
+                               const struct standing_designation *was,
+                               const struct standing_designation *one, wf_date today)
+{
+    bool is_back_already = event->is_transfer && event->is_undone && event->until != 0 &&
+                           was->status == STANDING_IS_ACTIVE;
+    wf_date due = is_back_already                           ? was->term.due
+                  : standing_undoes_move(event, was, today) ? was->left.due
+                                                            : 0;
+    return one->term.due > due ? due : 0;
 }
 
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,
@@ -152,12 +185,13 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
                                                            event->kind == STANDING_ON_ERASED);
         bool is_lost = standing_has_lost_while_out(at->policy, before, i, at->today);
         /* A renewal during a transfer that is undone counts where the person belongs. */
-        bool goes_along =
-            standing_goes_back(event, was, at->today) && was->last_done_on >= was->moved.on;
-        bool came_along =
-            standing_undoes_move(event, was, at->today) && one->term.due > was->left.due;
+        bool is_new_here =
+            was->moved.found == STANDING_IS_NOTHING && was->status_over == STANDING_IS_NOTHING;
+        bool goes_along = standing_goes_back(event, was, at->today) &&
+                          (is_new_here || was->last_done_on >= was->moved.on);
         wf_date dues[] = {is_lost || goes_along ? 0 : standing_renewal_passed(before, after, i),
-                          forgets_import ? renewed_before(was) : 0, came_along ? was->left.due : 0};
+                          forgets_import ? renewed_before(was) : 0,
+                          renewal_brought(event, was, one, at->today)};
         for (size_t n = 0; n < count; n++)
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan),
                  event->kind == STANDING_ON_JOINED ? BEFORE_JOIN : (int64_t)n, i, passed[n].status,
@@ -178,8 +212,9 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
             drop_renewal(plan, after, was);
     }
     if (event->kind == STANDING_ON_JOINED && event->handed.all != NULL && !after->joined_to[0]) {
-        plan_joined_renewals(plan, before, after);
-        plan_joined_renewals(plan, event->handed.all, after);
+        plan_join(plan, history, event, before, after);
+        plan_joined_renewals(plan, before, at);
+        plan_joined_renewals(plan, event->handed.all, at);
     }
     if (event->kind == STANDING_ON_CORRECTED)
         plan_renaming(plan, history, before, after);
@@ -383,12 +418,49 @@ static void add_point(GArray *history, struct standing_point point)
     (void)g_array_set_size(history, (guint)standing_history_add(points_of(history), count, point));
 }
 
+/* A history that a join has ended. */
+struct joined {
+    GArray *history;
+    guint record;     /* the digest of its record's ID */
+    bool is_withheld; /* until an AT_JOIN says that it came */
+};
+
+static void clear_joined(void *one)
+{
+    g_array_unref(((struct joined *)one)->history);
+}
+
+static void add_joined(const struct walk *walk, const struct roster_entry *entry, GArray *history,
+                       GArray *joined)
+{
+    struct joined one = {history, g_str_hash(entry->person), false};
+    const GArray *all = entry->joined_to ? g_hash_table_lookup(walk->kept, entry->joined_to) : NULL;
+    for (guint i = 0; all && i < all->len; i++) {
+        const struct kept *kept = &g_array_index(all, struct kept, i);
+        one.is_withheld |= kept->kind == KEPT_POINT && kept->numbers[ORDER] == AT_JOIN &&
+                           kept->numbers[ON] == one.record;
+    }
+    g_array_append_val(joined, one);
+}
+
+static void pass_join(GArray *joined, const int64_t *join)
+{
+    for (guint i = 0; join[STATUS] && i < joined->len; i++) {
+        struct joined *one = &g_array_index(joined, struct joined, i);
+        one->is_withheld &= one->record != join[ON];
+    }
+}
+
 /* A first point that is the last of a joined history came with the join, so that history goes on here.  Alone, the
  * point would claim an unbroken time since the endorsement. */
-static void add_or_take_up(GArray *history, struct standing_point point, GPtrArray *joined)
+static void add_or_take_up(GArray *history, struct standing_point point, GArray *joined)
 {
+    bool came_empty = false;
     for (guint i = joined->len; history->len == 0 && i-- > 0;) {
-        const GArray *other = joined->pdata[i];
+        const GArray *other = g_array_index(joined, struct joined, i).history;
+        if (g_array_index(joined, struct joined, i).is_withheld)
+            continue;
+        came_empty |= other->len == 0;
         const struct standing_point *last =
             other->len > 0 ? &points_of(other)[other->len - 1] : NULL;
         if (last == NULL || last->status != point.status || last->since != point.since)
@@ -397,8 +469,12 @@ static void add_or_take_up(GArray *history, struct standing_point point, GPtrArr
         if (last->figure == STANDING_FIGURE_ENDORSED)
             points_of(other)[other->len - 1].figure = point.figure;
         (void)g_array_append_vals(history, other->data, other->len);
-        (void)g_ptr_array_remove_index(joined, i);
+        (void)g_array_remove_index(joined, i);
     }
+    /* The Undo of a transfer has taken the arrival back on the other record already. */
+    if (came_empty && history->len == 0 && point.figure == STANDING_FIGURE_MOVED_IN &&
+        point.status != STANDING_IS_ACTIVE)
+        return;
     add_point(history, point);
 }
 
@@ -416,7 +492,7 @@ static wf_date import_day(const struct walk *walk, const struct roster_held *hel
 
 /* Returns the history that the entry kept at a place.  What a join ended goes to `joined`. */
 static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint place,
-                            GPtrArray *joined)
+                            GArray *joined)
 {
     const struct roster_held *held = &g_array_index(entry->held, struct roster_held, place);
     GArray *history = new_history();
@@ -429,6 +505,10 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
             add_point(history, old_lapse(walk, held, (wf_date)is[DATE]));
         if (!is_point_of(one, kept + count, place))
             continue;
+        if (is[ORDER] == AT_JOIN) {
+            pass_join(joined, is);
+            continue;
+        }
         add_or_take_up(history,
                        (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
                                                (int32_t)is[FIGURE], (wf_date)is[ON],
@@ -437,7 +517,7 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
                        joined);
         /* An active one goes on, and only its dates may change. */
         if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
-            g_ptr_array_add(joined, history);
+            add_joined(walk, entry, history, joined);
             history = new_history();
         }
     }
@@ -465,16 +545,18 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
 {
     const struct roster_held *held = &g_array_index(entry->held, struct roster_held, place);
     const GPtrArray *ended = g_hash_table_lookup(walk->ended, entry);
-    g_autoptr(GPtrArray) joined = g_ptr_array_new_with_free_func(free_array);
+    g_autoptr(GArray) joined = g_array_new(FALSE, FALSE, sizeof(struct joined));
+    g_array_set_clear_func(joined, clear_joined);
     for (guint i = 0; ended && i < ended->len; i++) {
         int theirs = place_at(ended->pdata[i], held);
         if (theirs >= 0)
-            g_ptr_array_add(joined, kept_history(walk, ended->pdata[i], (guint)theirs, joined));
+            add_joined(walk, ended->pdata[i],
+                       kept_history(walk, ended->pdata[i], (guint)theirs, joined), joined);
     }
     GArray *history = kept_history(walk, entry, place, joined);
     add_or_take_up(history, held->point, joined);
     for (guint i = 0; history->len > 0 && i < joined->len; i++) {
-        const GArray *other = joined->pdata[i];
+        const GArray *other = g_array_index(joined, struct joined, i).history;
         GArray *both = g_array_set_size(new_history(), history->len + other->len);
         (void)g_array_set_size(both, (guint)standing_history_join(points_of(history), history->len,
                                                                   points_of(other), other->len,

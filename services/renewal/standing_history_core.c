@@ -56,6 +56,10 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
     const struct standing_designation *was = &before->designations[place],
                                       *is = &after->designations[place];
     size_t count = 0;
+    /* The join left this place empty, and its history goes on in the other record. */
+    if (event->kind == STANDING_ON_ERASED && after->joined_to[0] != '\0' &&
+        was->status == STANDING_IS_NOTHING)
+        return 0;
     if (event->kind == STANDING_ON_CHANGE_WITHDRAWN && is->status != STANDING_IS_ACTIVE &&
         is->active_since != 0 &&
         ((was->leave_on != 0 && is->leave_on == 0) ||
@@ -240,10 +244,16 @@ void standing_history_count(const struct standing_point *history, size_t count, 
         each(context, STANDING_FIGURE_END, &last);
 }
 
+/* The renewal before a transfer stays this association's, and can still lose its payment.  An Undo takes it along. */
+static const struct standing_term *last_term(const struct standing_designation *one)
+{
+    return standing_has_moved(one) && !standing_was_sent_back(one) ? &one->left_last : &one->last;
+}
+
 /* A first due date that asks only for membership passes by itself, and is no renewal. */
 wf_date standing_renewed_for(const struct standing *standing, int32_t place)
 {
-    const struct standing_term *last = &standing->designations[place].last;
+    const struct standing_term *last = last_term(&standing->designations[place]);
     return last->renewal_on != 0 || standing_waiver(standing, last->due, "submission") != NULL
                ? last->due
                : 0;
@@ -256,5 +266,5 @@ wf_date standing_renewal_passed(const struct standing *before, const struct stan
     const struct standing_designation *is = &after->designations[place];
     wf_date due = standing_renewed_for(before, place);
     bool went_on = is->term.due > due || (is->term.due == 0 && is->status != STANDING_IS_NOTHING);
-    return is->last.due != due && went_on ? due : 0;
+    return last_term(is)->due != due && went_on ? due : 0;
 }

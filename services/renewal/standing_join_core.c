@@ -190,6 +190,33 @@ static void take_renewal(struct standing_designation *active,
     take_form(&active->term, term);
 }
 
+/* A transfer or an ending may be undone, and the designation must then have what either record had done before. */
+static void keep_for_undo(const struct standing_work *work, struct standing_designation *one,
+                          const struct standing_designation *other)
+{
+    if (one->status == STANDING_IS_LAPSED ||
+        wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return;
+    if (!standing_has_moved(one)) {
+        if (one->term.due != 0 && !one->overdue && !one->ended.was_overdue)
+            take_renewal(one, other);
+        return;
+    }
+    struct standing_designation back = *one;
+    back.term = one->left;
+    back.last = one->left_last;
+    take_renewal(&back, other);
+    if (standing_has_moved(other) &&
+        other->left.due > back.term.due) { /* a list showed it as renewed */
+        back.term = other->left;
+        back.last = other->left_last;
+    }
+    one->left = back.term;
+    one->left_last = back.last;
+    one->last_done_on = back.last_done_on;
+    one->lost_while_out = back.lost_while_out;
+}
+
 /* The last day on which the person asked or paid to get a lapsed one back, or 0. */
 static wf_date sought_on(const struct standing_work *work, const struct standing *record,
                          const struct standing_designation *one)
@@ -224,6 +251,10 @@ static bool stays_for_return(const struct standing_work *work, const struct stan
 static bool gives_way(const struct standing_work *work, const struct standing_designation *own,
                       const struct standing_designation *theirs)
 {
+    /* What came by a transfer that was undone has never been the association's. */
+    if (standing_was_sent_back(own) != standing_was_sent_back(theirs) &&
+        !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return standing_was_sent_back(own);
     return moves(own) && !stays_for_return(work, work->before, own, theirs) &&
            (theirs->since > own->since ||
             stays_for_return(work, work->event->handed.all, theirs, own));
@@ -250,8 +281,11 @@ static bool take_designation(struct standing_work *work, const struct standing_d
         take_renewal(own, theirs);
         reopens = take_first_date(work, work->before, own, theirs);
     } else if (own->status == STANDING_IS_NOTHING || gives_way(work, own, theirs)) {
-        arrive(work, own, theirs);
+        struct standing_designation arriving = *theirs;
+        keep_for_undo(work, &arriving, own);
+        arrive(work, own, &arriving);
     } else {
+        keep_for_undo(work, own, theirs);
         own->renewed_before = renewed_before;
         return false;
     }
@@ -281,7 +315,7 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     sum->given = later(sum->given, one->given);
 }
 
-enum { CYCLES = 4 };
+enum { CYCLES = 6 };
 
 /* What both records know of one cycle.  Money that either of them used before it does not pay again. */
 static void gather(const struct standing_cycle *const all[static CYCLES], wf_date due,
@@ -331,17 +365,39 @@ static void keep_later_days(const struct standing_cycle *const all[static CYCLES
     sum->late_given = late_days - longest->given;
 }
 
+/* A record with nothing active keeps the cycle of its last renewal aside. */
+static const struct standing_cycle *cycle_aside(const struct standing_work *work,
+                                                const struct standing *record)
+{
+    static const struct standing_cycle none;
+    bool is_kept = record->cycle.due == 0 && record->aside.due == record->last.due;
+    return is_kept && !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE)
+               ? &record->aside.last
+               : &none;
+}
+
+/* The latest due date before this one, or of all if it is 0. */
+static wf_date due_before(const struct standing_cycle *const all[static CYCLES], wf_date due)
+{
+    wf_date latest = 0;
+    for (int i = 0; i < CYCLES; i++) {
+        if (all[i]->due < due || due == 0)
+            latest = later(latest, all[i]->due);
+    }
+    return latest;
+}
+
 static void take_cycles(struct standing_work *work, const struct standing *theirs)
 {
     struct standing *after = work->after;
     const struct standing *own = work->before;
-    const struct standing_cycle *const all[CYCLES] = {&own->cycle, &own->last, &theirs->cycle,
-                                                      &theirs->last};
-    wf_date due = after->cycle.due, last_due = 0;
-    for (int i = 0; i < CYCLES; i++) {
-        if (all[i]->due < due || due == 0)
-            last_due = later(last_due, all[i]->due);
-    }
+    const struct standing_cycle *const all[CYCLES] = {&own->cycle,
+                                                      &own->last,
+                                                      &theirs->cycle,
+                                                      &theirs->last,
+                                                      cycle_aside(work, own),
+                                                      cycle_aside(work, theirs)};
+    wf_date due = after->cycle.due, last_due = due_before(all, due);
     gather(all, due, &after->cycle);
     if (last_due != 0)
         gather(all, last_due, &after->last);
@@ -350,6 +406,11 @@ static void take_cycles(struct standing_work *work, const struct standing *their
         keep_later_days(all, &after->cycle);
         keep_later_days(all, &after->last);
         has_longer = runs_longer(&theirs->cycle, &own->cycle);
+        if (due == 0 && due_before(all, last_due) != 0 &&
+            (own->aside.due == last_due || theirs->aside.due == last_due)) {
+            after->aside.due = last_due;
+            gather(all, due_before(all, last_due), &after->aside.last);
+        }
     }
     if (due != 0 && due == theirs->cycle.due &&
         (due != own->cycle.due || after->phase == STANDING_CURRENT || has_longer)) {

@@ -33,7 +33,7 @@ static inline bool standing_passes_on(const struct standing *standing,
                                       const struct standing_event *event)
 {
     return event->kind == STANDING_ON_GRANT_WITHDRAWN && event->hands_all &&
-           standing->joined_to[0] != '\0';
+           standing->joined_to[0] != '\0' && standing->phase != STANDING_ERASED;
 }
 
 /* These are checked on the day of a renewal.  One that was complete stays so, whatever becomes of them. */

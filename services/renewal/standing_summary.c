@@ -74,7 +74,8 @@ static wf_date completed_on(const struct standing *standing, unsigned unrenewed)
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         wf_date on = one->last_done_on != 0 ? one->last_done_on : one->last.renewal_on;
-        if (standing_renewed_for(standing, i) != 0 && (unrenewed >> i & 1) == 0 && on > latest)
+        if (standing_renewed_for(standing, i) != 0 && !standing_has_moved(one) &&
+            (unrenewed >> i & 1) == 0 && on > latest)
             latest = on;
     }
     return latest;

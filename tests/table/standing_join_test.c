@@ -190,6 +190,28 @@ START_TEST(two_records_that_came_together_go_back_as_one)
 }
 END_TEST
 
+START_TEST(the_undo_of_an_ending_brings_the_renewal_of_either_record)
+{
+    struct standing both[] = {live(RENEWED "; 2026-11-02 end resignation", "2026-11-04"),
+                              live(FA "; 2026-11-03 end resignation", "2026-11-04")};
+    (void)join(&both[_i], &both[!_i], "2026-11-04", false);
+    script_play("2026-11-05 no-end resignation");
+    ck_assert_int_eq(state.cycle.due, day("2027-12-31"));
+    ck_assert_int_eq(state.last.ethics_on, day("2026-11-01"));
+}
+END_TEST
+
+START_TEST(an_undone_transfer_does_not_replace_a_lapse)
+{
+    struct standing both[] = {
+        live(VA "2024-03-01 grant FA endorsed 2020-06-01", "2026-03-04"),
+        live(VA FA " transferred out-of MassAIMH; 2026-03-03 transfer MassAIMH undone",
+             "2026-03-04")};
+    (void)join(&both[_i], &both[!_i], "2026-03-04", false);
+    ck_assert_int_eq(state.designations[0].status, STANDING_IS_LAPSED);
+}
+END_TEST
+
 START_TEST(a_leave_that_a_join_ends_has_its_letter)
 {
     struct standing away = live(VA FA "; 2026-04-01 leave 2027-03-31", "2026-05-01");
@@ -359,6 +381,8 @@ int main(void)
     tcase_add_loop_test(tests, the_undo_of_a_transfer_leaves_what_the_other_record_had, 0, 8);
     tcase_add_test(tests, the_undo_of_a_transfer_leaves_what_was_sanctioned_by_mistake);
     tcase_add_test(tests, two_records_that_came_together_go_back_as_one);
+    tcase_add_loop_test(tests, the_undo_of_an_ending_brings_the_renewal_of_either_record, 0, 2);
+    tcase_add_loop_test(tests, an_undone_transfer_does_not_replace_a_lapse, 0, 2);
     tcase_add_test(tests, a_leave_that_a_join_ends_has_its_letter);
     tcase_add_test(tests, a_lapse_keeps_its_dates_when_the_approval_that_covered_it_is_taken_back);
     suite_add_tcase(suite, tests);

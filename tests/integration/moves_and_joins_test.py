@@ -1,0 +1,188 @@
+#!/usr/bin/python3
+"""One person has two records, and a renewal, its bounced check, transfers, their Undo, and a join come in every possible
+order.  Each order is another person's life, and a small model says what both associations must show at its end.
+It plays every eleventh life, or all with ENDORSE_VARIANTS=all."""
+import collections
+import itertools
+import os
+import re
+from typing import NamedTuple
+
+from portals import HttpPortal, cloud_event
+from renewal_office import Office
+from system import System
+
+HOME, OTHER = "MI-AIMH", "VAIMH"  # Both are due on December 31.
+FEES, FA, WHY, KEYS = {HOME: 3000, OTHER: 4000}, {"category": "FA", "ageLine": "IMH"}, "As agreed.", itertools.count()
+# How the second record differs from the first.
+SECOND = {"alike": {}, "older": {"endorsedOn": "2017-03-01"},
+          "lapsed": {"endorsedOn": "2015-03-01", "renewedUntilOn": "2017-12-31", "status": "IMPORTED_LAPSED"}}
+
+
+class Life(NamedTuple):
+    """The records are 0, which begins at HOME, and 1."""
+    second_at: str
+    second_is: str  # a key of SECOND
+    acts: tuple = ()  # (verb, record, association)
+
+    def did(self, verb):
+        return [act[1:] for act in self.acts if act[0] == verb]
+
+    def records(self):
+        """For each record that continues, why it is active: at HOME, at OTHER by itself, or there by a transfer."""
+        held = {0: {HOME}, 1: set() if self.second_is == "lapsed" else {self.second_at}}
+        for verb, record, _ in self.acts:
+            if verb == "move":
+                held[record] = held[record] - {HOME} | {"moved"}
+            elif verb == "undo":
+                held[record] = held[record] - {"moved"} | {HOME}
+            elif verb == "join":
+                held[record] |= held.pop(1 - record)
+        return held
+
+    def next_acts(self):
+        for record, held in self.records().items():
+            if HOME in held and "moved" not in held and not self.did("undo"):
+                yield "move", record, HOME
+            if "moved" in held and not self.did("undo"):
+                yield "undo", record, OTHER
+            if not self.did("join"):
+                yield "join", record, HOME if HOME in held else OTHER
+            if not self.did("renew"):
+                yield from (("renew", record, at) for at in sorted({HOME if why == HOME else OTHER for why in held}))
+        if self.did("renew") and not self.did("bounce"):
+            yield "bounce", *self.did("renew")[0]
+
+
+def lives_from(life):
+    if life.did("join") and life.did("move"):
+        yield life
+    for act in life.next_acts():
+        # Of two records that are alike, the first act need only be tried on one.
+        if life != Life(HOME, "alike") or act[1] == 0:
+            yield from lives_from(life._replace(acts=(*life.acts, act)))
+
+
+class Season:
+    def __init__(self, office, lives):
+        self.office, self.lives, self.day = office, lives, 10
+        office.go_to(office.year, 11, self.day)
+        office.system.add_portal("both", HOME, OTHER)
+        self.portal = HttpPortal(office.system, "both")
+        self.staff = {at: office.workspace.add("coordinator", at, name=f"Coordinator {at}") for at in FEES}
+        self.ethics = self.portal.get(f"/v1/associations/{HOME}/requirements").json["ethics"]["version"]
+
+    def events_of(self, name, verb, record, at):
+        year, today, here = self.office.year, f"{self.office.year}-11-{self.day}", {"association": at}
+        listed = {"endorsedOn": "2019-05-20", "renewedUntilOn": self.office.due} | SECOND[self.lives[name].second_is if record else "alike"]
+        events = {
+            "begin": [("standing.imported", here | FA | listed | {"importId": "old"}),
+                      ("standing.import.released", here | {"importId": "old"})],
+            "renew": [("membership.verified", here | {"untilOn": f"{year + 1}-12-31"}),
+                      ("renewal.activity.added", {"activityId": "a", "topic": "TRAINING_DEI", "trainingHundredths": 1500,
+                                                  "fromOn": f"{year}-05-01", "untilOn": f"{year}-05-05"}),
+                      ("renewal.fee.paid", here | {"paymentId": "p", "kind": "FEE_RENEWAL", "amountMinor": FEES[at], "currency": "USD",
+                                                   "paidOn": today}),
+                      ("renewal.ethics.attested", here | {"signedOn": today, "version": self.ethics}),
+                      ("renewal.no-sanction.attested", here | {"attestedOn": today}),
+                      ("renewal.submitted", here | FA | {"submittedOn": today})],
+            "bounce": [("renewal.fee.withdrawn", here | {"paymentId": "p", "reason": WHY})],
+            "move": [("standing.transferred", {"fromAssociation": HOME, "toAssociation": OTHER, "on": today})],
+            "undo": [("standing.transferred", {"fromAssociation": OTHER, "toAssociation": HOME, "on": today, "isMistake": True})],
+            "join": [("person.joined", {"otherPersonId": f"{name}-{1 - record}", "reason": WHY})],
+            "erase": [("person.erasure.requested", {"requestedOn": today})]}[verb]
+        return [cloud_event(f"e{next(KEYS)}", kind, f"person/{name}-{record}", **data) for kind, data in events]
+
+    def play(self, acts):
+        events = [event for act in acts for event in self.events_of(*act)]
+        for first in range(0, len(events), 200):
+            batch = events[first:first + 200]
+            answer = self.portal.post(batch, "application/cloudevents-batch+json", timeout=120)
+            assert answer.body.count(b'"receipt"') == len(batch), answer
+        self.office.system.wait_quiet()
+
+    def next_day(self):
+        self.office.advance("1d")
+        self.day += 1
+
+    def active(self):
+        found = collections.defaultdict(list)
+        for row in self.portal.listed("people", "status=STANDING_ACTIVE"):
+            found[row["id"].partition("-")[0]] += [one["association"] for one in row["standings"] if one["status"] == "STANDING_ACTIVE"]
+        return found
+
+    def counted(self, at):
+        """For each person, the board's figures that count them."""
+        found = collections.defaultdict(list)
+        for figure in "start", "endorsed", "reinstated", "moved-in", "lapsed", "left", "end", "renewed", "open":
+            for number in itertools.count(1):
+                page = self.staff[at].get(f"/staff/{at}/figures/{figure}?year={self.office.year}&page={number}")
+                for name in re.findall(r'/people/(life\d+)-\d"', page.html):
+                    found[name].append(figure)
+                if f"page={number + 1}" not in page.html:
+                    break
+        return found
+
+    def totals(self):
+        """The figures that an erasure must not change: all of last year's, and this year's start, arrivals, and renewals."""
+        found = {}
+        for at, year in itertools.product(FEES, (self.office.year - 1, self.office.year)):
+            rows = re.findall(r"All endorsements</th>(.*?)</tr>", self.staff[at].get(f"/staff/{at}/figures?year={year}").html, re.S)
+            counts = re.findall(r'data-label="([^"]+)">(?:<a[^>]*>)?(\d+)', "".join(rows))
+            found[at, year] = counts if year < self.office.year else counts[:5], dict(counts)["Renewed"]
+        return found
+
+
+def faults_of(life, counted, listed):
+    held, = life.records().values()
+    active = {HOME if why == HOME else OTHER for why in held}
+    if sorted(active) != sorted(listed):
+        yield "active elsewhere"
+    for at in FEES:
+        was, now = at == HOME or (at == life.second_at and life.second_is != "lapsed"), at in active
+        right = ["start"] * was + ["moved-in"] * (now and not was) + ["left"] * (was and not now) + ["end"] * now
+        if [figure for figure in counted[at] if figure not in ("renewed", "open")] != right:
+            yield f"{at} should count {right}"
+        if {"renewed", "open"} <= set(counted[at]):
+            yield f"both renewed and open at {at}"
+    renewals = sum(figures.count("renewed") for figures in counted.values())
+    owing = {at for at in FEES if "open" in counted[at]}
+    if not life.did("renew"):
+        if renewals or owing != active:
+            yield "a renewal was skipped"
+        return
+    paid_at = life.did("renew")[0][1]
+    if not life.did("bounce"):
+        # An Undo can take a renewal home, and a later join can give it to OTHER's own endorsement too.
+        if renewals != 1 and not (renewals == 2 and active == set(FEES) and paid_at == OTHER and life.did("undo")):
+            yield f"the renewal counts {renewals} times"
+        if paid_at in owing or owing == active:
+            yield "the renewal is lost"
+    elif "renewed" in counted[paid_at] or paid_at in active - owing:
+        yield "the bounced check still counts"
+
+
+def main(office):
+    lives = [life for second in itertools.product(FEES, SECOND) for life in lives_from(Life(*second))]
+    stride = 1 if os.environ.get("ENDORSE_VARIANTS") == "all" else 11
+    lives = {f"life{number}": lives[number] for number in range(0, len(lives), stride)}
+    season = Season(office, lives)
+    season.play((name, "begin", record, at) for name, life in lives.items() for record, at in enumerate((HOME, life.second_at)))
+    for step in range(max(len(life.acts) for life in lives.values())):
+        season.play((name, *life.acts[step]) for name, life in lives.items() if step < len(life.acts))
+        if step % 2:  # Some acts share a day, and some do not.
+            season.next_day()
+    faults, counted, active = [], {at: season.counted(at) for at in FEES}, season.active()
+    for name, life in lives.items():
+        theirs = {at: counted[at][name] for at in FEES}
+        faults += [f"{fault}: {name} {tuple(life)}: {theirs}" for fault in faults_of(life, theirs, active[name])]
+    assert not faults, f"{len(faults)} faults in {len(lives)} lives:\n" + "\n".join(faults)
+    before = season.totals()
+    season.play((name, "erase", min(life.records()), HOME) for name, life in lives.items())
+    assert not season.active() and season.totals() == before, (before, season.totals())
+    print(f"{len(lives)} lives")
+
+
+if __name__ == "__main__":
+    with System(settings='sandbox = "yes"\nportal_rate = "1000000"\n') as system:
+        main(Office(system, None))
