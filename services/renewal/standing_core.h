@@ -185,6 +185,7 @@ struct standing_designation {
     wf_date last_done_on;    /* that renewal became complete; 0: not known */
     wf_date due_at_result;   /* its due date when an audit last got a result; 0: it was not held */
     int32_t lost_while_out;  /* bits by enum standing_loss: withdrawn while it was inactive */
+    wf_date lost_on;         /* the last such withdrawal after a transfer; 0: none, or not known */
     wf_date joined_form_due; /* only an ended record sent its form for this due date; 0: none */
     wf_date time_brought;    /* extra time from a transfer, until its cycle begins here; 0: none */
     struct standing_move moved; /* its last transfer, unless that undid another.  SPEC 2.14 */

@@ -249,6 +249,7 @@ static const struct record_member designation[] = {
     RECORD(115, INT, standing_designation, came.found),
     RECORD(116, INT, standing_designation, came.category),
     RECORD(117, INT, standing_designation, came.age_line),
+    RECORD(118, INT, standing_designation, lost_on),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),

@@ -215,6 +215,7 @@ static void keep_for_undo(const struct standing_work *work, struct standing_desi
     one->left_last = back.last;
     one->last_done_on = back.last_done_on;
     one->lost_while_out = back.lost_while_out;
+    one->lost_on = later(one->lost_on, other->lost_on);
 }
 
 /* The last day on which the person asked or paid to get a lapsed one back, or 0. */

@@ -262,6 +262,20 @@ static void add_hours(struct standing *sum, const struct standing *theirs, const
     }
 }
 
+/* The day of a payment like one that was removed from the other record, or 0.  Only a person knows whether it bounced. */
+static wf_date removed_from_other(const struct standing *record, const struct standing *other)
+{
+    for (int32_t i = 0; i < record->payment_count; i++) {
+        for (int32_t k = 0; k < other->removed_payments.count; k++) {
+            const struct wf_removed_entry *removed = &other->removed_payments.entries[k];
+            if (removed->on == record->payments[i].paid_on &&
+                removed->amount == record->payments[i].amount_minor)
+                return removed->on;
+        }
+    }
+    return 0;
+}
+
 json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -280,12 +294,15 @@ json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error
     event->handed.all = other;
     if (roster_open(roster, person))
         *sum = *roster->at.standing;
+    wf_date doubted = MAX(removed_from_other(sum, other), removed_from_other(other, sum));
     add_hours(sum, other, wf_text_in(asked, "doubles"));
     if (event->handed.person[0] != '\0')
         (void)standing_step(roster->at.policy, sum, event, roster->now, sum, effects);
     struct standing_case at = standing_case_at(roster->at.policy, sum, roster->now);
     json_t *shown =
         at.association != NULL ? standing_shown(&at, TO_COORDINATOR, roster->now) : json_object();
+    if (doubted != 0)
+        wf_put_number(shown, "halfRemovedOn", doubted);
     g_free(sum);
     g_free(other);
     g_free(effects);

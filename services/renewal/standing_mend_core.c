@@ -250,6 +250,9 @@ void standing_judge_last(struct standing_work *work, enum standing_loss lost)
         if (one->status != STANDING_IS_ACTIVE && (is_renewed || one->left_last.due != 0) &&
             work->event->gives_back && !one->overdue)
             one->lost_while_out |= 1 << lost;
+        if (standing_has_moved(one) && one->lost_while_out != 0 &&
+            !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+            one->lost_on = work->today;
         if (one->status != STANDING_IS_ACTIVE || !is_renewed)
             continue;
         if (has_lost(work, i)) {

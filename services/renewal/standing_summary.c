@@ -118,6 +118,9 @@ static bool is_missed_paid(const struct standing_case *at)
            standing_paid(at->policy, at->standing, __builtin_ctz(needs.designations)) > 0;
 }
 
+/* Nothing here can make someone who has moved pay, so the task must end by itself. */
+enum { UNSETTLED_DAYS = 90 };
+
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -134,13 +137,16 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
     bool is_inactive = false, is_blocked = owed != 0 && standing_audit_outlasts_lapse(standing);
     bool has_lapsed = false;
-    wf_date reopened_on = 0, arrived_on = 0;
+    wf_date reopened_on = 0, arrived_on = 0, unsettled_on = 0;
     unsigned unrenewed = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         is_inactive |= standing_is_inactive(standing, i);
         if (standing_has_lost_while_out(at->policy, standing, i, at->today))
             unrenewed |= 1u << i;
+        if ((unrenewed >> i & 1) != 0 && standing_has_moved(one) &&
+            at->today - one->lost_on <= UNSETTLED_DAYS && one->lost_on > unsettled_on)
+            unsettled_on = one->lost_on;
         has_lapsed |=
             one->status == STANDING_IS_LAPSED && !(owed != 0 && standing_is_open(one, owed));
         if (standing_is_reopened(one) && one->term.due == owed && one->reopened.on > reopened_on)
@@ -170,6 +176,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,
         .reopened_on = reopened_on,
         .arrived_on = arrived_on,
+        .unsettled_on = unsettled_on,
         .reminded_on = standing->reminded_on,
         .audit_until = standing->audit_until,
         .form_on = form_on,

@@ -50,8 +50,10 @@ struct standing_summary {
     bool is_inactive, is_unindexed; /* for the inactive registry */
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
     wf_date reopened_on;            /* the renewal that they owe had been complete; 0: it had not */
-    wf_date arrived_on;             /* by a transfer that can still be undone; 0: none can */
-    wf_date completed_on;           /* their last renewal; 0: none is on record */
+    wf_date
+        unsettled_on; /* a renewal that went along with a transfer has just lost something; or 0 */
+    wf_date arrived_on;   /* by a transfer that can still be undone; 0: none can */
+    wf_date completed_on; /* their last renewal; 0: none is on record */
     uint16_t
         unrenewed; /* bits by place: the last renewal lost what it needed while they were inactive */
     wf_date reminded_on, audit_until, form_on;

@@ -9,7 +9,7 @@ import re
 from typing import NamedTuple
 
 from portals import HttpPortal, cloud_event
-from renewal_office import Office
+from renewal_office import Office, sees
 from system import System
 
 HOME, OTHER = "MI-AIMH", "VAIMH"  # Both are due on December 31.
@@ -39,6 +39,20 @@ class Life(NamedTuple):
             elif verb == "join":
                 held[record] |= held.pop(1 - record)
         return held
+
+    def active_at(self):
+        return {HOME if why == HOME else OTHER for held in self.records().values() for why in held}
+
+    def has_left_unpaid(self, at):
+        """Whether a check bounced there when its renewal had gone elsewhere, and no endorsement is left that could reopen."""
+        verbs = [verb for verb, _, _ in self.acts]
+        if "bounce" not in verbs or self.did("bounce")[0][1] != at or at in self.active_at():
+            return False
+        if (at, self.second_at, self.second_is) == (OTHER, OTHER, "lapsed"):  # This limit is in renewal's SPEC 2.15.
+            return False
+        then = self._replace(acts=self.acts[:verbs.index("bounce")])
+        record = then.did("join")[0][0] if then.did("join") else self.did("bounce")[0][0]
+        return at not in {HOME if why == HOME else OTHER for why in then.records()[record]}
 
     def next_acts(self):
         for record, held in self.records().items():
@@ -112,11 +126,12 @@ class Season:
         return found
 
     def counted(self, at):
-        """For each person, the board's figures that count them."""
+        """For each person, the board's figures that count them, and "unsettled" if they are on that list."""
         found = collections.defaultdict(list)
-        for figure in "start", "endorsed", "reinstated", "moved-in", "lapsed", "left", "end", "renewed", "open":
+        for figure in "start", "endorsed", "reinstated", "moved-in", "lapsed", "left", "end", "renewed", "open", "unsettled":
+            path = "renewals?list=unsettled" if figure == "unsettled" else f"figures/{figure}?year={self.office.year}"
             for number in itertools.count(1):
-                page = self.staff[at].get(f"/staff/{at}/figures/{figure}?year={self.office.year}&page={number}")
+                page = self.staff[at].get(f"/staff/{at}/{path}&page={number}")
                 for name in re.findall(r'/people/(life\d+)-\d"', page.html):
                     found[name].append(figure)
                 if f"page={number + 1}" not in page.html:
@@ -134,15 +149,16 @@ class Season:
 
 
 def faults_of(life, counted, listed):
-    held, = life.records().values()
-    active = {HOME if why == HOME else OTHER for why in held}
+    active = life.active_at()
     if sorted(active) != sorted(listed):
         yield "active elsewhere"
     for at in FEES:
         was, now = at == HOME or (at == life.second_at and life.second_is != "lapsed"), at in active
         right = ["start"] * was + ["moved-in"] * (now and not was) + ["left"] * (was and not now) + ["end"] * now
-        if [figure for figure in counted[at] if figure not in ("renewed", "open")] != right:
+        if [figure for figure in counted[at] if figure not in ("renewed", "open", "unsettled")] != right:
             yield f"{at} should count {right}"
+        if ("unsettled" in counted[at]) != life.has_left_unpaid(at):
+            yield f"wrong on the list of the unsettled at {at}"
         if {"renewed", "open"} <= set(counted[at]):
             yield f"both renewed and open at {at}"
     renewals = sum(figures.count("renewed") for figures in counted.values())
@@ -177,6 +193,7 @@ def main(office):
         theirs = {at: counted[at][name] for at in FEES}
         faults += [f"{fault}: {name} {tuple(life)}: {theirs}" for fault in faults_of(life, theirs, active[name])]
     assert not faults, f"{len(faults)} faults in {len(lives)} lives:\n" + "\n".join(faults)
+    sees(season.staff[HOME].get(f"/staff/{HOME}/today"), "moved away with a renewal that now lacks something")
     before = season.totals()
     season.play((name, "erase", min(life.records()), HOME) for name, life in lives.items())
     assert not season.active() and season.totals() == before, (before, season.totals())

@@ -194,6 +194,19 @@ static bool has_ended(struct request *request, const char *id)
     return false;
 }
 
+static void warn_of_payment(struct request *request, const char *other)
+{
+    const json_t *joined = ask(
+        request, WF_MESSAGE_RENEWALS_READ, "renewal",
+        json_pack("{s:s s:s s:s}", "view", "joined", "person", request->person, "other", other));
+    wf_date on = (wf_date)wf_number_in(joined, "halfRemovedOn");
+    char day[WF_DATE_TEXT];
+    if (on == 0)
+        return;
+    wf_date_format(on, day);
+    (void)fprintf(stderr, "%s\n", ctl_fill(TEXT_HALF_REMOVED, {"date", day}));
+}
+
 int ctl_people_join(struct ctl *ctl)
 {
     struct request request;
@@ -217,6 +230,7 @@ int ctl_people_join(struct ctl *ctl)
         (void)printf("%s %s %s %s\n%s %s %s %s\n", TEXT_RECORD_STAYS, request.person,
                      wf_text_in(stays, "name"), wf_text_in(stays, "email"), TEXT_RECORD_ENDS, other,
                      wf_text_in(ends, "name"), wf_text_in(ends, "email"));
+    warn_of_payment(&request, other);
     if (!is_sure)
         return ctl_refuse(CTL_NO, TEXT_JOIN_NEEDS_YES);
     if (!reason || !reason[0])

@@ -144,6 +144,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"return-fee", TEXT_RETURN_UNPAID},
                                             {"return-paid", TEXT_RETURN_PAID},
                                             {"arrived", TEXT_ARRIVED},
+                                            {"unsettled", TEXT_UNSETTLED},
                                             {"died", TEXT_DIED_ELSEWHERE},
                                             {"completed", TEXT_JUST_RENEWED},
                                             {NULL, NULL}};

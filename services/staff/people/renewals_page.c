@@ -266,6 +266,13 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
                             .detail = TEXT_TODO_ARRIVED_DETAIL,
                             .button = TEXT_OPEN,
                             .since = since_day(page, arrived_on)});
+    wf_date unsettled_on = people_int(summary, "unsettledOn");
+    todo_list(page, "unsettled", people_count(summary, "unsettled"),
+              (struct staff_todo){.key = page_format(page, "/%d", (int)unsettled_on),
+                                  .title = TEXT_TODO_UNSETTLED,
+                                  .detail = TEXT_TODO_UNSETTLED_DETAIL,
+                                  .button = TEXT_OPEN,
+                                  .since = since_day(page, unsettled_on)});
     todo_list(page, "reopened", people_count(summary, "reopened"),
               (struct staff_todo){.title = TEXT_TODO_REOPENED,
                                   .detail = TEXT_TODO_REOPENED_DETAIL,
