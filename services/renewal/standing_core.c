@@ -170,6 +170,18 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
     one->is_due_given = true;
 }
 
+/* A join or an approval has made it active here again, so only an earlier start or a later due date is news.  The due date
+ * that it left with does not count if that renewal has opened again since. */
+static struct wf_verdict undo_move_beside(struct standing_work *work,
+                                          struct standing_designation *one)
+{
+    wf_date due = work->event->until != 0     ? renewed_meanwhile(work, one->term.due)
+                  : standing_is_reopened(one) ? 0
+                                              : work->event->due_before;
+    struct wf_verdict verdict = standing_take_start(work, one);
+    return standing_take_due(work, one, due).step == WF_APPLIED ? wf_applied() : verdict;
+}
+
 /* True if the other standing had given more time for this renewal.  If another is due first, that time waits, which it
  * did not in the transfers of earlier releases. */
 static bool take_extension(struct standing_work *work, struct standing_designation *one)
@@ -232,15 +244,8 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
-    /* The due date that it left with rests on a renewal that has opened again since. */
-    if (event->is_undone && event->until == 0 && one != NULL && one->status == STANDING_IS_ACTIVE &&
-        standing_is_reopened(one))
-        return wf_ignored();
-    /* A join or an approval has made it active here again, so only a later due date is news. */
     if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
-        return standing_take_due(work, one,
-                                 event->until != 0 ? renewed_meanwhile(work, one->term.due)
-                                                   : event->due_before);
+        return undo_move_beside(work, one);
     /* Its approval was taken back just as it left. */
     if (event->is_undone && one != NULL && one->status != STANDING_IS_ARCHIVED &&
         one->left.due != 0)

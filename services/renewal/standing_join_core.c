@@ -63,6 +63,20 @@ static void keep_approval(struct standing_designation *own, const struct standin
     memcpy(own->also.application, of->application, sizeof own->also.application);
 }
 
+static bool is_older(const struct standing_designation *one,
+                     const struct standing_designation *other)
+{
+    return one->status != STANDING_IS_NOTHING && one->endorsed_on != 0 &&
+           one->endorsed_on < other->endorsed_on;
+}
+
+static void take_dates(struct standing_designation *one, const struct standing_designation *older)
+{
+    one->endorsed_on = older->endorsed_on;
+    one->applied_on = older->applied_on;
+    one->began_earlier = older->began_earlier;
+}
+
 /* Both hold it: the earlier start and the later due date stay. */
 static void unite(struct standing_designation *own, const struct standing_designation *theirs)
 {
@@ -76,9 +90,7 @@ static void unite(struct standing_designation *own, const struct standing_design
         keep_approval(own, theirs);
     }
     if (theirs->endorsed_on < own->endorsed_on) {
-        own->endorsed_on = theirs->endorsed_on;
-        own->applied_on = theirs->applied_on;
-        own->began_earlier = theirs->began_earlier;
+        take_dates(own, theirs);
         own->since = own->active_since = theirs->since;
     }
     if (theirs->term.due > own->term.due) {
@@ -163,13 +175,10 @@ static bool take_first_date(const struct standing_work *work, const struct stand
                             struct standing_designation *active,
                             const struct standing_designation *other)
 {
-    if (other->status == STANDING_IS_NOTHING || other->endorsed_on == 0 ||
-        other->endorsed_on >= active->endorsed_on)
+    if (!is_older(other, active))
         return false;
     bool reopens = take_back_unearned(work, record, active, other);
-    active->endorsed_on = other->endorsed_on;
-    active->applied_on = other->applied_on;
-    active->began_earlier = other->began_earlier;
+    take_dates(active, other);
     return reopens;
 }
 
@@ -190,32 +199,53 @@ static void take_renewal(struct standing_designation *active,
     take_form(&active->term, term);
 }
 
-/* A transfer or an ending may be undone, and the designation must then have what either record had done before. */
+/* The designation with the dates that it had until its transfer. */
+static struct standing_designation before_move(const struct standing_designation *one)
+{
+    struct standing_designation back = *one;
+    back.since = one->active_since;
+    back.term = one->left;
+    back.last = one->left_last;
+    return back;
+}
+
+/* A transfer or an ending may be undone, and the designation must then have what either record had before. */
 static void keep_for_undo(const struct standing_work *work, struct standing_designation *one,
                           const struct standing_designation *other)
 {
-    if (one->status == STANDING_IS_LAPSED ||
+    if (one->status == STANDING_IS_LAPSED || other->status == STANDING_IS_NOTHING ||
         wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
         return;
-    if (!standing_has_moved(one)) {
-        if (one->term.due != 0 && !one->overdue && !one->ended.was_overdue)
-            take_renewal(one, other);
-        return;
+    if (standing_has_moved(one)) {
+        struct standing_designation back = before_move(one), theirs = before_move(other);
+        take_renewal(&back, other);
+        if (standing_has_moved(other) && !standing_was_sent_back(other) &&
+            other->since >= one->active_since)
+            unite(&back, &theirs);
+        back.since = one->since;
+        back.left = back.term;
+        back.left_last = back.last;
+        back.term = back.last = (struct standing_term){0};
+        back.lost_on = later(one->lost_on, other->lost_on);
+        *one = back;
+    } else if (one->term.due != 0 && !one->overdue && !one->ended.was_overdue) {
+        take_renewal(one, other);
     }
-    struct standing_designation back = *one;
-    back.term = one->left;
-    back.last = one->left_last;
-    take_renewal(&back, other);
-    if (standing_has_moved(other) &&
-        other->left.due > back.term.due) { /* a list showed it as renewed */
-        back.term = other->left;
-        back.last = other->left_last;
-    }
-    one->left = back.term;
-    one->left_last = back.last;
-    one->last_done_on = back.last_done_on;
-    one->lost_while_out = back.lost_while_out;
-    one->lost_on = later(one->lost_on, other->lost_on);
+    if (is_older(other, one))
+        take_dates(one, other);
+}
+
+struct wf_verdict standing_take_start(struct standing_work *work, struct standing_designation *one)
+{
+    wf_date since = work->event->since;
+    if (since < one->endorsed_on || since >= one->since ||
+        work->today - one->since <= STANDING_UNDO_DAYS)
+        return wf_ignored();
+    if (one->imported_on == 0 && one->also.on == 0)
+        keep_approval(one, one);
+    one->since = one->active_since = since;
+    standing_report(work, one);
+    return wf_applied();
 }
 
 /* The last day on which the person asked or paid to get a lapsed one back, or 0. */

@@ -410,6 +410,9 @@ bool standing_is_unreleased(const struct standing *standing);
 void standing_give_up(struct standing_work *work);
 /* The one that continues adds them to its own. */
 struct wf_verdict standing_take_over(struct standing_work *work);
+/* The Undo of a transfer shows that the joined record had no break, so its earlier start counts.  One that has just
+ * become active keeps its own. */
+struct wf_verdict standing_take_start(struct standing_work *work, struct standing_designation *one);
 
 /* ---- standing_join_entries_core.c: SPEC 2.18 ---- */
 void standing_take_entries(struct standing_work *work, const struct standing *theirs);

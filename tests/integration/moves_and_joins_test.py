@@ -14,6 +14,7 @@ from system import System
 
 HOME, OTHER = "MI-AIMH", "VAIMH"  # Both are due on December 31.
 FEES, FA, WHY, KEYS = {HOME: 3000, OTHER: 4000}, {"category": "FA", "ageLine": "IMH"}, "As agreed.", itertools.count()
+FIRST_ON = "2019-05-20"
 # How the second record differs from the first.
 SECOND = {"alike": {}, "older": {"endorsedOn": "2017-03-01"},
           "lapsed": {"endorsedOn": "2015-03-01", "renewedUntilOn": "2017-12-31", "status": "IMPORTED_LAPSED"}}
@@ -88,7 +89,7 @@ class Season:
 
     def events_of(self, name, verb, record, at):
         year, today, here = self.office.year, f"{self.office.year}-11-{self.day}", {"association": at}
-        listed = {"endorsedOn": "2019-05-20", "renewedUntilOn": self.office.due} | SECOND[self.lives[name].second_is if record else "alike"]
+        listed = {"endorsedOn": FIRST_ON, "renewedUntilOn": self.office.due} | SECOND[self.lives[name].second_is if record else "alike"]
         events = {
             "begin": [("standing.imported", here | FA | listed | {"importId": "old"}),
                       ("standing.import.released", here | {"importId": "old"})],
@@ -120,9 +121,11 @@ class Season:
         self.day += 1
 
     def active(self):
+        """For each person, where they are active, and since when."""
         found = collections.defaultdict(list)
         for row in self.portal.listed("people", "status=STANDING_ACTIVE"):
-            found[row["id"].partition("-")[0]] += [one["association"] for one in row["standings"] if one["status"] == "STANDING_ACTIVE"]
+            found[row["id"].partition("-")[0]] += [(one["association"], one["since"]) for one in row["standings"]
+                                                   if one["status"] == "STANDING_ACTIVE"]
         return found
 
     def counted(self, at):
@@ -150,8 +153,11 @@ class Season:
 
 def faults_of(life, counted, listed):
     active = life.active_at()
-    if sorted(active) != sorted(listed):
+    if sorted(active) != sorted(at for at, _ in listed):
         yield "active elsewhere"
+    for at, since in listed if not any("moved" in held for held in life.records().values()) else ():
+        if since != (SECOND["older"]["endorsedOn"] if (at, "older") == life[:2] else FIRST_ON):
+            yield f"an undone transfer has changed the start at {at}"
     for at in FEES:
         was, now = at == HOME or (at == life.second_at and life.second_is != "lapsed"), at in active
         right = ["start"] * was + ["moved-in"] * (now and not was) + ["left"] * (was and not now) + ["end"] * now
