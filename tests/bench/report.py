@@ -119,8 +119,10 @@ def report(name: str, count: int) -> bool:
 def main() -> None:
     parser = argparse.ArgumentParser(prog="deploy/bench --report", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"only these of: {', '.join(BENCHES)}")
-    parser.add_argument("--runs", type=int, choices=range(1, 100), metavar="N", help="of each (default: 5 where shares are measured, else 1)")
+    parser.add_argument("--runs", type=int, metavar="N", help="of each (default: 5 where shares are measured, else 1)")
     options = parser.parse_args()
+    if options.runs is not None and options.runs < 1:
+        parser.error("--runs must be at least 1")
     if unknown := set(options.names) - set(BENCHES):
         parser.error(f"there is no row for {', '.join(sorted(unknown))}; see --help")
     if failed := [name for name in options.names or BENCHES if not report(name, options.runs or BENCHES[name].runs)]:

@@ -16,7 +16,13 @@ def main():
     parser.add_argument("--verbose", action="store_true", help="print each act, its result, and its letters")
     options = parser.parse_args()
     if options.replay:
-        play(load(options.replay), "replay", options.verbose)
+        try:
+            acts = load(options.replay)
+        except (OSError, ValueError, TypeError) as error:
+            parser.error(f"cannot read {options.replay}: {error}. Only a run that fails saves its acts, one on each line.")
+        if not acts:
+            parser.error(f"{options.replay} has no acts.")
+        play(acts, "replay", options.verbose)
     elif options.seed is not None:
         play(plan(options.seed), f"seed-{options.seed}", options.verbose)
     else:
