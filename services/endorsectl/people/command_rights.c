@@ -194,11 +194,26 @@ static bool has_ended(struct request *request, const char *id)
     return false;
 }
 
-static void warn_of_payment(struct request *request, const char *other)
+static const json_t *try_join(struct request *request, bool is_standing, const char *other,
+                              bool are_same)
 {
-    const json_t *joined = ask(
-        request, WF_MESSAGE_RENEWALS_READ, "renewal",
-        json_pack("{s:s s:s s:s}", "view", "joined", "person", request->person, "other", other));
+    return ask(request, is_standing ? WF_MESSAGE_RENEWALS_READ : WF_MESSAGE_PEOPLE_READ,
+               is_standing ? "renewal" : "intake",
+               json_pack("{s:s s:s s:s s:b}", "view", "joined", "person", request->person, "other",
+                         other, is_standing ? "samePayments" : "sameHours", are_same));
+}
+
+/* These are the questions that the workspace would ask. */
+static void warn_of_entries(struct request *request, const char *other,
+                            const Endorse__V1__PersonJoined *act)
+{
+    const json_t *joined = try_join(request, true, other, act->same_payments);
+    if (strcmp(wf_text_in(try_join(request, false, other, act->same_hours), "doubles"),
+               wf_text_in(try_join(request, false, other, true), "doubles")) != 0)
+        (void)fprintf(stderr, "%s\n", TEXT_HOURS_ALIKE);
+    if (json_array_size(json_object_get(joined, "payments")) >
+        json_array_size(json_object_get(try_join(request, true, other, true), "payments")))
+        (void)fprintf(stderr, "%s\n", TEXT_PAYMENTS_ALIKE);
     wf_date on = (wf_date)wf_number_in(joined, "halfRemovedOn");
     char day[WF_DATE_TEXT];
     if (on == 0)
@@ -230,7 +245,7 @@ int ctl_people_join(struct ctl *ctl)
         (void)printf("%s %s %s %s\n%s %s %s %s\n", TEXT_RECORD_STAYS, request.person,
                      wf_text_in(stays, "name"), wf_text_in(stays, "email"), TEXT_RECORD_ENDS, other,
                      wf_text_in(ends, "name"), wf_text_in(ends, "email"));
-    warn_of_payment(&request, other);
+    warn_of_entries(&request, other, &act);
     if (!is_sure)
         return ctl_refuse(CTL_NO, TEXT_JOIN_NEEDS_YES);
     if (!reason || !reason[0])
