@@ -29,8 +29,8 @@ enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
 enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN, IMPORTED_ON };
 /* The ORDER of a record's last point before another record's took its place. */
 enum { BEFORE_JOIN = 3 };
-/* The ORDER of a join itself, on the record that continues.  ON has a digest of the other's ID, and STATUS says whether
- * the place took that record's designation.  Earlier releases kept none. */
+/* The ORDER of a join itself, on the record that continues.  SINCE has its day, ON a digest of the other's ID, and STATUS
+ * says whether the place took that record's designation.  Earlier releases kept none. */
 enum { AT_JOIN = 4 };
 /* In "paid:<association>:<year>". */
 enum { PAID_ON, AMOUNT, MARK, IS_FOR_RETURN };
@@ -146,14 +146,14 @@ static void plan_joined_renewals(struct wf_plan *plan, const struct standing *re
 
 /* Two records of one person often have the same dates, so those cannot tell whose history goes on. */
 static void plan_join(struct wf_plan *plan, const char *history, const struct standing_event *event,
-                      const struct standing *before, const struct standing *after)
+                      const struct standing *before, const struct standing *after, wf_date today)
 {
     for (int32_t i = 0; i < after->designation_count; i++) {
         const struct standing_designation *was = &before->designations[i],
                                           *one = &after->designations[i];
         bool came = was->status != STANDING_IS_ACTIVE &&
                     (was->status != one->status || was->since != one->since);
-        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), AT_JOIN, i, came, 0,
+        KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), AT_JOIN, i, came, today,
              STANDING_FIGURE_END, g_str_hash(event->handed.person), 0);
     }
 }
@@ -212,7 +212,7 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
             drop_renewal(plan, after, was);
     }
     if (event->kind == STANDING_ON_JOINED && event->handed.all != NULL && !after->joined_to[0]) {
-        plan_join(plan, history, event, before, after);
+        plan_join(plan, history, event, before, after, at->today);
         plan_joined_renewals(plan, before, at);
         plan_joined_renewals(plan, event->handed.all, at);
     }
@@ -423,6 +423,7 @@ struct joined {
     GArray *history;
     guint record;     /* the digest of its record's ID */
     bool is_withheld; /* until an AT_JOIN says that it came */
+    wf_date on;       /* of the join; 0: not known */
 };
 
 static void clear_joined(void *one)
@@ -433,7 +434,7 @@ static void clear_joined(void *one)
 static void add_joined(const struct walk *walk, const struct roster_entry *entry, GArray *history,
                        GArray *joined)
 {
-    struct joined one = {history, g_str_hash(entry->person), false};
+    struct joined one = {.history = history, .record = g_str_hash(entry->person)};
     const GArray *all = entry->joined_to ? g_hash_table_lookup(walk->kept, entry->joined_to) : NULL;
     for (guint i = 0; all && i < all->len; i++) {
         const struct kept *kept = &g_array_index(all, struct kept, i);
@@ -445,9 +446,12 @@ static void add_joined(const struct walk *walk, const struct roster_entry *entry
 
 static void pass_join(GArray *joined, const int64_t *join)
 {
-    for (guint i = 0; join[STATUS] && i < joined->len; i++) {
+    for (guint i = 0; i < joined->len; i++) {
         struct joined *one = &g_array_index(joined, struct joined, i);
-        one->is_withheld &= one->record != join[ON];
+        bool is_other = one->record == join[ON];
+        if (one->on == 0 && (is_other || !one->is_withheld))
+            one->on = (wf_date)join[SINCE];
+        one->is_withheld &= !(is_other && join[STATUS]);
     }
 }
 
@@ -540,6 +544,18 @@ static int place_at(const struct roster_entry *entry, const struct roster_held *
     return -1;
 }
 
+/* A lapse after the join is that of both records.  It counts on its due date, so the other's history must end by then. */
+static void end_by_lapse(const struct joined *other, const GArray *history)
+{
+    for (guint i = 0; other->on != 0 && i < history->len; i++) {
+        const struct standing_point *lapse = &points_of(history)[i];
+        if (lapse->figure != STANDING_FIGURE_LAPSED || lapse->since <= other->on)
+            continue;
+        for (guint k = 0; k < other->history->len; k++)
+            points_of(other->history)[k].on = MIN(points_of(other->history)[k].on, lapse->on);
+    }
+}
+
 /* One history for the person, whichever of their records went on. */
 static GArray *whole_history(const struct walk *walk, const struct roster_entry *entry, guint place)
 {
@@ -557,6 +573,7 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
     add_or_take_up(history, held->point, joined);
     for (guint i = 0; history->len > 0 && i < joined->len; i++) {
         const GArray *other = g_array_index(joined, struct joined, i).history;
+        end_by_lapse(&g_array_index(joined, struct joined, i), history);
         GArray *both = g_array_set_size(new_history(), history->len + other->len);
         (void)g_array_set_size(both, (guint)standing_history_join(points_of(history), history->len,
                                                                   points_of(other), other->len,

@@ -3,6 +3,7 @@
 order.  Each order is another person's life, and a small model says what both associations must show at its end.
 It plays every eleventh life, or all with ENDORSE_VARIANTS=all."""
 import collections
+import datetime
 import itertools
 import os
 import re
@@ -80,15 +81,15 @@ def lives_from(life):
 
 class Season:
     def __init__(self, office, lives):
-        self.office, self.lives, self.day = office, lives, 10
-        office.go_to(office.year, 11, self.day)
+        self.office, self.lives, self.day = office, lives, None
+        self.go_to(datetime.date(office.year, 11, 10))
         office.system.add_portal("both", HOME, OTHER)
         self.portal = HttpPortal(office.system, "both")
         self.staff = {at: office.workspace.add("coordinator", at, name=f"Coordinator {at}") for at in FEES}
         self.ethics = self.portal.get(f"/v1/associations/{HOME}/requirements").json["ethics"]["version"]
 
     def events_of(self, name, verb, record, at):
-        year, today, here = self.office.year, f"{self.office.year}-11-{self.day}", {"association": at}
+        year, today, here = self.office.year, str(self.day), {"association": at}
         listed = {"endorsedOn": FIRST_ON, "renewedUntilOn": self.office.due} | SECOND[self.lives[name].second_is if record else "alike"]
         events = {
             "begin": [("standing.imported", here | FA | listed | {"importId": "old"}),
@@ -101,6 +102,7 @@ class Season:
                       ("renewal.ethics.attested", here | {"signedOn": today, "version": self.ethics}),
                       ("renewal.no-sanction.attested", here | {"attestedOn": today}),
                       ("renewal.submitted", here | FA | {"submittedOn": today})],
+            "extend": [("standing.extended", here | {"untilOn": f"{year + 1}-01-31", "decidedBy": "board", "reason": WHY})],
             "bounce": [("renewal.fee.withdrawn", here | {"paymentId": "p", "reason": WHY})],
             "move": [("standing.transferred", {"fromAssociation": HOME, "toAssociation": OTHER, "on": today})],
             "undo": [("standing.transferred", {"fromAssociation": OTHER, "toAssociation": HOME, "on": today, "isMistake": True})],
@@ -116,9 +118,12 @@ class Season:
             assert answer.body.count(b'"receipt"') == len(batch), answer
         self.office.system.wait_quiet()
 
-    def next_day(self):
-        self.office.advance("1d")
-        self.day += 1
+    def go_to(self, day):
+        if self.day:
+            self.office.advance(f"{(day - self.day).days}d")
+        else:
+            self.office.go_to(day.year, day.month, day.day)
+        self.day = day
 
     def active(self):
         """For each person, where they are active, and since when."""
@@ -184,6 +189,18 @@ def faults_of(life, counted, listed):
         yield "the bounced check still counts"
 
 
+def a_lapse_after_the_join_counts_on_its_due_date(season):
+    year, stays = season.office.year, {"life90000": 0, "life90001": 1}
+    season.lives |= dict.fromkeys(stays, Life(HOME, "older"))
+    season.play((name, verb, record, HOME) for name in stays for verb, record in (("begin", 0), ("begin", 1), ("renew", 0), ("extend", 1)))
+    season.go_to(datetime.date(year + 1, 1, 3))
+    for verb in "move", "join", "bounce":
+        season.play((name, verb, record if verb == "join" else 0, HOME) for name, record in stays.items())
+    season.go_to(datetime.date(year + 1, 3, 1))
+    counted = season.counted(HOME)
+    assert [counted[name] for name in stays] == [["start", "lapsed"]] * 2, [counted[name] for name in stays]
+
+
 def main(office):
     lives = [life for second in itertools.product(FEES, SECOND) for life in lives_from(Life(*second))]
     stride = 1 if os.environ.get("ENDORSE_VARIANTS") == "all" else 11
@@ -193,7 +210,7 @@ def main(office):
     for step in range(max(len(life.acts) for life in lives.values())):
         season.play((name, *life.acts[step]) for name, life in lives.items() if step < len(life.acts))
         if step % 2:  # Some acts share a day, and some do not.
-            season.next_day()
+            season.go_to(season.day + datetime.timedelta(1))
     faults, counted, active = [], {at: season.counted(at) for at in FEES}, season.active()
     for name, life in lives.items():
         theirs = {at: counted[at][name] for at in FEES}
@@ -204,6 +221,7 @@ def main(office):
     season.play((name, "erase", min(life.records()), HOME) for name, life in lives.items())
     assert not season.active() and season.totals() == before, (before, season.totals())
     print(f"{len(lives)} lives")
+    a_lapse_after_the_join_counts_on_its_due_date(season)
 
 
 if __name__ == "__main__":
