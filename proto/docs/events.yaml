@@ -292,7 +292,7 @@ groups:
       brings: [renewal.judged]
       example: {association: MassAIMH, paymentId: payment-2, amountMinor: 1000, refundedOn: 2026-11-02, reason: Overpaid}
     renewal.fee.withdrawn:
-      does: Takes back a payment. A renewal that depended on it reopens.
+      does: Takes back a payment. A renewal that depended on it reopens. To undo this, send the payment again under a new event ID.
       brings: *judged
       example: {association: MassAIMH, paymentId: payment-2, reason: The check bounced}
     standing.extended:

@@ -745,7 +745,7 @@ shapes:
     untilOn?    date   The last day.
   Renewal: |
     association    string            The association's ID.
-    state          current|open|grace|lapsed|leave|sanctioned|lifted|returning|emeritus|none|erased The state.
+    state          current|open|grace|lapsed|leave|sanctioned|lifted|returning|emeritus|none|erased The state. It is also `lapsed` after a transfer to another association, or after an Undo of one to this.
     text           string            The state as a sentence.
     categories     CategoryRenewal[] What each category needs.
     reinstatement? Reinstatement     What an inactive person needs to return.
