@@ -4,6 +4,7 @@
 #define WF_REMOVED_H
 
 #include "wf_address.h"
+#include "wf_former.h"
 #include "wf_time.h"
 
 #include <stdbool.h>
@@ -16,6 +17,7 @@ struct wf_removed_entry {
     wf_date on, until;
     int64_t amount;      /* hundredths of the currency, or of hours of training */
     int32_t supervision; /* hundredths of hours */
+    struct wf_former former;
 };
 struct wf_removed {
     int32_t count;
@@ -26,7 +28,7 @@ struct wf_removed {
 #define WF_REMOVED_RECORD                                                                          \
     RECORD(1, TEXT, wf_removed_entry, id), RECORD(2, INT, wf_removed_entry, on),                   \
         RECORD(3, INT, wf_removed_entry, until), RECORD(4, LONG, wf_removed_entry, amount),        \
-        RECORD(5, INT, wf_removed_entry, supervision)
+        RECORD(5, INT, wf_removed_entry, supervision), RECORD(6, BYTES, wf_removed_entry, former)
 
 /* When the list is full, the oldest entry goes. */
 static inline void wf_removed_add(struct wf_removed *list, const char id[static WF_ID_MAX + 1],
@@ -41,6 +43,7 @@ static inline void wf_removed_add(struct wf_removed *list, const char id[static 
     last->until = entry.until;
     last->amount = entry.amount;
     last->supervision = entry.supervision;
+    last->former = entry.former;
 }
 
 static inline bool wf_removed_has(const struct wf_removed *list, const char *id)
@@ -51,10 +54,27 @@ static inline bool wf_removed_has(const struct wf_removed *list, const char *id)
     return has;
 }
 
+/* The entry of a joined record that had this ID on `record` ("": here), or NULL.  If it is sent again, it must get all its
+ * IDs back, or what the join counted once would count twice. */
+static inline const struct wf_removed_entry *wf_removed_joined(const struct wf_removed *list,
+                                                               const char *record, const char *id)
+{
+    for (int32_t i = list->count; i-- > 0;) {
+        const struct wf_removed_entry *one = &list->entries[i];
+        if (wf_former_has(&one->former, wf_former_id(record, id)) ||
+            (wf_former_is_set(one->former.ids[0]) && !record[0] && strcmp(one->id, id) == 0))
+            return one;
+    }
+    return NULL;
+}
+
 static inline void wf_removed_take(struct wf_removed *list, const struct wf_removed *joined)
 {
-    for (int32_t i = 0; i < joined->count; i++)
-        wf_removed_add(list, joined->entries[i].id, joined->entries[i]);
+    for (int32_t i = 0; i < joined->count; i++) {
+        struct wf_removed_entry one = joined->entries[i];
+        one.former = (struct wf_former){0}; /* Its ID may mean another entry here. */
+        wf_removed_add(list, one.id, one);
+    }
 }
 
 #endif

@@ -232,6 +232,19 @@ static void follow_payment(const struct standing *standing, struct standing_even
         memcpy(event->reference, here, sizeof event->reference);
 }
 
+static bool restores_payment(const struct standing *standing, struct standing_event *event)
+{
+    const struct wf_removed_entry *removed =
+        wf_removed_joined(&standing->removed_payments, event->sent_to, event->reference);
+    if (removed == NULL || find_payment(standing, NULL, removed->id) ||
+        find_payment(standing, event->sent_to, event->reference) ||
+        (event->sent_to[0] == '\0' && find_payment(standing, NULL, event->reference)))
+        return false;
+    memcpy(event->reference, removed->id, sizeof removed->id);
+    event->paid_as = removed->former;
+    return true;
+}
+
 enum standing_reason standing_follow_join(const struct standing *standing,
                                           struct standing_event *event)
 {
@@ -241,6 +254,8 @@ enum standing_reason standing_follow_join(const struct standing *standing,
     if (event->sent_to[0] != '\0' && event->kind == STANDING_ON_FORM_WITHDRAWN &&
         may_be_others_form(standing, event))
         return STANDING_BECAUSE_ENTRY_UNCLEAR;
+    if (pays && restores_payment(standing, event))
+        return STANDING_BECAUSE_NONE;
     if (event->sent_to[0] == '\0' && is_money)
         follow_payment(standing, event);
     if (event->sent_to[0] == '\0' ||

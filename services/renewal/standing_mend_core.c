@@ -414,7 +414,8 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
         wf_removed_add(&after->removed_payments, payment->id,
                        (struct wf_removed_entry){.on = payment->paid_on,
                                                  .until = payment->paid_on,
-                                                 .amount = payment->amount_minor});
+                                                 .amount = payment->amount_minor,
+                                                 .former = payment->former});
     count_what_is_held(work, payment);
     struct standing_payment *end = &after->payments[--after->payment_count];
     memmove(payment, payment + 1, (size_t)(end - payment) * sizeof *payment);

@@ -205,6 +205,22 @@ def a_duplicate_is_not_added_again_to_the_record_that_continues(office):
     assert (stays.paid(), stays.hours()) == ({stays.id: 4}, {stays.id: 3}), (stays.paid(), stays.hours())
 
 
+def a_duplicate_that_is_withdrawn_and_restored_stays_one(office):
+    stays, ended = Record(office, "Resta Stays"), Record(office, "Resto Ended")
+    for one in stays, ended:
+        one.pay(one.id, 4)
+        one.train(one.id, 4)
+    stays.join(ended, samePayments=True, sameHours=True)
+    names = [(ended, ended.id), (stays, stays.id), (stays, ended.id)]
+    for name in names:
+        name[0].unpay(name[1])
+        name[0].untrain(name[1])
+        for (one, entry), ends in (name, "applied"), *((other, "unchanged") for other in names if other != name):
+            one.pay(entry, 4, ends)
+            one.train(entry, 4, ends)
+        assert stays.paid() == stays.hours() == {stays.id: 4}, (stays.paid(), stays.hours())
+
+
 def an_import_warns_of_a_record_without_a_name(office):
     event = cloud_event("nameless", "membership.verified", "person/q1", association=ASSOCIATION, untilOn=office.due)
     assert office.portal.post(event).status == 202
@@ -254,7 +270,8 @@ if __name__ == "__main__":
     with open_office() as opened:
         opened.system.add_portal("own", ASSOCIATION)
         opened.portal = HttpPortal(opened.system, "own")
-        for scene in (payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
+        for scene in (a_duplicate_that_is_withdrawn_and_restored_stays_one,
+                      payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,
                       a_duplicate_is_not_added_again_to_the_record_that_continues, an_import_warns_of_a_record_without_a_name,

@@ -306,7 +306,14 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     if (after->activity_count == PERSON_ACTIVITIES)
         return person_refuse(PERSON_REASON_ACTIVITIES_FULL);
     person_meet(work);
+    const struct wf_removed_entry *removed =
+        wf_removed_joined(&after->removed_hours, work->event->sent_to, activity->id);
     struct person_activity *added = append(after, activity, false);
+    if (removed) {
+        added->former = removed->former;
+        if (person_find_activity(after, removed->id) < 0)
+            memcpy(added->id, removed->id, sizeof added->id);
+    }
     if (work->event->sent_to[0])
         wf_former_add(&added->former, wf_former_id(work->event->sent_to, activity->id));
     added->is_restated = !is_bulk_step(work) && wf_removed_has(&after->removed_hours, added->id);
@@ -420,7 +427,8 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
                        (struct wf_removed_entry){.on = one->from,
                                                  .until = one->until,
                                                  .amount = one->training,
-                                                 .supervision = one->rsc});
+                                                 .supervision = one->rsc,
+                                                 .former = one->former});
     cut_activity(work, place);
     if (after->standing_count > 0)
         person_push(work, PERSON_PASS_WITHDRAWN, place);
