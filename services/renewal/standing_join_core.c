@@ -199,40 +199,46 @@ static void take_renewal(struct standing_designation *active,
     take_form(&active->term, term);
 }
 
-/* The designation with the dates that it had until its transfer. */
-static struct standing_designation before_move(const struct standing_designation *one)
+/* An inactive designation with the dates that it had while it was active. */
+static struct standing_designation as_active(const struct standing_designation *one)
 {
     struct standing_designation back = *one;
     back.since = one->active_since;
-    back.term = one->left;
-    back.last = one->left_last;
+    if (standing_has_moved(one)) {
+        back.term = one->left;
+        back.last = one->left_last;
+    }
     return back;
 }
 
-/* A transfer or an ending may be undone, and the designation must then have what either record had before. */
-static void keep_for_undo(const struct standing_work *work, struct standing_designation *one,
-                          const struct standing_designation *other)
+/* A late renewal or an Undo can make it active again, and it must then have what either record had before. */
+static void unite_inactive(const struct standing_work *work, struct standing_designation *one,
+                           const struct standing_designation *other)
 {
-    if (one->status == STANDING_IS_LAPSED || other->status == STANDING_IS_NOTHING ||
+    if (other->status == STANDING_IS_NOTHING ||
         wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
         return;
-    if (standing_has_moved(one)) {
-        struct standing_designation back = before_move(one), theirs = before_move(other);
+    struct standing_designation back = as_active(one), theirs = as_active(other);
+    bool has_lapsed = one->status == STANDING_IS_LAPSED || one->overdue || one->ended.was_overdue;
+    bool ran_together =
+        theirs.since != 0 && other->since >= back.since && !standing_was_sent_back(other);
+    if (back.term.due != 0 && !has_lapsed)
         take_renewal(&back, other);
-        if (standing_has_moved(other) && !standing_was_sent_back(other) &&
-            other->since >= one->active_since)
-            unite(&back, &theirs);
-        back.since = one->since;
+    if (ran_together && (back.term.due == theirs.term.due ||
+                         (standing_has_moved(one) && standing_has_moved(other))))
+        unite(&back, &theirs);
+    if (is_older(other, &back))
+        take_dates(&back, other);
+    if (back.ended.status == STANDING_IS_ACTIVE && back.active_since != one->active_since)
+        back.ended.since = back.active_since;
+    back.since = one->since;
+    if (standing_has_moved(one)) {
         back.left = back.term;
         back.left_last = back.last;
         back.term = back.last = (struct standing_term){0};
         back.lost_on = later(one->lost_on, other->lost_on);
-        *one = back;
-    } else if (one->term.due != 0 && !one->overdue && !one->ended.was_overdue) {
-        take_renewal(one, other);
     }
-    if (is_older(other, one))
-        take_dates(one, other);
+    *one = back;
 }
 
 struct wf_verdict standing_take_start(struct standing_work *work, struct standing_designation *one)
@@ -313,10 +319,10 @@ static bool take_designation(struct standing_work *work, const struct standing_d
         reopens = take_first_date(work, work->before, own, theirs);
     } else if (own->status == STANDING_IS_NOTHING || gives_way(work, own, theirs)) {
         struct standing_designation arriving = *theirs;
-        keep_for_undo(work, &arriving, own);
+        unite_inactive(work, &arriving, own);
         arrive(work, own, &arriving);
     } else {
-        keep_for_undo(work, own, theirs);
+        unite_inactive(work, own, theirs);
         own->renewed_before = renewed_before;
         return false;
     }
