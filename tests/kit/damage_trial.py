@@ -11,7 +11,7 @@ import subprocess
 import tempfile
 from typing import NamedTuple
 
-from portals import HttpPortal, registration
+from portals import HttpPortal, cloud_event, registration
 from remedy import remedy
 from system import PATIENCE, ROOT, System, wait_until
 from uploads import pdf, stored, upload
@@ -48,7 +48,12 @@ class Trial:
         system.add_portal("portal", "MassAIMH")
         self.portal = HttpPortal(system, "portal")
         self.ctl("operators", "add", "op", "--role", "coordinator", "--first")
-        assert self.portal.post(registration("r-1", "A-1")).status == 202
+        # A letter without an address is tried again later, which would add lines to the audit that no backup has.
+        registered = registration("r-1", "A-1")
+        person = f"person/{registered['data']['personId']}"
+        for event in (cloud_event("n-1", "person.name.changed", person, displayName="Pat Example"),
+                      cloud_event("a-1", "person.address.changed", person, email="pat@home.example"), registered):
+            assert self.portal.post(event).status == 202
         self.coordinator = Workspace(system).add("coordinator", "MassAIMH")
         self.contents = {}
         self.add("new")
