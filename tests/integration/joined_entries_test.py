@@ -5,7 +5,7 @@ import itertools
 import subprocess
 
 from portals import HttpPortal, cloud_event
-from renewal_office import ASSOCIATION, email_of, open_office
+from renewal_office import ASSOCIATION, email_of, open_office, sees
 from system import BUILD, wait_until
 
 KEYS, WHY = itertools.count(), "As agreed."
@@ -221,6 +221,16 @@ def a_duplicate_that_is_withdrawn_and_restored_stays_one(office):
         assert stays.paid() == stays.hours() == {stays.id: 4}, (stays.paid(), stays.hours())
 
 
+def an_import_names_all_that_a_row_may_be(office):
+    one = Record(office, "Cy Cypress")
+    one.pay("bounced", 4)
+    one.unpay("bounced")
+    one.send("renewal.fee.paid", paymentId="new", kind="FEE_RENEWAL", amountMinor=400, currency="USD", paidOn=f"{office.year}-10-08")
+    row = [one.name, "4", f"{office.year}-10-04"]
+    sees(office.trial(["Name", "Amount", "Paid on"], row, row, kind="payments"), f"October 8, {office.year} on record",
+         f"October 4, {office.year} that was removed", "a repeat of row 2")
+
+
 def an_import_warns_of_a_record_without_a_name(office):
     event = cloud_event("nameless", "membership.verified", "person/q1", association=ASSOCIATION, untilOn=office.due)
     assert office.portal.post(event).status == 202
@@ -270,7 +280,7 @@ if __name__ == "__main__":
     with open_office() as opened:
         opened.system.add_portal("own", ASSOCIATION)
         opened.portal = HttpPortal(opened.system, "own")
-        for scene in (a_duplicate_that_is_withdrawn_and_restored_stays_one,
+        for scene in (a_duplicate_that_is_withdrawn_and_restored_stays_one, an_import_names_all_that_a_row_may_be,
                       payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,

@@ -692,9 +692,23 @@ static const char *with_fees(const struct comparing *at, const struct import_row
                       {"listed", listed_fee(row)});
 }
 
+/* A row has one answer, so its question must name all that it may be.  `removed` may be NULL. */
+static const char *with_other_doubts(const struct comparing *at, const struct import_row *row,
+                                     const char *question, const json_t *removed)
+{
+    if (removed)
+        question = import_say(at->list, TEXT_OR_REMOVED, {"question", question},
+                              {"amount", amount(at, wf_number_in(removed, "amount"))},
+                              {"date", day(at, wf_number_in(removed, "on"))});
+    if (row->whose.repeats)
+        question = import_say(at->list, TEXT_OR_REPEAT, {"question", question},
+                              {"row", wf_number(row->whose.repeats)});
+    return question;
+}
+
 /* No answer for the rest of the list settles this, since someone has to see the difference. */
 static bool is_said_to_be_another(const struct comparing *at, struct import_row *row,
-                                  const json_t *entry)
+                                  const json_t *entry, const json_t *removed)
 {
     const char *answer = import_indexed_answer(at->on_record, row->number);
     if (g_strcmp0(answer, "take") == 0) {
@@ -712,9 +726,11 @@ static bool is_said_to_be_another(const struct comparing *at, struct import_row 
     }
     g_autofree char *option = g_strdup_printf("--on-record %u=take (or %u=correct, or %u=skip)",
                                               row->number, row->number, row->number);
-    import_list_ask(
-        at->list, row, "on-record", option,
-        import_with_refund(at->source, at->list, difference_from(at, row, entry), entry));
+    import_list_ask(at->list, row, "on-record", option,
+                    with_other_doubts(at, row,
+                                      import_with_refund(at->source, at->list,
+                                                         difference_from(at, row, entry), entry),
+                                      removed));
     import_offer(at->list, row, "take", TEXT_IS_ANOTHER_ENTRY);
     import_offer(at->list, row, "correct", TEXT_CORRECTS_ENTRY);
     import_offer(at->list, row, "skip", TEXT_IS_SAME_ENTRY);
@@ -740,12 +756,12 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
         share_entry(at, row, one);
     }
     json_auto_t *near = near_in_list(at, row, alike), *gone = near_in_list(at, row, removed);
-    const json_t *kept = find_other(at, row, near),
-                 *other = kept ? kept : find_other(at, row, gone);
+    const json_t *kept = find_other(at, row, near), *lost = find_other(at, row, gone),
+                 *other = kept ? kept : lost;
     if (!twin && kept && row->topic && has_other_details(row, kept))
         twin = kept;
     if (!row->is_left_out && twin)
-        return is_said_to_be_another(at, row, twin);
+        return is_said_to_be_another(at, row, twin, lost);
     if (!row->is_left_out && row->whose.corrects && !other)
         return is_said_to_count(at, row, row->whose.corrects, false);
     if (row->is_left_out || (!other && !row->whose.repeats))
@@ -756,12 +772,11 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
                                            row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
                                            {"row", wf_number(row->whose.repeats)}),
                                 false);
+    const char *question = kept && row->whose.corrects
+                               ? row->whose.corrects
+                               : with_fees(at, row, question_about(at, row, other, !kept), other);
     bool counts =
-        is_said_to_count(at, row,
-                         kept && row->whose.corrects
-                             ? row->whose.corrects
-                             : with_fees(at, row, question_about(at, row, other, !kept), other),
-                         !kept);
+        is_said_to_count(at, row, with_other_doubts(at, row, question, kept ? lost : NULL), !kept);
     /* An open question names the entry too, so that its Undo can tell of the row. */
     if (kept && counts)
         import_share(at->list, row, row->whose.entry);
