@@ -158,17 +158,18 @@ static void plan_join(struct wf_plan *plan, const char *history, const struct st
     }
 }
 
-/* The due date that a renewal during a mistaken transfer has met here, or 0. */
+/* The due date that a renewal during a mistaken transfer has met here, or 0.  The state answers for one that the
+ * Undo itself completes. */
 static wf_date renewal_brought(const struct standing_event *event,
                                const struct standing_designation *was,
                                const struct standing_designation *one, wf_date today)
 {
-    bool is_back_already = event->is_transfer && event->is_undone && event->until != 0 &&
-                           was->status == STANDING_IS_ACTIVE;
+    bool is_back_already =
+        event->is_transfer && event->is_undone && was->status == STANDING_IS_ACTIVE;
     wf_date due = is_back_already                           ? was->term.due
                   : standing_undoes_move(event, was, today) ? was->left.due
                                                             : 0;
-    return one->term.due > due ? due : 0;
+    return one->term.due > due && event->until > due ? due : 0;
 }
 
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,

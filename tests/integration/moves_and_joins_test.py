@@ -107,8 +107,10 @@ class Season:
             "move": [("standing.transferred", {"fromAssociation": HOME, "toAssociation": OTHER, "on": today})],
             "undo": [("standing.transferred", {"fromAssociation": OTHER, "toAssociation": HOME, "on": today, "isMistake": True})],
             "join": [("person.joined", {"otherPersonId": f"{name}-{1 - record}", "reason": WHY})],
-            "erase": [("person.erasure.requested", {"requestedOn": today})]}[verb]
-        return [cloud_event(f"e{next(KEYS)}", kind, f"person/{name}-{record}", **data) for kind, data in events]
+            "erase": [("person.erasure.requested", {"requestedOn": today})]}
+        events["pay"] = [event for event in events["renew"] if event[0] == "renewal.fee.paid"]
+        events["all but pay"] = [event for event in events["renew"] if event not in events["pay"]]
+        return [cloud_event(f"e{next(KEYS)}", kind, f"person/{name}-{record}", **data) for kind, data in events[verb]]
 
     def play(self, acts):
         events = [event for act in acts for event in self.events_of(*act)]
@@ -189,6 +191,13 @@ def faults_of(life, counted, listed):
         yield "the bounced check still counts"
 
 
+def a_renewal_that_an_undo_completes_can_reopen(season):
+    for verbs, figure in (("begin", "all but pay", "move", "pay", "undo"), "renewed"), (("bounce",), "open"):
+        for verb in verbs:
+            season.play([("life80000", verb, 0, HOME)])
+        assert (counted := season.counted(HOME)["life80000"]) == ["start", "end", figure], counted
+
+
 def a_lapse_after_the_join_counts_on_its_due_date(season):
     year, stays = season.office.year, {"life90000": 0, "life90001": 1}
     season.lives |= dict.fromkeys(stays, Life(HOME, "older"))
@@ -221,6 +230,7 @@ def main(office):
     season.play((name, "erase", min(life.records()), HOME) for name, life in lives.items())
     assert not season.active() and season.totals() == before, (before, season.totals())
     print(f"{len(lives)} lives")
+    a_renewal_that_an_undo_completes_can_reopen(season)
     a_lapse_after_the_join_counts_on_its_due_date(season)
 
 
