@@ -1,6 +1,7 @@
 #include "standing_log.h"
 
 #include "standing_roster.h"
+#include "standing_rules.h"
 #include "wf_category_names.h"
 #include "wf_id_numbered.h"
 #include "wf_locale.h"
@@ -276,6 +277,21 @@ static wf_date removed_from_other(const struct standing *record, const struct st
     return 0;
 }
 
+/* Whether the join overrides a leave, a retirement, a transfer, or an ending of this record. */
+static bool makes_active(const struct standing *record, const struct standing *sum)
+{
+    bool does = false;
+    for (int32_t i = 0; i < record->designation_count; i++) {
+        const struct standing_designation *was = &record->designations[i],
+                                          *one = standing_find((struct standing *)sum,
+                                                               was->category, was->age_line);
+        does |= was->status > STANDING_IS_LAPSED && !standing_was_sent_back(was) &&
+                (record->cycle.due == 0 ? sum->cycle.due != 0
+                                        : one != NULL && one->status == STANDING_IS_ACTIVE);
+    }
+    return does;
+}
+
 json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
@@ -301,6 +317,9 @@ json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error
     struct standing_case at = standing_case_at(roster->at.policy, sum, roster->now);
     json_t *shown =
         at.association != NULL ? standing_shown(&at, TO_COORDINATOR, roster->now) : json_object();
+    if (makes_active(other, sum) ||
+        (roster_open(roster, person) && makes_active(roster->at.standing, sum)))
+        wf_put_flag(shown, "makesActive", true);
     if (doubted != 0)
         wf_put_number(shown, "halfRemovedOn", doubted);
     g_free(sum);

@@ -239,7 +239,12 @@ def an_import_warns_of_a_record_without_a_name(office):
     assert "That record has no name" in trial.text, trial.text
 
 
-def a_join_warns_of_entries_that_are_alike(office):
+def preview(office, stays, ends):
+    command = [f"{BUILD}/bin/endorsectl", "--state", office.system.state, "people", "join", stays.id, ends.id, "--association", ASSOCIATION]
+    return subprocess.run(command, capture_output=True, text=True, check=False).stderr
+
+
+def a_join_warns_of_what_may_surprise(office):
     both = Record(office, "Bounca Stays"), Record(office, "Bounco Ended")
     for one in both:
         one.pay(one.id, 4)
@@ -249,11 +254,13 @@ def a_join_warns_of_entries_that_are_alike(office):
             both[1].untrain(both[1].id)
             both[1].unpay(both[1].id)
         for stays, ends in both, both[::-1]:
-            command = [f"{BUILD}/bin/endorsectl", "--state", office.system.state, "people", "join", stays.id, ends.id, "--association", ASSOCIATION]
-            for said in (office.get(f"/people/{stays.id}/join?other={ends.id}").text,
-                         subprocess.run(command, capture_output=True, text=True, check=False).stderr):
+            for said in office.get(f"/people/{stays.id}/join?other={ends.id}").text, preview(office, stays, ends):
                 assert ("If the check bounced" in said) == is_removed, said
                 assert ("Both records have a payment" in said) == ("Both records have hours" in said) != is_removed, said
+                assert "The records disagree" not in said, said
+    office.get(f"/people/{both[0].id}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY)
+    for stays, ends in both, both[::-1]:
+        assert "The records disagree" in preview(office, stays, ends)
 
 
 def two_waivers_of_one_requirement_are_two(office):
@@ -285,5 +292,5 @@ if __name__ == "__main__":
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,
                       a_duplicate_is_not_added_again_to_the_record_that_continues, an_import_warns_of_a_record_without_a_name,
-                      a_join_warns_of_entries_that_are_alike, the_association_writes_to_the_former_address):
+                      a_join_warns_of_what_may_surprise, the_association_writes_to_the_former_address):
             scene(opened)

@@ -204,10 +204,12 @@ static const json_t *try_join(struct request *request, bool is_standing, const c
 }
 
 /* These are the questions that the workspace would ask. */
-static void warn_of_entries(struct request *request, const char *other,
-                            const Endorse__V1__PersonJoined *act)
+static void warn_of_result(struct request *request, const char *other,
+                           const Endorse__V1__PersonJoined *act)
 {
     const json_t *joined = try_join(request, true, other, act->same_payments);
+    if (wf_flag_in(joined, "makesActive"))
+        (void)fprintf(stderr, "%s\n", TEXT_MAKES_ACTIVE);
     if (strcmp(wf_text_in(try_join(request, false, other, act->same_hours), "doubles"),
                wf_text_in(try_join(request, false, other, true), "doubles")) != 0)
         (void)fprintf(stderr, "%s\n", TEXT_HOURS_ALIKE);
@@ -245,7 +247,7 @@ int ctl_people_join(struct ctl *ctl)
         (void)printf("%s %s %s %s\n%s %s %s %s\n", TEXT_RECORD_STAYS, request.person,
                      wf_text_in(stays, "name"), wf_text_in(stays, "email"), TEXT_RECORD_ENDS, other,
                      wf_text_in(ends, "name"), wf_text_in(ends, "email"));
-    warn_of_entries(&request, other, &act);
+    warn_of_result(&request, other, &act);
     if (!is_sure)
         return ctl_refuse(CTL_NO, TEXT_JOIN_NEEDS_YES);
     if (!reason || !reason[0])
