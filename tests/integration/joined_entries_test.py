@@ -3,9 +3,10 @@
 person to the next."""
 import itertools
 import subprocess
+import tempfile
 
 from portals import HttpPortal, cloud_event
-from renewal_office import ASSOCIATION, email_of, open_office, sees
+from renewal_office import ASSOCIATION, HEADINGS, as_csv, email_of, open_office, sees
 from system import BUILD, wait_until
 
 KEYS, WHY = itertools.count(), "As agreed."
@@ -239,6 +240,18 @@ def an_import_warns_of_a_record_without_a_name(office):
     assert "That record has no name" in trial.text, trial.text
 
 
+def an_old_list_does_not_bring_back_someone_who_moved_and_was_erased(office):
+    one = Record(office, "Hana Hawthorn")
+    office.get(f"/people/{one.id}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY)
+    one.send("person.erasure.requested", requestedOn=f"{office.year}-10-09")
+    rows = ["ID", *HEADINGS], [one.id, *office.row(one.name)]
+    with tempfile.NamedTemporaryFile(suffix=".csv", buffering=0) as file:
+        file.write(as_csv(*rows))
+        tried = office.system.doors.ctl("import", "endorsed", file.name, "--association", ASSOCIATION, "--dry-run")
+    assert not tried["people"] and "erased" in tried["leftOut"][0]["why"], tried
+    sees(office.trial(*rows), "0 ready", "1 row left out")
+
+
 def preview(office, stays, ends):
     command = [f"{BUILD}/bin/endorsectl", "--state", office.system.state, "people", "join", stays.id, ends.id, "--association", ASSOCIATION]
     return subprocess.run(command, capture_output=True, text=True, check=False).stderr
@@ -288,6 +301,7 @@ if __name__ == "__main__":
         opened.system.add_portal("own", ASSOCIATION)
         opened.portal = HttpPortal(opened.system, "own")
         for scene in (a_duplicate_that_is_withdrawn_and_restored_stays_one, an_import_names_all_that_a_row_may_be,
+                      an_old_list_does_not_bring_back_someone_who_moved_and_was_erased,
                       payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,

@@ -79,6 +79,8 @@ static bool is_usable(const struct listed *row, const char *id, const struct per
     const struct portal_card *keeper = portal_cards_of_actor(row->cards, state->keeper);
     if (state->state == PERSON_ERASED)
         return was_own(row, state);
+    if (person_is_erased_at(state, row->association))
+        return true; /* The same holds if another association has kept the record. */
     if (state->state == PERSON_JOINED)
         return is_own(row, state->joined) && may_be(row, id);
     if ((owner && !portal_card_allows_association(owner, row->association)) ||
