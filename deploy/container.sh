@@ -84,7 +84,7 @@ check_and_save() {
     refuse_if_in_use
 }
 
-backup() { "$share/backup/main.py" --state "$state_dir" --endorsectl "$bin/endorsectl" "$@" 8>&-; }
+backup() { "$share/backup/main.py" --state "$state_dir" --endorsectl "$bin/endorsectl" "$@" 6>&- 8>&-; }
 
 # Runs once the folder is ours, and before anything changes the data.
 prepare_container() {
@@ -114,7 +114,7 @@ save_when_due() {
         return 0
     elif [ -n "$saved_night" ]; then
         say "Saving the nightly backup."
-        timeout --foreground -k 10 12h nice "$bin/endorsectl" --state "$state_dir" backup save 8>&- &
+        timeout --foreground -k 10 12h nice "$bin/endorsectl" --state "$state_dir" backup save 6>&- 8>&- &
         saver=$!
         return 0
     fi

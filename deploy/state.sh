@@ -33,7 +33,7 @@ is_container() { [ -n "${ENDORSE_CONTAINER:-}" ]; }
 # Becomes the command.  In a container, its output goes where all logs go.
 become_chore() { # become_chore LOG COMMAND...
     is_container || exec >"$state_dir/log/$1" 2>&1
-    exec setpriv --pdeathsig TERM "${@:2}" 8>&-
+    exec setpriv --pdeathsig TERM "${@:2}" 6>&- 8>&-
 }
 
 # ---- damage (services/admin/repair/SPEC.md) ----

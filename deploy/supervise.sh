@@ -240,7 +240,7 @@ start_all() {
     write_services
     {
         is_container || exec >>"$state_dir/log/svscan" 2>&1
-        exec setsid s6-svscan -t 0 "$services_dir" 8>&-
+        exec setsid s6-svscan -t 0 "$services_dir" 6>&- 8>&-
     } &
     svscan_pid=$!
     echo $$ >"$run_dir/starter"

@@ -36,7 +36,7 @@ watch_until_stopped() {
         keep_erasures
         ! is_container || save_when_due
         # Without our lock: a sleep that outlives us would keep the next start waiting.
-        sleep 1 8>&- &
+        sleep 1 6>&- 8>&- &
         wait $! || true
     done
     fail 75 "the supervisor ended by itself; see $state_dir/log/svscan"

@@ -68,14 +68,20 @@ def check_left_behind(system):
 
 
 def check_interrupted_in_the_background(system):
-    """A script starts it with "&", which ignores INT for it; Ctrl-C of the script must end it all the same."""
+    """A script starts it with "&", which ignores INT for it; Ctrl-C of the script must end it all the same.
+    The signal comes while the starter reads a file with its errors silenced, which must not silence its last words."""
     script = f'"{RUN}" --state "{system.state}" --port {system.port} & echo $!; wait'
     with subprocess.Popen(["bash", "-c", script], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           stdin=subprocess.DEVNULL, env=system.environment) as shell:
         starter = int(shell.stdout.readline())
         assert any("Ctrl-C" in line for line in shell.stdout)
-        os.kill(starter, signal.SIGINT)
-        assert "Stopped." in shell.stdout.read()
+        watched = pathlib.Path(system.state, "run", "service", "desk.0", "pid")
+        watched.unlink()
+        os.mkfifo(watched)
+        with watched.open("w"):  # A pipe opens once its reader is there.
+            os.kill(starter, signal.SIGINT)
+        said = shell.stdout.read()
+        assert "Stopped." in said, said
 
 
 def check_lost_secrets(system):
