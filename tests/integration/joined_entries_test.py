@@ -252,6 +252,21 @@ def an_old_list_does_not_bring_back_someone_who_moved_and_was_erased(office):
     sees(office.trial(*rows), "0 ready", "1 row left out")
 
 
+def a_join_keeps_the_person_known_where_they_moved(office):
+    system = office.system
+    system.add_portal("both", ASSOCIATION, "VAIMH")
+    with tempfile.NamedTemporaryFile(suffix=".csv", buffering=0) as file:
+        file.write(as_csv(["ID", *HEADINGS], ["mova", *office.row("Mova Stays")], ["movo", *office.row("Movo Ended")]))
+        system.doors.ctl("import", "endorsed", file.name, "--association", ASSOCIATION)
+    HttpPortal(system, "both").post(cloud_event("move", "standing.transferred", "person/movo", fromAssociation=ASSOCIATION,
+                                                toAssociation="VAIMH", on=f"{office.year}-10-09"))
+    system.wait_quiet()
+    system.doors.ctl("people", "join", "mova", "movo", "--association", ASSOCIATION, "--reason", WHY, "--yes")
+    system.wait_quiet()
+    sees(office.workspace.add("coordinator", "VAIMH", name="Vera Vale").get("/staff/VAIMH/people/mova"), email_of("Mova Stays"))
+    assert not system.doors.ctl("people", "mixed")
+
+
 def preview(office, stays, ends):
     command = [f"{BUILD}/bin/endorsectl", "--state", office.system.state, "people", "join", stays.id, ends.id, "--association", ASSOCIATION]
     return subprocess.run(command, capture_output=True, text=True, check=False).stderr
@@ -301,7 +316,7 @@ if __name__ == "__main__":
         opened.system.add_portal("own", ASSOCIATION)
         opened.portal = HttpPortal(opened.system, "own")
         for scene in (a_duplicate_that_is_withdrawn_and_restored_stays_one, an_import_names_all_that_a_row_may_be,
-                      an_old_list_does_not_bring_back_someone_who_moved_and_was_erased,
+                      an_old_list_does_not_bring_back_someone_who_moved_and_was_erased, a_join_keeps_the_person_known_where_they_moved,
                       payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,

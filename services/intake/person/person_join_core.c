@@ -147,6 +147,24 @@ static void take_keeper(struct person_work *work, const char *association)
     person_remember_portal(after, association, work->event->is.said.keeper);
 }
 
+/* A transfer leaves no proof on a record whose keeper serves both associations.  If one association owns both records, its word
+ * holds for the others of that keeper, as it would for a transfer after the join. */
+static void take_proofs(struct person_work *work, const struct person_associations *kept_at)
+{
+    const struct person_sender *sender = &work->event->sender;
+    struct person_associations proven = {0};
+    bool is_shared = false;
+    for (int32_t i = 0; i < kept_at->count; i++) {
+        if (person_tie_to(&work->event->is.said, kept_at->ids[i], &sender->serves) != PERSON_OWN)
+            continue;
+        person_associations_add(&proven, kept_at->ids[i]);
+        is_shared |=
+            person_tie_to(work->after, kept_at->ids[i], &sender->keeper_serves) == PERSON_OWN;
+    }
+    for (int32_t i = 0; is_shared && i < proven.count; i++)
+        person_vouch(work, proven.ids[i]);
+}
+
 /* The hours of another keeper must not pass for those of this record's. */
 static void take_keeper_and_hours(struct person_work *work, const struct person_state *said)
 {
@@ -157,6 +175,7 @@ static void take_keeper_and_hours(struct person_work *work, const struct person_
         list_kept_at(work, &kept_at);
     for (int32_t i = 0; i < kept_at.count; i++)
         take_keeper(work, kept_at.ids[i]);
+    take_proofs(work, &kept_at);
     if (kept_at.count == 0) /* the keeper may be gone */
         person_associations(said, &kept_at);
     person_note_twins(work);
