@@ -28,6 +28,7 @@ enum list {
     LIST_RETURN_PAID,
     LIST_ARRIVED,
     LIST_UNSETTLED,
+    LIST_MONEY_LEFT,
     LIST_COUNT
 };
 
@@ -42,7 +43,7 @@ static const char *list_name(int list)
         [LIST_UNINDEXED] = "unindexed",     [LIST_FAILED] = "audit-failed",
         [LIST_REOPENED] = "reopened",       [LIST_RETURN_FEE] = "return-fee",
         [LIST_RETURN_PAID] = "return-paid", [LIST_ARRIVED] = "arrived",
-        [LIST_UNSETTLED] = "unsettled"};
+        [LIST_UNSETTLED] = "unsettled",     [LIST_MONEY_LEFT] = "money-left"};
     return list < STANDING_STAGE_COUNT ? standing_stage_names[list] : names[list];
 }
 
@@ -83,6 +84,8 @@ static bool is_on(const struct standing_summary *summary, int list)
         return summary->arrived_on != 0;
     case LIST_UNSETTLED:
         return summary->unsettled_on != 0;
+    case LIST_MONEY_LEFT:
+        return summary->left_on != 0;
     case LIST_UNINDEXED:
         return summary->is_unindexed;
     default:
@@ -98,7 +101,7 @@ struct tally {
     int counts[LIST_COUNT], completed;
     wf_date due, reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
     wf_date in_time_until, listed_until, last_day; /* the earliest among those who owe */
-    wf_date arrived_on, unsettled_on;
+    wf_date arrived_on, unsettled_on, left_on;
     wf_time held_until;
     json_t *imports;
     wf_date undo_ended; /* the latest import whose time to undo ran out since the visit */
@@ -156,6 +159,7 @@ static void tally_entry(void *person, void *item, void *context)
     tally->paid_return_on = (wf_date)earliest(tally->paid_return_on, summary->paid_return_on);
     tally->reopened_on = MAX(tally->reopened_on, summary->reopened_on);
     tally->arrived_on = MAX(tally->arrived_on, summary->arrived_on);
+    tally->left_on = MAX(tally->left_on, summary->left_on);
     tally->unsettled_on = MAX(tally->unsettled_on, summary->unsettled_on);
     if (summary->is_owing && /* an earlier reminder was about the renewal before */
         summary->reminded_on >=
@@ -198,14 +202,14 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         wf_put_number(counts, list_name(list), tally.counts[list]);
-    return json_pack("{s:o s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts", counts,
-                     "unsettledOn", tally.unsettled_on, "arrivedOn", tally.arrived_on,
-                     "returnPaidSince", tally.paid_return_on, "reopenedOn", tally.reopened_on,
-                     "undoEnded", tally.undo_ended, "imports", tally.imports, "auditUntil",
-                     tally.audit_until, "completed", tally.completed, "remindedOn",
-                     tally.reminded_on, "toConfirmSince", tally.waits_since, "toDecideSince",
-                     tally.doubted_since, "heldUntil", (json_int_t)tally.held_until, "dates",
-                     tally.due != 0 ? dates_json(&tally) : NULL);
+    return json_pack(
+        "{s:o s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts", counts,
+        "moneyLeftOn", tally.left_on, "unsettledOn", tally.unsettled_on, "arrivedOn",
+        tally.arrived_on, "returnPaidSince", tally.paid_return_on, "reopenedOn", tally.reopened_on,
+        "undoEnded", tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
+        "completed", tally.completed, "remindedOn", tally.reminded_on, "toConfirmSince",
+        tally.waits_since, "toDecideSince", tally.doubted_since, "heldUntil",
+        (json_int_t)tally.held_until, "dates", tally.due != 0 ? dates_json(&tally) : NULL);
 }
 
 /* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for

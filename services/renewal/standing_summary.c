@@ -4,6 +4,8 @@
 #include "standing_payable.h"
 #include "standing_rules.h"
 
+#include <glib.h>
+
 const char *const standing_stage_names[STANDING_STAGE_COUNT] = {
 #define STANDING_X(symbol, name) name,
     STANDING_STAGES(STANDING_X)
@@ -121,6 +123,31 @@ static bool is_missed_paid(const struct standing_case *at)
 /* Nothing here can make someone who has moved pay, so the task must end by itself. */
 enum { UNSETTLED_DAYS = 90 };
 
+/* Payments do not follow a transfer.  While something else here can still be renewed, they count for that. */
+static void note_money_left(const struct standing_case *at, struct standing_summary *summary)
+{
+    const struct standing *standing = at->standing;
+    wf_date known_on = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (standing_has_moved(one))
+            known_on = MAX(known_on, MAX(one->moved.on, one->since));
+    }
+    if (known_on == 0 || standing->cycle.due != 0 || standing_missed_until(at) != 0)
+        return;
+    for (int32_t i = 0; i < standing->payment_count; i++) {
+        const struct standing_payment *payment = &standing->payments[i];
+        if (payment->kind == STANDING_FEE_REINSTATEMENT ||
+            payment->refunded_minor == payment->amount_minor ||
+            standing_payment_day(payment) < standing->cycle.paid_from)
+            continue;
+        summary->left_minor += payment->amount_minor - payment->refunded_minor;
+        known_on = MAX(known_on, payment->heard_on);
+    }
+    if (summary->left_minor != 0 && at->today - known_on <= UNSETTLED_DAYS)
+        summary->left_on = known_on;
+}
+
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -188,6 +215,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
     summary.can_undo_audit = summary.is_audited && standing_audit_can_withdraw(&view);
     if (!summary.is_to_confirm && doubted == NULL) /* those two have lists of their own */
         summary.paid_return_on = paid_and_waiting_since(at);
+    note_money_left(at, &summary);
     standing_note_deadlines(at, &summary);
     return summary;
 }

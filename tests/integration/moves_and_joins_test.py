@@ -15,7 +15,7 @@ from system import System
 
 HOME, OTHER = "MI-AIMH", "VAIMH"  # Both are due on December 31.
 FEES, FA, WHY, KEYS = {HOME: 3000, OTHER: 4000}, {"category": "FA", "ageLine": "IMH"}, "As agreed.", itertools.count()
-FIRST_ON = "2019-05-20"
+FIRST_ON, LISTS = "2019-05-20", ("unsettled", "money-left")
 # How the second record differs from the first.
 SECOND = {"alike": {}, "older": {"endorsedOn": "2017-03-01"},
           "lapsed": {"endorsedOn": "2015-03-01", "renewedUntilOn": "2017-12-31", "status": "IMPORTED_LAPSED"}}
@@ -104,6 +104,7 @@ class Season:
                       ("renewal.submitted", here | FA | {"submittedOn": today})],
             "extend": [("standing.extended", here | {"untilOn": f"{year + 1}-01-31", "decidedBy": "board", "reason": WHY})],
             "bounce": [("renewal.fee.withdrawn", here | {"paymentId": "p", "reason": WHY})],
+            "refund": [("renewal.fee.refunded", here | {"paymentId": "p", "amountMinor": FEES[at], "refundedOn": today, "reason": WHY})],
             "move": [("standing.transferred", {"fromAssociation": HOME, "toAssociation": OTHER, "on": today})],
             "undo": [("standing.transferred", {"fromAssociation": OTHER, "toAssociation": HOME, "on": today, "isMistake": True})],
             "join": [("person.joined", {"otherPersonId": f"{name}-{1 - record}", "reason": WHY})],
@@ -136,10 +137,10 @@ class Season:
         return found
 
     def counted(self, at):
-        """For each person, the board's figures that count them, and "unsettled" if they are on that list."""
+        """For each person, the board's figures that count them, and the LISTS that they are on."""
         found = collections.defaultdict(list)
-        for figure in "start", "endorsed", "reinstated", "moved-in", "lapsed", "left", "end", "renewed", "open", "unsettled":
-            path = "renewals?list=unsettled" if figure == "unsettled" else f"figures/{figure}?year={self.office.year}"
+        for figure in "start", "endorsed", "reinstated", "moved-in", "lapsed", "left", "end", "renewed", "open", *LISTS:
+            path = f"renewals?list={figure}" if figure in LISTS else f"figures/{figure}?year={self.office.year}"
             for number in itertools.count(1):
                 page = self.staff[at].get(f"/staff/{at}/{path}&page={number}")
                 for name in re.findall(r'/people/(life\d+)-\d"', page.html):
@@ -198,6 +199,19 @@ def a_renewal_that_an_undo_completes_can_reopen(season):
         assert (counted := season.counted(HOME)["life80000"]) == ["start", "end", figure], counted
 
 
+def money_that_a_transfer_leaves_behind_is_told(season):
+    staff = season.staff[HOME]
+    lives = {"life70000": ("pay", "move"), "life70001": ("move", "pay"), "life70002": ("pay", "move", "refund"),
+             "life70003": ("pay", "move", "undo"), "life70004": ("renew", "move"), "life70005": ("renew", "move", "bounce")}
+    for name, verbs in lives.items():
+        for verb in "begin", *verbs:
+            season.play([(name, verb, 0, HOME)])
+    listed = re.findall(r'/people/(life\d+)-0"', staff.get(f"/staff/{HOME}/renewals?list=money-left").html)
+    noted = [name for name in lives if "paid for no renewal" in staff.get(f"/staff/{HOME}/people/{name}-0").text]
+    assert sorted(listed) == noted == ["life70000", "life70001"], (listed, noted)
+    sees(staff.get(f"/staff/{HOME}/today"), "2 people have moved away and left money", "1 person has moved away with a renewal")
+
+
 def a_lapse_after_the_join_counts_on_its_due_date(season):
     year, stays = season.office.year, {"life90000": 0, "life90001": 1}
     season.lives |= dict.fromkeys(stays, Life(HOME, "older"))
@@ -231,7 +245,9 @@ def main(office):
     assert not season.active() and season.totals() == before, (before, season.totals())
     print(f"{len(lives)} lives")
     a_renewal_that_an_undo_completes_can_reopen(season)
+    money_that_a_transfer_leaves_behind_is_told(season)
     a_lapse_after_the_join_counts_on_its_due_date(season)
+    assert "moved away" not in season.staff[HOME].get(f"/staff/{HOME}/today").text, "these tasks end after 90 days"
 
 
 if __name__ == "__main__":

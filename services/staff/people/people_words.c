@@ -145,6 +145,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"return-paid", TEXT_RETURN_PAID},
                                             {"arrived", TEXT_ARRIVED},
                                             {"unsettled", TEXT_UNSETTLED},
+                                            {"money-left", TEXT_MONEY_LEFT},
                                             {"died", TEXT_DIED_ELSEWHERE},
                                             {"completed", TEXT_JUST_RENEWED},
                                             {NULL, NULL}};

@@ -273,6 +273,13 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
                                   .detail = TEXT_TODO_UNSETTLED_DETAIL,
                                   .button = TEXT_OPEN,
                                   .since = since_day(page, unsettled_on)});
+    wf_date left_on = people_int(summary, "moneyLeftOn");
+    todo_list(page, "money-left", people_count(summary, "money-left"),
+              (struct staff_todo){.key = page_format(page, "/%d", (int)left_on),
+                                  .title = TEXT_TODO_MONEY_LEFT,
+                                  .detail = TEXT_TODO_MONEY_LEFT_DETAIL,
+                                  .button = TEXT_OPEN,
+                                  .since = since_day(page, left_on)});
     todo_list(page, "reopened", people_count(summary, "reopened"),
               (struct staff_todo){.title = TEXT_TODO_REOPENED,
                                   .detail = TEXT_TODO_REOPENED_DETAIL,
