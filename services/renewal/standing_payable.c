@@ -242,6 +242,19 @@ struct standing_removal standing_removal(const struct standing_case *at, enum st
     return removal;
 }
 
+/* The payment that their last renewal has lost since they left, or 0. */
+static int64_t lost_since_leaving(const struct standing_case *at)
+{
+    const struct standing *standing = at->standing;
+    const struct wf_removed *removed = &standing->removed_payments;
+    for (int32_t i = 0; removed->count > 0 && i < standing->designation_count; i++) {
+        if (standing->designations[i].lost_while_out == 1 << STANDING_LOST_PAYMENT &&
+            standing_has_lost_while_out(at->policy, standing, i, at->today))
+            return removed->entries[removed->count - 1].amount;
+    }
+    return 0;
+}
+
 struct standing_payables standing_payables(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -265,7 +278,8 @@ struct standing_payables standing_payables(const struct standing_case *at)
             true;
     wf_date left_on = standing_left_on(standing);
     if (!is_offered && left_on != 0)
-        add(&rows, STANDING_FEE_RENEWAL, 0, 0, 0, left_on)->left_due = left_due(standing);
+        add(&rows, STANDING_FEE_RENEWAL, 0, lost_since_leaving(at), 0, left_on)->left_due =
+            left_due(standing);
     for (struct standing_payable *row = rows.rows; row < rows.rows + rows.count; row++)
         row->earlier_until = earlier_until(at, row->due != 0 ? row->due : row->left_due);
     return rows;

@@ -252,6 +252,18 @@ def an_old_list_does_not_bring_back_someone_who_moved_and_was_erased(office):
     sees(office.trial(*rows), "0 ready", "1 row left out")
 
 
+def an_undo_says_what_an_erasure_has_made_final(office):
+    one, ctl = Record(office, "Eri Elm"), office.system.doors.ctl
+    with tempfile.NamedTemporaryFile(suffix=".csv", buffering=0) as file:
+        file.write(as_csv(["Email", "Amount", "Paid on"], [email_of(one.name), "25", f"{office.year}-10-04"]))
+        done = ctl("import", "payments", file.name, "--association", ASSOCIATION)
+    sees(office.get(f"/people/{one.id}/erase"), "amounts paid", "mistaken payment or import first")
+    one.send("person.erasure.requested", requestedOn=f"{office.year}-10-09")
+    command = [f"{BUILD}/bin/endorsectl", "--state", office.system.state, "import", "undo", done["import"], "--reason", WHY]
+    undo = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert "yearly figures" in " ".join((undo.stdout + undo.stderr).split()), undo
+
+
 def a_join_keeps_the_person_known_where_they_moved(office):
     system = office.system
     system.add_portal("both", ASSOCIATION, "VAIMH")
@@ -317,6 +329,7 @@ if __name__ == "__main__":
         opened.portal = HttpPortal(opened.system, "own")
         for scene in (a_duplicate_that_is_withdrawn_and_restored_stays_one, an_import_names_all_that_a_row_may_be,
                       an_old_list_does_not_bring_back_someone_who_moved_and_was_erased, a_join_keeps_the_person_known_where_they_moved,
+                      an_undo_says_what_an_erasure_has_made_final,
                       payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,

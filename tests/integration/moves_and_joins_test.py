@@ -210,6 +210,7 @@ def money_that_a_transfer_leaves_behind_is_told(season):
     noted = [name for name in lives if "paid for no renewal" in staff.get(f"/staff/{HOME}/people/{name}-0").text]
     assert sorted(listed) == noted == ["life70000", "life70001"], (listed, noted)
     sees(staff.get(f"/staff/{HOME}/today"), "2 people have moved away and left money", "1 person has moved away with a renewal")
+    assert "owe nothing" not in sees(staff.get(f"/staff/{HOME}/people/life70005-0/payment"), "$30").text
 
 
 def a_lapse_after_the_join_counts_on_its_due_date(season):

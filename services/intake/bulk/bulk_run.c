@@ -101,6 +101,9 @@ static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char
     /* Portals know this answer as "unchanged", but the payment is kept, and an Undo has to remove it. */
     if (kind == RESULT(UNCHANGED) && strcmp(reason, "paid-already") == 0)
         kind = RESULT(APPLIED);
+    /* The owner's advice is for someone who wants to add to the record. */
+    if (strcmp(reason, "erased") == 0 && strcmp(task->run->bulk.head.kind, "undo") == 0)
+        text = TEXT_ERASED_SINCE;
     task->has_failed = kind == RESULT(REFUSED);
     task->has_first_failed |= task->has_failed && task->step == 0;
     task->has_changed = !task->has_failed && kind != RESULT(UNCHANGED);
