@@ -82,16 +82,21 @@ refuse_if_in_use() {
     fail 75 "choose another --state and --port, or stop them with: $run_command --stop --state '$state_dir'"
 }
 
+# While a start is being prepared, the file still names the last starter, whose number another process may have by now.
+signal_starter() {
+    local pid
+    read -r pid <"$state_dir/run/starter" && [ "$pid" != $$ ] && [ "/proc/$pid/fd/8" -ef "$state_dir/lock" ] && kill -TERM "$pid"
+} 2>/dev/null
+
 # Stops what runs in a folder, whether or not its deploy/run is still there.
 stop_state() { # stop_state DIR
     [ -d "$1" ] || fail 78 "there is no folder $1"
     state_dir=$(cd "$1" && pwd)
     services_dir=$state_dir/run/service
-    local starter tries=600
-    starter=$(cat "$state_dir/run/starter" 2>/dev/null || true)
+    local awaits_starter="" tries=600
     exec 8>>"$state_dir/lock"
-    if ! flock -n 8 && [ -n "$starter" ]; then
-        kill -TERM "$starter" 2>/dev/null || true
+    if ! flock -n 8; then
+        awaits_starter=yes
     elif is_in_use; then
         end_services
     else
@@ -99,6 +104,7 @@ stop_state() { # stop_state DIR
         return
     fi
     until flock -n 8 && ! is_in_use; do
+        if [ -n "$awaits_starter" ] && signal_starter; then awaits_starter=""; fi
         [ $((tries -= 1)) -gt 0 ] || fail 75 "these still run in $state_dir after a minute: $(running_programs)"
         sleep 0.1
     done
@@ -264,7 +270,7 @@ start_programs() {
     local name folder
     for name in $spokes; do
         for folder in "$services_dir/$name".*; do
-            wait_for "the supervisor of $(basename "$folder")" bring_up "$folder"
+            wait_for "the supervisor of ${folder##*/}" bring_up "$folder"
         done
     done
     for name in $spokes; do
@@ -278,6 +284,9 @@ start_programs() {
         done
     done
 }
+
+# A read with a timeout would need no process, but its timeout also breaks off a trap that has begun meanwhile.
+pause() { sleep "$1" 6>&- 8>&- || true; }
 
 # On a busy machine a supervisor may not be listening yet, so callers retry.
 bring_up() { s6-svc -u "$1" 2>/dev/null; }
@@ -317,7 +326,7 @@ wait_for_data() {
             stop_all
             exit 75
         }
-        read -rt "$([ -z "$said" ] && echo 0.02 || echo 0.2)" <> <(:) || true
+        if [ -z "$said" ]; then pause 0.02; else pause 0.2; fi
     done
 }
 
@@ -333,7 +342,7 @@ wait_for() { # wait_for WHAT COMMAND...
             stop_all
             exit 75
         }
-        read -rt 0.02 <> <(:) || true
+        pause 0.02
     done
 }
 

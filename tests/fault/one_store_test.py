@@ -84,6 +84,19 @@ def check_interrupted_in_the_background(system):
         assert "Stopped." in said, said
 
 
+def check_stopped_while_preparing(system):
+    """The folder still names the last starter, whose number another process may have by now."""
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as bystander:
+        pathlib.Path(system.state, "run", "starter").write_text(f"{bystander.pid}\n")
+        starter = subprocess.Popen([RUN, "--state", system.state, "--port", str(system.port)], stderr=subprocess.PIPE,
+                                   text=True, env=system.environment)
+        held = pathlib.Path(f"/proc/{starter.pid}/fdinfo/8")
+        wait_until("the lock", lambda: held.exists() and "lock:" in held.read_text())
+        assert run(system, "--stop").returncode == 0
+        said = starter.communicate(timeout=PATIENCE)[1]
+        assert "Stopped." in said and bystander.poll() is None, said
+
+
 def check_lost_secrets(system):
     """A missing file, or a missing key in it, is never replaced by a new one."""
     secrets = pathlib.Path(system.state, "secrets", "reference.secrets")
@@ -139,6 +152,8 @@ def main():
             check_left_behind(system)
             check_closed_terminal(system)
             check_interrupted_in_the_background(system)
+            for _ in range(8):  # The signal comes at another step of the start each time.
+                check_stopped_while_preparing(system)
             check_lost_secrets(system)
             check_damaged(system)
             check_large(system, folder)
