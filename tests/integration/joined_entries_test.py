@@ -232,6 +232,14 @@ def an_import_names_all_that_a_row_may_be(office):
          f"October 4, {office.year} that was removed", "a repeat of row 2")
 
 
+def an_import_reckons_with_earlier_refunds(office):
+    one = Record(office, "Cleo Cedar")
+    one.pay("p", 9)
+    one.send("renewal.fee.refunded", paymentId="p", amountMinor=100, refundedOn=f"{office.year}-10-09", reason=WHY)
+    for back, advice in ("-3", "leaves the $5 that you kept"), ("-8", "Record a refund on their page"):
+        sees(office.trial(["Name", "Amount", "Paid on"], [one.name, back, f"{office.year}-10-09"], kind="payments"), advice)
+
+
 def an_import_warns_of_a_record_without_a_name(office):
     event = cloud_event("nameless", "membership.verified", "person/q1", association=ASSOCIATION, untilOn=office.due)
     assert office.portal.post(event).status == 202
@@ -329,7 +337,7 @@ if __name__ == "__main__":
         opened.portal = HttpPortal(opened.system, "own")
         for scene in (a_duplicate_that_is_withdrawn_and_restored_stays_one, an_import_names_all_that_a_row_may_be,
                       an_old_list_does_not_bring_back_someone_who_moved_and_was_erased, a_join_keeps_the_person_known_where_they_moved,
-                      an_undo_says_what_an_erasure_has_made_final,
+                      an_undo_says_what_an_erasure_has_made_final, an_import_reckons_with_earlier_refunds,
                       payments_are_found, hours_are_found, exceptions_keep_their_hours, twins_are_found, a_chain_of_joins_is_followed,
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,

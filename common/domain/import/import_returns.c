@@ -321,6 +321,7 @@ static void tell(const struct import_source *source, struct import_list *list,
                *application = wf_text_in(best->payment, "application");
     int64_t amount = wf_number_in(best->payment, "amount");
     bool counts = outcome == COUNTS;
+    int64_t rest = amount - wf_number_in(best->payment, "refunded") - row->hundredths;
     bool is_part = row->fate == IMPORT_PAID_BACK && amount > row->hundredths;
     int64_t parts = wf_number_in(best->payment, "parts");
     const char *found = parts                         ? TEXT_RETURN_PARTS
@@ -345,12 +346,12 @@ static void tell(const struct import_source *source, struct import_list *list,
         g_string_append_printf(
             text, " %s",
             import_say(list,
-                       parts                        ? TEXT_RETURN_WAY_PARTS
-                       : is_part && !application[0] ? TEXT_RETURN_ONLY_PART
-                                                    : way,
+                       parts                                    ? TEXT_RETURN_WAY_PARTS
+                       : is_part && rest > 0 && !application[0] ? TEXT_RETURN_ONLY_PART
+                                                                : way,
                        {"application", application},
                        {"back", wf_money(locale, source->currency, row->hundredths)},
-                       {"rest", wf_money(locale, source->currency, amount - row->hundredths)}));
+                       {"rest", wf_money(locale, source->currency, rest)}));
         row->whose.way_back = import_say(
             list,
             application[0]      ? "/applications/{{at}}/do/drop-fee?item={{id}}"
