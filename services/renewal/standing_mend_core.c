@@ -275,7 +275,30 @@ static const unsigned needs[] = {[STANDING_LOST_HOURS] = WF_NEED_TRAINING | WF_N
                                  [STANDING_LOST_SIGNATURE] = WF_NEED_ETHICS,
                                  [STANDING_LOST_MEMBERSHIP] = WF_NEED_MEMBERSHIP};
 
-/* It is judged on a copy that has its cycles back, as it would be if the person went on with their term. */
+/* Gives a copy its cycles back, as they would be if the person went on with their term. */
+static void bring_back(struct standing *back, struct standing_designation *one)
+{
+    if (standing_has_moved(one)) {
+        one->term = one->left;
+        one->last = one->left_last;
+    }
+    if (back->cycle.due == 0 && back->aside.due == back->last.due &&
+        back->last.due != one->last.due) {
+        back->cycle = back->last;
+        back->last = back->aside.last;
+    }
+}
+
+int64_t standing_last_fee(const struct standing_policy *policy, const struct standing *standing,
+                          int32_t place)
+{
+    struct standing back = *standing;
+    struct standing_designation *one = &back.designations[place];
+    bring_back(&back, one);
+    one->term = one->last;
+    return standing_fee_settled(policy, &back, place);
+}
+
 bool standing_has_lost_while_out(const struct standing_policy *policy,
                                  const struct standing *standing, int32_t place, wf_date today)
 {
@@ -283,16 +306,9 @@ bool standing_has_lost_while_out(const struct standing_policy *policy,
         return false;
     struct standing back = *standing;
     struct standing_designation *one = &back.designations[place];
-    if (standing_has_moved(one)) {
-        one->term = one->left;
-        one->last = one->left_last;
-    }
+    bring_back(&back, one);
     if (one->last.due == 0)
         return false;
-    if (back.cycle.due == 0 && back.aside.due == back.last.due && back.last.due != one->last.due) {
-        back.cycle = back.last;
-        back.last = back.aside.last;
-    }
     struct standing_work view = standing_view(policy, &back, today);
     if (view.association == NULL || standing_cycle_of(&back, one->last.due)->due == 0)
         return false;

@@ -123,27 +123,71 @@ static bool is_missed_paid(const struct standing_case *at)
 /* Nothing here can make someone who has moved pay, so the task must end by itself. */
 enum { UNSETTLED_DAYS = 90 };
 
-/* Payments do not follow a transfer.  While something else here can still be renewed, they count for that. */
-static void note_money_left(const struct standing_case *at, struct standing_summary *summary)
+/* Renewal fees of some days, less their refunds. */
+struct fees_held {
+    int64_t sum, smallest;
+    wf_date heard_on;
+};
+
+static struct fees_held fees_held(const struct standing *standing, wf_date from, wf_date until)
+{
+    struct fees_held held = {0};
+    for (int32_t i = 0; i < standing->payment_count; i++) {
+        const struct standing_payment *payment = &standing->payments[i];
+        int64_t kept = payment->amount_minor - payment->refunded_minor;
+        wf_date day = standing_payment_day(payment);
+        if (payment->kind == STANDING_FEE_REINSTATEMENT || kept == 0 || day < from || day > until)
+            continue;
+        held.smallest = held.sum == 0 ? kept : MIN(held.smallest, kept);
+        held.sum += kept;
+        held.heard_on = MAX(held.heard_on, payment->heard_on);
+    }
+    return held;
+}
+
+/* Only a whole payment too many is told: a little more than the fee may be a gift or a card's surcharge. */
+static struct fees_held paid_twice(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
-    wf_date known_on = 0;
+    bool is_aside = standing->cycle.due == 0 && standing->last.paid_until == 0;
+    const struct standing_cycle *cycle = is_aside ? &standing->aside.last : &standing->last;
+    struct fees_held held = fees_held(standing, cycle->paid_from, cycle->paid_until);
+    int64_t fee = 0;
+    for (int32_t i = 0; held.sum > held.smallest && i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (standing_is_open(one, cycle->due))
+            return (struct fees_held){0};
+        if ((standing_has_moved(one) ? one->left_last.due : one->last.due) != cycle->due)
+            continue;
+        int64_t own = standing_last_fee(at->policy, standing, i);
+        fee = MAX(fee, own);
+    }
+    held.sum -= fee;
+    return fee != 0 && held.sum >= held.smallest ? held : (struct fees_held){0};
+}
+
+/* Payments do not follow a transfer.  While something else here can still be renewed, they count for that. */
+static struct fees_held left_by_transfer(const struct standing_case *at)
+{
+    const struct standing *standing = at->standing;
+    wf_date moved_on = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         if (standing_has_moved(one))
-            known_on = MAX(known_on, MAX(one->moved.on, one->since));
+            moved_on = MAX(moved_on, MAX(one->moved.on, one->since));
     }
-    if (known_on == 0 || standing->cycle.due != 0 || standing_missed_until(at) != 0)
-        return;
-    for (int32_t i = 0; i < standing->payment_count; i++) {
-        const struct standing_payment *payment = &standing->payments[i];
-        if (payment->kind == STANDING_FEE_REINSTATEMENT ||
-            payment->refunded_minor == payment->amount_minor ||
-            standing_payment_day(payment) < standing->cycle.paid_from)
-            continue;
-        summary->left_minor += payment->amount_minor - payment->refunded_minor;
-        known_on = MAX(known_on, payment->heard_on);
-    }
+    if (moved_on == 0 || standing->cycle.due != 0 || standing_missed_until(at) != 0)
+        return (struct fees_held){0};
+    struct fees_held held = fees_held(standing, standing->cycle.paid_from, INT32_MAX);
+    held.heard_on = MAX(held.heard_on, moved_on);
+    return held;
+}
+
+static void note_money_left(const struct standing_case *at, struct standing_summary *summary)
+{
+    struct fees_held twice = paid_twice(at), left = left_by_transfer(at);
+    wf_date known_on = MAX(twice.heard_on, left.heard_on);
+    summary->left_minor = twice.sum + left.sum;
     if (summary->left_minor != 0 && at->today - known_on <= UNSETTLED_DAYS)
         summary->left_on = known_on;
 }

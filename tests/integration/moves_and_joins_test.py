@@ -110,6 +110,7 @@ class Season:
             "join": [("person.joined", {"otherPersonId": f"{name}-{1 - record}", "reason": WHY})],
             "erase": [("person.erasure.requested", {"requestedOn": today})]}
         events["pay"] = [event for event in events["renew"] if event[0] == "renewal.fee.paid"]
+        events["repay"] = [(kind, data | {"paymentId": "q"}) for kind, data in events["pay"]]
         events["all but pay"] = [event for event in events["renew"] if event not in events["pay"]]
         return [cloud_event(f"e{next(KEYS)}", kind, f"person/{name}-{record}", **data) for kind, data in events[verb]]
 
@@ -199,18 +200,21 @@ def a_renewal_that_an_undo_completes_can_reopen(season):
         assert (counted := season.counted(HOME)["life80000"]) == ["start", "end", figure], counted
 
 
-def money_that_a_transfer_leaves_behind_is_told(season):
+def money_that_no_renewal_uses_is_told(season):
     staff = season.staff[HOME]
-    lives = {"life70000": ("pay", "move"), "life70001": ("move", "pay"), "life70002": ("pay", "move", "refund"),
-             "life70003": ("pay", "move", "undo"), "life70004": ("renew", "move"), "life70005": ("renew", "move", "bounce")}
-    for name, verbs in lives.items():
-        for verb in "begin", *verbs:
-            season.play([(name, verb, 0, HOME)])
-    listed = re.findall(r'/people/(life\d+)-0"', staff.get(f"/staff/{HOME}/renewals?list=money-left").html)
-    noted = [name for name in lives if "paid for no renewal" in staff.get(f"/staff/{HOME}/people/{name}-0").text]
-    assert sorted(listed) == noted == ["life70000", "life70001"], (listed, noted)
-    sees(staff.get(f"/staff/{HOME}/today"), "2 people have moved away and left money", "1 person has moved away with a renewal")
-    assert "owe nothing" not in sees(staff.get(f"/staff/{HOME}/people/life70005-0/payment"), "$30").text
+    # A verb with a + is done to the second record.
+    told = ["pay move", "move pay", "repay renew", "renew repay", "repay renew move", "renew begin+ repay+ join",
+            "renew begin+ repay+ move move+ join", "repay begin+ renew+ move move+ join"]
+    untold = ["renew move bounce", "pay move refund", "pay move undo", "renew move", "repay renew refund", "repay renew bounce", "pay repay"]
+    lives = {f"life{number}": verbs for number, verbs in enumerate(untold + told, 70000)}
+    season.lives |= dict.fromkeys(lives, Life(HOME, "alike"))
+    for verbs in itertools.zip_longest(*(["begin", *life.split()] for life in lives.values())):
+        season.play((name, verb.rstrip("+"), verb.count("+"), HOME) for name, verb in zip(lives, verbs) if verb)
+    listed = [lives[name] for name in sorted(re.findall(r'/people/(life\d+)-0"', staff.get(f"/staff/{HOME}/renewals?list=money-left").html))]
+    noted = [verbs for name, verbs in lives.items() if "You hold $30 of theirs" in staff.get(f"/staff/{HOME}/people/{name}-0").text]
+    assert listed == noted == told, (listed, noted)
+    sees(staff.get(f"/staff/{HOME}/today"), f"{len(told)} people have paid money that no renewal uses", "1 person has moved away")
+    assert "owe nothing" not in sees(staff.get(f"/staff/{HOME}/people/life70000-0/payment"), "$30").text
 
 
 def a_lapse_after_the_join_counts_on_its_due_date(season):
@@ -246,9 +250,9 @@ def main(office):
     assert not season.active() and season.totals() == before, (before, season.totals())
     print(f"{len(lives)} lives")
     a_renewal_that_an_undo_completes_can_reopen(season)
-    money_that_a_transfer_leaves_behind_is_told(season)
+    money_that_no_renewal_uses_is_told(season)
     a_lapse_after_the_join_counts_on_its_due_date(season)
-    assert "moved away" not in season.staff[HOME].get(f"/staff/{HOME}/today").text, "these tasks end after 90 days"
+    assert not re.search("moved away|no renewal uses", season.staff[HOME].get(f"/staff/{HOME}/today").text), "these tasks end after 90 days"
 
 
 if __name__ == "__main__":
