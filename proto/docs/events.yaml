@@ -259,7 +259,7 @@ groups:
       brings: &renewing [renewal.judged, standing.changed, renewal.audit.changed]
       example: {activityId: activity-1, topic: TRAINING_DEI, trainingHundredths: 1500, fromOn: 2026-03-02, untilOn: 2026-03-06}
     renewal.fee.paid:
-      does: Records a renewal, late, or reinstatement fee.
+      does: Records a renewal, late, or reinstatement fee. If it is refused, we keep no record of the money and tell only you, so refund it or tell the coordinator. If it replaces a payment that was withdrawn after the person left or transferred, give it the date of that one.
       brings: *renewing
       example: {association: MassAIMH, paymentId: payment-2, kind: FEE_RENEWAL, amountMinor: 4000, currency: USD, paidOn: 2026-11-02}
     renewal.ethics.attested:
