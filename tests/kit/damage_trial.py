@@ -102,10 +102,10 @@ class Trial:
         unknown = [name for name in self.names() if not any(fnmatch.fnmatch(name, pattern) for pattern in patterns)]
         assert not unknown, f"add these to KINDS: {unknown}"
 
-    def harm(self, path, how):
+    def harm(self, path, how, within=None):
         """As a disk does it: in place, and without a new time."""
         status = path.stat()
-        at = self.chance.randrange(status.st_size)
+        at = self.chance.randrange(within or status.st_size)
         print(f"{how} {path.relative_to(self.state)} at {at}, {'running' if self.system.process else 'stopped'}", flush=True)
         if how == LOSE:
             path.unlink()
@@ -136,7 +136,9 @@ class Trial:
         self.save() if kind.condition == "audit-damaged" else self.step()
         path = self.choose(kind)
         whole = path.read_bytes()
-        self.harm(path, how)
+        if path.suffix == ".aof":  # What Redis has added since the last step has no checksum yet.
+            self.step()
+        self.harm(path, how, len(whole))
         self.step()
         if how in kind.named:
             wait_until(f"status naming {path.name}", lambda: self.is_named(path))

@@ -51,9 +51,13 @@ def redis(folder):
     base.touch()
     # redis-check-aof takes a log for a manifest if a line begins with "file".
     commit = b"*1\r\n$5\r\nMULTI\r\n*2\r\n$3\r\nDEL\r\n$10\r\nfile-56789\r\n*1\r\n$4\r\nEXEC\r\n"
-    for length in range(0, len(commit), 5):
-        log.write_bytes(commit + commit[:length])
-        assert redis_files.is_sound(log), "a power cut was taken for damage"
+    heartbeat = b"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n"
+    for length in range(len(commit + heartbeat)):
+        cut = commit + (commit + heartbeat)[:length]
+        log.write_bytes(cut)
+        assert redis_files.is_sound(log), f"a power cut at {length} was taken for damage"
+        log.write_bytes(cut + bytes(200) + heartbeat)
+        assert not redis_files.is_sound(log), f"Redis would not start with a hole at {length}"
     log.write_bytes(commit + commit.replace(b"$10", b"$90") + commit)
     assert not redis_files.is_sound(log), "Redis would drop the rest in silence"
     whole = f"file {base.name} seq 2 type b\nfile {log.name} seq 2 type i\n"

@@ -18,6 +18,8 @@ from .notes import Site
 FOLDER = "redis/appendonlydir"
 MANIFEST = f"{FOLDER}/appendonly.aof.manifest"
 COMPLAINT = re.compile("append only file|append log file|RDB|AOF (file|manifest)")  # in the log of a Redis that does not start
+COMMIT_END = re.compile(rb"\$4\r\n(EXEC|exec)\r\n")
+COMMAND = re.compile(rb"\*\d+\r\n\$\d+\r\n[A-Za-z]+\r\n")
 LINE = re.compile(r"file (appendonly\.aof\.(\d+)\.(?:base\.(?:rdb|aof)(?= seq \d+ type [bh])|incr\.aof(?= seq \d+ type [ih])))"
                   r" seq \2 type (.)(?: \w+ \d+)*\n")
 
@@ -48,7 +50,7 @@ def run_check(path: Path, *options: str) -> subprocess.CompletedProcess[bytes]:
 
 
 def is_sound(path: Path) -> bool:
-    """A log may end within a commit, after a power cut or while Redis writes.  A whole commit behind the fault is damage."""
+    """A log may end within a commit, after a power cut or while Redis writes.  A command behind the fault is damage."""
     size = path.stat().st_size
     try:
         done = run_check(path)
@@ -56,8 +58,9 @@ def is_sound(path: Path) -> bool:
         return True
     if not done.returncode or not (good := re.search(rb"ok_up_to=(\d+)", done.stdout)):
         return done.returncode in (0, -signal.SIGKILL) or path.suffix == ".aof"  # no verdict
+    fault = int(place[1], 16) if (place := re.search(rb"0x *([0-9a-f]+): ", done.stdout)) else int(good[1])
     with open(path, "rb") as file, mmap.mmap(file.fileno(), size, prot=mmap.PROT_READ) as log:
-        return not re.compile(rb"\$4\r\n(EXEC|exec)\r\n").search(log, int(good[1]))
+        return not COMMIT_END.search(log, int(good[1])) and not COMMAND.search(log, fault + 1)
 
 
 def grown(path: Path, known: list[object] | None) -> list[object] | None:
