@@ -660,10 +660,10 @@ int64_t standing_paid(const struct standing_policy *policy, const struct standin
                       int32_t designation);
 /* How much of that the rules ask for, once nothing is missing. */
 int64_t standing_fee_settled(const struct standing_policy *policy, const struct standing *standing,
-                             int32_t designation);
+                             int32_t designation, wf_date today);
 /* The same for the renewal that it has completed last, also after the person left. */
 int64_t standing_last_fee(const struct standing_policy *policy, const struct standing *standing,
-                          int32_t place);
+                          int32_t place, wf_date today);
 /* The facts of the cycle that ends on a day: the running one, the one before, or empty ones. */
 const struct standing_cycle *standing_cycle_of(const struct standing *standing, wf_date due);
 /* How far the renewal form of a designation has come. */

@@ -235,6 +235,22 @@ static bool lacks_while_out(const struct standing_work *work)
     return lacks;
 }
 
+/* Whoever has sent the form and paid takes the renewal for done, so they must hear of a rest while they can still pay it. */
+static void ask_for_rest(struct standing_work *work)
+{
+    if (work->event->fee_kind == STANDING_FEE_REINSTATEMENT ||
+        wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_designation *one = &work->after->designations[i];
+        int64_t owed = 0;
+        if (one->term.renewal_on != 0 && standing_is_open(one, one->term.due) &&
+            work->today <= standing_last_day(work, one->term.due) &&
+            (standing_lacks(work, one, &owed) & WF_NEED_FEE) != 0)
+            standing_ask_later(work);
+    }
+}
+
 struct wf_verdict standing_pay(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -278,6 +294,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
         work->effects->told_unchanged = true;
     }
     standing_try(work);
+    ask_for_rest(work);
     return wf_applied();
 }
 

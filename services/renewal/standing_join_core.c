@@ -540,6 +540,33 @@ static void tell_leave_over(struct standing_work *work)
     mail->due = standing_renew_by(work);
 }
 
+/* The designations that one record let lapse while the other had them active. */
+static unsigned lapsed_by_mistake(struct standing *after, const struct standing *record)
+{
+    unsigned places = 0;
+    for (int32_t i = 0; i < record->designation_count; i++) {
+        const struct standing_designation *was = &record->designations[i],
+                                          *is = standing_find(after, was->category, was->age_line);
+        if (was->status == STANDING_IS_LAPSED && was->overdue && is != NULL &&
+            is->status == STANDING_IS_ACTIVE && is->since < was->since)
+            places |= 1u << (is - after->designations);
+    }
+    return places;
+}
+
+/* The last letter said that they are off the registry. */
+static void tell_lapse_over(struct standing_work *work, const struct standing *theirs)
+{
+    unsigned back =
+        lapsed_by_mistake(work->after, work->before) | lapsed_by_mistake(work->after, theirs);
+    if (back == 0 || standing_is_unreleased(work->after) ||
+        wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return;
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_RESTORED);
+    mail->designations = (uint16_t)back;
+    mail->due = standing_renew_by(work);
+}
+
 struct wf_verdict standing_take_over(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -579,6 +606,7 @@ struct wf_verdict standing_take_over(struct standing_work *work)
     if (after->phase == STANDING_OPEN) /* the other record's reminders were for its own deadline */
         standing_cycle_open(work);
     tell_leave_over(work);
+    tell_lapse_over(work, theirs);
     standing_try(work);
     return wf_applied();
 }

@@ -200,8 +200,9 @@ static void judge(const struct judging *judging)
     /* A payment that is dated in time completes the renewal without the late fee, though that was missing until now. */
     if (judging->last_payment > 0 && judging->last_payment < fee)
         fee = judging->last_payment;
-    int64_t settled =
-        judging->is_of_old ? 0 : standing_fee_settled(at->policy, at->standing, judging->place);
+    int64_t settled = judging->is_of_old ? 0
+                                         : standing_fee_settled(at->policy, at->standing,
+                                                                judging->place, at->today);
     add_need(judging, STANDING_NEED_FEE, fee > 0 ? paid + fee : settled, paid, NULL);
     add_fact(judging, STANDING_NEED_ETHICS, missing & WF_NEED_ETHICS, cycle->ethics_on != 0);
     add_fact(judging, STANDING_NEED_NO_SANCTION, missing & WF_NEED_NO_SANCTION,

@@ -389,7 +389,8 @@ static void fill_active(struct letter *letter)
     put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
     put_opening(letter);
-    if (letter->event->kind == STANDING_ON_JOINED && letter->first->since != at->today)
+    if (letter->event->kind == STANDING_ON_JOINED &&
+        letter->mail->template == STANDING_MAIL_REINSTATED && letter->first->since != at->today)
         return; /* it was active on the other record, and was not reinstated on that day */
     for (int32_t i = 0; i < letter->at->standing->designation_count; i++) {
         if ((letter->mail->designations >> i & 1) != 0 &&

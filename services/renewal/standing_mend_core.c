@@ -290,13 +290,13 @@ static void bring_back(struct standing *back, struct standing_designation *one)
 }
 
 int64_t standing_last_fee(const struct standing_policy *policy, const struct standing *standing,
-                          int32_t place)
+                          int32_t place, wf_date today)
 {
     struct standing back = *standing;
     struct standing_designation *one = &back.designations[place];
     bring_back(&back, one);
     one->term = one->last;
-    return standing_fee_settled(policy, &back, place);
+    return standing_fee_settled(policy, &back, place, today);
 }
 
 bool standing_has_lost_while_out(const struct standing_policy *policy,

@@ -39,8 +39,9 @@ struct fee {
 static struct wf_fee_case fee_case(const struct standing_work *work, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(work->association, due);
+    /* A view without a day would know no fee from the workspace. */
     struct wf_fee_case at = {&work->association->fees, edition, wf_fee_cycle_begins(edition, due),
-                             work->today};
+                             work->today != 0 ? work->today : due};
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
         const struct standing_term *term = one->term.due == due ? &one->term : &one->last;
@@ -274,9 +275,9 @@ int64_t standing_paid(const struct standing_policy *policy, const struct standin
 }
 
 int64_t standing_fee_settled(const struct standing_policy *policy, const struct standing *standing,
-                             int32_t designation)
+                             int32_t designation, wf_date today)
 {
-    struct standing_work work = standing_view(policy, standing, 0);
+    struct standing_work work = standing_view(policy, standing, today);
     const struct standing_designation *one = &standing->designations[designation];
     if (work.association == NULL)
         return 0;

@@ -120,12 +120,10 @@ static bool is_missed_paid(const struct standing_case *at)
            standing_paid(at->policy, at->standing, __builtin_ctz(needs.designations)) > 0;
 }
 
-/* Nothing here can make someone who has moved pay, so the task must end by itself. */
-enum { UNSETTLED_DAYS = 90 };
-
 /* Renewal fees of some days, less their refunds. */
 struct fees_held {
-    int64_t sum, smallest;
+    int64_t sum;
+    int32_t count;
     wf_date heard_on;
 };
 
@@ -138,59 +136,67 @@ static struct fees_held fees_held(const struct standing *standing, wf_date from,
         wf_date day = standing_payment_day(payment);
         if (payment->kind == STANDING_FEE_REINSTATEMENT || kept == 0 || day < from || day > until)
             continue;
-        held.smallest = held.sum == 0 ? kept : MIN(held.smallest, kept);
+        held.count++;
         held.sum += kept;
-        held.heard_on = MAX(held.heard_on, payment->heard_on);
+        held.heard_on = MAX(held.heard_on, MAX(payment->heard_on, payment->paid_on));
     }
     return held;
 }
 
-/* Only a whole payment too many is told: a little more than the fee may be a gift or a card's surcharge. */
-static struct fees_held paid_twice(const struct standing_case *at)
+static struct fees_held paid_too_much(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
     bool is_aside = standing->cycle.due == 0 && standing->last.paid_until == 0;
     const struct standing_cycle *cycle = is_aside ? &standing->aside.last : &standing->last;
     struct fees_held held = fees_held(standing, cycle->paid_from, cycle->paid_until);
     int64_t fee = 0;
-    for (int32_t i = 0; held.sum > held.smallest && i < standing->designation_count; i++) {
+    bool is_renewed_elsewhere = false;
+    for (int32_t i = 0; held.count > 0 && i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         if (standing_is_open(one, cycle->due))
             return (struct fees_held){0};
+        is_renewed_elsewhere |=
+            one->moved.on != 0 && one->last.due == 0 && one->term.brought > cycle->due;
         if ((standing_has_moved(one) ? one->left_last.due : one->last.due) != cycle->due)
             continue;
-        int64_t own = standing_last_fee(at->policy, standing, i);
+        int64_t own = standing_last_fee(at->policy, standing, i, at->today);
         fee = MAX(fee, own);
     }
     held.sum -= fee;
-    return fee != 0 && held.sum >= held.smallest ? held : (struct fees_held){0};
+    int64_t card_surcharge = held.count == 1 ? fee / 10 : 0;
+    return (fee != 0 || is_renewed_elsewhere) && held.sum > card_surcharge ? held
+                                                                           : (struct fees_held){0};
 }
 
-/* Payments do not follow a transfer.  While something else here can still be renewed, they count for that. */
-static struct fees_held left_by_transfer(const struct standing_case *at)
+/* Payments do not follow someone who leaves.  While something else here can still be renewed, they count for that. */
+static struct fees_held left_behind(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
-    wf_date moved_on = 0;
+    wf_date left_on = standing_out_since(standing) == 0 && standing->phase != STANDING_SANCTIONED
+                          ? standing_left_on(standing)
+                          : 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         if (standing_has_moved(one))
-            moved_on = MAX(moved_on, MAX(one->moved.on, one->since));
+            left_on = MAX(left_on, MAX(one->moved.on, one->since));
     }
-    if (moved_on == 0 || standing->cycle.due != 0 || standing_missed_until(at) != 0)
+    if (left_on == 0 || standing->cycle.due != 0 || standing_missed_until(at) != 0)
         return (struct fees_held){0};
     struct fees_held held = fees_held(standing, standing->cycle.paid_from, INT32_MAX);
-    held.heard_on = MAX(held.heard_on, moved_on);
+    held.heard_on = MAX(held.heard_on, left_on);
     return held;
 }
 
 static void note_money_left(const struct standing_case *at, struct standing_summary *summary)
 {
-    struct fees_held twice = paid_twice(at), left = left_by_transfer(at);
-    wf_date known_on = MAX(twice.heard_on, left.heard_on);
-    summary->left_minor = twice.sum + left.sum;
-    if (summary->left_minor != 0 && at->today - known_on <= UNSETTLED_DAYS)
-        summary->left_on = known_on;
+    struct fees_held surplus = paid_too_much(at), left = left_behind(at);
+    summary->left_minor = surplus.sum + left.sum;
+    if (summary->left_minor != 0)
+        summary->left_on = MAX(surplus.heard_on, left.heard_on);
 }
+
+/* Nothing here can make someone who has moved pay, so the task must end by itself. */
+enum { UNSETTLED_DAYS = 90 };
 
 struct standing_summary standing_summarize(const struct standing_case *at)
 {

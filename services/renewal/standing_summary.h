@@ -53,7 +53,7 @@ struct standing_summary {
     wf_date
         unsettled_on; /* a renewal that went along with a transfer has just lost something; or 0 */
     int64_t left_minor;   /* money that no renewal will use */
-    wf_date left_on;      /* when that became known; 0: there is none, or it is no longer a task */
+    wf_date left_on;      /* when that became known; 0: there is none */
     wf_date arrived_on;   /* by a transfer that can still be undone; 0: none can */
     wf_date completed_on; /* their last renewal; 0: none is on record */
     uint16_t

@@ -331,6 +331,18 @@ def the_association_writes_to_the_former_address(office):
         assert "Alliance" not in letter.text and "South Carolina" in letter.text, letter.text
 
 
+def a_join_corrects_the_letter_about_a_lapse(office):
+    pairs = [(Record(office, f"{name}a Active"), Record(office, f"{name}o Lapsed")) for name in ("Lin", "Lun")]
+    for active, _ in pairs:
+        active.send("standing.extended", untilOn=f"{office.year + 1}-03-31", decidedBy="board", reason=WHY)
+    office.go_to(office.year + 1, 3, 10)
+    for stays, ended in pairs[0], pairs[1][::-1]:
+        stays.join(ended)
+        office.advance("31m")
+        [letter] = wait_until("the correction", lambda: office.letters(stays.name, "Your endorsement is active"))
+        assert "May 20, 2019" in letter.text and "March 31" in letter.text, letter.text
+
+
 if __name__ == "__main__":
     with open_office() as opened:
         opened.system.add_portal("own", ASSOCIATION)
@@ -342,5 +354,6 @@ if __name__ == "__main__":
                       the_trial_of_a_join_counts_excepted_hours, a_repeated_withdrawal_spares_the_other_record,
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,
                       a_duplicate_is_not_added_again_to_the_record_that_continues, an_import_warns_of_a_record_without_a_name,
-                      a_join_warns_of_what_may_surprise, the_association_writes_to_the_former_address):
+                      a_join_warns_of_what_may_surprise, the_association_writes_to_the_former_address,
+                      a_join_corrects_the_letter_about_a_lapse):
             scene(opened)

@@ -89,6 +89,9 @@ class Season:
         self.ethics = self.portal.get(f"/v1/associations/{HOME}/requirements").json["ethics"]["version"]
 
     def events_of(self, name, verb, record, at):
+        if verb == "resign":  # Only staff can record it.
+            sees(self.staff[at].get(f"/staff/{at}/people/{name}-{record}/end").submit("End", cause="ENDING_RESIGNATION", reason=WHY))
+            return []
         year, today, here = self.office.year, str(self.day), {"association": at}
         listed = {"endorsedOn": FIRST_ON, "renewedUntilOn": self.office.due} | SECOND[self.lives[name].second_is if record else "alike"]
         events = {
@@ -111,7 +114,9 @@ class Season:
             "erase": [("person.erasure.requested", {"requestedOn": today})]}
         events["pay"] = [event for event in events["renew"] if event[0] == "renewal.fee.paid"]
         events["repay"] = [(kind, data | {"paymentId": "q"}) for kind, data in events["pay"]]
-        events["all but pay"] = [event for event in events["renew"] if event not in events["pay"]]
+        for name_of_fee, amount in ("double", 2 * FEES[at]), ("card", FEES[at] + 120):
+            events[name_of_fee] = [(kind, data | {"amountMinor": amount}) for kind, data in events["pay"]]
+        events["submit"] = [event for event in events["renew"] if event not in events["pay"]]
         return [cloud_event(f"e{next(KEYS)}", kind, f"person/{name}-{record}", **data) for kind, data in events[verb]]
 
     def play(self, acts):
@@ -194,7 +199,7 @@ def faults_of(life, counted, listed):
 
 
 def a_renewal_that_an_undo_completes_can_reopen(season):
-    for verbs, figure in (("begin", "all but pay", "move", "pay", "undo"), "renewed"), (("bounce",), "open"):
+    for verbs, figure in (("begin", "submit", "move", "pay", "undo"), "renewed"), (("bounce",), "open"):
         for verb in verbs:
             season.play([("life80000", verb, 0, HOME)])
         assert (counted := season.counted(HOME)["life80000"]) == ["start", "end", figure], counted
@@ -204,8 +209,9 @@ def money_that_no_renewal_uses_is_told(season):
     staff = season.staff[HOME]
     # A verb with a + is done to the second record.
     told = ["pay move", "move pay", "repay renew", "renew repay", "repay renew move", "renew begin+ repay+ join",
-            "renew begin+ repay+ move move+ join", "repay begin+ renew+ move move+ join"]
-    untold = ["renew move bounce", "pay move refund", "pay move undo", "renew move", "repay renew refund", "repay renew bounce", "pay repay"]
+            "renew begin+ repay+ move move+ join", "repay begin+ renew+ move move+ join", "double submit", "double repay submit refund", "pay resign"]
+    untold = ["renew move bounce", "pay move refund", "pay move undo", "renew move", "repay renew refund", "repay renew bounce", "pay repay",
+              "card submit", "renew resign"]
     lives = {f"life{number}": verbs for number, verbs in enumerate(untold + told, 70000)}
     season.lives |= dict.fromkeys(lives, Life(HOME, "alike"))
     for verbs in itertools.zip_longest(*(["begin", *life.split()] for life in lives.values())):
@@ -214,7 +220,18 @@ def money_that_no_renewal_uses_is_told(season):
     noted = [verbs for name, verbs in lives.items() if "You hold $30 of theirs" in staff.get(f"/staff/{HOME}/people/{name}-0").text]
     assert listed == noted == told, (listed, noted)
     sees(staff.get(f"/staff/{HOME}/today"), f"{len(told)} people have paid money that no renewal uses", "1 person has moved away")
+    sees(staff.get(f"/staff/{HOME}/people/{max(lives)}-0/erase"), "You hold $30 of theirs")
     assert "owe nothing" not in sees(staff.get(f"/staff/{HOME}/people/life70000-0/payment"), "$30").text
+    season.go_to(season.day + datetime.timedelta(1))
+    assert "the date of that one" in staff.get(f"/staff/{HOME}/people/life70000-0/payment").submit("Save").text
+
+
+def money_for_a_renewal_that_was_made_elsewhere_is_told(season):
+    for name, stays in ("life60000", 0), ("life60001", 1):
+        season.lives[name] = Life(OTHER, "alike")
+        for act in ("begin", 0, HOME), ("begin", 1, OTHER), ("renew", 0, HOME), ("pay", 1, OTHER), ("move", 0, HOME), ("join", stays, OTHER):
+            season.play([(name, *act)])
+        sees(season.staff[OTHER].get(f"/staff/{OTHER}/people/{name}-{stays}"), "You hold $40 of theirs")
 
 
 def a_lapse_after_the_join_counts_on_its_due_date(season):
@@ -251,8 +268,9 @@ def main(office):
     print(f"{len(lives)} lives")
     a_renewal_that_an_undo_completes_can_reopen(season)
     money_that_no_renewal_uses_is_told(season)
+    money_for_a_renewal_that_was_made_elsewhere_is_told(season)
     a_lapse_after_the_join_counts_on_its_due_date(season)
-    assert not re.search("moved away|no renewal uses", season.staff[HOME].get(f"/staff/{HOME}/today").text), "these tasks end after 90 days"
+    assert "moved away" not in sees(season.staff[HOME].get(f"/staff/{HOME}/today"), "no renewal uses").text, "that task ends after 90 days"
 
 
 if __name__ == "__main__":

@@ -453,7 +453,9 @@ static json_t *try_join(struct page *page, const json_t *stays, const json_t *en
         return NULL;
     json_t *result = page_keep(page, person_model(page, joined));
     json_t *overridden = page_keep(page, json_array());
-    wf_put_flag(result, "ends_lapse", ends_lapse(stays, joined) || ends_lapse(ends, joined));
+    wf_put_flag(result, "ends_lapse",
+                (ends_lapse(stays, joined) && ends_lapse(stays, ends)) ||
+                    (ends_lapse(ends, joined) && ends_lapse(ends, stays)));
     wf_put_text(result, "half_removed", people_day(page, joined, "halfRemovedOn"));
     add_overridden(page, stays, joined, overridden);
     add_overridden(page, ends, joined, overridden);

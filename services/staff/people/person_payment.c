@@ -277,12 +277,14 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
         return;
     ask_amount(form, row);
     wf_put_number(form->facts, "excess", excess(form, person, row));
+    bool replaces = people_int(row, "due") == 0 && wf_number_in(row, "owed") > 0;
     if (on < people_int(row, "from"))
         page_problem(page, "on",
                      page_say(page, TEXT_TOO_EARLY, {"from", people_day(page, row, "from")}));
     else if (people_int(row, "until") != 0 && on > people_int(row, "until"))
         page_problem(page, "on",
-                     page_say(page, TEXT_TOO_LATE, {"until", people_day(page, row, "until")}));
+                     page_say(page, replaces ? TEXT_REPLACES_LATE : TEXT_TOO_LATE,
+                              {"until", people_day(page, row, "until")}));
     else if (on <= people_int(row, "earlierUntil"))
         ask_meant(form, row, on);
 }

@@ -83,6 +83,8 @@ void person_erase_page(struct page *page)
     }
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(model, wf_held_erasure(held));
+    int64_t left = wf_number_in(person, "moneyLeft");
+    wf_put_text(model, "money_left", left ? people_money(page, left) : "");
     wf_put_flag(model, "narrow", true);
     page_show(page, "people_erase.html", TEXT_ERASE_TITLE, model);
 }
