@@ -414,6 +414,24 @@ static void count_what_is_held(struct standing_work *work, const struct standing
     }
 }
 
+/* The renewal of someone who has moved lies aside, so a copy must say which refunds belong to it. */
+static void count_what_is_held_aside(struct standing_work *work,
+                                     const struct standing_payment *removed)
+{
+    if (wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE))
+        return;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        if (!standing_has_moved(&work->after->designations[i]))
+            continue;
+        struct standing back = *work->after;
+        struct standing_work judging = *work;
+        judging.after = &back;
+        bring_back(&back, &back.designations[i]);
+        count_what_is_held(&judging, removed);
+        memcpy(work->after->payments, back.payments, sizeof back.payments);
+    }
+}
+
 /* Frees the ID, so that the corrected payment can reuse it. */
 struct wf_verdict standing_withdraw_fee(struct standing_work *work)
 {
@@ -433,6 +451,7 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
                                                  .amount = payment->amount_minor,
                                                  .former = payment->former});
     count_what_is_held(work, payment);
+    count_what_is_held_aside(work, payment);
     struct standing_payment *end = &after->payments[--after->payment_count];
     memmove(payment, payment + 1, (size_t)(end - payment) * sizeof *payment);
     memset(end, 0, sizeof *end);

@@ -113,7 +113,8 @@ class Season:
             "join": [("person.joined", {"otherPersonId": f"{name}-{1 - record}", "reason": WHY})],
             "erase": [("person.erasure.requested", {"requestedOn": today})]}
         events["pay"] = [event for event in events["renew"] if event[0] == "renewal.fee.paid"]
-        events["repay"] = [(kind, data | {"paymentId": "q"}) for kind, data in events["pay"]]
+        for again in "pay", "bounce":
+            events["re" + again] = [(kind, data | {"paymentId": "q"}) for kind, data in events[again]]
         for name_of_fee, amount in ("double", 2 * FEES[at]), ("card", FEES[at] + 120):
             events[name_of_fee] = [(kind, data | {"amountMinor": amount}) for kind, data in events["pay"]]
         events["submit"] = [event for event in events["renew"] if event not in events["pay"]]
@@ -211,7 +212,7 @@ def money_that_no_renewal_uses_is_told(season):
     told = ["pay move", "move pay", "repay renew", "renew repay", "repay renew move", "renew begin+ repay+ join",
             "renew begin+ repay+ move move+ join", "repay begin+ renew+ move move+ join", "double submit", "double repay submit refund", "pay resign"]
     untold = ["renew move bounce", "pay move refund", "pay move undo", "renew move", "repay renew refund", "repay renew bounce", "pay repay",
-              "card submit", "renew resign"]
+              "card submit", "renew resign", "repay renew refund move rebounce"]
     lives = {f"life{number}": verbs for number, verbs in enumerate(untold + told, 70000)}
     season.lives |= dict.fromkeys(lives, Life(HOME, "alike"))
     for verbs in itertools.zip_longest(*(["begin", *life.split()] for life in lives.values())):
@@ -219,7 +220,7 @@ def money_that_no_renewal_uses_is_told(season):
     listed = [lives[name] for name in sorted(re.findall(r'/people/(life\d+)-0"', staff.get(f"/staff/{HOME}/renewals?list=money-left").html))]
     noted = [verbs for name, verbs in lives.items() if "You hold $30 of theirs" in staff.get(f"/staff/{HOME}/people/{name}-0").text]
     assert listed == noted == told, (listed, noted)
-    sees(staff.get(f"/staff/{HOME}/today"), f"{len(told)} people have paid money that no renewal uses", "1 person has moved away")
+    sees(staff.get(f"/staff/{HOME}/today"), f"{len(told)} people have paid money that no renewal uses", "2 people have moved away")
     sees(staff.get(f"/staff/{HOME}/people/{max(lives)}-0/erase"), "You hold $30 of theirs")
     assert "owe nothing" not in sees(staff.get(f"/staff/{HOME}/people/life70000-0/payment"), "$30").text
     season.go_to(season.day + datetime.timedelta(1))
