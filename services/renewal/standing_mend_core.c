@@ -299,6 +299,23 @@ int64_t standing_last_fee(const struct standing_policy *policy, const struct sta
     return standing_fee_settled(policy, &back, place, today);
 }
 
+int64_t standing_owed_while_out(const struct standing_policy *policy,
+                                const struct standing *standing, int32_t place, wf_date today)
+{
+    if (!standing_has_lost_while_out(policy, standing, place, today))
+        return 0;
+    struct standing back = *standing;
+    struct standing_designation *one = &back.designations[place];
+    int64_t owed = 0;
+    bring_back(&back, one);
+    one->term = one->last;
+    /* A replacement takes the date of what it replaces, so the days since then cost no late fee. */
+    struct standing_work view =
+        standing_view(policy, &back, today < one->last.due ? today : one->last.due);
+    (void)standing_lacks(&view, one, &owed);
+    return owed;
+}
+
 bool standing_has_lost_while_out(const struct standing_policy *policy,
                                  const struct standing *standing, int32_t place, wf_date today)
 {

@@ -114,9 +114,14 @@ static struct fee fee_of(const struct standing_work *work, const struct standing
     struct fee fee = {.owed = fee_owed(work, one),
                       .late = standing_late_fee(work, due),
                       .in_time_until = standing_in_time_until(work, due)};
+    /* A refund spares the renewal that had used the money, but not another designation's that is still open. */
+    bool is_spared =
+        one->last.due == due ||
+        (work->event != NULL && wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE));
     for (int32_t i = 0; i < work->after->payment_count; i++) {
         const struct standing_payment *payment = &work->after->payments[i];
-        int64_t counts = payment->amount_minor - payment->lost_minor;
+        int64_t counts =
+            payment->amount_minor - (is_spared ? payment->lost_minor : payment->refunded_minor);
         if (!standing_pays_for(work, payment, due))
             continue;
         fee.paid += counts;

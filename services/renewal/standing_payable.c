@@ -242,17 +242,15 @@ struct standing_removal standing_removal(const struct standing_case *at, enum st
     return removal;
 }
 
-/* The payment that their last renewal has lost since they left, or 0. */
+/* The money that their last renewal has lost since they left. */
 static int64_t lost_since_leaving(const struct standing_case *at)
 {
-    const struct standing *standing = at->standing;
-    const struct wf_removed *removed = &standing->removed_payments;
-    for (int32_t i = 0; removed->count > 0 && i < standing->designation_count; i++) {
-        if (standing->designations[i].lost_while_out == 1 << STANDING_LOST_PAYMENT &&
-            standing_has_lost_while_out(at->policy, standing, i, at->today))
-            return removed->entries[removed->count - 1].amount;
+    int64_t most = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        int64_t owed = standing_owed_while_out(at->policy, at->standing, i, at->today);
+        most = owed > most ? owed : most;
     }
-    return 0;
+    return most;
 }
 
 struct standing_payables standing_payables(const struct standing_case *at)

@@ -375,6 +375,9 @@ void standing_judge_absence(struct standing_work *work);
 /* Whether the last renewal of an inactive designation lacks something that was withdrawn meanwhile. */
 bool standing_has_lost_while_out(const struct standing_policy *policy,
                                  const struct standing *standing, int32_t place, wf_date today);
+/* The money that it lacks then. */
+int64_t standing_owed_while_out(const struct standing_policy *policy,
+                                const struct standing *standing, int32_t place, wf_date today);
 /* Whether the last renewal lacks something by the dates of `one` that the dates of `was` spared it. */
 bool standing_was_spared(const struct standing_work *work, const struct standing *standing,
                          const struct standing_designation *one,

@@ -115,7 +115,7 @@ class Season:
         events["pay"] = [event for event in events["renew"] if event[0] == "renewal.fee.paid"]
         for again in "pay", "bounce":
             events["re" + again] = [(kind, data | {"paymentId": "q"}) for kind, data in events[again]]
-        for name_of_fee, amount in ("double", 2 * FEES[at]), ("card", FEES[at] + 120):
+        for name_of_fee, amount in ("double", 2 * FEES[at]), ("card", FEES[at] + 120), ("part", 1100):
             events[name_of_fee] = [(kind, data | {"amountMinor": amount}) for kind, data in events["pay"]]
         events["submit"] = [event for event in events["renew"] if event not in events["pay"]]
         return [cloud_event(f"e{next(KEYS)}", kind, f"person/{name}-{record}", **data) for kind, data in events[verb]]
@@ -223,6 +223,9 @@ def money_that_no_renewal_uses_is_told(season):
     sees(staff.get(f"/staff/{HOME}/today"), f"{len(told)} people have paid money that no renewal uses", "2 people have moved away")
     sees(staff.get(f"/staff/{HOME}/people/{max(lives)}-0/erase"), "You hold $30 of theirs")
     assert "owe nothing" not in sees(staff.get(f"/staff/{HOME}/people/life70000-0/payment"), "$30").text
+    for verb, owed in ("part", "$19"), ("bounce", "$30"):
+        season.play([("life70000", verb, 0, HOME)])
+        sees(sees(staff.get(f"/staff/{HOME}/people/life70000-0"), f"lacks {owed}").follow("Enter a payment"), f"They owe {owed}")
     season.go_to(season.day + datetime.timedelta(1))
     assert "the date of that one" in staff.get(f"/staff/{HOME}/people/life70000-0/payment").submit("Save").text
 

@@ -156,8 +156,10 @@ static void add_contact(struct page *page, json_t *model, const char *name, cons
 static void add_unsettled(struct page *page, json_t *model, const json_t *renewal)
 {
     int64_t amount = wf_number_in(renewal, "amount");
-    if (!renewal)
+    if (!renewal ||
+        amount < wf_number_in(model, "unsettled_minor")) /* Two categories pay the higher fee. */
         return;
+    wf_put_number(model, "unsettled_minor", amount);
     wf_put_text(model, "unsettled_due", people_day(page, renewal, "due"));
     wf_put_text(model, "unsettled_amount", amount ? people_money(page, amount) : "");
     add_contact(page, model, "unsettled_at", wf_text_in(renewal, "association"));
