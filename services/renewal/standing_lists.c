@@ -95,12 +95,19 @@ static bool is_on(const struct standing_summary *summary, int list)
 
 /* ---- "summary" {since}: the size of each list, the next due date, and the imports ---- */
 
+/* The people who share a due date. */
+struct season {
+    wf_date due;
+    int owing;
+    wf_date in_time_until, listed_until, last_day; /* the earliest among those who owe */
+};
+
 struct tally {
     const struct roster *roster;
     wf_date since;
     int counts[LIST_COUNT], completed;
-    wf_date due, reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
-    wf_date in_time_until, listed_until, last_day; /* the earliest among those who owe */
+    wf_date reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
+    GHashTable *seasons; /* by due date */
     wf_date arrived_on, unsettled_on, left_on;
     wf_time held_until;
     json_t *imports;
@@ -138,6 +145,22 @@ static void tally_import(struct tally *tally, const struct roster_import *import
         count_up(row, "undoable");
 }
 
+static void tally_season(GHashTable *seasons, const struct standing_summary *summary)
+{
+    if (seasons == NULL || summary->due == 0)
+        return;
+    struct season *season = g_hash_table_lookup(seasons, &summary->due);
+    if (season == NULL) {
+        season = g_new0(struct season, 1);
+        season->due = summary->due;
+        (void)g_hash_table_insert(seasons, &season->due, season);
+    }
+    season->owing += summary->is_owing;
+    season->in_time_until = (wf_date)earliest(season->in_time_until, summary->in_time_until);
+    season->listed_until = (wf_date)earliest(season->listed_until, summary->listed_until);
+    season->last_day = (wf_date)earliest(season->last_day, summary->last_day);
+}
+
 static void tally_entry(void *person, void *item, void *context)
 {
     const struct roster_entry *entry = item;
@@ -150,10 +173,7 @@ static void tally_entry(void *person, void *item, void *context)
         tally_import(tally, &g_array_index(entry->imports, struct roster_import, i));
     tally->completed += summary->completed_on >= tally->since;
     tally->held_until = earliest(tally->held_until, summary->reminds_at);
-    tally->due = (wf_date)earliest(tally->due, summary->due);
-    tally->in_time_until = (wf_date)earliest(tally->in_time_until, summary->in_time_until);
-    tally->listed_until = (wf_date)earliest(tally->listed_until, summary->listed_until);
-    tally->last_day = (wf_date)earliest(tally->last_day, summary->last_day);
+    tally_season(tally->seasons, summary);
     tally->audit_until = (wf_date)earliest(tally->audit_until, summary->audit_until);
     tally->doubted_since = (wf_date)earliest(tally->doubted_since, summary->doubted_since);
     tally->paid_return_on = (wf_date)earliest(tally->paid_return_on, summary->paid_return_on);
@@ -170,31 +190,53 @@ static void tally_entry(void *person, void *item, void *context)
         tally->waits_since = (wf_date)earliest(tally->waits_since, summary->form_on);
 }
 
+/* A date that one person has brought from elsewhere must not pass for the association's calendar. */
+static bool goes_before(const struct wf_association *association, const struct season *one,
+                        const struct season *other)
+{
+    if (one->owing != other->owing)
+        return one->owing > other->owing;
+    bool is_usual = wf_policy_edition_of_due(association, one->due) != NULL,
+         is_other_usual = wf_policy_edition_of_due(association, other->due) != NULL;
+    return is_usual != is_other_usual ? is_usual : one->due < other->due;
+}
+
 /* If everyone who owes the renewal has more time, the dates are theirs. */
 static json_t *dates_json(const struct tally *tally)
 {
-    const struct wf_edition *edition = standing_edition(tally->roster->at.association, tally->due);
+    const struct season *season = NULL;
+    g_autoptr(GList) all = g_hash_table_get_values(tally->seasons);
+    for (const GList *one = all; one != NULL; one = one->next) {
+        if (season == NULL || goes_before(tally->roster->at.association, one->data, season))
+            season = one->data;
+    }
+    if (season == NULL)
+        return NULL;
+    const struct wf_edition *edition = standing_edition(tally->roster->at.association, season->due);
     struct wf_fee_case fees = {&tally->roster->at.association->fees, edition,
-                               wf_fee_cycle_begins(edition, tally->due), tally->roster->at.today};
+                               wf_fee_cycle_begins(edition, season->due), tally->roster->at.today};
     json_t *reminders = json_array();
-    wf_date opens = wf_policy_window_opens(edition, tally->due);
-    wf_date due = MAX(tally->due, tally->in_time_until);
+    wf_date opens = wf_policy_window_opens(edition, season->due);
+    wf_date due = MAX(season->due, season->in_time_until);
     for (int32_t i = 0; i < edition->renewal_reminders; i++) {
         if (due - edition->renewal_reminder_days[i] >= opens)
             (void)json_array_append_new(reminders,
                                         json_integer(due - edition->renewal_reminder_days[i]));
     }
-    return json_pack("{s:i s:i s:i s:o s:i s:i s:I}", "due", due, "usualDue", tally->due, "opensOn",
-                     opens == WF_NO_DATE ? 0 : opens, "reminders", reminders, "listedUntil",
-                     MAX(wf_policy_listed_until(edition, tally->due), tally->listed_until),
-                     "lastDay", MAX(wf_policy_grace_end(edition, tally->due), tally->last_day),
+    return json_pack("{s:i s:i s:i s:o s:i s:i s:I}", "due", due, "usualDue", season->due,
+                     "opensOn", opens == WF_NO_DATE ? 0 : opens, "reminders", reminders,
+                     "listedUntil",
+                     MAX(wf_policy_listed_until(edition, season->due), season->listed_until),
+                     "lastDay", MAX(wf_policy_grace_end(edition, season->due), season->last_day),
                      "lateFee", (json_int_t)wf_fee_of(&fees, WF_FEE_LATE, 0).minor);
 }
 
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
+    g_autoptr(GHashTable) seasons = g_hash_table_new_full(g_int_hash, g_int_equal, NULL, g_free);
     struct tally tally = {.roster = roster,
+                          .seasons = seasons,
                           .since = (wf_date)MAX(wf_number_in(asked, "since"), 1),
                           .imports = json_object()};
     json_t *counts = json_object();
@@ -202,14 +244,14 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         wf_put_number(counts, list_name(list), tally.counts[list]);
-    return json_pack(
-        "{s:o s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts", counts,
-        "moneyLeftOn", tally.left_on, "unsettledOn", tally.unsettled_on, "arrivedOn",
-        tally.arrived_on, "returnPaidSince", tally.paid_return_on, "reopenedOn", tally.reopened_on,
-        "undoEnded", tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
-        "completed", tally.completed, "remindedOn", tally.reminded_on, "toConfirmSince",
-        tally.waits_since, "toDecideSince", tally.doubted_since, "heldUntil",
-        (json_int_t)tally.held_until, "dates", tally.due != 0 ? dates_json(&tally) : NULL);
+    return json_pack("{s:o s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts",
+                     counts, "moneyLeftOn", tally.left_on, "unsettledOn", tally.unsettled_on,
+                     "arrivedOn", tally.arrived_on, "returnPaidSince", tally.paid_return_on,
+                     "reopenedOn", tally.reopened_on, "undoEnded", tally.undo_ended, "imports",
+                     tally.imports, "auditUntil", tally.audit_until, "completed", tally.completed,
+                     "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
+                     "toDecideSince", tally.doubted_since, "heldUntil",
+                     (json_int_t)tally.held_until, "dates", dates_json(&tally));
 }
 
 /* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for

@@ -331,6 +331,16 @@ def the_association_writes_to_the_former_address(office):
         assert "Alliance" not in letter.text and "South Carolina" in letter.text, letter.text
 
 
+def one_persons_due_date_is_not_the_calendar(office):
+    event = cloud_event("odd", "standing.imported", "person/odd", association=ASSOCIATION, category="FA", ageLine="IMH",
+                        endorsedOn="2019-05-20", renewedUntilOn=f"{office.year}-12-13", importId="old")
+    for one in event, cloud_event("odd-2", "standing.import.released", "person/odd", association=ASSOCIATION, importId="old"):
+        assert office.portal.post(one).status == 202
+    office.system.wait_quiet()
+    sees(office.get("/people/odd"), "December 13")
+    sees(office.get("/today"), "Renewal is due December 31")
+
+
 def a_join_corrects_the_letter_about_a_lapse(office):
     pairs = [(Record(office, f"{name}a Active"), Record(office, f"{name}o Lapsed")) for name in ("Lin", "Lun")]
     for active, _ in pairs:
@@ -355,5 +365,5 @@ if __name__ == "__main__":
                       an_ended_record_withdraws_only_its_own_form, two_waivers_of_one_requirement_are_two,
                       a_duplicate_is_not_added_again_to_the_record_that_continues, an_import_warns_of_a_record_without_a_name,
                       a_join_warns_of_what_may_surprise, the_association_writes_to_the_former_address,
-                      a_join_corrects_the_letter_about_a_lapse):
+                      one_persons_due_date_is_not_the_calendar, a_join_corrects_the_letter_about_a_lapse):
             scene(opened)
