@@ -196,8 +196,11 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     /* In earlier releases, hours of the extra time counted for both renewals. */
     one->last_hours_until = work->event->gives_back && hours_until > due ? hours_until : 0;
     one->last = one->term;
+    bool is_by_join = work->event->kind == STANDING_ON_JOINED &&
+                      !wf_event_predates(&work->event->meta, WF_REVISION_OWN_OUTAGE);
     one->last_done_on =
-        work->event->gives_back || work->event->kind == STANDING_ON_TICK ? work->today : 0;
+        work->event->gives_back || work->event->kind == STANDING_ON_TICK || is_by_join ? work->today
+                                                                                       : 0;
     one->last_lapsed_on =
         one->overdue && work->today > standing_last_day(work, due) ? one->since : 0;
     one->is_last_redated =

@@ -337,7 +337,7 @@ def one_persons_due_date_is_not_the_calendar(office):
     for one in event, cloud_event("odd-2", "standing.import.released", "person/odd", association=ASSOCIATION, importId="old"):
         assert office.portal.post(one).status == 202
     office.system.wait_quiet()
-    sees(office.get("/people/odd"), "December 13")
+    assert any("Due by December 13" in office.get(f"/renewals?list=owing&page={page}").text for page in (1, 2, 3))
     sees(office.get("/today"), "Renewal is due December 31")
 
 
