@@ -238,6 +238,17 @@ def money_for_a_renewal_that_was_made_elsewhere_is_told(season):
         sees(season.staff[OTHER].get(f"/staff/{OTHER}/people/{name}-{stays}"), "You hold $40 of theirs")
 
 
+def a_renewal_that_a_join_completes_is_news_of_that_day(season):
+    name = "life50000"
+    season.lives[name] = Life(HOME, "alike")
+    season.play((name, verb, record, HOME) for verb, record in (("begin", 0), ("begin", 1), ("submit", 0), ("pay", 1)))
+    season.go_to(season.day + datetime.timedelta(2))
+    season.play([(name, "join", 0, HOME)])
+    today = (season.day - datetime.date(1970, 1, 1)).days
+    page = season.staff[HOME].get(f"/staff/{HOME}/renewals?list=completed&from={today}")
+    assert re.findall(r'/people/(life\d+)-0"', page.html) == [name], page
+
+
 def a_lapse_after_the_join_counts_on_its_due_date(season):
     year, stays = season.office.year, {"life90000": 0, "life90001": 1}
     season.lives |= dict.fromkeys(stays, Life(HOME, "older"))
@@ -273,6 +284,7 @@ def main(office):
     a_renewal_that_an_undo_completes_can_reopen(season)
     money_that_no_renewal_uses_is_told(season)
     money_for_a_renewal_that_was_made_elsewhere_is_told(season)
+    a_renewal_that_a_join_completes_is_news_of_that_day(season)
     a_lapse_after_the_join_counts_on_its_due_date(season)
     assert "moved away" not in sees(season.staff[HOME].get(f"/staff/{HOME}/today"), "no renewal uses").text, "that task ends after 90 days"
 
