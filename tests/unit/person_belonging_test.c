@@ -541,6 +541,28 @@ START_TEST(a_joined_record_was_known_where_it_had_a_case_or_was_named)
 }
 END_TEST
 
+/* Only One owns the record that continues, so only its word can show that record to Two. */
+START_TEST(a_join_is_proof_only_if_one_association_owns_both_records)
+{
+    bool owns_both = _i;
+    if (owns_both)
+        link_as(LINKED_APPLICANT, BOTH, "One", false);
+    link_as(LINKED_APPLICANT, BOTH, "Two", false);
+    ck_assert_str_eq(tell_both(BOTH, ALICE), "none");
+    static struct person_state ended;
+    ended = *state;
+    strcpy(ended.joined, "1001");
+    enter_alice(KEPT);
+    link_as(LINKED_APPLICANT, WEST, "Two", false);
+    begin(PERSON_EVENT_JOINING, BOTH);
+    event->meta.from = wf_address_make(WF_INTAKE, "person", "other");
+    event->is.said = ended;
+    person_try_join(&rules.policy, event, rules.now, state, &effects);
+    ck_assert_int_eq(state->other_count, 1);
+    ck_assert_int_eq(tie_to("Two"), owns_both ? PERSON_OWN : PERSON_UNPROVEN);
+}
+END_TEST
+
 START_TEST(old_journal_lines_let_staff_end_only_a_record_that_is_theirs_alone)
 {
     begin(PERSON_EVENT_JOINING, "");
@@ -663,6 +685,7 @@ int main(void)
                         sizeof sights / sizeof sights[0]);
     tcase_add_test(tests, only_a_portal_that_has_nothing_but_the_id_has_not_described_them);
     tcase_add_test(tests, a_joined_record_was_known_where_it_had_a_case_or_was_named);
+    tcase_add_loop_test(tests, a_join_is_proof_only_if_one_association_owns_both_records, 0, 2);
     tcase_add_test(tests, old_journal_lines_let_staff_end_only_a_record_that_is_theirs_alone);
     tcase_add_test(tests, a_held_association_inherits_the_record_without_what_the_keeper_said);
     tcase_add_test(tests, an_invited_reader_belongs_to_the_office_that_invited_them);
