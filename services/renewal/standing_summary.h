@@ -65,5 +65,7 @@ struct standing_summary {
 struct standing_summary standing_summarize(const struct standing_case *at);
 /* Fills `ends` and `ended` of a summary that has everything else. */
 void standing_note_deadlines(const struct standing_case *at, struct standing_summary *summary);
+/* Fills `left_minor` and `left_on`. */
+void standing_note_surplus(const struct standing_case *at, struct standing_summary *summary);
 
 #endif
