@@ -31,7 +31,7 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("load", 1, "p99 {steps[2][p99_ms]} ms at half load, {steps[4][p99_ms]} ms at nine tenths"),
     Bench("commits", 5, "{chains_per_s} chains a second, {ratio~} of the limit"),
     Bench("doors", 5, "HTTP: {http_per_s} events a second, whole files {whole_http_share~} of that. "
-          "ZeroMQ: {zeromq_per_s}, and {whole_zeromq_share~}"),
+          "ZeroMQ: {zeromq_per_s} (promise: 4,000), and {whole_zeromq_share~}"),
     Bench("idle", 1, "{commands_per_s} Redis commands a second; {log_mib_per_day} MiB of its log a day"),
     Bench("store 1000 2000 5000 10000 --journals 50", 1, "{bytes_per_application} bytes each among {applications}; "
           "Redis loads in {load_s} s; an event takes {event_ms} ms"),
@@ -41,9 +41,9 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("sittings --seconds 30", 1, "imports {import_s[0]} and {import_s[1]} s; {pages} pages, median {page_p50_ms} ms, p99 {page_p99_ms} ms"),
     Bench("registry --searches 3000", 1, "p99: page {page[p99_ms]} ms, all associations {all[p99_ms]} ms, JSON {json[p99_ms]} ms; "
           "`/livez` {livez[p99_ms]} ms"),
-    Bench("deadline", 1, "{entries_per_s} lapses a second; reads meanwhile p99 {read_p99_ms} ms"),
+    Bench("deadline", 1, "{entries_per_s} lapses a second; reads meanwhile p99 {read_p99_ms} ms (promise: 20)"),
     Bench("assign", 1, "{sizes[2][exams]} exams in {sizes[2][cpu_ms]} ms; one more in {sizes[2][arrival_us_p50]} µs"),
-    Bench("policy", 1, "{evaluations_per_s} full files judged a second"),
+    Bench("policy", 1, "{evaluations_per_s} full files judged a second (goal: 10,000)"),
     Bench("desk", 1, '"not yours" takes {first_p50_us} µs and "not there" {absent_p50_us} µs; Mann-Whitney p = {mann_whitney_p}'),
     Bench("redaction", 1, "{essays} essays: {caught} of {details} details caught, {covered_whole} of them whole; {false_alarms} false alarms"),
 )}
