@@ -16,6 +16,7 @@ import urllib.parse
 
 import staff  # It also puts the kit on the path.
 from applicant import ENTRIES, Applicant
+from arguments import positive
 from own_pages import switch_on_own_pages
 from story import application, letters_to, play
 from system import System
@@ -143,8 +144,8 @@ def measure(system, count, seconds):
 
 def main():
     parser = argparse.ArgumentParser(prog="deploy/bench applying", description=__doc__)
-    parser.add_argument("applications", nargs="?", type=int, default=1000)
-    parser.add_argument("--seconds", type=int, default=120)
+    parser.add_argument("applications", nargs="?", type=positive, default=1000)
+    parser.add_argument("--seconds", type=positive, default=120)
     options = parser.parse_args()
     if options.applications < APPLICANTS + IN_REVIEW + ADVISED:
         parser.error(f"it needs at least {APPLICANTS + IN_REVIEW + ADVISED} applications")

@@ -9,6 +9,7 @@ import time
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 sys.path.insert(0, os.path.join(ROOT, "tests", "kit"))
+from arguments import positive  # noqa: E402
 from portals import HttpPortal, ZmqPortal  # noqa: E402
 from story import application  # noqa: E402
 from system import System  # noqa: E402
@@ -69,7 +70,7 @@ def measure(settings, runs):
 
 def main():
     parser = argparse.ArgumentParser(prog="deploy/bench doors", description=__doc__)
-    parser.add_argument("events", type=int, nargs="?", default=20000)
+    parser.add_argument("events", type=positive, nargs="?", default=20000)
     count = parser.parse_args().events
     line = {"bench": "doors", "events": count, "cores": len(os.sched_getaffinity(0))}
     line.update(measure('portal_rate = "1000000"\n', [

@@ -14,6 +14,7 @@ from pathlib import Path
 
 KIT = Path(__file__).resolve().parents[1] / "kit"
 sys.path.insert(0, str(KIT))
+from arguments import positive  # noqa: E402
 from portals import HttpPortal  # noqa: E402
 from story import application  # noqa: E402
 from system import System, wait_until  # noqa: E402
@@ -54,7 +55,7 @@ def totals(system: System) -> dict[str, float]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="deploy/bench idle", description=__doc__)
-    parser.add_argument("--seconds", type=int, default=300, metavar="N", help="how long to measure (default: 300)")
+    parser.add_argument("--seconds", type=positive, default=300, metavar="N", help="how long to measure (default: 300)")
     seconds = parser.parse_args().seconds
     if seconds < 1:
         parser.error("--seconds must be 1 or more")

@@ -16,6 +16,7 @@ import urllib.parse
 import urllib.request
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "kit"))
+from arguments import positive  # noqa: E402
 from system import System, wait_until  # noqa: E402
 
 ASSOCIATION, A_FILE = "MassAIMH", 5000
@@ -98,7 +99,7 @@ def measure(system, paths, people):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     for option, default in (("--names", 20000), ("--people", 10), ("--searches", 5000), ("--within", 20)):
-        parser.add_argument(option, type=int, default=default)
+        parser.add_argument(option, type=positive, default=default)
     options, chance = parser.parse_args(), random.Random(1)
     names = invented_names(options.names, chance)
     queries = ["?name=" + urllib.parse.quote(typed(chance.choice(names), chance)) for _ in range(options.searches)]

@@ -9,6 +9,7 @@ import sys
 import time
 
 import staff  # It also puts the kit on the path.
+from arguments import positive
 from exam_installation import ASSOCIATION, PLAIN, PORTAL, ExamInstallation, Examiner
 from portals import HttpPortal
 from story import application
@@ -83,7 +84,7 @@ def measure(exams, papers, seconds):
 def main():
     parser = argparse.ArgumentParser(prog="deploy/bench sittings", description=__doc__)
     parser.add_argument("papers", nargs="?", type=int, default=1000, choices=range(100, 1001, 100))
-    parser.add_argument("--seconds", type=int, default=60)
+    parser.add_argument("--seconds", type=positive, default=60)
     options = parser.parse_args()
     with ExamInstallation(readers=1) as exams:
         result = measure(exams, options.papers, options.seconds)

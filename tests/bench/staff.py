@@ -16,6 +16,7 @@ import urllib.parse
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests" / "kit"))
+from arguments import positive  # noqa: E402
 from renewal_office import HEADINGS, as_csv  # noqa: E402
 from story import application, play  # noqa: E402
 from system import System  # noqa: E402
@@ -201,8 +202,8 @@ def measure_pages(system, jobs, seconds):
 
 def main():
     parser = argparse.ArgumentParser(prog="deploy/bench staff", description=__doc__)
-    parser.add_argument("people", nargs="?", type=int, default=10000)
-    parser.add_argument("--seconds", type=int, default=120)
+    parser.add_argument("people", nargs="?", type=positive, default=10000)
+    parser.add_argument("--seconds", type=positive, default=120)
     parser.add_argument("--list-rows", type=int, default=20000)
     options = parser.parse_args()
     due, applications = office.renewal_due(cast.TODAY), max(options.people // 10, 1)

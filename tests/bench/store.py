@@ -14,6 +14,7 @@ import urllib.request
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 sys.path.insert(0, os.path.join(ROOT, "tests", "kit"))
 import system as kit  # noqa: E402
+from arguments import positive  # noqa: E402
 from ended_applications import PORTAL, SETTINGS, code_of, fill, live_one, used, used_at_rest  # noqa: E402
 from portals import fetch  # noqa: E402
 
@@ -79,7 +80,7 @@ def measure(system, size, journals, before):
 
 def main():
     parser = argparse.ArgumentParser(prog="deploy/bench store", description="Measures an installation as it fills up.")
-    parser.add_argument("sizes", metavar="SIZE", type=int, nargs="*", default=[1000], help="ended applications (default 1000)")
+    parser.add_argument("sizes", metavar="SIZE", type=positive, nargs="*", default=[1000], help="ended applications (default 1000)")
     parser.add_argument("--journals", metavar="N", type=int, default=sys.maxsize,
                         help="only the first N get a journal, which saves most of the time and disk space")
     options = parser.parse_args()

@@ -2,6 +2,7 @@
 """Two associations live through one renewal season, with acts and mishaps from a seed.  With options, it plays any seed or
 a saved run."""
 import argparse
+import pathlib
 
 from random_years.plan import plan
 from random_years.run import load, play
@@ -11,18 +12,20 @@ SHORT_SEED, SHORT_MONTHS = 2, 4
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seed", type=int, help="play this seed as the long run does")
-    parser.add_argument("--replay", metavar="FILE", help="play the acts that a failure saved")
+    source = parser.add_mutually_exclusive_group()
+    source.add_argument("--seed", type=int, help="play this seed as the long run does")
+    source.add_argument("--replay", metavar="FILE", help="play the acts that a failure saved")
     parser.add_argument("--verbose", action="store_true", help="print each act, its result, and its letters")
     options = parser.parse_args()
-    if options.replay:
+    if options.replay is not None:
         try:
             acts = load(options.replay)
-        except (OSError, ValueError, TypeError) as error:
+        except (OSError, ValueError) as error:
             parser.error(f"cannot read {options.replay}: {error}. Only a run that fails saves its acts, one on each line.")
         if not acts:
             parser.error(f"{options.replay} has no acts.")
-        play(acts, "replay", options.verbose)
+        # A failure saves its acts under this name, which must not be that of the input.
+        play(acts, pathlib.Path(options.replay).stem.removeprefix("random-years-") + "-again", options.verbose)
     elif options.seed is not None:
         play(plan(options.seed), f"seed-{options.seed}", options.verbose)
     else:

@@ -5,6 +5,7 @@ import collections
 import concurrent.futures
 import os
 
+from arguments import positive
 from random_years import tables
 from random_years.plan import plan
 from random_years.run import play
@@ -19,7 +20,7 @@ def live(seed):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     # A seed spends about half of its time waiting for the clock and the registry.
-    parser.add_argument("--jobs", type=int, default=min(2 * len(os.sched_getaffinity(0)), 8), help="how many seeds to play at a time")
+    parser.add_argument("--jobs", type=positive, default=min(2 * len(os.sched_getaffinity(0)), 8), help="how many seeds to play at a time")
     with concurrent.futures.ProcessPoolExecutor(parser.parse_args().jobs) as pool:
         runs = {pool.submit(live, seed): seed for seed in SEEDS}
         for run in concurrent.futures.as_completed(runs):

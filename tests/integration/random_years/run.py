@@ -1,5 +1,6 @@
 """Plays acts, checks what comes of them, and saves them if that is wrong."""
 import dataclasses
+import datetime
 import functools
 import json
 import pathlib
@@ -25,8 +26,28 @@ def save(played, name):
     return path
 
 
+def read_act(line):
+    try:
+        act = Act(**json.loads(line))
+    except (ValueError, TypeError):
+        raise ValueError('an act is a JSON object with "on" and "what", and no unknown member') from None
+    datetime.date.fromisoformat(act.on)
+    if act.what not in {*STEPS, *tables.EVENTS, *MESSAGES} and " POST " not in act.what:
+        raise ValueError(f"there is no act {act.what}")
+    for flag in act.flags:
+        if not re.fullmatch(r"!undo|!mistake|!twice|!kill:.+|\[.*\]", flag):
+            raise ValueError(f"there is no flag {flag}")
+    return act
+
+
 def load(path):
-    return [Act(**json.loads(line)) for line in pathlib.Path(path).read_text().splitlines()]
+    loaded = []
+    for number, line in enumerate(pathlib.Path(path).read_text().splitlines(), 1):
+        try:
+            loaded += [read_act(line)] if line.strip() else []
+        except (ValueError, TypeError) as error:
+            raise ValueError(f"line {number}: {error}") from None
+    return loaded
 
 
 def send(world, act):
@@ -95,7 +116,7 @@ def play(planned, name, is_verbose=False, **system_options):
     """Returns how often each kind of act took effect."""
     with open_world(**system_options) as world:
         acts.open_offices(world)
-        player = Player(world)
+        player, done = Player(world), 0
         for count, act in enumerate(planned, 1):
             letters = len(world.mail)
             try:
@@ -103,8 +124,9 @@ def play(planned, name, is_verbose=False, **system_options):
             except (Exception, SystemExit) as error:
                 raise AssertionError(f"{error}\nThat was at {act}.\nTo play it again: random_years_test.py --verbose --replay "
                                      f"{save(planned[:count], name)}") from error
+            done += bool(result.is_done)
             if is_verbose:
                 print(act.on, act.person, act.what, *act.places, *act.flags, "=> done" if result.is_done else f"=> not done: {result.text}",
                       *(f"\n    {letter.template} to {letter.to}" for letter in world.mail[letters:]))
-        print(f"{name}: {len(planned)} acts, {len(world.people)} people, {len(world.mail)} letters", flush=True)
+        print(f"{name}: {len(planned)} acts ({done} took effect), {len(world.people)} people, {len(world.mail)} letters", flush=True)
         return +world.used
