@@ -72,6 +72,8 @@ def main():
     parser = argparse.ArgumentParser(prog="deploy/bench doors", description=__doc__)
     parser.add_argument("events", type=positive, nargs="?", default=20000)
     count = parser.parse_args().events
+    if count < 4:
+        parser.error("give at least 4 events, since whole files get a quarter of them")
     line = {"bench": "doors", "events": count, "cores": len(os.sched_getaffinity(0))}
     line.update(measure('portal_rate = "1000000"\n', [
         ("http_per_s", over_http, count, False), ("zeromq_per_s", over_zeromq, count, False),

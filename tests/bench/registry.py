@@ -81,7 +81,7 @@ def measure(system, paths, people):
     """cpu_ms, the gateway's work for one request, holds on a busy machine too."""
     waits, before = [], gateway_ms(system)
     with selectors.DefaultSelector() as selector:
-        for visitor in [Visitor(system.port) for _ in range(people)]:
+        for visitor in [Visitor(system.port) for _ in range(min(people, len(paths)))]:
             selector.register(visitor.socket, selectors.EVENT_READ, visitor)
             visitor.ask(paths.pop())
         while selector.get_map():

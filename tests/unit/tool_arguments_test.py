@@ -7,9 +7,9 @@ import tempfile
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 CASES = {"fuzz/run": ["2s text", "0 text", "5 txet", "text 5"],
-         "fault/plant": ["--seed 1 --count 0"],
+         "fault/plant": ["--seed 1 --count 0", "--seed 1 --report --at-least 150"],
          "bench/report.py": ["--runs 0 redaction", "redacton"],
-         "bench/doors.py": ["0"],
+         "bench/doors.py": ["0", "3"],
          "bench/registry.py": ["--searches 0"],
          "integration/thirty_seeds_test.py": ["--jobs 0"],
          "integration/random_years_test.py": ["--replay /dev/null", "--replay missing.jsonl", "--replay README.md"]}
@@ -27,8 +27,8 @@ for words in "--only sim --only integraton", "--only unit,table", "--only sim --
     assert done.returncode == 78 and "see deploy/test --help" in done.stderr, done
 
 GOOD = '{"on": "2026-11-02", "what": "TRAINING_ADDED", "flags": ["!twice"]}'
-for line in "{}", GOOD[:-1], GOOD.replace("TRAI", "TRA"), GOOD.replace("twice", "twise"), GOOD.replace("11-02", "11-31"):
+for old, new in (GOOD, "{}"), ("}", ""), ("TRAI", "TRA"), ("twice", "twise"), ("11-02", "11-31"), ("11-02", "11-01"):
     with tempfile.NamedTemporaryFile("w") as file:
-        print(GOOD, "", line, sep="\n", file=file, flush=True)
+        print(GOOD, "", GOOD.replace(old, new), sep="\n", file=file, flush=True)
         done = subprocess.run([TESTS / "integration/random_years_test.py", "--replay", file.name], capture_output=True, text=True, check=False)
     assert done.returncode == 2 and "line 3: " in done.stderr, done

@@ -45,6 +45,8 @@ def load(path):
     for number, line in enumerate(pathlib.Path(path).read_text().splitlines(), 1):
         try:
             loaded += [read_act(line)] if line.strip() else []
+            if len(loaded) > 1 and loaded[-1].on < loaded[-2].on:
+                raise ValueError("the clock cannot go back to that date")
         except (ValueError, TypeError) as error:
             raise ValueError(f"line {number}: {error}") from None
     return loaded
