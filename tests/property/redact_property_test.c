@@ -260,6 +260,7 @@ START_TEST(colleague_supervisor_and_same_domain_meet_strangers_do_not)
     ck_assert(!conflicts("Somebody Else", "Farfield", "x@far.example", "No One", "555 999 0000"));
     ck_assert(
         conflicts("Somebody Else", "The Tenfold-Meadow AGENCY, Inc.", "x@far.example", "N O", "1"));
+    ck_assert(!conflicts("Somebody Else", "Farhill Meadow Agency", "x@far.example", "N O", "1"));
     ck_assert(conflicts("Somebody Else", "Farfield", "x@TENFOLD.example", "N O", "1"));
     ck_assert(conflicts("balthasar QUORUM", "Farfield", "x@far.example", "N O", "1"));
     ck_assert(

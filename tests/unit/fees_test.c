@@ -86,6 +86,20 @@ START_TEST(the_latest_change_that_names_a_fee_wins)
 }
 END_TEST
 
+START_TEST(a_renewal_is_priced_by_the_edition_of_its_due_date)
+{
+    static struct wf_association changed;
+    changed = *association();
+    changed.editions[0] = changed.editions[1] = *wf_policy_edition(association(), DAY);
+    changed.editions[1].from = DAY + 1;
+    changed.edition_count = 2;
+    ck_assert_ptr_eq(wf_fee_case_on(&changed, &fees, WF_FEE_RENEWAL, DAY).edition,
+                     &changed.editions[1]);
+    ck_assert_ptr_eq(wf_fee_case_on(&changed, &fees, WF_FEE_PROCESSING, DAY).edition,
+                     &changed.editions[0]);
+}
+END_TEST
+
 START_TEST(a_withdrawn_change_asks_no_one_for_more)
 {
     (void)set(DAY, DAY + 10, "3/1=40000 3/2=400");
@@ -173,6 +187,7 @@ int main(void)
     tcase_add_checked_fixture(tests, begin, NULL);
     tcase_add_test(tests, the_latest_change_that_names_a_fee_wins);
     tcase_add_test(tests, a_withdrawn_change_asks_no_one_for_more);
+    tcase_add_test(tests, a_renewal_is_priced_by_the_edition_of_its_due_date);
     tcase_add_test(tests, what_cannot_be_is_refused);
     tcase_add_loop_test(tests, no_act_changes_an_answer_of_its_own_day_or_an_earlier_one, 0, 20);
     tcase_add_test(tests, a_damaged_line_of_the_index_and_one_too_many_are_refused);

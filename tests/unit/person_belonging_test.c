@@ -276,6 +276,17 @@ START_TEST(a_name_and_then_the_right_address_leave_a_rating_link_alone)
 }
 END_TEST
 
+START_TEST(a_rater_who_was_named_while_the_address_was_in_doubt_is_asked_again)
+{
+    enter_alice(KEPT);
+    (void)tell(PERSON_EVENT_NAME, WEST, ALICE);
+    link_as(LINKED_RATER, WEST, "Two", false);
+    ck_assert(person_is_held_at(state, "Two"));
+    (void)tell(PERSON_EVENT_ADDRESS, WEST, ALICE);
+    ck_assert(asks_raters_again());
+}
+END_TEST
+
 START_TEST(an_association_that_means_someone_else_does_not_write_to_the_person)
 {
     enter_alice(KEPT);
@@ -670,6 +681,7 @@ int main(void)
     tcase_add_loop_test(tests, a_name_and_then_the_right_address_leave_a_rating_link_alone, 0, 2);
     tcase_add_loop_test(tests, an_association_that_means_someone_else_does_not_write_to_the_person,
                         0, 2);
+    tcase_add_test(tests, a_rater_who_was_named_while_the_address_was_in_doubt_is_asked_again);
     tcase_add_test(tests, the_keeper_reports_a_marriage_and_a_new_address);
     tcase_add_loop_test(tests, a_first_portal_that_means_someone_else_changes_nothing, 0, 4);
     tcase_add_loop_test(tests, a_first_portal_changes_one_thing_at_a_time, 0, 2);
