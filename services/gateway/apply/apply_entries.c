@@ -284,8 +284,7 @@ void apply_entries(struct page *page)
         apply_send(&visit, ENTRY_WITHDRAWN,
                    json_pack("{s:s}", "entryId", page_field(page, "remove"))))
         apply_done(&visit, list_of(&visit, kind), stays ? TEXT_COPY_STAYS : TEXT_ENTRY_REMOVED);
-    if (kind->message == WF_MESSAGE_TRAINING_ADDED)
-        (void)apply_add_known(&visit, all);
+    (void)apply_add_known(&visit, all);
     json_t *kept = json_array(), *removed = json_array();
     for (size_t i = json_array_size(all); i-- > 0;) {
         json_t *entry = json_array_get(all, i);

@@ -123,6 +123,8 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
 json_t *apply_add_known(struct visit *visit, const json_t *entries)
 {
     const char *id = wf_text_in(visit->model, "id");
+    if (strcmp(page_field(visit->page, "of"), "training") != 0 && !visit->page->web.is_post)
+        return NULL;
     return add_offers(visit, trainings_among(visit->page, id, entries), id, "");
 }
 
