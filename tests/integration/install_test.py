@@ -14,7 +14,7 @@ import urllib.parse
 
 from portals import registration
 from proxies import NAMES, Proxy
-from system import BUILD, PATIENCE, free_ports, wait_until
+from system import BUILD, PATIENCE, ROOT, free_ports, wait_until
 
 import rater
 
@@ -61,12 +61,7 @@ def check_units(installed):
 
 
 def check_links(installed):
-    pages = list(installed.prefix.glob("share/doc/endorse/**/*.md"))
-    assert len(pages) > 3
-    for page in pages:
-        for path, anchor in re.findall(r"\]\((?!http)([^)#]*)#?([^)]*)\)", page.read_text()):
-            headings = re.findall(r"^#+ (.*)", (page.parent / (path or page.name)).read_text().lower(), re.M)
-            assert not anchor or anchor in [re.sub(r"[^\w -]", "", each).replace(" ", "-") for each in headings], (page, path, anchor)
+    subprocess.run([f"{ROOT}/tests/lint/links.py", installed.prefix / "share/doc/endorse"], check=True)
 
 
 def check_documents(installed):
@@ -81,9 +76,10 @@ def check_scripts(installed):
     """Units, manuals, and operators' own scripts name these paths."""
     for script in ("backup/main.py", "repair/main.py", "keys/rotation.py", "machines/commands.py", "canary/run"):
         assert re.fullmatch(r"Endorse [\d.]+\n", installed.run(f"'{installed.share / script}' --version")), script
-    for path in ("endorse/machines/resume", "endorse/machines/haproxy.cfg", "endorse/machines/redis-unit.conf", "doc/endorse/keys/README.md"):
+    for path in ("endorse/machines/resume", "endorse/machines/haproxy.cfg", "endorse/machines/redis-unit.conf", "doc/endorse/keys/README.md",
+                 "doc/endorse/manual/restore.md"):
         assert (installed.prefix / "share" / path).is_file(), path
-    assert not (installed.share / "pictures").exists()
+    assert not (installed.share / "pictures").exists() and not (installed.share / "manual").exists()
 
 
 def check_folder_settings(installed):

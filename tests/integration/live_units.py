@@ -65,8 +65,9 @@ def newest_backup(machine):
     return machine.run("ls -t /var/backups/endorse/*.age").split()[0]
 
 
-def follow_manual(machine, heading):
-    return machine.run(re.search(rf"## {heading}\n.*?```sh\n(.*?)```", (TESTS.parent / "deploy/README.md").read_text(), re.S)[1])
+def follow_manual(machine, page, heading):
+    text = (TESTS.parent / f"deploy/manual/{page}.md").read_text()
+    return machine.run(re.search(rf"# {heading}\n.*?```sh\n(.*?)```", text, re.S)[1])
 
 
 def install(machine):
@@ -77,8 +78,8 @@ def install(machine):
     assert "never sent" in machine.run("endorsectl status")
     machine.run("touch /etc/endorse/endorse.conf; if systemctl reload endorse; then exit 1; fi\n"
                 "systemctl restart endorse; systemctl reload endorse")
-    follow_manual(machine, "A first event")
-    follow_manual(machine, "Back up")
+    follow_manual(machine, "install", "A first event")
+    follow_manual(machine, "backup", "Back up")
 
 
 def judge_sandboxes(machine):
@@ -93,7 +94,7 @@ def judge_sandboxes(machine):
 
 
 def sign_in(machine):
-    link = re.findall(r"http://\S+", follow_manual(machine, "Staff"))[-1]
+    link = re.findall(r"http://\S+", follow_manual(machine, "staff", "Staff"))[-1]
     assert "Pat Example" in machine.run(f"curl -fsSL --cookie-jar cookies --data '' '{link}'")
     assert "Health" in machine.run("curl -fsS --cookie cookies http://127.0.0.1:8083/staff/ops")
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Every command of README's "Publish a first event by hand" and the commands and the Python program of
 proto/README.md's "Over ZeroMQ", taken from their texts and run as they stand, on an installation with a port and a
-folder of its own.  Every picture and link of the README and the manuals must exist."""
+folder of its own.  The README must show every picture."""
 import os
 import pathlib
 import re
@@ -10,26 +10,7 @@ import sys
 
 from system import BUILD, ROOT, System, wait_until
 
-MANUALS = ("README.md", "deploy/README.md", "tests/README.md", "tests/bench/README.md", "tests/fuzz/README.md")
 PICTURE_BYTES = 100_000
-
-
-def anchors(page: pathlib.Path) -> set[str]:
-    """As GitHub makes them from the headings."""
-    headings = re.findall(r"^#+ (.*)", page.read_text(), re.MULTILINE)
-    return {re.sub(r"[^\w -]", "", heading).lower().replace(" ", "-") for heading in headings}
-
-
-def check_links() -> None:
-    broken = []
-    for name in MANUALS:
-        page = pathlib.Path(ROOT, name)
-        for link in re.findall(r'(?:\]\(|src=")(?!https?:)([^)"]+)', page.read_text()):
-            path, _, anchor = link.partition("#")
-            target = page.parent / path if path else page
-            if not target.exists() or (anchor and anchor not in anchors(target)):
-                broken.append(f"{name}: {link}")
-    assert not broken, f"these lead nowhere: {broken}"
 
 
 def check_pictures() -> None:
@@ -76,7 +57,6 @@ def run_all(system, folder):
 
 
 def main():
-    check_links()
     check_pictures()
     with System() as system:
         folder = os.path.join(system.state, "readme")

@@ -140,7 +140,7 @@ class Folder(unittest.TestCase):
         self.assertRaisesRegex(Refused, "audit is missing.*endorsectl repair", commands.save, self.here, None, [], False)
 
     def follow_manual(self, tool):
-        line, = re.findall(rf"(?m)^backup_copy_command = '{tool} .*", (ROOT / "deploy/README.md").read_text())
+        line, = re.findall(rf"(?m)^backup_copy_command = '{tool} .*", (ROOT / "deploy/manual/backup.md").read_text())
         line, replaced = re.subn(r'"[^" ]+:endorse/', f'"{self.top}/far/', line)
         self.assertEqual(replaced, 1)
         self.here.config.write_text(line)

@@ -116,7 +116,7 @@ def check_late_document(system, state, key):
 
 
 def check_copy(system, state, far):
-    line, = re.findall(r"(?m)^backup_copy_command = 'rsync .*\n", (DEPLOY / "README.md").read_text())
+    line, = re.findall(r"(?m)^backup_copy_command = 'rsync .*\n", (DEPLOY / "manual/backup.md").read_text())
     line, replaced = re.subn(r'"[^" ]+:endorse/', f'"{far}/', line)
     assert replaced == 1
     system.settings += line  # the next start shows that the programs take it too

@@ -1,0 +1,66 @@
+#!/usr/bin/python3
+"""Finds links between the docs that lead nowhere, and topics of the manual that a program names but its first page lacks.
+
+Usage: links.py [FOLDER]   With a folder, it checks the installed pages there."""
+import pathlib
+import re
+import subprocess
+import sys
+from typing import Iterator
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+LINK = re.compile(r'(?:\]\(|src=")(?!https?:)([^)"]+)')
+TOPIC = re.compile(r'\\?"([A-Z][^"\\]+)\\?" in the manual|manual [^"\n]*under \\"([^"\\]+)')
+# Released manuals were one page with these headings, and operators may have links to them.
+RELEASED_ANCHORS = """systems install a-first-event back-up how-long-backups-stay copy-them-off-the-machine restore repair-damage
+    upgrade settings go-public three-machines set-up when-something-fails what-was-measured switch-by-plan what-changes staff rules
+    a-lost-policy-file bring-in-who-is-endorsed-already when-an-endorsement-ends when-someone-asks-for-their-data
+    how-long-ratings-and-files-are-kept every-day portals-and-their-webhooks one-id-two-people exams what-an-erasure-leaves
+    memory-and-disk the-audit-copy without-the-package""".split()
+
+
+def git(*words: str) -> list[str]:
+    return subprocess.run(["git", "-C", ROOT, *words], stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines()
+
+
+def prose(page: pathlib.Path) -> str:
+    return re.sub(r"(?ms)^ *```.*?^ *```", "", page.read_text(encoding="utf-8"))
+
+
+def anchors(page: pathlib.Path) -> set[str]:
+    """Those that GitHub makes from the headings, and those that are written out."""
+    text = prose(page)
+    headings = {re.sub(r"[^\w -]", "", heading).lower().replace(" ", "-") for heading in re.findall(r"(?m)^#+ (.*)", text)}
+    return headings | set(re.findall(r'<a id="([^"]+)"', text))
+
+
+def broken_links(page: pathlib.Path) -> Iterator[str]:
+    """A path that begins with a slash is a route of the gateway, which serves some of these pages."""
+    for link in LINK.findall(prose(page)):
+        path, _, anchor = link.partition("#")
+        target = page.parent / path if path else page
+        if not path.startswith("/") and not (target.exists() and (not anchor or anchor in anchors(target))):
+            yield f"{page}: {link} leads nowhere"
+
+
+def lost_topics(manual: pathlib.Path) -> Iterator[str]:
+    for anchor in sorted(set(RELEASED_ANCHORS) - anchors(manual)):
+        yield f"{manual}: the released anchor #{anchor} is gone"
+    sources = "\n".join(git("grep", "-hI", "manual", "--", "common", "services", "deploy", ":!*.md"))
+    for topic in sorted({"".join(found).rstrip(".") for found in TOPIC.findall(sources)}):
+        if f"[{topic}](" not in prose(manual):
+            yield f'{manual}: a program sends people to "{topic}", but no link has that name'
+
+
+def main() -> None:
+    if len(sys.argv) > 1:
+        pages, faults = list(pathlib.Path(sys.argv[1]).glob("**/*.md")), []
+    else:
+        pages = [ROOT / name for name in git("ls-files", "--cached", "--others", "--exclude-standard", "*.md")]
+        faults = list(lost_topics(ROOT / "deploy/README.md"))
+    faults += [fault for page in pages if page.exists() for fault in broken_links(page)]
+    sys.exit("\n".join(faults) or None)
+
+
+if __name__ == "__main__":
+    main()
