@@ -92,6 +92,7 @@ static const struct {
      "S: unrecord"},
     {"register; ready; rater r2; known r2; report 2 completed; waive r1; submit; assign; enrolled",
      "decide v1 defer 2026-03-02 reference-reflection-low"},
+    {"A: register FA One p1 2026-03-02; S: gather; member; S: fee; @2026-03-03", "tick"},
 };
 
 static struct application_script script;

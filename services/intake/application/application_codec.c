@@ -115,6 +115,9 @@ static const struct record_member head[] = {
     RECORD(146, LONG, application_state, noticed_at[NOTICE_EXAM]),
     RECORD(147, LONG, application_state, late_since),
     RECORD(148, LONG, application_state, extended_at),
+    RECORD(160, LONG, application_state, gathered.until),
+    RECORD(161, INT, application_state, gathered.topics),
+    RECORD(162, INT, application_state, gathered.fees),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_exam, step),

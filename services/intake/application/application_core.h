@@ -415,6 +415,7 @@ union application_content {
         uint32_t request;
         bool is_undone;
         bool makes_way; /* a discounted rating on paper, for a new one of the same rater */
+        bool gathers;   /* a reminder that is the one letter about what staff confirm next */
     } act;
     struct application_advising {
         char advisor[WF_ID_MAX + 1];
@@ -619,6 +620,11 @@ struct application_state {
     struct application_pending pending; /* not in effect yet; only staff may learn of it */
     wf_time overtaken_at;               /* when events made a pending decision void; 0: never */
     wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
+    struct application_gathered {       /* for the one letter about what staff confirm together */
+        wf_time until;                  /* it leaves then; 0: none waits */
+        int32_t topics,
+            fees; /* a bit for each topic; how many of the last fees it is the receipt for */
+    } gathered;
     /* Since it was sent back, when staff last entered something, a letter about it failed, and staff wrote a note. */
     wf_time added_at, unreached_at, noted_at;
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
@@ -722,6 +728,7 @@ enum application_mail_id {
     X(NO_TRANSFER, "application-no-transfer")                                                      \
     X(READY, "application-ready")                                                                  \
     X(ANSWERED, "application-answered")                                                            \
+    X(CHECKED, "application-checked")                                                              \
     X(RATER, "application-rater")                                                                  \
     X(ADVICE, "application-advice")                                                                \
     X(ADVISOR_ASSIGNED, "advisor-assigned")                                                        \

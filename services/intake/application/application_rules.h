@@ -110,6 +110,8 @@ static inline bool application_by_hand(const struct application_work *work)
 enum application_reason_id application_why_not_theirs(const struct application_work *work);
 /* Ends an applied step: closes the notices that it settles, and tells an applicant who can now submit. */
 void application_mind_applicant(struct application_work *work);
+struct wf_verdict application_gather(struct application_work *work);
+void application_send_gathered(struct application_work *work);
 
 /* Applies one event, new or held, to work->after. */
 struct wf_verdict application_apply(struct application_work *work);

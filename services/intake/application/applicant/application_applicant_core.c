@@ -5,7 +5,8 @@
 #include <string.h>
 
 enum { REMINDERS_MOST = 3 };
-#define REMINDER_GAP (3 * WF_DAY) /* assumed */
+#define REMINDER_GAP (3 * WF_DAY)  /* assumed */
+#define GATHERING (10 * WF_MINUTE) /* assumed */
 
 /* ---- what an applicant may send ---- */
 
@@ -113,7 +114,9 @@ struct wf_verdict application_rule_notice(struct application_work *work)
     wf_time *since = &work->after->noticed_at[notice->topic];
     if (notice->ends && !*since)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (notice->ends && application_by_staff(work) && !work->after->portal[0])
+    if (notice->ends && application_by_staff(work) && work->after->gathered.until)
+        work->after->gathered.topics |= 1 << NOTICE_ANSWER;
+    else if (notice->ends && application_by_staff(work) && !work->after->portal[0])
         application_mail(work, APPLICATION_MAIL_ANSWERED, WF_NO_DATE);
     if (notice->ends || !*since)
         *since = notice->ends ? 0 : work->now;
@@ -223,6 +226,48 @@ static bool is_left_by_raters(const struct application_work *work)
     return awaits_raters(work->before) && !awaits_raters(work->after) && has_named_enough(work);
 }
 
+/* A membership or an endorsement goes to a person's record and arrives here later, so a time ends the gathering. */
+struct wf_verdict application_gather(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!after->by_applicant || after->portal[0] || !application_is_draft(after->state) ||
+        requirements_bar(after) != SANCTION_NONE)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (!after->gathered.until)
+        after->gathered.topics = after->gathered.fees = 0;
+    after->gathered.until = work->now + GATHERING;
+    return wf_applied();
+}
+
+/* True if the gathered letter will leave, and so will also tell of this step. */
+static bool gather_step(struct application_work *work)
+{
+    const struct application_event *event = work->event;
+    struct application_state *after = work->after;
+    int32_t *topics = &after->gathered.topics;
+    if (!after->gathered.until)
+        return false;
+    *topics |= (after->fee_count > work->before->fee_count) << NOTICE_FEES;
+    *topics |= (after->member_until != work->before->member_until) << NOTICE_MEMBERSHIP;
+    if (event->kind == APPLICATION_EVENT_TRANSCRIPT && event->is.transcript.official)
+        *topics |= 1 << NOTICE_TRANSCRIPTS;
+    if (event->kind == APPLICATION_EVENT_PERSON_FACTS &&
+        (event->is.facts.is_checked || after->span_count != work->before->span_count))
+        *topics |= (event->is.facts.role == ROLE_RATER) << NOTICE_RATERS |
+                   (event->is.facts.role == ROLE_PROVIDER) << NOTICE_SUPERVISION;
+    return *topics != 0;
+}
+
+/* The letter's day is the first on which the draft can be submitted, if it lacks nothing. */
+void application_send_gathered(struct application_work *work)
+{
+    wf_date ready_on = WF_NO_DATE;
+    bool lacks = lacks_of(work, work->after, false, &ready_on);
+    work->after->gathered.until = 0;
+    if (work->after->gathered.topics)
+        application_mail(work, APPLICATION_MAIL_CHECKED, lacks ? WF_NO_DATE : ready_on);
+}
+
 void application_mind_applicant(struct application_work *work)
 {
     const struct application_state *before = work->before;
@@ -250,8 +295,9 @@ void application_mind_applicant(struct application_work *work)
         after->noticed_at[NOTICE_TRANSCRIPTS] =
             work->now; /* only the coordinator can make it official */
     /* The last thing to arrive, or the first to go, is often someone else's, and then only a letter tells the applicant. */
-    if (!after->by_applicant || after->portal[0] || is_theirs || before->state != after->state ||
-        !application_is_draft(after->state) || mails_applicant(work))
+    if (gather_step(work) || !after->by_applicant || after->portal[0] || is_theirs ||
+        before->state != after->state || !application_is_draft(after->state) ||
+        mails_applicant(work))
         return;
     unsigned theirs = lacks_of(work, after, true, &ready_on);
     if (lacked && !lacks)

@@ -19,6 +19,7 @@
 #include <string.h>
 
 #include "applicant_texts.def"
+#include "checked_texts.def"
 
 enum { VALUE_MAX = 3000 }; /* the courier refuses a longer argument */
 
@@ -185,6 +186,38 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
     put(draft, "fee", application_fee_name(effect->payment.kind));
     put_day(draft, "paid-on", effect->day);
     put(draft, "case", wf_number(g_str_hash(effect->event)));
+}
+
+/* "Checked" is true whatever the coordinator found, and also of what they have taken back since. */
+static void put_gathered(struct draft *draft, const char *checked, const char *payments,
+                         const char *locale)
+{
+    static const char *const topics[] = {[NOTICE_FEES] = TEXT_CHECKED_FEES,
+                                         [NOTICE_MEMBERSHIP] = TEXT_CHECKED_MEMBERSHIP,
+                                         [NOTICE_TRANSCRIPTS] = TEXT_CHECKED_TRANSCRIPT,
+                                         [NOTICE_SUPERVISION] = TEXT_CHECKED_PROVIDER,
+                                         [NOTICE_RATERS] = TEXT_CHECKED_RATER,
+                                         [NOTICE_ANSWER] = TEXT_CHECKED_MESSAGE};
+    const struct application_state *state = draft->state;
+    for (size_t i = 0; i < G_N_ELEMENTS(topics); i++) {
+        if (state->gathered.topics >> i & 1)
+            wf_buffer_text(next_item(draft), wf_in(locale, topics[i]));
+    }
+    put_text(draft, checked);
+    for (int32_t i = MAX(state->fee_count - state->gathered.fees, 0); i < state->fee_count; i++)
+        application_describe_fee(&state->fees[i], locale, next_item(draft));
+    put_text(draft, payments);
+}
+
+static void put_checked(struct draft *draft, wf_date ready_on)
+{
+    put_gathered(draft, "checked", "payments", application_locale(draft->policy, draft->state));
+    put_gathered(draft, "checked-es", "payments-es", SPANISH);
+    put_day(draft, ready_on != WF_NO_DATE ? "complete-on" : "confirmed-on", draft->today);
+    if (ready_on > draft->today)
+        put_day(draft, "submit-from", ready_on);
+    if (ready_on == WF_NO_DATE && application_is_draft(draft->state->state))
+        put_missing(draft);
 }
 
 static void put_reminder(struct draft *draft, const struct application_effect *effect)
@@ -749,6 +782,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         if (effect->day > draft->today)
             put_day(draft, "submit-from", effect->day);
         put_day(draft, "until", application_last_day(draft->policy, state));
+        break;
+    case APPLICATION_MAIL_CHECKED:
+        put_checked(draft, effect->day);
         break;
     case APPLICATION_MAIL_ANSWERED:
     case APPLICATION_MAIL_ETHICS:

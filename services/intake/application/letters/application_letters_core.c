@@ -210,18 +210,28 @@ static void mail_about_payment(struct application_work *work, enum application_m
     memcpy(effect->event, fee->payment, sizeof effect->event);
 }
 
-/* An import promises that neither it nor its Undo emails anyone about its rows. */
+/* An import promises that neither it nor its Undo emails anyone about its rows.  A payment that is taken out before
+ * the gathered letter has told of it needs no correction. */
 static void mind_payments(struct application_work *work)
 {
-    const struct application_state *before = work->before, *after = work->after;
+    const struct application_state *before = work->before;
+    struct application_state *after = work->after;
     const struct application_event *event = work->event;
-    if (!began_here(after) || wf_is_bulk_step(event->meta.actor, event->meta.message_id))
-        return;
-    for (int32_t i = before->fee_count; i < after->fee_count; i++)
-        mail_about_payment(work, APPLICATION_MAIL_RECEIPT, &after->fees[i]);
+    bool mails = began_here(after) && !wf_is_bulk_step(event->meta.actor, event->meta.message_id);
+    int32_t told = before->fee_count - (after->gathered.until ? after->gathered.fees : 0);
+    for (int32_t i = before->fee_count; i < after->fee_count; i++) {
+        if (after->gathered.until)
+            after->gathered.fees++;
+        else if (mails)
+            mail_about_payment(work, APPLICATION_MAIL_RECEIPT, &after->fees[i]);
+    }
     for (int32_t i = 0; event->kind == APPLICATION_EVENT_FEE_WITHDRAWN && i < before->fee_count;
          i++) {
-        if (strcmp(before->fees[i].payment, event->is.correction.id) == 0)
+        if (strcmp(before->fees[i].payment, event->is.correction.id) != 0)
+            continue;
+        if (i >= told)
+            after->gathered.fees--;
+        else if (mails)
             mail_about_payment(work, APPLICATION_MAIL_RECEIPT_WITHDRAWN, &before->fees[i]);
     }
 }

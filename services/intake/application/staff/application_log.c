@@ -132,7 +132,8 @@ void application_log_plan(const struct application_news *news,
     const struct application_state *before = news->before;
     json_t *entry = json_object();
     /* The log outlasts the end, so it has no room for an advisor's comments. */
-    if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news) &&
+    bool gathers = event->kind == APPLICATION_EVENT_NUDGE && event->is.act.gathers;
+    if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news) && !gathers &&
         event->kind != APPLICATION_EVENT_ADVICE) {
         bool edits = event->kind == APPLICATION_EVENT_ENTRY && event->is.entry.replaces;
         put_text(entry, "did", edits ? "entry-edited" : application_event_name(event->kind));

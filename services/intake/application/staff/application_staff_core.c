@@ -168,6 +168,8 @@ struct wf_verdict application_rule_nudge(struct application_work *work)
     wf_date last = application_last_day(work->policy, after);
     if (work->event->is.act.is_undone)
         return undo_reminder(work);
+    if (work->event->is.act.gathers)
+        return application_gather(work);
     if (after->pending.kind)
         return application_refuse(APPLICATION_REASON_DECISION_HELD);
     if (after->nudge_at != 0 ||
@@ -262,6 +264,8 @@ wf_time application_next_staff_timer(const struct application_state *state)
     wf_time next = state->nudge_at != 0 ? state->nudge_at : WF_NEVER;
     if (state->advice_at != 0 && state->advice_at < next)
         next = state->advice_at;
+    if (state->gathered.until != 0 && state->gathered.until < next)
+        next = state->gathered.until;
     FOR_EACH (reviewer, reviewers, state) {
         wf_time at = reviewer->remind_at;
         if (at != 0 && at < next)
@@ -277,6 +281,8 @@ void application_fire_staff_timers(struct application_work *work)
         send_reminder(work);
     if (after->advice_at != 0 && after->advice_at <= work->now)
         send_advice(work);
+    if (after->gathered.until != 0 && after->gathered.until <= work->now)
+        application_send_gathered(work);
     for (int32_t i = 0; i < after->reviewer_count; i++) {
         struct application_reviewer *reviewer = &after->reviewers[i];
         if (reviewer->remind_at == 0 || reviewer->remind_at > work->now)
