@@ -218,13 +218,18 @@ static json_t *field_model(const struct staff_form *form, const struct staff_row
     return field;
 }
 
-void staff_form_show(const struct staff_form *form, const char *template_name)
+void staff_form_add_fields(const struct staff_form *form)
 {
     json_t *fields = staff_put_list(form->facts, "fields");
     for (const struct staff_row *row = form->row + 1; is_inside(row); row++) {
         if (row->kind == STAFF_FIELD && (row->label[0] || row->type == &reason_field))
             wf_append(fields, field_model(form, row));
     }
+}
+
+void staff_form_show(const struct staff_form *form, const char *template_name)
+{
+    staff_form_add_fields(form);
     page_show(form->page, template_name, form->row->label, json_incref(form->facts));
 }
 

@@ -102,6 +102,7 @@ void staff_form_record(const struct staff_form *form);
 bool staff_form_send(struct staff_form *form);
 /* The form's `send`, for an act's own. */
 const struct page_answer *staff_form_act(struct staff_form *form, struct page_call call);
+void staff_form_add_fields(const struct staff_form *form); /* the fact "fields" */
 void staff_form_show(const struct staff_form *form, const char *template_name);
 /* For readers: the field's text, with a problem if it is too long, or empty and not optional. */
 const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t most);

@@ -121,9 +121,11 @@ def confirm(robin, url):
     robin.open(url)
     robin.press("Ada Example is waiting")
     robin.picture("apply-notices")
-    for link, button in ("Confirm the payment", "Yes, it has"), ("Confirm the membership", "Yes, they are"), ("Open the documents", "Mark as official"):
-        robin.press(link)
-        robin.press(button)
+    robin.press("Confirm or answer")
+    for answer in "All that is owed", "They are a member", ".pdf is official":
+        robin.choose(answer)
+    robin.picture("apply-confirm")
+    robin.press("Save")
 
 
 def decide(robin, url):

@@ -93,7 +93,8 @@ def documents_are_their_own(ada, robin):
         saved = sees(page.submit("Save the document", what=what, file=("mine.pdf", pdf("Mine"))), "Unofficial copy")
     assert saved.html.count("/document?item=") == 1 and saved.follow("mine.pdf").body == pdf("Mine")
     refused(saved.submit("Remove"), "only transcript")
-    sees(robin.get(ada.staff_url), "check their transcripts").follow("Answer the applicant").submit("Send the answer", note="I will ask the school.")
+    sees(robin.get(ada.staff_url), "check their transcripts")
+    robin.get(ada.staff_url + "/do/answer?item=NOTICE_TRANSCRIPTS").submit("Send the answer", note="I will ask the school.")
     theirs = sees(robin.post(ada.staff_url + "/documents", file=("rating.pdf", pdf("Secret")), kind="DOCUMENT_OTHER"), "by the applicant")
     secret = theirs.named("a", "rating.pdf").attributes["href"].split("/")[-1]
     assert "rating.pdf" not in ada.get(ada.url + "/documents").text
@@ -130,17 +131,17 @@ def their_word_sets_nothing(house, ada, robin):
     sees(ada.get(ada.url).follow("Membership").submit("I am a member"), "With the coordinator", "for the registration fee", "current membership")
     refused(ada.post(ada.url + "/check"), "still missing")
     sees(robin.get(f"/staff/{MASS}"), "Ada Example is waiting for your confirmation")
-    file = sees(robin.get(ada.staff_url), "says that they have paid", "number 7", "says that they are a member")
-    sees(file.follow("Answer the applicant").submit("Send the answer", note="No check has come."), "No check has come")
+    sees(robin.get(ada.staff_url), "says that they have paid", "number 7", "says that they are a member")
+    sees(robin.get(ada.staff_url + "/do/answer?item=NOTICE_FEES").submit("Send the answer", note="No check has come."), "No check has come")
     assert ada.url in house.letter(ada.email, "An answer")
     sees(ada.get(ada.url + "/fees"), "The coordinator answered", "No check has come").submit("I have paid")
-    form = robin.get(ada.staff_url).follow("Confirm the payment")
+    form = robin.get(ada.staff_url + "/do/confirm-fees")
     for _ in range(2):
-        file = form.submit("Yes, it has arrived")
+        form.submit("Yes, it has arrived")
     assert ada.get(ada.url + "/fees").text.count("Payment:") == 2, "one payment for each fee"
     for fee in "registration", "processing":
         assert "as your receipt" in house.letter(ada.email, f"for the {fee} fee of your application")
-    file.follow("Confirm the membership").submit("Yes, they are a member")
+    robin.get(ada.staff_url + "/do/confirm-membership").submit("Yes, they are a member")
     house.until("the membership", lambda: "says that they" not in robin.get(ada.staff_url).text)
     assert ada.get(ada.url).text.count("With the coordinator") == 1, "only the provider is left"
     robin.get(ada.staff_url + "/do/confirm-membership").submit("Yes, they are a member", boughtOn="2035-03-01", untilOn="2036-12-31")
@@ -304,11 +305,11 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     sees(ada.get(ada.url + "/sign").submit("Sign", ethics=re.search(r'name="ethics" value="([^"]+)', ada.get(ada.url + "/sign").html)[1],
                                            agreement="yes"), "signature is saved")
     file = robin.get(ada.staff_url)
-    file.follow("Confirm").submit("Confirm", reason="On their registry")
+    file.follow("Confirm the provider").submit("Confirm", reason="On their registry")
     robin.get(ada.staff_url + "/documents").submit("Mark as official")
     degree = sees(ada.get(ada.url + "/entries?of=education").follow("Change"), "check the transcript again")
     degree.submit("Save", school="Other College")
-    sees(robin.get(ada.staff_url), "check their transcripts", "the degree has been changed").follow("Open the documents").submit("Mark as official")
+    sees(robin.get(ada.staff_url), "check their transcripts", "the degree has been changed").follow("Add or remove a document").submit("Mark as official")
     robin.post(ada.staff_url + "/do/vet", item="2", vetted="yes")
     for address, rater in zip(raters, application(1, "portal").raters):
         answer_form(house.link_of(address), rater)

@@ -13,6 +13,7 @@ page_f files_reviews, files_review, files_send_review, files_undo_review,
     files_hand_back;                                           /* files_review.c */
 page_f files_form, files_paper, files_supervisor, files_named; /* files_form.c */
 page_f files_advising, files_advise;                           /* files_advice.c */
+page_f files_confirm;                                          /* files_confirm.c */
 
 enum { FILES_WHY_MOST = 4000, FILES_WORDS_MOST = 1400 }; /* bytes, as in fields.def */
 #define FILES_HOLD (30 * WF_MINUTE)
@@ -57,6 +58,11 @@ const char *files_stage_name(const json_t *row);
 const char *files_say_wait(struct page *page, const json_t *row);
 
 /* ---- parts of a file's pages; each adds to its model ---- */
+
+/* files_form.c */
+extern const struct staff_row files_forms[];
+const struct page_answer *files_send_act(struct staff_form *form, struct page_call call);
+const char *files_say_owed(struct page *page, const json_t *file);
 
 /* files_entry_form.c */
 extern const struct staff_field detail_field, description_field, edited_field, competencies_field;

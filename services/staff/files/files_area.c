@@ -15,6 +15,7 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/applications/{}", STAFF_COORDINATOR, files_note},
     {STAFF_GET, "/A/applications/{}/raters", READERS, files_raters},
     {STAFF_GET, "/A/applications/{}/exceptions", READERS, files_exceptions},
+    STAFF_GET_AND_POST("/A/applications/{}/confirm", STAFF_COORDINATOR, files_confirm),
     {STAFF_GET, "/A/applications/{}/enter", STAFF_COORDINATOR, files_enter},
     {STAFF_GET, "/A/applications/{}/reviewers", READERS, files_reviewers},
     {STAFF_POST, "/A/applications/{}/reviewers", STAFF_COORDINATOR, files_assign},

@@ -126,12 +126,19 @@ void files_file(struct page *page)
     files_add_ratings(page, file);
     files_add_story(page, file);
     files_add_advice(page, file);
-    wf_put_flag(file, "has_questions", json_array_size(json_object_get(file, "questions")) > 0);
+    wf_put_flag(file, "awaits_confirmation",
+                json_array_size(json_object_get(file, "notices")) +
+                        json_array_size(json_object_get(file, "questions")) >
+                    0);
     files_ask_beside_evidence(page, file);
     if (!files_add_evidence(page, file) || !files_add_competencies(page, file, NULL) ||
         !documents_add_part(page, file) || page_is_waiting(page))
         return;
     add_rater_words(page, file);
+    const json_t *emails = json_object_get(file, "emails");
+    wf_put_flag(file, "has_mail_trouble",
+                staff_find(emails, "failed", json_true()) ||
+                    staff_find(emails, "unsent", json_true()));
     wf_put(file, "points", points_of(page, file));
     wf_put_flag(file, "has_points",
                 json_array_size(json_object_get(file, "points")) > 0 ||

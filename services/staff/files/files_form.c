@@ -275,7 +275,7 @@ static bool send_rating(struct staff_form *form, struct page_call call)
     return staff_form_act(form, call)->is_ok;
 }
 
-/* [{kind, amountMinor}] */
+/* [{kind, paymentId, amountMinor}] */
 static json_t *fees_owed(struct page *page, const json_t *file)
 {
     static const struct wf_value kinds[] = {{"reinstatement-fee", "FEE_REINSTATEMENT"},
@@ -286,14 +286,16 @@ static json_t *fees_owed(struct page *page, const json_t *file)
         const json_t *fee =
             wf_list_find(json_object_get(file, "requirements"), "code", kinds[i].name);
         if (fee && !wf_flag_in(fee, "met"))
-            wf_append(owed, json_pack("{s:s s:I}", "kind", kinds[i].value, "amountMinor",
-                                      (json_int_t)(wf_number_in(fee, "needed") -
-                                                   wf_number_in(fee, "have"))));
+            wf_append(
+                owed,
+                json_pack("{s:s s:s s:I}", "kind", kinds[i].value, "paymentId",
+                          page_format(page, "%s-%zu", wf_text_in(file, "new_id"), i), "amountMinor",
+                          (json_int_t)(wf_number_in(fee, "needed") - wf_number_in(fee, "have"))));
     }
     return owed;
 }
 
-static const char *say_owed(struct page *page, const json_t *file)
+const char *files_say_owed(struct page *page, const json_t *file)
 {
     const json_t *owed = fees_owed(page, file);
     int64_t sum = 0;
@@ -302,19 +304,18 @@ static const char *say_owed(struct page *page, const json_t *file)
     return page_format(page, "%s", wf_money(page->locale, wf_text_in(file, "currency"), sum));
 }
 
+/* Each fee keeps its number when the form is sent again after another fee was saved. */
 static bool send_owed(struct staff_form *form, struct page_call call)
 {
     json_auto_t *data = call.data;
     const json_t *owed = fees_owed(form->page, form->facts);
     bool is_sent = true;
     form->done = TEXT_NOTHING_OWED;
-    for (call.number = 0; is_sent && call.number < json_array_size(owed); call.number++) {
-        json_t *fee = json_array_get(owed, call.number);
+    for (size_t i = 0; is_sent && i < json_array_size(owed); i++) {
+        json_t *fee = json_array_get(owed, i);
+        call.number = g_str_hash(wf_text_in(fee, "kind"));
         call.data = json_copy(data);
         (void)json_object_update(call.data, fee);
-        wf_put_text(
-            call.data, "paymentId",
-            page_format(form->page, "%s-%u", wf_text_in(form->facts, "new_id"), call.number));
         is_sent = staff_form_act(form, call)->is_ok;
     }
     return is_sent;
@@ -359,7 +360,7 @@ static const struct staff_field endorsement_field = {read_endorsement, .choices 
 static const struct staff_field person_field = {read_person, .section = "is_person"};
 static const struct staff_field advisor_field = {read_advisor, .section = "is_person"};
 
-static const struct staff_row rows[] = {
+const struct staff_row files_forms[] = {
 #include "files_forms.def"
     {0}};
 
@@ -403,7 +404,7 @@ static const char *in_page_words(const struct staff_form *form, const char *text
     return page_format(form->page, "%s", said->str);
 }
 
-static const struct page_answer *send_act(struct staff_form *form, struct page_call call)
+const struct page_answer *files_send_act(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;
     const struct staff_row *act = form->act, *field = act + 1;
@@ -420,7 +421,8 @@ static const struct page_answer *send_act(struct staff_form *form, struct page_c
            !(field->label[0] && g_str_has_suffix(answer->reason, field->name)))
         field++;
     if (answer->reply == WF_REPLY_INVALID && field->kind == STAFF_FIELD)
-        page_problem(page, field->name, page_say(page, TEXT_CHECK_FIELD, {"field", field->label}));
+        page_problem(page, field->field ? field->field : field->name,
+                     page_say(page, TEXT_CHECK_FIELD, {"field", field->label}));
     else
         page_problem(page, NULL,
                      answer->text[0] ? in_page_words(form, answer->text) : TEXT_NO_ANSWER);
@@ -625,8 +627,8 @@ static void serve(struct page *page, const char *name, json_t *facts)
 {
     bool is_of_person = wf_flag_in(facts, "is_of_person");
     struct staff_form form = {page, facts, is_of_person ? "person" : "application",
-                              wf_text_in(facts, "id"), .send = send_act};
-    if (!staff_form_open(&form, rows, name)) {
+                              wf_text_in(facts, "id"), .send = files_send_act};
+    if (!staff_form_open(&form, files_forms, name)) {
         page_not_found(page);
     } else if (carry_out(&form)) {
         page_done(page,
@@ -636,7 +638,7 @@ static void serve(struct page *page, const char *name, json_t *facts)
     } else {
         wf_put_said(facts, "lead", form.row->hint, {"rater", wf_text_in(facts, "rater_name")},
                     {"item", wf_text_in(facts, "text")}, {"date", wf_text_in(facts, "last_day")},
-                    {"owed", say_owed(page, facts)},
+                    {"owed", files_say_owed(page, facts)},
                     {"route", files_name("route", wf_text_in(facts, "route"))});
         wf_put_text(facts, "back", form.row->source);
         wf_put_flag(facts, "hides_supervisor", hides_supervisor(&form));
@@ -657,7 +659,7 @@ void files_supervisor(struct page *page)
 {
     struct staff_form form = {page, page_keep(page, json_object()), "person", "",
                               .send = send_to_supervisor};
-    if (staff_form_open(&form, rows, "paper-supervisor") && carry_out(&form)) {
+    if (staff_form_open(&form, files_forms, "paper-supervisor") && carry_out(&form)) {
         page_done(page, staff_url(page, "/people/%s", form.id), result_of(&form));
         return;
     }
