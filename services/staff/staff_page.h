@@ -171,6 +171,7 @@ struct staff_todo {
         key; /* "decide/N": no names.  With another key or `since`, a line that was set aside is back */
     const char *title, *detail, *url;
     const char *button, *button_url; /* NULL: it leads to `url` */
+    const char *person, *name;       /* of whom the title names; their lines stand together */
     wf_time since;                   /* waits since; 0: unknown */
     wf_date due;                     /* 0: no deadline */
     bool has_ended;                  /* it tells of what ended at `since`, and comes first */

@@ -16,6 +16,7 @@ import os
 import re
 import zlib
 
+import today_buttons
 from files_house import files_house
 from owners import MESSAGES, proto
 from portals import HttpPortal
@@ -80,6 +81,7 @@ class Witness(Transcript):
             raise
 
     def saw(self, method, page):
+        today_buttons.check(page)
         if method != "GET":
             self.settle()
         if page.status != 303 and self.is_looking and not OTHER_AREAS.match(page.path):

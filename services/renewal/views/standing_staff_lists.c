@@ -132,10 +132,12 @@ static void tally_entry(void *person, void *item, void *context)
 static bool goes_before(const struct wf_association *association, const struct season *one,
                         const struct season *other)
 {
-    if (one->owing != other->owing)
-        return one->owing > other->owing;
     bool is_usual = wf_policy_edition_of_due(association, one->due) != NULL,
          is_other_usual = wf_policy_edition_of_due(association, other->due) != NULL;
+    int owing = is_usual || one->owing > 1 ? one->owing : 0,
+        others = is_other_usual || other->owing > 1 ? other->owing : 0;
+    if (owing != others)
+        return owing > others;
     return is_usual != is_other_usual ? is_usual : one->due < other->due;
 }
 

@@ -312,6 +312,8 @@ static void todo_lost(struct page *page, const json_t *lost)
                              .detail = TEXT_TODO_DOCUMENT_LOST_DETAIL,
                              .url = staff_url(page, "/%s", owner),
                              .button = TEXT_SEE_LOST_DOCUMENT,
+                             .person = person,
+                             .name = files_person(page, person),
                              .button_url = staff_url(page, "/%s/documents", owner)});
 }
 
@@ -352,6 +354,8 @@ static void todo_proof(struct page *page, const json_t *person)
                       .detail = TEXT_TODO_PROOF_DETAIL,
                       .url = staff_url(page, "/people/%s", id),
                       .button = TEXT_READ_PROOF,
+                      .person = id,
+                      .name = people_name(page, person),
                       .button_url = staff_url(page, "/people/%s/documents", id),
                       .since = wf_policy_midnight(page->book, page->policy, latest)});
 }

@@ -1,6 +1,7 @@
 /* The applications' lines of Today. */
 #include "files.h"
 
+#include "confirm_texts.def"
 #include "files_texts.def"
 
 static const struct line {
@@ -20,14 +21,15 @@ static const struct line {
     {"answered", TEXT_TODO_ANSWERED, TEXT_TODO_ANSWERED_MORE, TEXT_DO_SEND_BACK, "/do/submit"},
     {"silent", TEXT_TODO_SILENT, TEXT_TODO_SILENT_MORE, TEXT_DO_REPLACE, "/raters"},
     {"unreached", TEXT_TODO_UNREACHED, TEXT_TODO_UNREACHED_MORE, TEXT_DO_CORRECT, "/raters"},
-    {"provider", TEXT_TODO_PROVIDER, TEXT_TODO_PROVIDER_MORE, TEXT_DO_CHECK, "#questions"},
+    {"provider", TEXT_TODO_PROVIDER, TEXT_TODO_PROVIDER_MORE, TEXT_DO_CHECK, "/confirm"},
     {"endorsed-rater", TEXT_TODO_ENDORSED_RATER, TEXT_TODO_ENDORSED_RATER_MORE, TEXT_DO_CHECK,
-     "#questions"},
-    {"notice", TEXT_TODO_NOTICE, TEXT_TODO_NOTICE_MORE, TEXT_DO_CHECK, ""},
+     "/confirm"},
+    {"notice", TEXT_TODO_NOTICE, TEXT_TODO_NOTICE_MORE, TEXT_DO_CHECK, "/confirm"},
     {"sanction", TEXT_TODO_SANCTION, TEXT_TODO_SANCTION_MORE, TEXT_DO_CHECK, ""},
-    {"statement", TEXT_TODO_STATEMENT, TEXT_TODO_STATEMENT_MORE, TEXT_DO_FOLLOW_UP, ""},
-    {"mistaken", TEXT_TODO_MISTAKEN, TEXT_TODO_MISTAKEN_MORE, TEXT_DO_CHECK, ""},
-    {"not-needed", TEXT_TODO_NOT_NEEDED, TEXT_TODO_NOT_NEEDED_MORE, TEXT_DO_CHECK, ""},
+    {"statement", TEXT_TODO_STATEMENT, TEXT_TODO_STATEMENT_MORE, TEXT_DO_ENTER, "/do/statement"},
+    {"mistaken", TEXT_TODO_MISTAKEN, TEXT_TODO_MISTAKEN_MORE, TEXT_DO_WITHDRAW, "/do/withdraw"},
+    {"not-needed", TEXT_TODO_NOT_NEEDED, TEXT_TODO_NOT_NEEDED_MORE, TEXT_DO_WITHDRAW,
+     "/do/withdraw"},
     {"paper", TEXT_TODO_PAPER, TEXT_TODO_PAPER_MORE, TEXT_DO_CONTINUE, "/enter"},
     {"ready", TEXT_TODO_READY, TEXT_TODO_READY_MORE, TEXT_DO_CONTINUE, "/do/submit"},
     {"exam-office", TEXT_TODO_EXAM_OFFICE, TEXT_TODO_EXAM_OFFICE_MORE, TEXT_DO_FOLLOW_UP, "#exam"},
@@ -51,8 +53,13 @@ static const struct staff_deadline deadlines[] = {
     {"rater-slow", false, TEXT_SLOW_ONE, TEXT_SLOW_MANY, NULL},
 };
 
-static const char *button_url(struct page *page, const struct line *line, const char *id)
+static const char *button_url(struct page *page, const struct line *line, const json_t *row)
 {
+    const char *id = wf_text_in(row, "id");
+    if (g_str_has_prefix(line->wait, "exam-") && staff_roles_here(page) & STAFF_REGISTRAR)
+        return staff_url(page, "/examinees/%s", id);
+    if (strcmp(line->wait, "sanction") == 0)
+        return staff_url(page, "/people/%s", wf_text_in(row, "applicant_id"));
     if (line->path)
         return staff_url(page, "/applications/%s%s", id, line->path);
     return staff_url(page, "%s",
@@ -81,7 +88,9 @@ static void add_line(struct page *page, const struct line *line, const json_t *r
                    .detail = detail,
                    .url = staff_url(page, "/applications/%s", id),
                    .button = line->button,
-                   .button_url = button_url(page, line, id),
+                   .button_url = button_url(page, line, row),
+                   .person = wf_text_in(row, "applicant_id"),
+                   .name = wf_text_in(row, "applicant_name"),
                    .since = wf_number_in(row, "since_at"),
                    .due = (wf_date)wf_number_in(row, "due_on"),
                    .lacks_registrar = lacks_registrar});
@@ -106,7 +115,7 @@ static void add_money(struct page *page, const json_t *counts, const struct mone
                        .title = wf_counted(count, line->one, line->many),
                        .detail = page_say(page, line->detail, {"amount", staff_money(page, sum)}),
                        .url = staff_url(page, "/applications?event=%s", line->event),
-                       .button = TEXT_DO_FOLLOW_UP});
+                       .button = TEXT_DO_SEE_ALL});
 }
 
 static void add_others(struct page *page, const json_t *counts)

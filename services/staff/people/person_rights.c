@@ -126,6 +126,8 @@ void person_erasures_today(struct page *page)
                        .detail = TEXT_TODO_ERASURE_DETAIL,
                        .url = staff_url(page, "/people/%s", wf_text_in(row, "id")),
                        .button = TEXT_TODO_OPEN,
+                       .person = wf_text_in(row, "id"),
+                       .name = people_name(page, row),
                        .due = staff_date_of(page, at)});
     }
 }

@@ -4,6 +4,7 @@
 #include "files/files.h"
 #include "today/today.h"
 
+#include "deadlines_texts.def"
 #include "people_texts.def"
 
 enum { NAMED_LINES_MAX = 3 };
@@ -17,6 +18,14 @@ static void add_date(struct page *page, json_t *dates, const char *label, wf_dat
                                    "date", date));
 }
 
+/* An import gives everyone more time.  The time that a few late payers got is not the association's date. */
+static wf_date common_due(const json_t *summary)
+{
+    int64_t owing = people_count(summary, "owing");
+    bool is_most = owing > 1 && 2 * owing > people_count(summary, "endorsed");
+    return people_int(json_object_get(summary, "dates"), is_most ? "due" : "usualDue");
+}
+
 static json_t *next_dates(struct page *page, const json_t *summary, bool with_reminders)
 {
     const json_t *cycle = json_object_get(summary, "dates"),
@@ -28,7 +37,7 @@ static json_t *next_dates(struct page *page, const json_t *summary, bool with_re
     for (size_t i = 0; with_reminders && i < json_array_size(reminders); i++)
         add_date(page, dates, TEXT_REMINDER,
                  (wf_date)json_integer_value(json_array_get(reminders, i)));
-    add_date(page, dates, TEXT_DUE, due);
+    add_date(page, dates, TEXT_DUE, common_due(summary));
     if (last_day > due && people_int(cycle, "lateFee") > 0)
         add_date(page, dates,
                  page_say(page, TEXT_LATE_FEE,
@@ -59,14 +68,14 @@ static void add_summary(struct page *page, json_t *model, const json_t *summary)
 {
     static const char *const labels[] = {TEXT_SHARE_COMPLETE, TEXT_SHARE_BEGUN,
                                          TEXT_SHARE_NOT_BEGUN};
-    const json_t *cycle = json_object_get(summary, "dates");
+    wf_date due = common_due(summary);
     int64_t owing = people_count(summary, "owing"), held = people_count(summary, "held");
     int64_t begun = people_count(summary, "missing") + people_count(summary, "more-time");
     const int64_t shares[] = {people_count(summary, "complete"), begun, owing - begun};
     wf_put_said(
-        model, "stamp", people_int(cycle, "due") < page->today ? TEXT_STAMP_PASSED : TEXT_STAMP,
+        model, "stamp", due < page->today ? TEXT_STAMP_PASSED : TEXT_STAMP,
         {"people", wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE)},
-        {"date", people_day(page, cycle, "due")});
+        {"date", due ? staff_day(page, due) : ""});
     wf_put_text(model, "shares", owing > 0 ? people_shares(page, shares, labels) : "");
     wf_put_flag(model, "is_stand_in", page->is_stand_in);
     wf_put_flag(model, "is_new",
@@ -181,6 +190,12 @@ static void todo_list(struct page *page, const char *list, int64_t count, struct
     todo.title = page_say(page, todo.title,
                           {"people", wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
     todo.url = list_url(page, list);
+    /* The acts are on a person's page, and a list of several only leads there. */
+    g_autoptr(GPtrArray) ids = count == 1 && !todo.button_url ? people_list(page, list) : NULL;
+    if (ids && ids->len == 1)
+        todo.button_url = staff_url(page, "/people/%s", (const char *)ids->pdata[0]);
+    if (!todo.button_url)
+        todo.button = TEXT_SEE_PEOPLE;
     staff_todo(page, &todo);
 }
 
@@ -229,6 +244,8 @@ static void todo_unreachable(struct page *page, const json_t *rows)
                              .url = staff_url(page, "/people/%s", id),
                              .button = TEXT_CORRECT,
                              .button_url = staff_url(page, "/people/%s/contact", id),
+                             .person = id,
+                             .name = people_name(page, person),
                              .due = own_deadline(page, person)});
     }
 }
@@ -245,6 +262,8 @@ static void todo_deaths(struct page *page, const json_t *rows)
         todo.key = page_format(page, "died/%s", wf_text_in(person, "id"));
         todo.title = page_say(page, TEXT_TODO_DEATH, {"name", people_name(page, person)});
         todo.url = staff_url(page, "/people/%s", wf_text_in(person, "id"));
+        todo.person = wf_text_in(person, "id");
+        todo.name = people_name(page, person);
         staff_todo(page, &todo);
     }
 }
@@ -335,6 +354,8 @@ static void todo_doubles(struct page *page, const json_t *pairs)
                        .detail = TEXT_TODO_TWICE_DETAIL,
                        .url = staff_url(page, "/people/%s", wf_text_in(pair, "id")),
                        .button = TEXT_COMPARE,
+                       .person = wf_text_in(pair, "id"),
+                       .name = people_name(page, pair),
                        .button_url = url});
     }
 }

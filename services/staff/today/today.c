@@ -35,14 +35,32 @@ static void note_visit(struct page *page)
                                       .patience = WF_SECOND});
 }
 
+/* A person's other lines follow their most urgent one. */
+static json_t *by_person(struct page *page, const json_t *lines)
+{
+    json_t *groups = page_keep(page, json_object()), *all = page_keep(page, json_array()), *group;
+    const char *key;
+    FOR_EACH_IN (line, lines) {
+        key = wf_text_in(line, "person")[0] ? wf_text_in(line, "person")
+                                            : page_format(page, "%p", (void *)line);
+        group = json_object_get(groups, key);
+        wf_put_flag(line, "is_again", group != NULL);
+        (void)json_array_append(group ? group : staff_put_list(groups, key), line);
+    }
+    json_object_foreach(groups, key, group)(void) json_array_extend(all, group);
+    return all;
+}
+
 static void show_today(struct page *page)
 {
     struct today_lines lines = today_gather(page);
     size_t count = json_array_size(lines.open), offset = staff_offset(page);
     wf_time visit = today_visit_before(page);
-    json_t *shown = json_array();
+    json_t *shown = json_array(), *open = by_person(page, lines.open);
+    if (offset < count) /* A page begins with a name. */
+        wf_put_flag(json_array_get(open, offset), "is_again", false);
     for (size_t i = offset; i < MIN(count, offset + STAFF_PAGE_ROWS); i++)
-        json_array_append(shown, json_array_get(lines.open, i));
+        json_array_append(shown, json_array_get(open, i));
     json_t *model = json_pack("{s:o, s:O, s:b}", "lines", shown, "aside", lines.aside, "is_whole",
                               lines.is_whole);
     wf_put_text(model, "today", staff_day(page, page->today));

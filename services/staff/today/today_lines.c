@@ -24,6 +24,13 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
     page_mac(page, page_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
     wf_put_number(line, "line", g_ascii_strtoll(mac + PAGE_HEX - 8, NULL, 16) & INT32_MAX);
     wf_put_text(line, "title", todo->title);
+    if (todo->person && todo->person[0] && todo->name[0]) {
+        g_autoptr(GString) again = g_string_new(todo->title);
+        (void)g_string_replace(again, todo->name, TEXT_SAME_PERSON, 1);
+        again->str[0] = g_ascii_toupper(again->str[0]);
+        wf_put_text(line, "person", todo->person);
+        wf_put_text(line, "title_again", again->str);
+    }
     wf_put_flag(line, "lacks_registrar", todo->lacks_registrar);
     wf_put_text(line, "detail", todo->detail);
     wf_put_text(line, "url", todo->url ? todo->url : todo->button_url);

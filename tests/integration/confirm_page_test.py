@@ -1,0 +1,119 @@
+#!/usr/bin/python3
+"""All that waits for the coordinator on one file is confirmed on one page, and the applicant gets one letter.  And Today."""
+import re
+
+import today_buttons
+from applicant import Applicant
+from files_house import MASS, files_house
+from own_pages import switch_on_own_pages
+from renewal_office import HEADINGS, open_office, sees
+from system import wait_until
+from uploads import pdf
+
+TODAY = f"/staff/{MASS}/today"
+SAVE = "Save"
+
+
+def applies(house, name, category="FS-IMH"):
+    one = Applicant(house, name.split()[0].lower() + "@home.example").sign_in()
+    one.start(name, category)
+    one.get(one.url + "/fees").submit("I have paid", note="Check 7")
+    one.get(one.url).follow("Membership").submit("I am a member")
+    return one
+
+
+def answers(page, *values):
+    """The radio buttons whose values begin so, each in another part."""
+    chosen = {}
+    for value in values:
+        box = next(box.attributes for box in page.all("input") if box.attributes.get("type") == "radio"
+                   and box.attributes["value"].startswith(value) and box.attributes["name"] not in chosen)
+        chosen[box["name"]] = box["value"]
+    return chosen
+
+
+def letters_after(house, one, before):
+    house.system.wait_quiet()
+    house.pass_time("11m")
+    house.system.wait_quiet()
+    return [letter for letter in house.letters(one.email) if letter not in before]
+
+
+def five_parts_bring_one_letter(house, robin):
+    ada = applies(house, "Ada Example")
+    ada.add("education")
+    ada.add("rsc")
+    page = ada.get(ada.url + "/documents")
+    page.submit("Save the document", what=re.search(r'value="(of:\w+)"', page.html)[1], file=("mine.pdf", pdf("Mine")))
+    sees(robin.post(f"/staff/{MASS}/supervisor", name="Remy Instance", email="remy@work.example", category="MHS-IMH", fromOn="2015-01-01"), "Remy")
+    ada.name_rater("Remy Instance", "remy@elsewhere.example")
+    house.system.wait_quiet()
+    page = sees(robin.get(TODAY).follow("Check"), "Fees", "Check 7", "Membership", "Open mine.pdf", "Supervisor Sage Sample", "Rater Remy Instance")
+    before = house.letters(ada.email)
+    sees(page.submit(SAVE), "Nothing was saved", status=422)
+    chosen = answers(page, "confirm-fees", "confirm-membership", "official")
+    people = [box.attributes["id"] for box in page.all("fieldset") if box.attributes["id"].startswith("person-")]
+    chosen |= dict(zip(people, ("confirm", "deny"), strict=True))
+    kept = sees(page.submit(SAVE, **chosen), "Please give a reason", status=422)
+    assert "Payment:" not in ada.get(ada.url + "/fees").text, "nothing is saved while a field is wrong"
+    sees(kept.submit(SAVE, reason="On their registry."), "Saved: Fees; Membership; Transcript; Supervisor Sage Sample; Rater Remy Instance", "one email")
+    house.system.wait_quiet()
+    sees(kept.submit(SAVE, reason="On their registry."), "We did nothing twice")
+    assert ada.get(ada.url + "/fees").text.count("Payment:") == 2
+    assert "Unofficial" not in sees(robin.get(ada.staff_url), "Official transcript on file").text
+    [letter] = letters_after(house, ada, before)
+    for words in "your membership", "your transcript", "a supervisor is", "a rater is", "registration fee", "processing fee", "Still missing":
+        assert words in letter, (words, letter)
+    assert "has everything" not in letter
+    sees(robin.get(ada.staff_url + "/confirm"), "Nothing on this file waits")
+
+
+def a_refusal_says_what_was_saved(house, robin):
+    """And a payment that is taken out in time is in no letter."""
+    bea = applies(house, "Bea Example")
+    bea.get(bea.home + "?lang=es")
+    bea.post(bea.home + "/details", name="Bea Example", region="MA")
+    page = robin.get(bea.staff_url + "/confirm")
+    assert "Transcript" not in page.text and "Reason" not in page.text
+    house.system.wait_quiet()
+    before = house.letters(bea.email)
+    wrong = {"about_membership-confirm-membership-boughtOn": "1999-01-01"}
+    page = sees(page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership"), **wrong), "stopped at “Membership”", "Saved: Fees.", status=422)
+    assert "about_fees" not in page.fields(SAVE)
+    sees(page.submit(SAVE, about_membership="answer", **{"about_membership-answer-note": "Not on our list."}), "Saved: Membership.")
+    page.follow("A payment").follow("Correct").submit("Take it out", reason="A slip.")
+    [letter] = letters_after(house, bea, before)
+    assert letter.count("Pago:") == 1 and "su mensaje" in letter and "- su membresía\n" not in letter.split("Guarde")[0], letter
+    return bea
+
+
+def today_names_each_person_once(house, robin, bea):
+    bea.get(bea.home + "?lang=en")
+    for category in "FA-IMH", "MHS-IMH":
+        bea.start("Bea Example", category)
+        bea.get(bea.url + "/fees").submit("I have paid")
+    today = wait_until("both lines", lambda: (page := robin.get(TODAY)).text.count("is waiting for your confirmation") == 2 and page)
+    assert sees(today, "The same person is waiting").text.count("Bea Example") == 1
+    today_buttons.check(today)
+
+
+def one_late_payer_moves_no_date(office):
+    office.endorse(office.row("Lou Example"), *([*office.row(name)[:-1], f"{office.year + 1}-12-31"] for name in ("Ann Sample", "Cy Madeup")))
+    form = office.get(f"/renewals/extend?person={office.id_of('Lou Example')}")
+    sees(form.submit("Give", until=f"{office.year + 1}-03-15", reason="Ill."), "more time")
+    office.system.wait_quiet()
+    sees(office.get("/renewals"), f"The next renewal is due by December 31, {office.year}.")
+    today_buttons.check(sees(office.get("/today"), f"Renewal is due December 31, {office.year}"))
+
+
+def main():
+    with open_office() as office:
+        one_late_payer_moves_no_date(office)
+    with files_house() as house:
+        robin = switch_on_own_pages(house.workspace, MASS)
+        five_parts_bring_one_letter(house, robin)
+        today_names_each_person_once(house, robin, a_refusal_says_what_was_saved(house, robin))
+
+
+if __name__ == "__main__":
+    main()
