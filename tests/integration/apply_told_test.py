@@ -88,7 +88,7 @@ def documents_are_their_own(ada, robin):
     page = ada.get(ada.url + "/documents")
     what = re.search(r'value="(of:\w+)"', page.html)[1]
     refused(page.submit("Save the document", what=what, file=("a.pdf", b"<html>")), "PDF, JPEG, or PNG")
-    refused(page.submit("Save the document", what=what, file=("a.pdf", pdf(size=2 * MOST))), "larger than 8 MB")
+    refused(page.submit("Save the document", what=what, file=("a.pdf", pdf(size=2 * MOST))), "take a screenshot")
     for _ in range(2):
         saved = sees(page.submit("Save the document", what=what, file=("mine.pdf", pdf("Mine"))), "Unofficial copy")
     assert saved.html.count("/document?item=") == 1 and saved.follow("mine.pdf").body == pdf("Mine")
@@ -419,10 +419,11 @@ def entries_end_at_their_limits(house, kit):
                   f"Today\t{today}\t60.01\tDEI", f"Ahead\t{tomorrow}\t2080\tDEI", "Year\t2025-01-02\t2080.01\tDEI", "Title\tDate\tHours",
                   "Only a heading", f"{'x' * 160}\t2025-01-03\t1\tDEI\t{'y' * 160}\t{'*' * 2000}",
                   f"Wordy\t2025-01-04\t1\tDEI\t{'y' * 161}\t{'*' * 2001}", "Giving\t2025-01-05\t1\tProviding reflective supervision"],
-                 ["One\t13/2/25\t1", "Two\t2/13/25\t1", "Three\t3/2/25\t1"], ["Title\tDate\tMinutes", "One\t2/13/25\t45", "Two\t3/2/25\t1:30"],
+                 ["One\t13/2/25\t1", "Two\t2/13/25\t1", "Three\t3/2/25\t1"],
                  ["One,2025-01-06,1,5", "Two,2025-01-07,2"], ["One\t2025-01-06"], ["x" * 41 + ",b,c", *["a,,c"] * 299], ["a" * 90000],
                  ["Title\tDate\tOther", "One\t2025-01-06\t2"]):
         refused(form.submit("Continue", text="\n".join(rows)))
+    sees(form.submit("Continue", text="Title\tDate\tMinutes\nOne\t2/13/25\t45\nTwo\t3/2/25\t1:30"), "That is 2.25 hours")
 
 
 def requests_to_raters_run_out(house, kit):

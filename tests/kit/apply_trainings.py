@@ -1,12 +1,14 @@
 """Trainings are entered once, and one sign-in leads to everything.  GATEWAY 8.6 to 8.8.  apply_told_test.py runs this."""
 import datetime
+import io
 import json
 
+import openpyxl
 from applicant import Applicant
 from files_house import MASS
 from owners import MESSAGES, Owners
 from renewal_office import sees
-from uploads import pdf
+from uploads import MOST, pdf
 
 SHEET = """\tMy trainings
 \tHoras\tTítulo\tFecha\tPresenter\tDescripción
@@ -23,7 +25,30 @@ and a ""quote\"\"\"
 
 
 def paste(person, text):
-    return person.get(person.url + "/entries?of=training").follow("Paste from").submit("Continue", text=text)
+    return person.get(person.url + "/entries?of=training").follow("from a spreadsheet").submit("Continue", text=text)
+
+
+def send_file(person, content):
+    return person.get(person.url + "/paste").submit("Read the file", file=("trainings.xlsx", content))
+
+
+def workbook():
+    """A sheet of supervision comes first.  The trainings have a title above them, two days each, and a total."""
+    book, file = openpyxl.Workbook(), io.BytesIO()
+    book.active.title = "Supervision"
+    for row in ("Date", "Hours", "Supervisor"), ("2025-01-07", 1, "Sage Sample"):
+        book.active.append(row)
+    sheet = book.create_sheet("2024")
+    for row in (("Name:", "Uma Example", "Date:", datetime.date(2025, 1, 2)), (), ("Name", "Training", "Start date", "End date", "CEUs", "Hours", "Cost"),
+                ("Uma", "Tantrums", 45355, 45356, 0.6, 6, 40), ("Uma", "Weaning", datetime.date(2024, 5, 6), datetime.date(2024, 5, 6), 0.15, 1.5, 0),
+                ("Uma", "Called off", 45400, 45400, 0.2, 2, 0), (None, "Total 2024", None, None, 0.95, 9.5, 40)):
+        sheet.append(row)
+    sheet["B6"].font = openpyxl.styles.Font(strike=True)
+    sheet = book.create_sheet("2025")
+    for row in ("Capacitación", "Fecha", "Créditos"), ("El apego", "4 de marzo de 2025", 0.3):
+        sheet.append(row)
+    book.save(file)
+    return file.getvalue()
 
 
 def asks(page, *phrases):
@@ -33,12 +58,12 @@ def asks(page, *phrases):
 
 def a_sheet_is_asked_about_and_saved_once(pia):
     pia.add("training")
-    page = asks(paste(pia, SHEET), "Which day is 3/4/25?", "April 3, 2025", "a topic for the rows", "Row 6: Please choose the topic",
+    page = asks(paste(pia, SHEET), "Which day is 3/4/25?", "April 3, 2025", "Topic of the rows", "Row 6: Please choose the topic",
                 "Row 7: Please enter one day", "Row 7: Please enter a number", "repeats an earlier row", "in your application already",
                 "looks like a total", "August 5, 2024 · 2 hours")
     page = page.submit("Check again", dates="month", topic="TRAINING_IMH", topic6="TRAINING_DEI", day7="1/2/2199", hours7="1")
-    page = sees(asks(page, "Row 7: This day has not come").submit("Check again", day7="May 1, 2025"), "4, with 6 hours", "195 more")
-    assert page.text.count("Will count") == 4 and "Separations" not in pia.get(pia.url + "/entries?of=training").text
+    page = sees(asks(page, "Row 7: This day has not come").submit("Check again", day7="May 1, 2025"), "4 ready to add", "That is 6 hours")
+    assert "room for" not in page.text and "Separations" not in pia.get(pia.url + "/entries?of=training").text
     form = page.fields("Add these")
     pia.send(page.path, form | {"row": form["row"][:2]})  # as if the rest had not been saved
     for _ in range(2):
@@ -48,14 +73,56 @@ def a_sheet_is_asked_about_and_saved_once(pia):
     sees(paste(pia, "Toddlers\tMay 1, 2025\t1"), "in your application already")
 
 
+def a_file_goes_the_same_way(uma):
+    first = asks(send_file(uma, workbook()), "2 ready, 1 to check", "That is 7.5 hours", "only the sheet “2024”", "Row 3 has the headings",
+                 "“Name”: not used", "“CEUs”: not used", "Tantrums Row 4 · March 5, 2024 · 6 hours", "Row 6: This row is hidden or crossed out",
+                 "looks like a total")
+    assert 'role="alert"' not in first.html, "she has made no mistake"
+    asks(first.submit("Use these columns"), "2 ready, 1 to check", "only the sheet “2024”")
+    sees(first.submit("Check again", skip6="yes").submit("Add these"), "you have 7.5 of 30")
+    again = sees(send_file(uma, workbook()).submit("Check again", skip6="yes"), "Nothing new to add")
+    assert again.text.count("in your application already") == 2
+    units = asks(first.submit("Read “2025” instead"), "0 ready, 1 to check", "How long was “0.3 CEU”?")
+    asks(uma.send(units.path, units.fields("Check again") | {"save": "yes"}), "how many hours your CEUs are")
+    sees(units.submit("Check again", unit="1"), "That is 0.3 hours")
+    sees(units.submit("Check again", unit="10").submit("Add these"), "you have 10.5 of 30")
+    asks(paste(uma, "Title\tDate\tHours\nNaps\t2025-02-03\t0.2 CEUs\nBaths\t2025-02-04\t2"), "1 ready, 1 to check", "How long was “0.2 CEUs”?")
+    sees(send_file(uma, "Título;Fecha;Horas\r\nEl sueño;13/2/2025;1,5\r\n".encode("cp1252")), "El sueño Row 2 · February 13, 2025 · 1.5 hours")
+    for content, words in ((b"", "choose your spreadsheet"), (pdf(), "cannot read this file"), (workbook()[:900], "cannot read this file"),
+                           (pdf(size=MOST // 2), "larger than 2 MB"), (pdf(size=2 * MOST), "larger than 2 MB")):
+        asks(send_file(uma, content), words)
+
+
+def several_documents_go_at_once(uma):
+    uma.add("education")
+    page = uma.get(uma.url + "/documents")
+    what = page.all("option")[1].attributes["value"]
+
+    def send(*files):
+        return page.submit("Save the document", what=what, **{"file[]": list(files)})
+
+    pages = [(f"page{number}.pdf", pdf(f"Page {number}")) for number in range(3)]
+    sees(send(*pages, ("notes.txt", b"Notes")), "none of the files, because of notes.txt", "not added a file yet", status=422)
+    for _ in range(2):
+        saved = sees(send(*pages), "documents are saved", "Unofficial copy")
+    assert saved.html.count("/document?item=") == 3 and all(saved.follow(name).body == content for name, content in pages)
+    with uma.house.told.looking_away():
+        for number in range(5):
+            sees(send((f"large{number}.pdf", pdf(f"Scan {number}", 7_900_000))))
+        full = sees(send(("fits.pdf", pdf()), ("over.pdf", pdf(size=7_900_000))), "only the files before over.pdf", "There is room for", status=422)
+        assert full.follow("fits.pdf").body == pdf()
+
+
 def columns_are_not_guessed(pia):
-    page = asks(paste(pia, "1\tQuince Hollow\tCrying\t13/2/25\t90\n2\tQuince Hollow\tBiting\t3/2/25\t30"), "not sure what each column")
+    page = asks(paste(pia, "1\tQuince Hollow\tCrying\t13/2/25\t90\n2\tQuince Hollow\tBiting\t3/2/25\t30"), "our best guess")
+    sees(page.submit("Use these"), "2 ready to add")
     asks(page.submit("Use these", column=["unused", "title", "title", "day", "minutes"]), "used twice")
-    asks(page.submit("Use these", column=["unused", "presenter", "title", "day", "minutes"]), "February 3, 2025 · 0.5 hours")
+    sees(page.submit("Use these", column=["unused", "presenter", "title", "day", "minutes"]), "February 3, 2025 · 0.5 hours")
+    asks(paste(pia, "Title,Date,Time\nCrying,2025-01-09,9:00"), "our best guess")
     asks(paste(pia, "Title,Date,Hours\nCrying,2025-01-09,1,5\nSeparations,2025-03-04,2\nLong,2025-01-08,90"),
          "Row 2: This row has more commas", "Row 3: You have a training like", "Row 4: These are many")
-    for text, words in ((" ", "Please paste"), ("Title,Date,Hours", "Please paste"), ('"Open,2025-01-09,1', "quotation"), ("Hello", "Each row"),
-                        ("a,b,c\n" * 301, "too much for one time"), ("a" * 90001, "too much for one time")):
+    for text, words in ((" ", "Please paste"), ("Title,Date,Hours", "no trainings below"), ('"Open,2025-01-09,1', "quotation"), ("Hello", "Each row"),
+                        ("a,b,c\n" * 301, "too much for one time"), ("a" * 300001, "too much for one time")):
         asks(paste(pia, text), words)
 
 
@@ -206,6 +273,10 @@ def run(house, ada, robin):
     house.play(a_sheet_is_asked_about_and_saved_once, pia)
     house.play(columns_are_not_guessed, pia)
     house.play(an_application_fills_up, pia)
+    uma = Applicant(house, "uma@home.example").sign_in()
+    uma.start("Uma Example", "FS-IMH")
+    house.play(a_file_goes_the_same_way, uma)
+    house.play(several_documents_go_at_once, uma)
     house.play(another_application_takes_them, ada)
     house.play(a_renewal_takes_them, house, ada)
     house.play(the_home_page_tells_the_way, house, ada, robin)

@@ -144,6 +144,7 @@ static struct sealed_file file_of(struct page *page, const json_t *told)
 /* ---- uploads ---- */
 
 struct upload {
+    unsigned turn;
     char digest[WF_DOCUMENT_HEX + 1];
     char attempt[PAGE_HEX + 1]; /* a form that failed may be sent again, and is then tried anew */
     struct wf_bytes content;
@@ -183,9 +184,9 @@ static struct upload *upload_of(struct page *page, struct wf_bytes content)
 {
     struct upload *upload = page_stashed(page);
     uint8_t bytes[32];
-    if (upload)
+    if (upload && upload->content.length)
         return upload;
-    upload = g_new0(struct upload, 1);
+    upload = upload ? upload : g_new0(struct upload, 1);
     upload->content = content;
     wf_sha256(content, bytes);
     (void)sodium_bin2hex(upload->digest, sizeof upload->digest, bytes, WF_DOCUMENT_HEX / 2);
@@ -277,10 +278,44 @@ static bool keep(struct wf_document_visit *visit, struct upload *upload, const c
     return is_granted(visit, answer);
 }
 
+unsigned wf_document_turn(struct page *page)
+{
+    const struct upload *upload = page_stashed(page);
+    return upload ? upload->turn : 0;
+}
+
+bool wf_document_end_turn(struct page *page)
+{
+    g_autoptr(GArray) files = page_uploads(page, WF_DOCUMENT_FILES);
+    struct upload *upload = page_stashed(page);
+    if (upload->turn + 1 >= files->len)
+        return true;
+    page_end_work(page);
+    *upload = (struct upload){.turn = upload->turn + 1};
+    page_forget(page);
+    page_pause(page, 0);
+    return false;
+}
+
+/* The first file that we cannot take, or else the one whose turn it is. */
+static struct page_file file_in_turn(struct wf_document_visit *visit)
+{
+    g_autoptr(GArray) files = page_uploads(visit->page, WF_DOCUMENT_FILES);
+    if (!files->len)
+        return page_upload(visit->page, "file");
+    guint i = 0;
+    while (i < files->len && type_of(g_array_index(files, struct page_file, i).bytes))
+        i++;
+    struct page_file file =
+        g_array_index(files, struct page_file, i < files->len ? i : wf_document_turn(visit->page));
+    visit->file_name = files->len > 1 ? file.name : NULL;
+    return file;
+}
+
 json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_upload wanted)
 {
     struct page *page = visit->page;
-    struct page_file file = page_upload(page, "file");
+    struct page_file file = file_in_turn(visit);
     const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value_by_name(
         &endorse__v1__document_kind__descriptor, wanted.kind);
     if (!kind || !kind->value)

@@ -23,6 +23,7 @@ struct wf_document_visit {
         unsigned status; /* of HTTP; 0: none */
         const char *field, *reason, *text;
     } failure;
+    const char *file_name; /* of several files, the one that the failure is about; else NULL */
 };
 
 /* An object with the list "documents". */
@@ -36,6 +37,12 @@ struct wf_document_upload {
 /* Stores the form's field "file", and returns the document once it is as safe as a receipt.  It takes the page's stash
  * and its work. */
 json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_upload upload);
+/* A form may have several files in this field instead.  None is stored unless all are of a kind that we take. */
+#define WF_DOCUMENT_FILES "file[]"
+/* Whose turn it is among them, from 0. */
+unsigned wf_document_turn(struct page *page);
+/* Call it once all is done for that file.  True: it was the last.  Otherwise the page runs anew for the next. */
+bool wf_document_end_turn(struct page *page);
 /* What to say of a form that the server refused for its size, before any page saw it. */
 const char *wf_document_too_large(void);
 /* REMOVE or RESTORE. */

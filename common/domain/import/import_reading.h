@@ -295,5 +295,7 @@ unsigned import_rank(const char *words, const char *phrases);
 bool import_has_any(const char *words, const char *phrases);
 /* "1.5", "1:30", "90 min", "2 hrs", and "1 1/2" in hundredths of an hour, or 0.  A bare number can be minutes. */
 int32_t import_duration(const char *text, bool is_minutes);
+/* Whether the words speak of CEUs or credits.  One is 10 hours by the standard, and 1 hour to many who award it. */
+bool import_is_units(const char *words);
 
 #endif

@@ -1,4 +1,5 @@
-/* Finds the headings and columns of pasted trainings, with the import's readers.  GATEWAY 8.6. */
+/* Finds the sheet, headings, and columns of uploaded or pasted trainings, with the import's readers.  The gateway's SPEC,
+ * "Trainings from a spreadsheet". */
 #include "apply_trainings.h"
 
 #include "import_reading.h"
@@ -6,26 +7,42 @@
 
 #include "apply_trainings_texts.def"
 
-enum meaning { UNUSED, TITLE, DAY, HOURS, MINUTES, SAID, PRESENTER, DESCRIPTION, MEANINGS };
-/* The rows come back as one form, which must fit in a request. */
-enum { ROWS_MOST = 300, ENCODED_MOST = 90000, COLUMNS_MOST = 30, SAMPLES = 3, SAMPLE_MOST = 40 };
+enum meaning { UNUSED, TITLE, DAY, HOURS, MINUTES, UNITS, SAID, PRESENTER, DESCRIPTION, MEANINGS };
+/* The file or text comes back in one form and the rows in another, and each must fit in a request. */
+enum { FILE_MOST = 2 << 20, CELLS_MOST = 300000, ROWS_MOST = 300, ROWS_READ = 5000 };
+enum { SHEETS_MOST = 30, TITLES_MOST = 30, COLUMNS_MOST = 30, SAMPLES = 3, SAMPLE_MOST = 40 };
 
 static const struct wf_value meanings[MEANINGS] = {{"unused", TEXT_COLUMN_UNUSED},
                                                    {"title", TEXT_COLUMN_TITLE},
                                                    {"day", TEXT_COLUMN_DAY},
                                                    {"hours", TEXT_COLUMN_HOURS},
                                                    {"minutes", TEXT_COLUMN_MINUTES},
+                                                   {"units", TEXT_COLUMN_UNITS},
                                                    {"said", TEXT_COLUMN_TOPIC},
                                                    {"presenter", TEXT_COLUMN_PRESENTER},
                                                    {"description", TEXT_COLUMN_DESCRIPTION}};
 
+/* What was sent.  A thread of its own reads it, since a workbook can take long to unpack. */
+struct source {
+    struct wf_buffer bytes;
+    struct wf_table *table; /* NULL if it cannot be read */
+};
+
 struct sheet {
     struct visit *visit;
-    const struct wf_table *table;
+    const char *field; /* of the form: "file" or "text" */
+    struct wf_table *table;
     size_t first, rows, width; /* the first row below the headings */
+    size_t known;              /* how many headings have a meaning */
     bool has_tabs, is_unsure;
     enum meaning columns[COLUMNS_MOST];
 };
+
+/* Minutes and CEUs fill a row's hours too. */
+static enum meaning cell_for(enum meaning meaning)
+{
+    return meaning == MINUTES || meaning == UNITS ? HOURS : meaning;
+}
 
 static enum meaning by_heading(const char *heading, bool *is_sure)
 {
@@ -35,6 +52,8 @@ static enum meaning by_heading(const char *heading, bool *is_sure)
         [IMPORT_PURPOSE] = DESCRIPTION};
     g_autofree char *words = import_words(heading);
     enum meaning meaning = of[import_pasted_heading(heading, is_sure)];
+    if ((!meaning || meaning == HOURS) && import_is_units(words))
+        return UNITS;
     return meaning == HOURS && import_has_any(words, "minutes|minutos") ? MINUTES : meaning;
 }
 
@@ -44,35 +63,47 @@ static enum meaning by_content(const char *cell)
     if (day == IMPORT_DAY_GOOD || day == IMPORT_DAY_EITHER ||
         (import_month_read(cell, &(wf_date){0}) && !import_hundredths(cell)))
         return DAY;
-    return import_duration(cell, false) ? HOURS : cell[0] ? TITLE : UNUSED;
+    return import_duration(cell, false) || apply_units_in(cell) ? HOURS : cell[0] ? TITLE : UNUSED;
 }
 
-/* Headings stand above the first row that has a date or hours. */
+/* The headings are the row with the most known words above the first one that has a date and hours. */
 static void find_headings(struct sheet *sheet)
 {
-    for (size_t row = 0; row < sheet->rows && !sheet->first; row++) {
-        size_t known = 0;
+    sheet->rows = wf_table_rows(sheet->table);
+    for (size_t row = 0; row < sheet->rows; row++)
+        sheet->width = MIN(MAX(sheet->width, wf_table_cells(sheet->table, row)), COLUMNS_MOST);
+    for (size_t row = 0; row < MIN(sheet->rows, TITLES_MOST); row++) {
+        size_t known = 0, seen[MEANINGS] = {0};
         for (size_t i = 0; i < sheet->width; i++) {
             const char *cell = wf_table_cell(sheet->table, row, i);
-            if (wf_table_cells(sheet->table, row) > 2 && by_content(cell) != TITLE && cell[0])
-                return;
+            seen[by_content(cell)]++;
             known += by_heading(cell, &(bool){0}) != UNUSED;
         }
-        sheet->first = known > 1 ? row + 1 : 0;
+        if (seen[DAY] && (seen[HOURS] || sheet->known > 2))
+            return;
+        if (known > MAX(sheet->known, 1) && !seen[DAY] && !seen[HOURS]) {
+            sheet->first = row + 1;
+            sheet->known = known;
+        }
     }
+}
+
+static const char *heading_of(const struct sheet *sheet, size_t column)
+{
+    return sheet->first ? wf_table_cell(sheet->table, sheet->first - 1, column) : "";
 }
 
 static size_t count_of(const struct sheet *sheet, enum meaning meaning)
 {
     size_t count = 0;
     for (size_t i = 0; i < sheet->width; i++)
-        count += (sheet->columns[i] == MINUTES ? HOURS : sheet->columns[i]) == meaning;
+        count += cell_for(sheet->columns[i]) == meaning;
     return count;
 }
 
-static enum meaning mostly(const struct sheet *sheet, size_t column)
+/* Also counts the cells of each kind. */
+static enum meaning mostly(const struct sheet *sheet, size_t column, size_t seen[static MEANINGS])
 {
-    size_t seen[MEANINGS] = {0};
     for (size_t row = sheet->first; row < sheet->rows; row++)
         seen[by_content(wf_table_cell(sheet->table, row, column))]++;
     if (seen[TITLE] > seen[DAY] + seen[HOURS])
@@ -80,20 +111,46 @@ static enum meaning mostly(const struct sheet *sheet, size_t column)
     return seen[DAY] > seen[HOURS] ? DAY : seen[HOURS] ? HOURS : UNUSED;
 }
 
-/* Without headings, it is sure only if each column can be just one thing. */
+/* Of two columns with one meaning, the better has cells that fit, then a clear heading, then more such cells, and then
+ * the last day rather than the first.  Hours come before CEUs, and those before a heading such as "Time". */
+static size_t merit_of(const struct sheet *sheet, size_t column, enum meaning meaning)
+{
+    size_t seen[MEANINGS] = {0};
+    bool is_sure = false;
+    bool is_end = import_pasted_heading(heading_of(sheet, column), &is_sure) == IMPORT_UNTIL;
+    enum meaning kind = meaning > UNITS ? TITLE : cell_for(meaning);
+    size_t rank = meaning == UNITS ? 1 : is_sure ? 2 : 0;
+    rank += mostly(sheet, column, seen) == kind ? 4 : 0;
+    return (rank * (ROWS_MOST + 1) + seen[kind]) * 2 + is_end + 1;
+}
+
+/* No meaning is given twice.  Numbers could be anything, so it is unsure of hours that no heading clearly names.  Without
+ * headings, it is sure only if each column can be just one thing. */
 static void guess_columns(struct sheet *sheet)
 {
-    for (size_t i = 0; sheet->first && i < sheet->width; i++) {
-        bool is_sure = false;
-        sheet->columns[i] = by_heading(wf_table_cell(sheet->table, sheet->first - 1, i), &is_sure);
-        sheet->is_unsure |= sheet->columns[i] && !is_sure;
+    size_t best[MEANINGS] = {0}, place[MEANINGS] = {0};
+    for (size_t i = 0; i < sheet->width; i++) {
+        enum meaning meaning = by_heading(heading_of(sheet, i), &(bool){0}),
+                     cell = cell_for(meaning);
+        size_t merit = meaning ? merit_of(sheet, i, meaning) : 0;
+        if (merit <= best[cell])
+            continue;
+        if (best[cell])
+            sheet->columns[place[cell]] = UNUSED;
+        sheet->columns[i] = meaning;
+        best[cell] = merit;
+        place[cell] = i;
     }
     for (size_t i = 0; i < sheet->width; i++) {
-        enum meaning meaning = sheet->columns[i] ? UNUSED : mostly(sheet, i);
+        bool is_sure = false;
+        enum meaning meaning = by_heading(heading_of(sheet, i), &is_sure)
+                                   ? UNUSED
+                                   : mostly(sheet, i, (size_t[MEANINGS]){0});
         bool is_taken = count_of(sheet, meaning) > 0;
         if (meaning && !is_taken)
             sheet->columns[i] = meaning;
-        sheet->is_unsure |= meaning && (sheet->first ? !is_taken : is_taken);
+        sheet->is_unsure |=
+            sheet->first ? sheet->columns[i] == HOURS && !is_sure : meaning && is_taken;
     }
 }
 
@@ -113,7 +170,10 @@ static bool settle_columns(struct sheet *sheet)
     for (enum meaning meaning = TITLE; meaning < MEANINGS; meaning++)
         is_whole &= count_of(sheet, meaning) == 1 || (meaning > HOURS && !count_of(sheet, meaning));
     if (!is_whole || sheet->is_unsure)
-        page_problem(page, "columns", is_whole ? TEXT_CHECK_COLUMNS : TEXT_CHOOSE_COLUMNS);
+        page_problem(page, "columns",
+                     is_whole      ? TEXT_CHECK_COLUMNS
+                     : is_answered ? TEXT_CHOOSE_COLUMNS
+                                   : TEXT_COLUMN_MISSING);
     return !page_has_problems(page);
 }
 
@@ -135,11 +195,19 @@ static void add_columns(const struct sheet *sheet)
             wf_append(choices, json_pack("{s:s s:s s:b}", "value", meanings[one].name, "label",
                                          apply_in(visit, meanings[one].value), "is_chosen",
                                          one == sheet->columns[i]));
-        wf_append(columns, json_pack("{s:i s:o s:o}", "place", (int)i + 1, "samples", samples,
-                                     "choices", choices));
+        wf_append(
+            columns,
+            json_pack("{s:i s:o s:o s:s s:s}", "place", (int)i + 1, "samples", samples, "choices",
+                      choices, "begins",
+                      json_array_size(samples) ? json_string_value(json_array_get(samples, 0)) : "",
+                      "means",
+                      sheet->columns[i] ? apply_in(visit, meanings[sheet->columns[i]].value) : ""));
     }
     wf_put(visit->model, "columns", columns);
     wf_put_flag(visit->model, "has_columns", true);
+    if (sheet->first > 1)
+        wf_put_number(visit->model, "headings_row",
+                      wf_table_row_number(sheet->table, sheet->first - 1) - sheet->has_tabs);
 }
 
 /* How many cells a row has if no comma splits one, as it does in "1,5". */
@@ -159,64 +227,134 @@ static void fill_rows(const struct sheet *sheet)
     struct page *page = sheet->visit->page;
     json_t *numbers = json_array();
     size_t usual = usual_cells(sheet);
+    bool has_commas = !sheet->has_tabs && !wf_table_sheet(sheet->table, 0)->name[0];
     for (size_t row = sheet->first; row < sheet->rows; row++) {
         unsigned number = wf_table_row_number(sheet->table, row) - sheet->has_tabs;
         wf_append(numbers, json_sprintf("%u", number));
         for (size_t i = 0; i < sheet->width; i++) {
             enum meaning meaning = sheet->columns[i];
             const char *cell = wf_table_cell(sheet->table, row, i);
-            if (meaning == MINUTES && import_hundredths(cell))
-                cell = page_format(page, "%s min", cell);
-            apply_fill(page,
-                       page_format(page, "%s%u",
-                                   meanings[meaning == MINUTES ? HOURS : meaning].name, number),
-                       cell);
+            if (meaning != cell_for(meaning) && cell[0] && !cell[strspn(cell, "0123456789.,/ ")])
+                cell = page_format(page, "%s %s", cell, meaning == UNITS ? "CEU" : "min");
+            if (meaning)
+                apply_fill(page,
+                           page_format(page, "%s%u", meanings[cell_for(meaning)].name, number),
+                           cell);
         }
-        if (!sheet->has_tabs && wf_table_cells(sheet->table, row) > usual)
+        if (wf_table_has_mark(sheet->table, row, WF_TABLE_HIDDEN) ||
+            wf_table_has_mark(sheet->table, row, WF_TABLE_STRUCK))
+            apply_fill(page, page_format(page, "split%u", number), "marked");
+        if (has_commas && wf_table_cells(sheet->table, row) > usual)
             apply_fill(page, page_format(page, "split%u", number), "yes");
     }
     wf_put(page->web.fields, "row", numbers);
 }
 
-static bool read_sheet(struct sheet *sheet)
+/* Unless the applicant has chosen, the first sheet whose headings name a title, a day, and hours is read. */
+static void choose_sheet(struct wf_table *table, const struct visit *visit)
+{
+    json_t *others = json_array();
+    size_t chosen = wf_table_chosen(table), best = 0;
+    for (size_t i = 0; i < MIN(wf_table_sheets(table), SHEETS_MOST); i++) {
+        const struct wf_table_sheet *about = wf_table_sheet(table, i);
+        struct sheet sheet = {.table = table};
+        wf_table_choose(table, i);
+        find_headings(&sheet);
+        if (about->is_hidden || about->fault || sheet.width < 3)
+            continue;
+        for (size_t column = 0; column < sheet.width; column++)
+            sheet.columns[column] = by_heading(heading_of(&sheet, column), &(bool){0});
+        bool is_whole = count_of(&sheet, TITLE) && count_of(&sheet, DAY) && count_of(&sheet, HOURS);
+        size_t merit = strcmp(about->name, page_field(visit->page, "sheet")) == 0 ? 2 : is_whole;
+        chosen = merit > best ? i : chosen;
+        best = MAX(best, merit);
+        wf_append(others, json_pack("{s:s}", "other", about->name));
+    }
+    wf_table_choose(table, chosen);
+    const char *name = wf_table_sheet(table, chosen)->name;
+    json_t *read = wf_list_find(others, "other", name);
+    if (read)
+        wf_put_text(read, "other", "");
+    wf_put_text(visit->model, "sheet", name);
+    wf_put_flag(visit->model, "has_sheets", json_array_size(others) > (read != NULL));
+    wf_put(visit->model, "sheets", others);
+}
+
+static bool is_too_much(const struct sheet *sheet)
+{
+    size_t bytes = 0;
+    for (size_t n = 0; n < MIN(sheet->rows, ROWS_MOST) * sheet->width; n++)
+        bytes += strlen(wf_table_cell(sheet->table, n / sheet->width, n % sheet->width));
+    return sheet->rows > ROWS_MOST || bytes > CELLS_MOST;
+}
+
+static void read_sheet(struct sheet *sheet)
 {
     struct page *page = sheet->visit->page;
-    sheet->rows = wf_table_rows(sheet->table);
-    for (size_t row = 0; row < sheet->rows; row++)
-        sheet->width = MIN(MAX(sheet->width, wf_table_cells(sheet->table, row)), COLUMNS_MOST);
-    if (sheet->rows > ROWS_MOST || sheet->width < 3) {
-        page_problem(page, "text", sheet->width < 3 ? TEXT_PASTE_NARROW : TEXT_PASTE_LONG);
-        return false;
-    }
+    choose_sheet(sheet->table, sheet->visit);
     find_headings(sheet);
-    if (sheet->first == sheet->rows) {
-        page_problem(page, "text", TEXT_PASTE_EMPTY);
-        return false;
+    const char *fault = is_too_much(sheet)           ? TEXT_PASTE_LONG
+                        : sheet->width < 3           ? TEXT_PASTE_NARROW
+                        : sheet->first < sheet->rows ? NULL
+                                                     : TEXT_ONLY_HEADINGS;
+    if (fault) {
+        page_problem(page, sheet->field, fault);
+        return;
     }
     if (settle_columns(sheet))
         fill_rows(sheet);
     add_columns(sheet);
-    return !page_has_problems(page);
 }
 
-/* A spreadsheet copies with tabs, and its cells may well have more commas than that. */
-bool apply_read_pasted(struct visit *visit)
+static void read_source(struct page_work *work, void *context)
+{
+    struct source *source = context;
+    (void)work;
+    if (wf_table_read_upload(wf_buffer_bytes(&source->bytes), ROWS_READ, &source->table,
+                             &(struct wf_error){0}))
+        source->table = NULL;
+}
+
+static void free_source(void *pointer)
+{
+    struct source *source = pointer;
+    wf_buffer_fini(&source->bytes);
+    wf_table_free(&source->table);
+    g_free(source);
+}
+
+bool apply_read_sheet(struct visit *visit)
 {
     struct page *page = visit->page;
+    struct page_file file = page_upload(page, "file");
     const char *text = page_field(page, "text");
-    struct sheet sheet = {.visit = visit, .has_tabs = strchr(text, '\t')};
-    struct wf_table *table = NULL;
-    g_autofree char *encoded = g_uri_escape_string(text, " ", false);
-    if (!text[strspn(text, " \t\n")])
-        page_problem(page, "text", TEXT_PASTE_EMPTY);
-    else if (strlen(encoded) > ENCODED_MOST)
-        page_problem(page, "text", TEXT_PASTE_LONG);
-    else if (wf_table_read(
-                 wf_bytes_of(page_format(page, "%s%s", sheet.has_tabs ? "sep=\t\n" : "", text)),
-                 &table, &(struct wf_error){0}))
-        page_problem(page, "text", TEXT_PASTE_UNREAD);
-    sheet.table = table;
-    bool is_read = !page_has_problems(page) && read_sheet(&sheet);
-    wf_table_free(&table);
-    return is_read;
+    bool is_pasted = !file.bytes.length && json_object_get(page->web.fields, "text");
+    struct wf_bytes sent = is_pasted ? wf_bytes_of(text) : file.bytes;
+    /* A spreadsheet copies with tabs, and its cells may well have more commas than that. */
+    struct sheet sheet = {.visit = visit,
+                          .field = is_pasted ? "text" : "file",
+                          .has_tabs = is_pasted && strchr(text, '\t')};
+    if (is_pasted ? !text[strspn(text, " \t\n")] : !sent.length)
+        page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_EMPTY : TEXT_NO_SHEET);
+    else if (sent.length > (is_pasted ? CELLS_MOST : FILE_MOST))
+        page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_LONG : TEXT_SHEET_LARGE);
+    if (page_has_problems(page))
+        return false;
+    struct source *source = page_stashed(page);
+    if (!source) {
+        source = g_new0(struct source, 1);
+        wf_buffer_text(&source->bytes, sheet.has_tabs ? "sep=\t\n" : "");
+        wf_buffer_append(&source->bytes, sent.data, sent.length);
+        page_stash(page, source, free_source);
+    }
+    if (!page_await_work(page, read_source, source))
+        return false;
+    sheet.table = source->table;
+    if (sheet.table)
+        read_sheet(&sheet);
+    else
+        page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_UNREAD : TEXT_SHEET_UNREAD);
+    wf_put_text(visit->model, "source",
+                is_pasted ? page_hidden(page, "text", text) : page_carry_upload(page, "file"));
+    return !page_has_problems(page);
 }

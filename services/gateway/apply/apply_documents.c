@@ -1,12 +1,12 @@
 /* An applicant's own uploads: for an application, or as proof for an audit.  GATEWAY 8.3. */
-#include "apply.h"
+#include "apply_trainings.h"
 
 #include "wf_document_page.h"
 #include "wf_labels.h"
 
+#include "apply_documents_texts.def"
 #include "apply_texts.def"
 
-#define TOO_LARGE "too-large"
 enum { KILOBYTE = 1000, KILOBYTES_LEAST = 100 /* so that tiny files have an end too */ };
 
 static struct wf_document_visit shelf_of(const struct visit *visit)
@@ -88,24 +88,57 @@ static bool change(struct visit *visit, struct wf_document_visit *shelf)
                : wf_document_change(shelf, page_field(page, "restore"), DOCUMENT_ACT(RESTORE));
 }
 
+static unsigned kilobytes_of(struct page *page)
+{
+    g_autoptr(GArray) files = page_uploads(page, WF_DOCUMENT_FILES);
+    size_t sum =
+        files->len ? 0 : MAX(page_upload(page, "file").bytes.length / KILOBYTE, KILOBYTES_LEAST);
+    for (guint i = 0; i < files->len; i++)
+        sum +=
+            MAX(g_array_index(files, struct page_file, i).bytes.length / KILOBYTE, KILOBYTES_LEAST);
+    return (unsigned)sum;
+}
+
 /* The field "what" is a kind of document, or for a transcript "of:" and the degree's ID. */
 static bool upload(struct visit *visit, struct wf_document_visit *shelf)
 {
     struct page *page = visit->page;
     const char *what = page_field(page, "what");
     const char *degree = g_str_has_prefix(what, "of:") ? what + strlen("of:") : "";
-    struct wf_document_upload upload = {page->web.form_id, degree[0] ? "DOCUMENT_TRANSCRIPT" : what,
-                                        degree};
+    unsigned turn = wf_document_turn(page);
+    char id[PAGE_HEX + 1];
+    page_mac(page, page_format(page, "file %u of %s", turn, page->web.form_id), id);
+    struct wf_document_upload upload = {turn ? id : page->web.form_id,
+                                        degree[0] ? "DOCUMENT_TRANSCRIPT" : what, degree};
     if (degree[0] && !wf_list_find(json_object_get(visit->model, "degrees"), "entryId", degree)) {
         page_problem(page, "what", TEXT_CHOOSE_ONE);
         return false;
     }
-    size_t size = MAX(page_upload(page, "file").bytes.length / KILOBYTE, KILOBYTES_LEAST);
-    return gateway_allows(page, LIMIT_KILOBYTES, page->session->sign_in.email, (unsigned)size) &&
+    return gateway_allows(page, LIMIT_KILOBYTES, page->session->sign_in.email,
+                          kilobytes_of(page)) &&
            wf_document_add(shelf, upload) &&
            (!degree[0] ||
-            apply_send(visit, TRANSCRIPT_RECEIVED,
-                       json_pack("{s:s s:s}", "entryId", degree, "documentId", upload.id)));
+            apply_act(visit, (struct page_call){.message = WF_MESSAGE_TRANSCRIPT_RECEIVED,
+                                                .data = json_pack("{s:s s:s}", "entryId", degree,
+                                                                  "documentId", upload.id),
+                                                .number = turn})) &&
+           wf_document_end_turn(page);
+}
+
+static void say_failure(struct visit *visit, const struct wf_document_visit *shelf)
+{
+    struct page *page = visit->page;
+    const char *sentence =
+        apply_in(visit, shelf->failure.status == 413 ? TEXT_FILES_TOO_LARGE : shelf->failure.text);
+    bool is_kind = g_strcmp0(shelf->failure.field, "kind") == 0;
+    if (!wf_document_turn(page))
+        gateway_give_back(page);
+    if (shelf->file_name && !is_kind)
+        sentence = page_say(
+            page,
+            apply_in(visit, wf_document_turn(page) ? TEXT_SOME_FILES_SAVED : TEXT_NO_FILE_SAVED),
+            {"name", shelf->file_name}, {"sentence", sentence});
+    page_problem(page, is_kind ? "what" : "file", sentence);
 }
 
 static bool add_degrees(struct visit *visit)
@@ -132,16 +165,18 @@ void apply_documents(struct page *page)
         return;
     struct wf_document_visit shelf = shelf_of(&visit);
     bool changes = page_field(page, "remove")[0] || page_field(page, "restore")[0];
-    if (page_field(page, TOO_LARGE)[0])
-        page_problem(page, "file", wf_document_too_large());
+    if (page_field(page, APPLY_TOO_LARGE)[0])
+        page_problem(page, "file", TEXT_FILES_TOO_LARGE);
     else if (page->web.is_post && (changes ? change(&visit, &shelf) : upload(&visit, &shelf)))
         apply_done(&visit, "/documents",
-                   page_field(page, "remove")[0] ? TEXT_DOCUMENT_REMOVED : TEXT_DOCUMENT_SAVED);
-    if (shelf.failure.status) {
-        gateway_give_back(page);
-        page_problem(page, g_strcmp0(shelf.failure.field, "kind") == 0 ? "what" : "file",
-                     shelf.failure.text);
-    }
+                   page_field(page, "remove")[0] ? TEXT_DOCUMENT_REMOVED
+                   : wf_document_turn(page)      ? TEXT_DOCUMENTS_SAVED
+                                                 : TEXT_DOCUMENT_SAVED);
+    if (shelf.failure.status)
+        say_failure(&visit, &shelf);
+    page->frame.script = "photos.js";
+    wf_put_text(visit.model, "too_large", apply_in(&visit, TEXT_FILES_TOO_LARGE));
+    wf_put_number(visit.model, "bytes_most", WF_DOCUMENT_MOST);
     apply_show(&visit, "apply_documents.html", TEXT_TASK_DOCUMENTS);
 }
 
@@ -160,10 +195,10 @@ bool apply_refuse_document(const struct wf_http_request *request, struct wf_http
                            struct wf_buffer *body)
 {
     if (response->status != 413 ||
-        !g_regex_match_simple("^/my/[A-Za-z0-9/._-]+/documents$", request->path, 0, 0))
+        !g_regex_match_simple("^/my/[A-Za-z0-9/._-]+/(documents|paste)$", request->path, 0, 0))
         return false;
     wf_buffer_clear(body);
-    wf_buffer_format(body, "%s?" TOO_LARGE "=yes", request->path);
+    wf_buffer_format(body, "%s?" APPLY_TOO_LARGE "=yes", request->path);
     *response = (struct wf_http_response){.status = 303};
     http_field(response, "Location", wf_buffer_string(body));
     return true;

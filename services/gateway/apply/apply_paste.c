@@ -1,4 +1,5 @@
-/* Shows pasted trainings as they were understood, and saves them.  GATEWAY 8.6.
+/* Shows the trainings of a spreadsheet as they were understood, and saves them.  The gateway's SPEC, "Trainings from a
+ * spreadsheet".
  *
  * Nothing is stored in between: each row's cells are fields of the form, which is judged anew whenever it is sent. */
 #include "apply_trainings.h"
@@ -13,6 +14,7 @@
 #include "apply_trainings_texts.def"
 
 enum { ROWS_MOST = 300, FIRST_DAY = -7305 /* of 1950 */, HOURS_USUAL = 6000, HOURS_MOST = 208000 };
+enum { ROOM_LITTLE = 20 /* entries: from here on, the page says how many are left */ };
 
 struct paste {
     struct visit *visit;
@@ -21,7 +23,7 @@ struct paste {
     int dates;
     int64_t room;
     struct wf_hours hours;
-    bool lacks_order, lacks_topic;
+    bool lacks_order, lacks_unit;
     const char *number; /* of the row that is being read */
     json_t *row, *data; /* as it is shown, and as it is sent */
 };
@@ -98,9 +100,36 @@ static void read_day(struct paste *paste)
         wf_put_text(paste->data, "completedOn", apply_iso(visit, day));
 }
 
+int32_t apply_units_in(const char *cell)
+{
+    size_t length = strspn(cell, "0123456789.,/ ");
+    g_autofree char *number = g_strndup(cell, length), *words = import_words(cell + length);
+    return import_is_units(words) && !strpbrk(words, "0123456789") ? import_duration(number, false)
+                                                                   : 0;
+}
+
+/* Only the certificate says whether a CEU is one hour or ten.  0: the applicant has not said it yet. */
+static int32_t hours_of_units(struct paste *paste, int32_t units)
+{
+    struct visit *visit = paste->visit;
+    const char *answer = page_field(visit->page, "unit");
+    if (!json_object_get(visit->model, "units"))
+        wf_put(visit->model, "units",
+               json_pack("{s:s s:s s:s}", "cell", cell_of(paste, "hours"), "tenfold",
+                         apply_hours_words(visit, 10 * (int64_t)units), "same",
+                         apply_hours_words(visit, units)));
+    return strcmp(answer, "10") == 0 ? 10 * units : strcmp(answer, "1") == 0 ? units : 0;
+}
+
 static void read_hours(struct paste *paste)
 {
-    int32_t hundredths = import_duration(cell_of(paste, "hours"), false);
+    int32_t units = apply_units_in(cell_of(paste, "hours"));
+    int32_t hundredths =
+        units ? hours_of_units(paste, units) : import_duration(cell_of(paste, "hours"), false);
+    if (units && !hundredths) {
+        paste->lacks_unit = true;
+        return;
+    }
     if (hundredths <= 0 || hundredths > HOURS_MOST) {
         complain(paste, "hours", TEXT_ENTER_SOME_HOURS);
         return;
@@ -116,7 +145,7 @@ static void read_words(struct paste *paste, const char *cell, size_t most)
     wf_put_optional(paste->data, cell, cell_of(paste, cell));
 }
 
-/* The rules count some topics apart, so a title that suggests one is never filed under the answer for all rows. */
+/* The rules count some topics apart, so a title that suggests one is never filed under the topic for all rows. */
 static void read_topic(struct paste *paste)
 {
     static const char *const codes[IMPORT_TOPIC_COUNT] = {
@@ -128,12 +157,13 @@ static void read_topic(struct paste *paste)
     if (!topic)
         topic = codes[read] ? wf_list_find(paste->topics, "value", codes[read])
                             : wf_list_find(paste->topics, "label", said);
+    wf_put_flag(paste->row, "own_topic", topic != NULL);
     if (!topic && read == IMPORT_NO_TOPIC) {
         complain(paste, "topic", TEXT_ROW_OWN_TOPIC);
     } else if (!topic) {
         topic = wf_list_find(paste->topics, "value", page_field(visit->page, "topic"));
+        topic = topic ? topic : wf_list_find(paste->topics, "value", "TRAINING_IMH");
         wf_put_flag(visit->model, "asks_topic", true);
-        paste->lacks_topic |= !topic;
     }
     wf_put_optional(paste->data, "topic", wf_text_in(topic, "value"));
     wf_put_text(paste->row, "topic_words", wf_text_in(topic, "label"));
@@ -195,12 +225,20 @@ static const char *why_uncounted(const struct paste *paste)
 static bool is_total(const struct paste *paste)
 {
     const char *day = cell_of(paste, "day"), *title = cell_of(paste, "title");
-    g_autofree char *words = import_words(page_format(paste->visit->page, "%s %s", day, title));
-    return !strpbrk(day, "0123456789") &&
-           (!words[1] || !(day[0] || cell_of(paste, "hours")[0]) ||
-            import_pasted_heading(day, &(bool){0}) == IMPORT_DATE ||
-            import_has_only(words, "total|totals|totales|subtotal|sum|suma",
-                            "grand|hours|hrs|training|of|de|horas"));
+    g_autofree char *both = g_strconcat(day, " ", title, NULL);
+    g_autofree char *words = import_words(g_strdelimit(both, "0123456789", ' '));
+    if (strpbrk(day, "0123456789") && g_ascii_strncasecmp(day, "total", strlen("total")) != 0)
+        return false;
+    return !(day[0] || (title[0] && cell_of(paste, "hours")[0])) ||
+           import_pasted_heading(day, &(bool){0}) == IMPORT_DATE ||
+           import_has_only(words, IMPORT_TOTALS "|totales|suma",
+                           "grand|hours|hrs|ceus|training|trainings|of|for|de|horas");
+}
+
+static bool is_whole(const struct paste *paste)
+{
+    return !wf_flag_in(paste->row, "is_open") && json_object_get(paste->data, "completedOn") &&
+           json_object_get(paste->data, "hoursHundredths");
 }
 
 /* Returns why the row is not added, or NULL. */
@@ -216,9 +254,7 @@ static const char *judge(struct paste *paste)
     read_words(paste, "title", WF_MOST_training_added_title);
     read_day(paste);
     read_hours(paste);
-    bool is_whole =
-        !wf_flag_in(paste->row, "is_open") && json_object_get(paste->data, "completedOn");
-    const json_t *twin = is_whole ? find_twin(paste, &is_alike) : NULL;
+    const json_t *twin = is_whole(paste) ? find_twin(paste, &is_alike) : NULL;
     if (twin && !wf_flag_in(twin, "dropped"))
         return json_object_get(twin, "kind_of_entry") ? TEXT_ROW_ENTERED : TEXT_ROW_REPEATS;
     read_topic(paste);
@@ -227,7 +263,8 @@ static const char *judge(struct paste *paste)
     if (twin || is_alike)
         doubt(paste, twin ? TEXT_ROW_REMOVED : TEXT_ROW_ALIKE);
     if (cell_of(paste, "split")[0])
-        doubt(paste, TEXT_ROW_SPLIT);
+        doubt(paste,
+              strcmp(cell_of(paste, "split"), "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
     if (wf_number_in(paste->data, "hoursHundredths") > HOURS_USUAL)
         doubt(paste, TEXT_ROW_MANY_HOURS);
     if (twin) {
@@ -235,7 +272,8 @@ static const char *judge(struct paste *paste)
         wf_put(paste->data, "competencies", json_copy(json_object_get(twin, "competencies")));
     }
     paste->room -= !twin;
-    wf_hours_add(&paste->hours, wf_hours_of(wf_number_in(paste->data, "hoursHundredths")));
+    if (is_whole(paste))
+        wf_hours_add(&paste->hours, wf_hours_of(wf_number_in(paste->data, "hoursHundredths")));
     (void)json_array_append(paste->known, paste->data);
     return NULL;
 }
@@ -251,10 +289,7 @@ static json_t *read_row(struct paste *paste)
     const char *left_out = judge(paste), *uncounted = why_uncounted(paste);
     wf_put_text(paste->row, "left_out", left_out ? apply_in(visit, left_out) : "");
     wf_put_text(paste->row, "uncounted", uncounted ? apply_in(visit, uncounted) : "");
-    wf_put_flag(paste->row, "is_ready",
-                !left_out && !wf_flag_in(paste->row, "is_open") &&
-                    json_object_get(paste->data, "topic") &&
-                    json_object_get(paste->data, "completedOn"));
+    wf_put_flag(paste->row, "is_ready", !left_out && is_whole(paste));
     for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) {
         const char *name = name_of(paste, cells[i]);
         wf_put(paste->row, page_format(visit->page, "its_%s", cells[i]),
@@ -273,8 +308,8 @@ static void ask_about_all(const struct paste *paste)
     int64_t room = wf_number_in(paste->visit->model, "room");
     if (paste->lacks_order)
         page_problem(page, "dates", TEXT_WHICH_ORDER);
-    if (paste->lacks_topic)
-        page_problem(page, "topic", TEXT_WHICH_TOPIC);
+    if (paste->lacks_unit)
+        page_problem(page, "unit", TEXT_WHICH_UNIT);
     if (paste->room < 0)
         page_problem(page, "send",
                      page_say(page, apply_in(paste->visit, TEXT_NO_ROOM),
@@ -300,15 +335,32 @@ static void save(struct visit *visit, const json_t *rows)
                    has_any ? TEXT_TRAININGS_SAVED : TEXT_NOTHING_NEW);
 }
 
+static void add_sum(const struct paste *paste, const json_t *rows)
+{
+    struct visit *visit = paste->visit;
+    int ready = 0, skipped = 0, asked = 0, all = (int)json_array_size(rows);
+    FOR_EACH_IN (row, rows) {
+        ready += wf_flag_in(row, "is_ready");
+        asked += wf_flag_in(row, "is_open");
+        skipped += wf_text_in(row, "left_out")[0] != 0;
+    }
+    wf_put(visit->model, "sum",
+           json_pack("{s:i s:i s:i s:b s:s s:I s:b s:b}", "ready", ready, "open",
+                     all - ready - skipped, "skipped", skipped, "has_others", all > asked + skipped,
+                     "all_hours", apply_hours_words(visit, wf_hours_total(paste->hours)), "left",
+                     (json_int_t)paste->room, "is_tight",
+                     paste->room >= 0 && paste->room < ROOM_LITTLE, "can_save",
+                     ready && !page_has_problems(visit->page)));
+}
+
 static void preview(struct visit *visit, json_t *entries)
 {
     struct page *page = visit->page;
     const json_t *numbers = page_fields(page, "row");
-    size_t before = json_array_size(entries);
     struct paste paste = {.visit = visit,
                           .known = entries,
                           .topics = apply_choices(visit, "topic"),
-                          .room = APPLY_ENTRIES_MOST - (int64_t)before};
+                          .room = APPLY_ENTRIES_MOST - (int64_t)json_array_size(entries)};
     json_t *rows = json_array();
     wf_put(visit->model, "topics", paste.topics);
     wf_put(visit->model, "rows", rows);
@@ -319,13 +371,7 @@ static void preview(struct visit *visit, json_t *entries)
         wf_append(rows, read_row(&paste));
     }
     ask_about_all(&paste);
-    if (!page_has_problems(page))
-        wf_put(visit->model, "sum",
-               json_pack("{s:I s:s s:I s:b}", "count",
-                         (json_int_t)(json_array_size(entries) - before), "amount",
-                         apply_hours_words(visit, wf_hours_total(paste.hours)), "left",
-                         (json_int_t)paste.room, "has_any", json_array_size(entries) > before));
-    wf_put_flag(visit->model, "has_rows", true);
+    add_sum(&paste, rows);
     if (page_field(page, "save")[0])
         save(visit, rows);
 }
@@ -336,8 +382,14 @@ void apply_paste(struct page *page)
     json_t *entries = apply_open_draft(page, &visit) ? apply_all_entries(&visit) : NULL;
     if (!entries)
         return;
-    if (page->web.is_post && (page_field(page, "row")[0] || apply_read_pasted(&visit)))
+    if (page_field(page, APPLY_TOO_LARGE)[0])
+        page_problem(page, "file", TEXT_SHEET_LARGE);
+    else if (page->web.is_post && (page_field(page, "row")[0] || apply_read_sheet(&visit)))
         preview(&visit, entries);
+    /* Our own first questions are no mistakes of the applicant's, so they get no list of problems on top. */
+    if (wf_flag_in(visit.model, "has_columns") && !page_error_of(page, "send")[0] &&
+        (page_field(page, "reads")[0] || json_object_get(visit.model, "sum")))
+        wf_put(visit.model, "calm", json_pack("{s:b}", "has_problems", false));
     wf_put_flag(visit.model, "only_asks",
                 !page_field(page, "save")[0] && page_field(page, "row")[0]);
     apply_show(&visit, "apply_paste.html", TEXT_PASTE);

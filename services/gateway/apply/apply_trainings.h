@@ -7,12 +7,19 @@
 #include "apply.h"
 
 enum { APPLY_ENTRIES_MOST = 200 /* intake's APPLICATION_ENTRIES */ };
+/* The field with which apply_refuse_document() leads back to a form. */
+#define APPLY_TOO_LARGE "too-large"
 
 /* ---- apply_columns.c ---- */
 
-/* Turns the field "text" into the fields of rows, such as "title7", and lists their numbers in the field "row".  False: the
- * form has a problem, or a question about the model's "columns". */
-bool apply_read_pasted(struct visit *visit);
+/* Turns the upload "file" or the field "text" into the fields of rows, such as "title7", and lists their numbers in the field
+ * "row".  False: not yet, or the form has a problem, or a question about the model's "columns". */
+bool apply_read_sheet(struct visit *visit);
+
+/* ---- apply_paste.c ---- */
+
+/* The hundredths of a cell such as "0.3 CEUs", or 0. */
+int32_t apply_units_in(const char *cell);
 
 /* ---- apply_known.c ---- */
 

@@ -165,6 +165,14 @@ int32_t import_duration(const char *text, bool is_minutes)
     return *at ? 0 : (minutes + 30) / 60;
 }
 
+bool import_is_units(const char *words)
+{
+    return import_has_any(words, "ceu|ceus|c e u|uec") ||
+           (import_has_any(words,
+                           "unit|units|credit|credits|points|ce|ces|crédito*|credito*|unidades") &&
+            !import_has_any(words, "hour|hours|hrs|minutes|horas"));
+}
+
 /* The first match wins: "Training in providing reflective supervision" is not supervision.  Supervision counts only
  * if it is called reflective, and nothing else besides. */
 enum import_topic import_topic_read(const char *text)

@@ -126,14 +126,12 @@ static void read_point(const struct import_reading *reading, struct import_row *
         row->hundredths += (part * 100 + 30) / 60 - part;
 }
 
-/* A CEU is 10 hours by the standard, and 1 hour to many who award it.  A cell that names its own unit is clear. */
+/* A cell that names its own unit is clear. */
 static void read_unit(const struct import_reading *reading, struct import_row *row,
                       const char *words, const char *text)
 {
     const char *heading = import_heading(reading, IMPORT_AMOUNT);
-    bool is_units = import_has_any(words, "ceu|ceus|c e u") ||
-                    (import_has_any(words, "unit|units|credit|credits|points|ce|ces") &&
-                     !import_has_any(words, "hour|hours|hrs|minutes"));
+    bool is_units = import_is_units(words);
     if (!is_units && !import_has_any(words, "minutes|min|mins") && !strpbrk(text, "mM"))
         read_point(reading, row, text);
     if (!is_units || text[strspn(text, "0123456789.,/ ")])
