@@ -15,6 +15,7 @@ def places_of_acts():
     """Each address that takes a form, and the pages above it."""
     rows = re.findall(r"^staff POST (/A/[^\s?]+)", pathlib.Path(ROOT, "tests/integration/access.txt").read_text(encoding="utf-8"), re.MULTILINE)
     places = {"/".join(row.split("/")[:end]) for row in rows for end in range(3, row.count("/") + 2)}
+    places |= {"/A/applications/{}/enter", "/A/applications/{}/raters"}  # Their forms are under /do.
     return re.compile("|".join(place.replace("{}", "[^/]+") for place in places))
 
 
