@@ -16,6 +16,7 @@ import os
 import re
 import zlib
 
+import raw_codes
 import today_buttons
 from files_house import files_house
 from owners import MESSAGES, proto
@@ -89,6 +90,8 @@ class Witness(Transcript):
 
     def answer(self, title, answer):
         media, text = answer.headers.get("Content-Type", ""), answer.body.decode("utf-8-sig", "replace")
+        if "html" in media:
+            raw_codes.check(title, text)
         lines = Lines(text[text.find("<main"):], "main").lines if "html" in media else \
             lines_of(json.loads(text)) if "json" in media else text.splitlines() if "text/" in media else [media]
         self.show(f"{answer.status} {self.masked(title)[:150]}", [answer.headers.get("Content-Disposition", ""), *lines],

@@ -21,6 +21,7 @@ import re
 import shlex
 import subprocess
 
+import raw_codes
 from owners import Owners
 from portals import HttpPortal, fetch
 from system import PATIENCE, ROOT, wait_until
@@ -134,6 +135,8 @@ class Transcript:
     def page(self, page, part="main", any_order=False):
         """A page or download of workspace.Member.  Returns it."""
         kind = page.headers.get("Content-Type", "")
+        if "html" in kind:
+            raw_codes.check(page.path, page.html)
         lines = Lines(page.html, part).lines if "html" in kind else \
             lines_of(json.loads(page.body)) if "json" in kind else page.html.splitlines()
         self.show(f"{page.status} {page.path}", lines, any_order)

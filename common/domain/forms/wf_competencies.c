@@ -4,6 +4,7 @@
 #include "wf_conf_folder.h"
 #include "wf_form.h"
 #include "wf_language.h"
+#include "wf_list.h"
 #include "wf_member.h"
 #include "wf_say.h"
 
@@ -55,8 +56,7 @@ static json_t *items_for(const json_t *list, const char *locale, int category, i
     return items;
 }
 
-json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *association,
-                           int category, int age_line, wf_date on)
+static const json_t *list_in_force(const json_t *lists, const char *association, wf_date on)
 {
     const json_t *own = NULL, *common = NULL;
     FOR_EACH_IN (list, lists) {
@@ -67,7 +67,24 @@ json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *
             (!*best || from > wf_number_in(*best, "from")))
             *best = list;
     }
-    const json_t *list = own ? own : common;
+    return own ? own : common;
+}
+
+void wf_competencies_say(const json_t *lists, const char *association, wf_date on,
+                         const json_t *codes, struct wf_buffer *text)
+{
+    const json_t *items = json_object_get(list_in_force(lists, association, on), "items");
+    for (size_t i = 0; i < json_array_size(codes); i++) {
+        const char *code = json_string_value(json_array_get(codes, i));
+        const json_t *item = wf_list_find(items, "code", code);
+        wf_buffer_format(text, "%s%s", i ? "; " : "", item ? wf_text_in(item, "text") : code);
+    }
+}
+
+json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *association,
+                           int category, int age_line, wf_date on)
+{
+    const json_t *list = list_in_force(lists, association, on);
     return json_pack("{s:O* s:o}", "version", json_object_get(list, "version"), "items",
                      items_for(list, locale, category, age_line));
 }

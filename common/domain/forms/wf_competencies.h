@@ -3,6 +3,7 @@
 #ifndef WF_COMPETENCIES_H
 #define WF_COMPETENCIES_H
 
+#include "wf_bytes.h"
 #include "wf_error.h"
 #include "wf_time.h"
 
@@ -18,5 +19,8 @@ json_t *wf_competencies_read(const char *folders, struct wf_error *error);
  * empty items.  With a NULL locale, or a list without a translation, they are English. */
 json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *association,
                            int category, int age_line, wf_date on);
+/* The English texts of these codes, by that day's list.  A code that the list lacks stands as its portal sent it. */
+void wf_competencies_say(const json_t *lists, const char *association, wf_date on,
+                         const json_t *codes, struct wf_buffer *text);
 
 #endif

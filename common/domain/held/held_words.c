@@ -2,6 +2,7 @@
  * hours, and "Minor" is money. */
 #include "wf_held.h"
 
+#include "wf_labels.h"
 #include "wf_locale.h"
 #include "wf_member.h"
 #include "wf_say.h"
@@ -11,11 +12,10 @@
 #include "held_texts.def"
 
 static const struct label {
-    const char *member, *words;
-    bool is_code;
+    const char *member, *words, *group;
 } labels[] = {
-#define HELD_LABEL(member, words) {member, words, false},
-#define HELD_CODE(member, words) {member, words, true},
+#define HELD_LABEL(member, words) {member, words, NULL},
+#define HELD_CODE(member, words, group) {member, words, group},
 #include "held_labels.def"
 #undef HELD_LABEL
 #undef HELD_CODE
@@ -28,7 +28,7 @@ static struct label label_of(const char *member)
         if (strcmp(labels[i].member, member) == 0)
             return labels[i];
     }
-    return (struct label){member, member, false};
+    return (struct label){member, member, NULL};
 }
 
 static void say_value(const json_t *held, const char *member, const json_t *value, GString *out);
@@ -55,11 +55,14 @@ static void say_text(const json_t *held, const char *member, const char *text, G
 {
     wf_date date = WF_NO_DATE;
     size_t from = out->len;
+    const char *group = label_of(member).group, *words = group ? wf_label(group, text, NULL) : NULL;
     if (g_str_has_suffix(member, "On") && wf_date_parse(text, &date))
         g_string_append(out, wf_day(wf_text_in(held, "locale"), date));
+    else if (words) /* The label of a letter begins with whom it is to. */
+        g_string_append(out, strstr(words, ": ") ? strstr(words, ": ") + 2 : words);
     else
         g_string_append(out, text);
-    if (label_of(member).is_code)
+    if (group && !words)
         (void)g_strdelimit(out->str + from, "-", ' ');
 }
 

@@ -10,6 +10,7 @@
 #include "person_visible_names.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
+#include "wf_competencies.h"
 #include "wf_ethics.h"
 #include "wf_json.h"
 #include "wf_labels.h"

@@ -9,6 +9,7 @@
 #include "person_sender.h"
 #include "person_visible_names.h"
 #include "wf_category_names.h"
+#include "wf_competencies.h"
 #include "wf_json.h"
 #include "wf_labels.h"
 
@@ -46,10 +47,11 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
     return does;
 }
 
-static json_t *codes_in_a_line(const json_t *codes)
+static json_t *competencies_in_words(const SHOWING *at, const json_t *codes)
 {
     struct wf_buffer line = {0};
-    read_say_codes(codes, &line);
+    wf_competencies_say(at->intake->competencies, at->association,
+                        wf_time_to_utc_date(wf_worker_now(at->intake->worker)), codes, &line);
     json_t *text = line.length ? json_string(wf_buffer_string(&line)) : NULL;
     wf_buffer_fini(&line);
     return text;
