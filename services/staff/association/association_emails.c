@@ -24,18 +24,23 @@ static const char *title_in(struct page *page, const char *title, const char *la
 void emails_list(struct page *page)
 {
     json_t *letters = page_ask(page, WF_MESSAGE_LETTERS_ASKED, "courier", NULL);
-    json_t *groups = json_array(), *rows = NULL;
+    json_t *groups = json_array(), *part = NULL;
     const char *group = "";
     for (size_t i = 0; i < json_array_size(letters); i++) {
         json_t *row = json_copy(json_array_get(letters, i));
         if (!staff_is(row, "group", group)) {
             group = wf_text_in(row, "group");
-            rows = json_array();
-            wf_append(groups, json_pack("{ss so}", "group", group, "letters", rows));
+            part = json_pack("{ss s[] s[]}", "group", group, "en", "es");
+            wf_append(groups, part);
         }
         wf_put_text(row, "label",
                     title_in(page, wf_text_in(row, "title"), wf_text_in(row, "language")));
-        wf_append(rows, row);
+        bool is_spanish = staff_is(row, "language", "es");
+        wf_put_flag(part, "has_spanish", is_spanish || wf_flag_in(part, "has_spanish"));
+        if (is_spanish && (wf_flag_in(row, "is_own") || wf_flag_in(row, "is_unfit") ||
+                           wf_flag_in(row, "has_draft")))
+            wf_put_flag(part, "is_open", true);
+        wf_append(json_object_get(part, is_spanish ? "es" : "en"), row);
     }
     page_show(page, "association_emails.html", TEXT_EMAILS, json_pack("{so}", "groups", groups));
 }
