@@ -1,5 +1,5 @@
 /* Lists: asking for their slices, and paging by ?page=. */
-#include "staff_page.h"
+#include "staff_paging.h"
 
 #include "wf_slice.h"
 
@@ -20,10 +20,15 @@ json_t *staff_ask_rows(struct page *page, enum wf_message message, const char *t
     return json_object_get(staff_ask_list(page, message, to, arguments), "rows");
 }
 
+size_t staff_page_rows(struct page *page)
+{
+    return strcmp(page_field(page, "page"), "all") == 0 ? INT32_MAX : STAFF_PAGE_ROWS;
+}
+
 json_t *staff_this_page(struct page *page)
 {
     return json_pack("{s:i s:i}", "page", (int)(staff_offset(page) / STAFF_PAGE_ROWS + 1), "limit",
-                     STAFF_PAGE_ROWS);
+                     (int)staff_page_rows(page));
 }
 
 size_t staff_offset(struct page *page)
@@ -31,7 +36,7 @@ size_t staff_offset(struct page *page)
     return (MAX(wf_slice_page(page_field(page, "page")), 1) - 1) * STAFF_PAGE_ROWS;
 }
 
-const char *staff_page_url(struct page *page, size_t offset)
+static const char *url_of(struct page *page, const char *number)
 {
     g_auto(GStrv) pairs = g_strsplit(page->web.query, "&", -1);
     struct wf_buffer url = {0};
@@ -40,20 +45,42 @@ const char *staff_page_url(struct page *page, size_t offset)
         if (!g_str_has_prefix(*pair, "page="))
             wf_buffer_format(&url, "%s&", *pair);
     }
-    wf_buffer_format(&url, "page=%zu", offset / STAFF_PAGE_ROWS + 1);
+    wf_buffer_format(&url, "page=%s", number);
     return page_own_buffer(page, &url);
+}
+
+const char *staff_page_url(struct page *page, size_t offset)
+{
+    return url_of(page, page_format(page, "%zu", offset / STAFF_PAGE_ROWS + 1));
+}
+
+const char *staff_all_url(struct page *page)
+{
+    return url_of(page, "all");
 }
 
 const char *staff_pages(struct page *page, size_t total)
 {
-    size_t offset = MIN(staff_offset(page), total), end = MIN(offset + STAFF_PAGE_ROWS, total);
+    size_t offset = MIN(staff_offset(page), total),
+           end = MIN(offset + staff_page_rows(page), total);
     json_t *model = page_keep(page, json_object());
     if (!offset && end == total)
         return "";
     wf_put_text(model, "first", wf_number(offset + 1));
+    /* Today is a list to work through, and always comes in parts. */
+    wf_put_optional(model, "all",
+                    g_str_has_suffix(page->web.path, "/today") ? NULL : staff_all_url(page));
     wf_put_text(model, "last", wf_number(end));
     wf_put_optional(model, "total", offset < end ? wf_number(total) : NULL);
     wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
     wf_put_optional(model, "next", end < total ? staff_page_url(page, end) : NULL);
     return page_render(page, "pages.html", model);
+}
+
+bool staff_open_only(struct page *page, const json_t *rows, const char *folder, const char *id)
+{
+    if (json_array_size(rows) == 1)
+        page_done(page, staff_url(page, "/%s/%s", folder, wf_text_in(json_array_get(rows, 0), id)),
+                  NULL);
+    return json_array_size(rows) == 1;
 }

@@ -6,7 +6,7 @@ import os
 import pathlib
 import re
 
-from browser import Browser
+from browser import IN_SIGHT, Browser
 from journey import visitors
 from renewal_office import HEADINGS, as_csv, email_of, open_office, sees
 from system import skip
@@ -20,14 +20,6 @@ SPANISH = {"Add hours": "Agregar horas", "diversity": "diversidad", "Number of h
            "nothing more to fill in": "nada más que completar", "This link does not work": "Este enlace no funciona"}
 
 WHY = "As agreed on the phone."
-# The controls and the words of the main part, outside closed folds and what only screen readers get.
-IN_SIGHT = """
-const main = document.querySelector('main').cloneNode(true);
-main.querySelectorAll('details:not([open]) > :not(summary), .hidden, input[type=hidden]').forEach(one => one.remove());
-const controls = [...main.querySelectorAll('a, button, summary, input, select, textarea')].map(one => one.textContent);
-main.querySelectorAll('*').forEach(one => one.append(' '));
-return [controls, main.textContent.trim().split(/\\s+/)];
-"""
 
 
 def import_ten(office, robin, names, day):
@@ -65,8 +57,6 @@ def enter_a_payment(robin, name):
     robin.press("People")
     robin.fill("Name, email, or number", name.lower())
     robin.press("Search")
-    robin.picture("people")
-    robin.press(name)
     robin.press("Enter a payment")
     robin.picture("payment")
     robin.press("Save")

@@ -184,7 +184,8 @@ def on_paper(member, name, **fields):
 
 def records_of(member, words):
     """The IDs that a search finds."""
-    links = (link.attributes["href"] for link in member.send(f"/staff/{MASS}/people", {"find": words}).all("a"))
+    page = member.send(f"/staff/{MASS}/people", {"find": words})
+    links = [page.path] if "/people/" in page.path else (link.attributes["href"] for link in page.all("a"))
     return sorted({link.rpartition("/")[2] for link in links if "/people/" in link})
 
 

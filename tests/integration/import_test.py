@@ -180,7 +180,7 @@ def check_whose_rows(system):
 
     def page_of(name):
         system.wait_quiet()
-        return cora.send(base + "/people", {"find": name}).follow(name)
+        return cora.send(base + "/people", {"find": name}).found(name)
 
     head = "Name,Email,Endorsement,Endorsed on,Renewed until\n"
     due = day + datetime.timedelta(days=60)  # so that the payments below are never in an earlier renewal's season

@@ -137,7 +137,7 @@ def check_an_ending_is_named(office):
         trial = sees(office.trial(HEADINGS, [*office.row(name, "ECFA")[:3], "2020-03-15", office.due]), "0 ready", f"{said} on October")
         sees(answer(trial, "Try again", {2: "import"}), "1 ready")
     sam = office.workspace.add("coordinator", "VAIMH")  # it offers a leave
-    sees(sam.send("/staff/VAIMH/people", {"find": name}).follow(name).follow("Record a leave").submit("Save", until=f"{office.year + 1}-06-01"))
+    sees(sam.send("/staff/VAIMH/people", {"find": name}).found(name).follow("Record a leave").submit("Save", until=f"{office.year + 1}-06-01"))
     rows = as_csv(HEADINGS, [*office.row(name, "ECFA")[:3], "2020-03-15", office.due])
     sees(sam.get("/staff/VAIMH/import").submit("Start", file=("list.csv", rows)), "0 ready", "went on leave")
     for name, said in ("Ada Gone", "comes in as ended"), ("Jo Former", "lapsed on January 1"):

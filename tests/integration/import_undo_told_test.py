@@ -106,7 +106,7 @@ def asks_about_an_old_payment(office, name, member=None, base=BASE):
     member, day = member or office.robin, f"{office.year - 2}-11-19"
     file = ("list.csv", as_csv(["Name", "Amount", "Paid on", "Purpose"], [name, "21", day, "Renewal"]))
     sees(member.get(f"{base}/import").submit("Start the trial run", file=file, kind="payments"), "may be for an earlier renewal")
-    form = member.send(f"{base}/people", {"find": name}).follow(name).follow("Enter a payment")
+    form = member.send(f"{base}/people", {"find": name}).found(name).follow("Enter a payment")
     return sees(form.submit("Save", amount="21", on=day), "may be for an earlier renewal", status=422)
 
 

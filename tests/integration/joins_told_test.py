@@ -28,7 +28,7 @@ def an_ended_record_leads_to_the_one_that_goes_on(office):
                 "Payment of $25 reported.", "Code of Ethics signed.", "Joined with another record", "Renewal link", "To the former address")
     wait_until("the letter of the join", lambda: office.letters(old, "We joined your two records"))
     for words in old, email_of(old), ended:
-        sees(office.search(words), "1 person found", new)
+        assert "/people/" in sees(office.search(words), new).path
     sees(office.trial(["Name", "Email", "Amount", "Date"], [old, email_of(old), "5", f"{office.year}-10-09"], kind="payments"), "Import 1 row")
     wait_until("the certificate", lambda: "an earlier credential number" in public.get(f"/registry/{ASSOCIATION}/entry/{entry}").text)
     sees(public.get("/check").submit("Check", credential=entry[:12]), "is valid today.", "an earlier credential number", new, "Early Childhood")
@@ -62,7 +62,7 @@ def applications_follow_a_join(office):
     assert asked.follow("Open their record").path.endswith(stays)
     first = enter(asked, newcomer="yes")
     first.follow("Payment").submit("Save", kind="FEE_REGISTRATION", amountMinor="60", paidOn=day)
-    ended = office.search("tobit@work.example").follow(name).path.rpartition("/")[2]
+    ended = office.search("tobit@work.example").found(name).path.rpartition("/")[2]
     sees(office.get(f"/people/{stays}/join?other={ended}"), "Application: Infant Family Associate").submit("Join", stays=stays, reason=WHY)
     for email in "tobit@work.example", email_of(name):
         sees(office.trial(["Email", "Amount", "Date"], [email, "60", day], kind="payments"), "Is this row that payment?")
@@ -102,7 +102,7 @@ def typed_people_are_recognized(office):
     sees(rate(own, "Dab Disguised", "rater", email=email_of(new)), "cannot rate themselves", status=422)
     sees(rate(own, "Rio Honest", "rater", email="rio@home.example").follow("Correct the address").submit("Save", email=email_of(old)),
          "cannot rate themselves", status=422)
-    sees(office.search("Dab"), "1 person found")
+    assert "/people/" in office.search("Dab").path
     sees(paper("Zora Quillby", "zq@new.example"), f"Someone named {lettered} is on record", status=422)
     office.get(f"/people/{office.id_of(lettered)}/contact").submit("Correct", email="zora@work.example", reason=WHY)
     sees(paper("Zora Renamed", "zora@home.example"), f"on record for {lettered}", status=422)
@@ -157,7 +157,7 @@ def a_join_shows_who_rated(office):
     sees(office.robin.get(path + "/raters"), "3 of")
     for old, new, said in (("Jo Birthname", "Jo Marriedname", ("2 of", "has another rating")), ("Ray Later", "Ray Between", ("2 of",)),
                            ("Ray Between", "Ray Early", ("1 of", "is the applicant"))):
-        ended, stays = (office.search(email_of(name)).follow(name).path.rpartition("/")[2] for name in (old, new))
+        ended, stays = (office.search(email_of(name)).found(name).path.rpartition("/")[2] for name in (old, new))
         check = office.get(f"/people/{stays}/join?other={ended}")
         check.submit("Join", stays=stays, reason=WHY)
         sees(office.robin.get(path + "/raters"), *said)
@@ -303,7 +303,7 @@ def a_transfer_has_a_way_back_after_a_join(office):
     sees(trial.submit("Import").follow("Release").submit("Release the import"))
     figures = figures_of(sam, base + "/figures")
     for name, (_, status) in cases.items():
-        stays, ends = office.id_of(f"Wren {name}"), sam.send(base + "/people", {"find": f"Winnie {name}"}).follow("Winnie").path.rpartition("/")[2]
+        stays, ends = office.id_of(f"Wren {name}"), sam.send(base + "/people", {"find": f"Winnie {name}"}).found("Winnie").path.rpartition("/")[2]
         path = f"{base}/people/{stays}"
         sees(office.get(f"/people/{stays}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY))
         wait_until("the transfer", lambda path=path: "Undo the transfer" in sam.get(path).text)

@@ -9,7 +9,7 @@ import types
 from files_house import MASS, VIRGINIA
 from owners import Owners
 from portals import cloud_event
-from renewal_office import HEADINGS, as_csv, sees
+from renewal_office import HEADINGS, as_csv, id_found, sees
 from told_house import told_house
 from workspace import Member
 
@@ -27,7 +27,7 @@ def deeds(member, base=BASE):
 
 
 def person_of(member, name):
-    return member.send(f"{BASE}/people", {"find": name}).named("a", name).attributes["href"].rpartition("/")[2]
+    return id_found(member.send(f"{BASE}/people", {"find": name}), name)
 
 
 def readdress(house, person, email):

@@ -96,7 +96,7 @@ def check_others(seen, chief, ann):
     assert "no readers yet" in other.get("/staff/VAIMH/readers").text
     assert other.post(path.replace(ASSOCIATION, "VAIMH"), do="end").status == 404
     assert "already works" in invite(other, ann.name, ann.address, "/staff/VAIMH").text
-    page = network.get("/staff/network/readers").submit("Search", find=ann.address).follow(ann.name)
+    page = network.get("/staff/network/readers").submit("Search", find=ann.address).found(ann.name)
     assert "of 4 in" in page.follow("Change details").submit("Save", capacity="4").text
     coordinator = seen.member("coordinator", ASSOCIATION).unseen
     assert "No one matches" in coordinator.get(BASE + "/people").submit("Search", find=ann.address).text

@@ -34,7 +34,7 @@ def endorse(office, association, name, due):
     rows = as_csv(HEADINGS, office.row(name)[:-1] + [due])
     trial = robin.get(f"/staff/{association}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", rows))
     trial.submit("Import").follow("Release").submit("Release the import")
-    return robin.send(f"/staff/{association}/people", {"find": name}).follow(name).path.rpartition("/")[2], robin
+    return robin.send(f"/staff/{association}/people", {"find": name}).found(name).path.rpartition("/")[2], robin
 
 
 def renew(office, association, person, version, hundredths, first_day, awaits=True):
@@ -90,7 +90,7 @@ def check_hours_after_the_form_are_counted(office, robin, due):
     rows = as_csv(HEADINGS, office.row(name)[:-1] + [f"{due}-12-31"])
     trial = robin.get("/staff/RIAIMH/import").submit("Start the trial run", kind="endorsed", file=("list.csv", rows))
     trial.submit("Import").follow("Release").submit("Release the import")
-    person = robin.send("/staff/RIAIMH/people", {"find": name}).follow(name).path.rpartition("/")[2]
+    person = robin.send("/staff/RIAIMH/people", {"find": name}).found(name).path.rpartition("/")[2]
     tell(office, person, "membership.verified", association="RIAIMH", untilOn="2040-12-31")
     tell(office, person, "renewal.no-sanction.attested", association="RIAIMH", attestedOn=today)
     tell(office, person, "renewal.ethics.attested", association="RIAIMH", version="2026-12", signedOn=today)

@@ -53,7 +53,7 @@ def all_it_shows(member, association, person, name, *files):
                                                   "/record.csv", "/lists/endorsed?format=csv", f"/people/{person}/download/file",
                                                   *(f"/applications/{file}" for file in files))]
     searches = member.post(base + "/people", find=name), member.post(base + "/applications", name=name, stage="any")
-    links = [link.attributes["href"] for page in searches for link in page.all("a")]
+    links = [link.attributes["href"] for page in searches for link in page.all("a")] + [page.path for page in searches]
     found = [name for link in links if link.endswith((f"/people/{person}", *(f"/applications/{file}" for file in files)))]
     return [page.html for page in pages] + found
 
@@ -166,7 +166,7 @@ def a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, ca
     rater, system = case.raters[0], house.system
     assert rater.id in ctl(system, "people", "find", rater.name, "--association", MASS)
     assert rater.id not in ctl(system, "people", "find", rater.name, "--association", VIRGINIA)
-    sees(robin.post(f"/staff/{MASS}/people", find=rater.name).follow(rater.name), rater.email, "Erase")
+    sees(robin.post(f"/staff/{MASS}/people", find=rater.name).found(rater.name), rater.email, "Erase")
     assert vera.post(f"/staff/{VIRGINIA}/people/{rater.id}/erase", reason="No.", checked="yes").status == 404
     erase = ["people", "erase", rater.id, "--association", MASS, "--reason", "They called."]
     assert "What stays" in ctl(system, *erase, code=1) and "No erasure" in ctl(system, "people", "erasures", "--association", MASS)
@@ -569,8 +569,8 @@ def a_provider_waits_and_an_erasure_lists_their_records(office, sam):
     sees(check().follow(f"This is {sam}").submit("Yes"))
     settled("8 of 12", asks=False)
     for typed in sam, work:
-        sees(office.search(typed), "1 person", email_of(sam), f"Also named as {titled}")
-    assert office.get("/people").html.count(work) == 1
+        assert "/people/" in sees(office.search(typed), email_of(sam)).path
+    assert sees(office.get("/people"), f"Also named as {titled}").html.count(work) == 1
     add("05", "Dolores Faraway")
     settled("8 of 12", asks=True)
     sees(check().submit("Confirm the", category="MHS-IMH", reason="On her registry"))
@@ -587,7 +587,7 @@ def a_provider_waits_and_an_erasure_lists_their_records(office, sam):
                            ("membership.verified", {"association": association, "untilOn": office.due})):
             assert portal.post(cloud_event(number + kind, kind, f"person/{number}", **data)).json["result"] in ("applied", "pending")
     system.wait_quiet()
-    record = office.search(work).named("a", sam).attributes["href"]
+    record = office.search(work).found(sam).path
     form = sees(office.robin.get(record + "/erase"), "Other records", work, "Kim Married")
     assert form.text.count(", number ") == 3 and "number far" not in form.text, form.text
     words = "people", "erase", record.rpartition("/")[2], "--association", ASSOCIATION

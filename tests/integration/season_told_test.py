@@ -75,7 +75,7 @@ def check_sheets_and_shared_questions(office):
 
 def check_search_and_text(office):
     for typed in "lopez, jose", "oexample", email_of(JOSE).upper(), office.id_of(JOSE):
-        sees(office.search(typed), "1 person found", JOSE)
+        assert "/people/" in sees(office.search(typed), JOSE).path
     sees(office.search("Blake Speciman"), "No one matches", "Did you mean", BLAKE)
     with untold():
         sees(office.search("é" * 5000), "No one matches")
@@ -259,8 +259,8 @@ def check_sanction_reaches_the_portal(office):
 
 def check_applications_are_found(office):
     HttpPortal(office.system, "late").post(registration(office, "SC-77", office.id_of(CASEY), ASSOCIATION))
-    sees(office.search("SC-77").follow("Open application"), CASEY)
-    sees(office.search(CASEY).follow("Application:"), "SC-77")
+    assert sees(office.search("SC-77"), CASEY).path.endswith("/applications/SC-77")
+    assert "/applications/SC-77" in office.search(CASEY).html
 
 
 def check_a_repaired_record_is_back(office):
@@ -271,7 +271,7 @@ def check_a_repaired_record_is_back(office):
     wait_until("intake", lambda: "may be damaged" in office.search(BLAKE).text)
     wait_until("its dead letter", lambda: office.system.doors.ctl("dead", "list"))
     office.system.doors.ctl("dead", "repair", "--all")
-    sees(office.search(BLAKE), "1 person found")
+    assert "/people/" in office.search(BLAKE).path
 
 
 def check_joining_and_undoing_an_import(office):
@@ -282,7 +282,7 @@ def check_joining_and_undoing_an_import(office):
     compare = office.get(f"/people/{office.id_of(MENTOR)}/join?other={ended}")
     sees(compare.submit("Join", stays=office.id_of(MENTOR), reason=WHY), "now one")
     wait_until("both endorsements", lambda: "Early Childhood Family Associate" in office.get(f"/people/{ended}").text)
-    sees(office.search(email_of(MENTOR)), "1 person found")
+    assert "/people/" in office.search(email_of(MENTOR)).path
     office.person("Kai Sample").follow("Enter a payment").submit("Save")
     sees(imported.follow("Undo").submit("Undo the import", reason=WHY), "undone for Lane Sample", "Kai Sample: This entry was changed")
     sees(joined.follow("Undo").submit("Undo the import", reason=WHY), f"{MENTOR}: This record was joined")
@@ -467,7 +467,7 @@ def lapses_are_told_and_counted(office):
     sees(today.follow("See who"), "7 people", CASEY, "Bring back")
     missed, now = (figures_of(office.robin, f"{BASE}/figures?year={year}") for year in (office.year, office.year + 1))
     assert (missed["Lapsed"], missed["Renewed"], now["Lapsed"]) == (8, 2, 0), (missed, now)
-    assert missed["End of the year"] == now["Start of the year"]
+    assert missed["Going into the next year"] == now["Start of the year"]
     sees(office.get(f"/figures?year={office.year}"), "Renewal rate so far 17%", "Fees received $140")
     assert office.get(f"/figures/lapsed?year={office.year}&format=csv").html.count("\n") == 1 + 8
     sees(office.get(f"/renewals?list=lapsed-in&year={office.year}"), CASEY, "Bring back")

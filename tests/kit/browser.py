@@ -13,6 +13,14 @@ FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--h
          "--disable-dev-shm-usage",
          "--js-flags=--jitless",  # no script runs long enough to pay for being compiled
          "--disable-features=RenderDocument"]  # a new frame for each page costs processor time
+# The controls and the words of the main part, outside closed folds and what only screen readers get.
+IN_SIGHT = """
+const main = document.querySelector('main').cloneNode(true);
+main.querySelectorAll('details:not([open]) > :not(summary), .hidden, input[type=hidden]').forEach(one => one.remove());
+const controls = [...main.querySelectorAll('a, button, summary, input, select, textarea')].map(one => one.textContent);
+main.querySelectorAll('*').forEach(one => one.append(' '));
+return [controls, main.textContent.trim().split(/\\s+/)];
+"""
 
 
 class Browser:

@@ -59,6 +59,11 @@ def answer(page, button, answers):
     return page.submit(button, **{fields[f"Answer for row {row}"]: value for row, value in answers.items()})
 
 
+def id_found(page, name):
+    """After a search of People, without opening a further page."""
+    return (page.named("a", name).attributes["href"] if page.path.endswith("/people") else page.path).rpartition("/")[2]
+
+
 def stranger(office):
     return Member(types.SimpleNamespace(port=office.system.port))
 
@@ -125,10 +130,10 @@ class Office:
         return self.robin.send(BASE + "/people", {"find": words})
 
     def person(self, name):
-        return self.search(name).follow(name)
+        return self.search(name).found(name)
 
     def id_of(self, name):
-        return self.search(name).named("a", name).attributes["href"].rpartition("/")[2]
+        return id_found(self.search(name), name)
 
     def letters(self, name, subject):
         return [letter for letter in self.relay.letters() if letter.to == email_of(name) and subject in letter.subject]

@@ -85,6 +85,10 @@ class Page(html.parser.HTMLParser):
     def follow(self, words):
         return self.member.get(urllib.parse.urljoin(self.path, self.named("a", words).attributes["href"]))
 
+    def found(self, words):
+        """After a search: the page that it opened, or else the one behind this link of its list."""
+        return self.follow(words) if self.path.endswith(("/people", "/applications", "/readers", "/examinees")) else self
+
     def form_of(self, element):
         wanted = element.attributes.get("form")
         return next(form for form in self.all("form") if form.attributes.get("id") == wanted) if wanted else element.form

@@ -169,6 +169,34 @@ START_LOOP_TEST(a_life_counts_in_its_years, 0, G_N_ELEMENTS(lives))
 }
 END_TEST
 
+/* Each life passes the end of 2026, and the history must later say what its status was then. */
+static const char *const year_ends[][2] = {
+    {OLD, ""},
+    {OLD RENEWS, ""},
+    {OLD, "; 2027-03-01 grant FA app again back asked"},
+    {OLD, "; 2027-01-01 sanction"},
+    {OLD "; 2026-12-31 sanction", ""},
+    {"2025-03-01 grant FA endorsed 2022-06-01", ""},
+    {"2026-12-31 grant FA", ""},
+    {IN_VIRGINIA, ""},
+    {IN_VIRGINIA "; 2026-12-20 leave 2027-01-15",
+     "; 2027-01-08 member 2030-12-31; 2027-01-08 ethics; 2027-01-08 return"},
+    {IN_VIRGINIA "; 2026-05-01 leave 2026-12-31", ""},
+};
+
+START_LOOP_TEST(the_registry_of_a_past_day_is_known, 0, G_N_ELEMENTS(year_ends))
+{
+    g_autofree char *whole = g_strconcat(year_ends[_i][0], year_ends[_i][1], NULL);
+    live(year_ends[_i][0], "2026-12-31");
+    bool was_listed = state.designations[0].status == STANDING_IS_ACTIVE;
+    state = (struct standing){0};
+    live(whole, "2027-03-02");
+    count = standing_history_add(history, count, standing_point_of(&state.designations[0]));
+    wf_date day = wf_date_from_civil((struct wf_civil){2026, 12, 31});
+    ck_assert_int_eq(standing_history_listed(history, count, day) != NULL, was_listed);
+}
+END_TEST
+
 /* One record missed the renewal due at the end of 2026.  The other is active. */
 static const struct {
     const char *other, *figures;

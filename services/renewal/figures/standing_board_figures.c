@@ -584,8 +584,13 @@ static void walk_history(struct walk *walk, const struct roster_entry *entry, gu
     g_autoptr(GArray) all = whole_history(walk, entry, place);
     const struct standing_point *history = points_of(all);
     walk->held = held;
-    for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++)
+    for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++) {
+        const struct standing_point *listed = standing_history_listed(
+            history, all->len, wf_date_from_civil((struct wf_civil){walk->row.year, 12, 31}));
         standing_history_count(history, all->len, walk->row.year, report_point, walk);
+        if (listed)
+            report_point(walk, STANDING_FIGURE_LISTED, listed);
+    }
     if (all->len > 0 && history[0].imported_on != 0)
         walk->known_since = MIN(walk->known_since, history[0].imported_on);
     if (all->len > 0 && (held->known_on != 0 || history[0].figure == STANDING_FIGURE_MOVED_IN))

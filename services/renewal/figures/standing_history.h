@@ -14,7 +14,8 @@
     X(LAPSED, "lapsed")                                                                            \
     X(LEFT, "left")                                                                                \
     X(END, "end")                                                                                  \
-    X(RENEWED, "renewed") X(OPEN, "open") X(PAID, "paid") X(PAID_RETURN, "paid-return")
+    X(RENEWED, "renewed")                                                                          \
+    X(OPEN, "open") X(PAID, "paid") X(PAID_RETURN, "paid-return") X(LISTED, "listed")
 enum standing_figure {
 #define STANDING_X(symbol, name) STANDING_FIGURE_##symbol,
     STANDING_FIGURES(STANDING_X)
@@ -56,6 +57,10 @@ typedef void standing_counted_f(void *context, enum standing_figure figure,
                                 const struct standing_point *point);
 void standing_history_count(const struct standing_point *history, size_t count, int32_t year,
                             standing_counted_f *each, void *context);
+/* The point by which the history is on the registry on that day, or NULL.  Unlike in the other figures, a lapse takes
+ * effect here on its first day, and not on the due date that was missed. */
+const struct standing_point *standing_history_listed(const struct standing_point *history,
+                                                     size_t count, wf_date day);
 
 /* The due date of the designation's last renewal; 0 if that asked for no form, or there was none. */
 wf_date standing_renewed_for(const struct standing *standing, int32_t place);

@@ -238,6 +238,17 @@ void standing_history_count(const struct standing_point *history, size_t count, 
         each(context, STANDING_FIGURE_END, &last);
 }
 
+const struct standing_point *standing_history_listed(const struct standing_point *history,
+                                                     size_t count, wf_date day)
+{
+    for (size_t i = count; i-- > 0;) {
+        const struct standing_point *point = &history[i];
+        if ((point->figure == STANDING_FIGURE_LAPSED ? point->since : point->on) <= day)
+            return is_active(point) ? point : NULL;
+    }
+    return NULL;
+}
+
 /* The renewal before a transfer stays this association's, and can still lose its payment.  An Undo takes it along. */
 static const struct standing_term *last_term(const struct standing_designation *one)
 {

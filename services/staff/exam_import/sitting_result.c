@@ -1,5 +1,6 @@
 /* What an import brought, and the way back.  Only what is still on record as it was imported is taken back. */
 #include "sitting_import.h"
+#include "staff_paging.h"
 
 struct undoing {
     struct staff_work work;
@@ -243,7 +244,7 @@ static json_t *slice_of(struct page *page, const json_t *entries, bool is_undone
     }
     (void)json_array_extend(sorted, rest);
     size_t from = staff_offset(page);
-    for (size_t i = from; i < MIN(from + STAFF_PAGE_ROWS, json_array_size(sorted)); i++)
+    for (size_t i = from; i < MIN(from + staff_page_rows(page), json_array_size(sorted)); i++)
         (void)json_array_append(shown, json_array_get(sorted, i));
     return shown;
 }

@@ -1,6 +1,7 @@
 /* Applications: who is stuck, at what, for how long. */
 #include "files.h"
 
+#include "staff_paging.h"
 #include "wf_sheet.h"
 
 #include "files_texts.def"
@@ -137,7 +138,8 @@ void files_list(struct page *page)
         ask_rows(page, is_search ? json_pack("{s:i}", "limit", FOUND_MOST) : staff_this_page(page));
     json_t *rows = json_object_get(list, "rows");
     size_t total = (size_t)wf_number_in(list, "total");
-    if (!list || page_is_waiting(page))
+    if (!list || page_is_waiting(page) ||
+        (is_search && staff_open_only(page, rows, "applications", "id")))
         return;
     for (size_t i = 0; i < json_array_size(rows); i++)
         add_words(page, json_array_get(rows, i));

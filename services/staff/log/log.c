@@ -1,4 +1,5 @@
 /* The Record: who did what, and why.  SPEC 4. */
+#include "staff_paging.h"
 #include "staff_subject.h"
 
 #include "wf_sheet.h"
@@ -120,7 +121,7 @@ static json_t *by_day(struct page *page, const json_t *entries, size_t from, siz
 static void show_record(struct page *page)
 {
     size_t offset = MIN(staff_offset(page), ROWS_MOST - STAFF_PAGE_ROWS),
-           end = offset + STAFF_PAGE_ROWS;
+           end = MIN(offset + staff_page_rows(page), ROWS_MOST);
     const json_t *entries = read_entries(page, end + 1);
     if (!entries)
         return;
@@ -129,6 +130,7 @@ static void show_record(struct page *page)
     json_t *model = json_pack("{s:o}", "days",
                               by_day(page, entries, offset, MIN(end, json_array_size(entries))));
     wf_put_text(model, "query", page->web.query);
+    wf_put_text(model, "all", staff_all_url(page));
     wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
     wf_put_optional(model, "next",
                     end < MIN(json_array_size(entries), ROWS_MOST) ? staff_page_url(page, end)

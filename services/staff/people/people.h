@@ -119,7 +119,7 @@ page_f inactive_page;
 void inactive_today(struct page *page, const json_t *summary);
 page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
     person_erasures_today;
-page_f lists_page, lists_download, figures_page, figures_list_page;
+page_f lists_page, lists_download, figures_page, figures_explained_page, figures_list_page;
 page_f import_page, import_sample, import_act_page;
 
 /* ---- person_ends.c ---- */

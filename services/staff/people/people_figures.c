@@ -1,6 +1,7 @@
 /* The board's figures of a year, and the list behind each.  Renewal counts endorsements, and intake applications. */
 #include "people.h"
 
+#include "staff_paging.h"
 #include "wf_branding.h"
 
 #include "figures_texts.def"
@@ -15,6 +16,7 @@ enum figure {
     LAPSED,
     LEFT,
     END,
+    LISTED,
     RENEWED,
     OPEN,
     PAID,
@@ -35,6 +37,7 @@ static const struct {
                       [LAPSED] = {"lapsed", TEXT_MISSED, TEXT_OFF},
                       [LEFT] = {"left", TEXT_LEFT, TEXT_OFF},
                       [END] = {"end", TEXT_END, TEXT_SINCE},
+                      [LISTED] = {"listed", TEXT_LISTED, TEXT_SINCE},
                       [RENEWED] = {"renewed", TEXT_RENEWED, TEXT_DUE_ON},
                       [OPEN] = {"open", TEXT_STILL_OPEN, TEXT_DUE_ON},
                       [PAID] = {"paid", TEXT_PAID_RENEWALS, TEXT_ON},
@@ -105,8 +108,8 @@ static json_t *cell_of(struct page *page, const struct year *year, enum figure f
     const char *url = staff_url(
         page, figure >= APPLIED ? "/applications?event=%s&year=%d%s%s" : "/figures/%s?year=%d%s%s",
         figures[figure].name, year->number, kind ? "&endorsement=" : "", code_of(page, kind));
-    return json_pack("{s:s s:s s:s s:s}", "count", wf_number(count), "url", count ? url : "",
-                     "name", figures[figure].name, "label", label_of(page, figure, year->number));
+    return json_pack("{s:s s:s s:s}", "count", wf_number(count), "url", count ? url : "", "label",
+                     label_of(page, figure, year->number));
 }
 
 /* The columns end with FIGURES. */
@@ -213,29 +216,71 @@ static const char *association_name(struct page *page)
                : page->policy->name;
 }
 
+static const json_t *ask_files(struct page *page, int year)
+{
+    return page_ask(
+        page, WF_MESSAGE_FILES_ASKED, "intake",
+        json_pack("{s:s s:s}", "view", "figures", "year", page_format(page, "%d", year)));
+}
+
+static const json_t *ask_renewals(struct page *page, int year)
+{
+    return people_view(page, WF_MESSAGE_RENEWALS_READ, "figures", json_pack("{s:i}", "year", year));
+}
+
+/* The last year in which something happened, or else this one.  An import's old dates are no such thing. */
+static int last_year_with_figures(struct page *page)
+{
+    static const enum figure events[] = {ENDORSED, REINSTATED, MOVED_IN,         LAPSED,  LEFT,
+                                         RENEWED,  PAID,       PAID_RETURN,      APPLIED, REAPPLIED,
+                                         DEFERRED, FILES_PAID, FILES_PAID_RETURN};
+    int now = people_year(page);
+    const json_t *renewals = ask_renewals(page, now), *years = json_object_get(renewals, "years");
+    int first = wf_date_to_civil(people_int(renewals, "knownSince")).year;
+    for (int back = 0; back < (int)json_array_size(years) && !page_is_waiting(page); back++) {
+        struct year year = {now - back,
+                            now - back < first ? NULL : json_array_get(years, (size_t)back),
+                            json_object_get(ask_files(page, now - back), "rows")};
+        for (size_t i = 0; i < G_N_ELEMENTS(events); i++) {
+            if (count_of(page, &year, events[i], NULL) > 0)
+                return year.number;
+        }
+    }
+    return now;
+}
+
+void figures_explained_page(struct page *page)
+{
+    page_show(page, "people_figures_explained.html", TEXT_EXPLAINED,
+              json_pack("{s:i s:b}", "year", people_year(page), "narrow", true));
+}
+
 void figures_page(struct page *page)
 {
     static const enum figure registry[] = {START,  ENDORSED, REINSTATED, MOVED_IN,
                                            LAPSED, LEFT,     END,        FIGURES},
                              work[] = {APPLIED, REAPPLIED, DEFERRED, RENEWED, OPEN, FIGURES};
-    int number = people_year(page);
-    const json_t *files = page_ask(page, WF_MESSAGE_FILES_ASKED, "intake",
-                                   json_pack("{s:s s:s}", "view", "figures", "year",
-                                             page_format(page, "%d", number))),
-                 *renewals = people_view(page, WF_MESSAGE_RENEWALS_READ, "figures",
-                                         json_pack("{s:i}", "year", number));
-    if (!files || !renewals)
+    static const enum figure past[] = {START, LISTED, END, FIGURES},
+                             running[] = {START, END, FIGURES};
+    int number = page_field(page, "year")[0] ? people_year(page) : last_year_with_figures(page);
+    const json_t *files = ask_files(page, number), *renewals = ask_renewals(page, number);
+    if (!files || !renewals || page_is_waiting(page))
         return;
     struct year year = {number, json_array_get(json_object_get(renewals, "years"), 0),
                         json_object_get(files, "rows")};
     json_t *years = years_of(page, renewals, number);
     json_t *model = json_pack(
         "{s:i s:i s:s s:s s:o s:o s:s s:o s:b}", "year", number, "earlier", number - 1, "day",
-        staff_day(page, page->today), "association_name", association_name(page), "start",
-        cell_of(page, &year, START, NULL), "end", cell_of(page, &year, END, NULL), "renewal_rate",
-        rate_of(page, &year), "years", years, "is_known", json_array_size(years) > 0);
+        staff_day(page, page->today), "association_name", association_name(page), "headline",
+        cells_of(page, &year, is_running(page, number) ? running : past, NULL), "work",
+        cells_of(page, &year, work, NULL), "renewal_rate", rate_of(page, &year), "years", years,
+        "is_known", json_array_size(years) > 0);
     if (!is_running(page, number))
         wf_put_number(model, "later", number + 1);
+    wf_put_flag(model, "has_years", json_array_size(years) > 1);
+    wf_put_flag(model, "has_missed",
+                !is_running(page, number) &&
+                    count_of(page, &year, LISTED, NULL) > count_of(page, &year, END, NULL));
     wf_put_flag(model, "is_open",
                 count_of(page, &year, OPEN, NULL) + wf_number_in(year.renewals, "late") > 0);
     wf_put_flag(model, "is_final", !is_running(page, number) && !wf_flag_in(model, "is_open"));
@@ -365,7 +410,7 @@ void figures_list_page(struct page *page)
         return;
     json_t *rows =
         in_words(page, figure, rows_of(page, lines, people), is_download ? 0 : staff_offset(page),
-                 is_download ? lines->len : STAFF_PAGE_ROWS);
+                 is_download ? lines->len : staff_page_rows(page));
     if (rows && is_download)
         download(page, figure, rows);
     if (!rows || is_download)

@@ -4,6 +4,7 @@
 
 #include "files/files.h"
 #include "import_person_and_events.h"
+#include "staff_paging.h"
 #include "wf_labels.h"
 
 #include "people_texts.def"
@@ -57,19 +58,25 @@ void people_page(struct page *page)
             (void)g_ptr_array_remove_index(near, place);
     }
     const json_t *rows =
-        people_rows(page, found, typed[0] ? 0 : staff_offset(page), STAFF_PAGE_ROWS);
+        people_rows(page, found, typed[0] ? 0 : staff_offset(page), staff_page_rows(page));
     const json_t *near_rows = people_rows(page, near, 0, STAFF_PAGE_ROWS);
     if (!found || !near || !rows || !near_rows)
         return;
-    json_t *model =
-        json_pack("{s:s s:s}", "search", typed, "people", people_counted(page, found->len));
+    json_t *files = found->len + near->len == 0 && wf_id_is_valid(typed)
+                        ? people_files_by(page, "find", typed)
+                        : NULL;
+    /* A similar name or a damaged record may be the one that was meant, so then the list stays. */
+    if (typed[0] && !is_incomplete && near->len == 0 &&
+        (staff_open_only(page, rows, "people", "id") ||
+         staff_open_only(page, files, "applications", "id")))
+        return;
+    json_t *model = json_pack("{s:s s:s s:O*}", "search", typed, "people",
+                              people_counted(page, found->len), "file", files);
     wf_put_text(model, "found", table_of(page, rows, typed[0] && found->len <= FILES_FOR_MAX));
     wf_put_text(model, "near", table_of(page, near_rows, false));
     wf_put_text(model, "pages", typed[0] ? "" : staff_pages(page, found->len));
-    if (found->len + near->len == 0 && wf_id_is_valid(typed))
-        (void)json_object_set(model, "file", people_files_by(page, "find", typed));
     wf_put_flag(model, "is_incomplete", is_incomplete);
-    wf_put_flag(model, "is_cut", typed[0] && found->len > STAFF_PAGE_ROWS);
+    wf_put_flag(model, "is_cut", typed[0] && found->len > staff_page_rows(page));
     page_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
 }
 

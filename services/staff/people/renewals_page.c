@@ -1,5 +1,6 @@
 /* Renewals: who still owes one?  Also their lines on Today. */
 #include "people.h"
+#include "staff_paging.h"
 
 #include "files/files.h"
 #include "today/today.h"
@@ -140,7 +141,7 @@ void renewals_page(struct page *page)
     if (!list[0])
         list = people_count(summary, "owing") > 0 ? "owing" : "endorsed";
     g_autoptr(GPtrArray) ids = people_list(page, list);
-    const json_t *rows = people_rows(page, ids, staff_offset(page), STAFF_PAGE_ROWS);
+    const json_t *rows = people_rows(page, ids, staff_offset(page), staff_page_rows(page));
     if (!rows || !summary)
         return;
     json_t *model = json_pack("{s:o s:o s:s s:s s:s}", "tabs", tabs_model(page, summary, list),

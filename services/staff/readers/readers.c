@@ -1,5 +1,6 @@
 /* The list of readers, one reader, and their lines on Today. */
 #include "readers.h"
+#include "staff_paging.h"
 
 #include "wf_category_names.h"
 
@@ -119,7 +120,8 @@ static void show_list(struct page *page)
     wf_put_text(asked, "find", page_own(page, g_utf8_make_valid(find, (gssize)strnlen(find, 254))));
     wf_put_text(asked, "status", wf_id_is_valid(status) ? status : "");
     const json_t *found = staff_ask_list(page, WF_MESSAGE_READERS_READ, "intake", asked);
-    if (!found)
+    if (!found ||
+        (find[0] && staff_open_only(page, json_object_get(found, "rows"), "readers", "reader")))
         return;
     json_t *model = json_deep_copy(found);
     size_t total = (size_t)wf_number_in(found, "total");

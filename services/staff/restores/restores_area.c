@@ -1,4 +1,5 @@
 /* After a restore: the line on Today, and the page of lost work.  services/intake/staff/restores/SPEC.md. */
+#include "staff_paging.h"
 #include "staff_subject.h"
 
 #include "lost_texts.def"
@@ -96,7 +97,7 @@ static void add_list(struct page *page, json_t *model)
                                         json_pack("{s:O}", "at", json_object_get(model, "at")));
     size_t offset = staff_offset(page), count = json_array_size(acts);
     json_t *rows = staff_put_list(model, "rows");
-    for (size_t i = offset; i < MIN(count, offset + STAFF_PAGE_ROWS); i++)
+    for (size_t i = offset; i < MIN(count, offset + staff_page_rows(page)); i++)
         wf_append(rows, row_of(page, json_array_get(acts, i)));
     wf_put_flag(model, "has_rows", count > 0);
     wf_put_text(model, "pages", staff_pages(page, count));

@@ -1,5 +1,6 @@
 /* The lists of sittings and of examinees, and the page of one of each. */
 #include "sittings.h"
+#include "staff_paging.h"
 
 #include "wf_labels.h"
 
@@ -150,7 +151,8 @@ void sittings_examinees(struct page *page)
     json_t *arguments = staff_this_page(page);
     wf_put_text(arguments, "find", page_has_problems(page) ? "" : find);
     json_t *list = sittings_ask(page, "found", arguments);
-    if (!list)
+    if (!list || (find[0] && !page_has_problems(page) && !wf_flag_in(list, "has_own") &&
+                  staff_open_only(page, json_object_get(list, "rows"), "examinees", "id")))
         return;
     wf_put_flag(list, "shows_days", true);
     wf_put_flag(list, "is_cut", find[0] && wf_number_in(list, "total") > STAFF_PAGE_ROWS);

@@ -14,10 +14,10 @@ def check_the_end_of_the_year(office):
     sees(office.person(CASEY).follow("Send a reminder").submit("Send 1 reminder now"), f"A reminder goes to {CASEY}")
     office.go_to(office.year + 1, 2, 12)
     sees(stranger(office).get(office.link(AVERY)), "has ended", status=410)
-    lapsed = sees(office.get(f"/figures?year={office.year}").follow("6 lapsed"), CASEY, "6 endorsements")
+    lapsed = sees(office.get(f"/figures?year={office.year}").follow("6 Lapsed"), CASEY, "6 endorsements")
     back = lapsed.follow(CASEY).follow("Bring back").submit("Bring back", reason=WHY)
     sees(back, "Active since February 28, 2019", "More time")
-    assert CASEY not in office.get(f"/figures?year={office.year}").follow("5 lapsed").text
+    assert CASEY not in office.get(f"/figures?year={office.year}").follow("5 Lapsed").text
 
 
 def check_figures_outlive_the_next_renewal(office):
@@ -25,8 +25,8 @@ def check_figures_outlive_the_next_renewal(office):
     for need in "Renewal form", "Fee", "Code of Ethics", "Statement", "Membership":
         page = office.person(AVERY).follow(f"Waive: {need}").submit("Waive it", reason=WHY)
     sees(page, "Up to date")
-    sees(office.get("/figures").follow("1 renewed"), AVERY)
-    sees(office.get(f"/figures?year={office.year}").follow("2 renewed"), AVERY, BLAKE)
+    sees(office.get("/figures").follow("1 Renewed"), AVERY)
+    sees(office.get(f"/figures?year={office.year}").follow("2 Renewed"), AVERY, BLAKE)
 
 
 def finished(office, progress):
@@ -44,7 +44,7 @@ def check_ten_thousand(office):
     path = pathlib.Path(office.system.state, "many.csv")
     path.write_bytes(as_csv(HEADINGS, *rows[2000:]))
     office.system.doors.ctl("import", "endorsed", str(path), "--association", ASSOCIATION, "--person", "similar=new")
-    sees(office.search("sample9876 many"), "1 person found")
+    sees(office.search("sample9876 many").found("Sample9876"), "Sample9876")
     sees(office.get("/renewals?list=not-begun&page=200"), "Many Sample9999")
     assert office.get("/lists/endorsed?format=csv").html.count("Many Sample") == 10000
 
