@@ -330,6 +330,9 @@ class House:
         else:
             body, headers["Content-Type"] = urllib.parse.urlencode(fields, doseq=True), "application/x-www-form-urlencoded"
         page = visitor.request(method, path, body, headers, follow=False)
+        if path.endswith(("/people", "/applications")) and page.headers.get("Location", "").startswith(path + "/") and \
+                (opened := visitor.get(page.headers["Location"])).status == 200:
+            page = opened  # A search with one match shows what it found there.
         text = f"{page.text} {page.headers} {page.html}"
         if page.body.startswith(b"PK"):
             with zipfile.ZipFile(io.BytesIO(page.body)) as sheet:

@@ -74,7 +74,8 @@ def figures_of(member, path):
     for link in page.all("a"):
         url = link.attributes["href"]
         if "/figures/" in url or "?event=" in url:
-            assert sees(member.get(url)).html.count('<th scope="row">') == int(link.text.split()[0]), (url, link.text)
+            count = int(link.text.split()[0])
+            assert sees(member.get(url + "&page=all" * (count > 50))).html.count('<th scope="row">') == count, (url, link.text)
     for url, amount in re.findall(r'<small><a href="([^"]+)">[^<]*</a></small></div><b>([^<]+)</b>', page.html):
         listed = sees(member.get(url.replace("&amp;", "&")), f"Paid in all: {amount}.")
         amounts = re.findall(r">\$([\d,.]+)</td>", listed.html)
