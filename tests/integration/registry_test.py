@@ -298,10 +298,16 @@ def categories_are_found(house):
                "supervision": "60", "months": "36"}
 
     def find(**changes):
-        return house.get(f"{path}?{urllib.parse.urlencode(answers | changes)}")
+        return house.get(f"{path}?{urllib.parse.urlencode(answers | changes, True)}")
+
+    def names(html):
+        return re.findall(r'<h3 lang="en">(?:Infant )?([^<]+)', html)
+
+    def for_work(*does):
+        return set(names(find(does=does).body.decode().partition('id="rest"')[0]))
 
     def fitting(page):
-        return re.findall(r'<h3 lang="en">Infant ([^<]+)', page.body.decode().partition('id="also"')[0])
+        return names(page.body.decode().partition('id="lacking"')[0])
 
     assert path.encode() in house.get(f"/association/{BY_PLACE}").body
     house.get(path).says("Find my category", "we do not store your answers")
@@ -312,6 +318,11 @@ def categories_are_found(house):
     assert "Mental Health Specialist" not in fitting(find(months="24", since="1"))
     assert fitting(find(education="", work="1", volunteer="1", supervision="")) == ["Family Associate"]
     find(education="", work="1.9", supervision="").says("No category fits yet", "2 more months of work experience")
+    assert for_work("therapy") == {"Mental Health Specialist"} and for_work("care", "support") == {"Family Associate", "Family Specialist"}
+    assert {"Mental Health Specialist", "Mental Health Mentor, Clinical"} <= for_work("therapy", "supervising")
+    assert "Family Reflective Supervisor" in for_work("supervising") - for_work("therapy", "supervising")
+    assert for_work("juggling") == for_work() > for_work("research") == {"Mental Health Mentor, Research/Faculty"}
+    assert b'"policy" checked' in find(does="policy").says("For your work, you still need more", "Family Associate").body
     find(lang="es").says("Encontrar mi categoría", "10 horas más")
     for wrong, said in [({"ages": ""}, "Choose the ages"), ({"work": "-1"}, "from 0 to 100"), ({"months": "1.5"}, "whole number"),
                         ({"months": ""}, "number of months"), ({"since": ""}, "how many years ago"), ({"diversity": "34"}, "must include")]:

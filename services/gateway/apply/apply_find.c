@@ -35,6 +35,18 @@ static const struct figure {
 #undef FIGURE
 };
 
+/* The kinds of work that the page asks about, with the categories that are for each.  The last goes with any other. */
+#define FOR(category) (1u << ENDORSE__V1__CATEGORY__##category)
+static const struct work {
+    const char *value, *label;
+    unsigned categories;
+} works[] = {{"care", TEXT_FIND_CARE, FOR(FA)},
+             {"support", TEXT_FIND_SUPPORT, FOR(FS) | FOR(FRS) | FOR(ERS)},
+             {"therapy", TEXT_FIND_THERAPY, FOR(MHS) | FOR(MHM_C) | FOR(ERS)},
+             {"policy", TEXT_FIND_POLICY, FOR(MHM_P)},
+             {"research", TEXT_FIND_RESEARCH, FOR(MHM_RF)},
+             {"supervising", TEXT_FIND_SUPERVISING, 0}};
+
 /* ---- the question ---- */
 
 /* Bits by figure: those that decide anything at the association. */
@@ -227,6 +239,32 @@ static json_t *read_form(struct page *page, const struct wf_edition *edition)
     return said;
 }
 
+/* Adds the "works" for which the association has a category, and returns the bits of the categories for what was checked.
+ * One whose rules ask for giving reflective supervision, or for training in that, is only for those who give it. */
+static unsigned put_works(struct page *page, const struct wf_edition *edition, json_t *model)
+{
+    unsigned offered = 0, supervising = 0, chosen = 0;
+    const json_t *checked = page_fields(page, "does");
+    json_t *rows = json_array();
+    for (int i = 1; i < WF_CATEGORIES; i++) {
+        const struct wf_category_policy *own = &edition->categories[i];
+        offered |= (unsigned)own->offered << i;
+        supervising |= (unsigned)(own->rsc_given_months || own->training_rsc_hundredths) << i;
+    }
+    for (const struct work *one = works; one < works + G_N_ELEMENTS(works); one++) {
+        bool is_checked = wf_list_has(checked, one->value);
+        chosen |= is_checked ? one->categories : 0;
+        if (offered & (one->categories ? one->categories : supervising))
+            wf_append(rows,
+                      json_pack("{s:s s:s s:b}", "value", one->value, "label",
+                                wf_in(page->web.locale, one->label), "is_checked", is_checked));
+    }
+    wf_put(model, "works", rows);
+    if (!wf_list_has(checked, "supervising"))
+        return offered & chosen & ~supervising;
+    return offered & (chosen ? chosen : supervising);
+}
+
 static void put_form(struct page *page, const struct wf_edition *edition, const json_t *said,
                      json_t *model)
 {
@@ -279,7 +317,6 @@ static json_t *category_model(struct page *page, const struct wf_edition *editio
     wf_put_text(model, "code",
                 page_format(page, "%s-%s", wf_category_code(category), wf_age_line_code(line)));
     wf_put(model, "base", titles_of(edition, json_object_get(told, "holdsOneOf"), line));
-    wf_put_flag(model, "is_far", json_array_size(json_object_get(told, "missing")) > NEAR_MISSING);
     wf_put_flag(model, "has_supervision", has_supervision);
     wf_put(model, "providers",
            titles_of(edition, json_object_get(told, "rscProviderCategories"), line));
@@ -296,18 +333,24 @@ static json_t *category_model(struct page *page, const struct wf_edition *editio
 }
 
 static json_t *answer_model(struct page *page, const struct wf_edition *edition,
-                            const json_t *answer, const json_t *said)
+                            const json_t *answer, const json_t *said, unsigned theirs)
 {
     const json_t *categories = json_object_get(answer, "categories"),
                  *others = json_object_get(json_array_get(categories, 0), "alsoNeeded");
-    json_t *fitting = json_array(), *lacking = json_array();
+    json_t *fitting = json_array(), *lacking = json_array(), *rest = json_array();
     FOR_EACH_IN (told, categories) {
-        wf_append(wf_flag_in(told, "fits") ? fitting : lacking,
-                  category_model(page, edition, answer, told, said));
+        json_t *card = category_model(page, edition, answer, told, said);
+        bool is_theirs = theirs >> wf_category_find(wf_text_in(told, "category")) & 1;
+        wf_put_flag(card, "is_far",
+                    !is_theirs && json_array_size(json_object_get(told, "missing")) > NEAR_MISSING);
+        wf_append(theirs && !is_theirs ? rest : wf_flag_in(told, "fits") ? fitting : lacking, card);
     }
     json_t *model = json_pack("{s:b s:b s:o s:o s:b}", "has_fitting", json_array_size(fitting) > 0,
                               "has_lacking", json_array_size(lacking) > 0, "fitting", fitting,
                               "lacking", lacking, "needs_cohort", edition->cohorts);
+    wf_put_flag(model, "knows_work", theirs);
+    wf_put_flag(model, "has_rest", json_array_size(rest) > 0);
+    wf_put(model, "rest", rest);
     for (size_t i = 0; i < json_array_size(others); i++) {
         const char *flag =
             page_format(page, "needs_%s", wf_text_in(json_array_get(others, i), "requirement"));
@@ -325,11 +368,12 @@ void serve_find(struct page *page)
     const struct page_answer *answer = NULL;
     json_t *model = json_pack("{s:s}", "id", association->id);
     json_t *said = json_object_get(page->web.fields, "education") ? read_form(page, edition) : NULL;
+    unsigned theirs = put_works(page, edition, model);
     bool asks = said && !page_has_problems(page);
     if (asks && registry_may_ask(page))
         answer = ask(page, association, said, 0);
     if (answer && answer->is_ok && answer->json)
-        wf_put(model, "answer", answer_model(page, edition, answer->json, said));
+        wf_put(model, "answer", answer_model(page, edition, answer->json, said, theirs));
     else if (asks)
         page_problem(page, "send", TEXT_FIND_AWAY);
     wf_put_flag(model, "has_own_pages", page->frame.branding->has_own_pages);
