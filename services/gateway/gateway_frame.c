@@ -1,6 +1,8 @@
 /* Whom a page is for: the visitor's language and the association. */
 
-#include "gateway.h"
+#include "gateway_language.h"
+
+#include "wf_applicant.h"
 
 #include <glib.h>
 #include <string.h>
@@ -48,6 +50,27 @@ void gateway_page_for(struct page *page, const struct wf_association *associatio
     if (frame->locale)
         frame->locale = wf_language_locale(language, association, frame->browser);
     page->web.locale = frame->locale;
+}
+
+bool gateway_share_language(struct page *page, const json_t *person)
+{
+    struct gateway_frame *frame = &page->frame;
+    const char *id = wf_text_in(person, "id"), *actor = page->actor;
+    const char *own = wf_language_known(wf_text_in(person, "language"));
+    const char *letters = own ? own : wf_language_known(frame->branding->language);
+    if (own && !frame->chosen)
+        page->web.locale = frame->locale = wf_language_locale(own, frame->policy, NULL);
+    if (page->web.is_post || !frame->chosen ||
+        strcmp(frame->chosen, letters ? letters : "en") == 0 ||
+        !gateway_take(page, LIMIT_FORMS, wf_text_in(person, "email"), 1))
+        return false;
+    page->actor = page_format(page, APPLICANT_ACTOR "%s/%s", frame->policy->id, id);
+    const struct page_answer *answer = page_side_act(
+        page, &(struct page_call){.message = WF_MESSAGE_PERSON_LANGUAGE_CHOSEN,
+                                  .to = page_format(page, "intake/person/%s", id),
+                                  .data = json_pack("{s:s}", "language", frame->chosen)});
+    page->actor = actor;
+    return answer->is_ok;
 }
 
 void gateway_page_in_english(struct page *page, const char *here)

@@ -43,8 +43,9 @@ def details_and_messages_stay(tess, robin):
         tess.home + "/details", tess.home + "/start", tess.url + "/category", tess.url + "/message?topic=NOTICE_RATERS"))
     person = robin.get(tess.staff_url).follow("Tess Example").path
     contact, language = robin.get(person + "/contact"), robin.get(person + "/language")
-    tess.get(details.path + "?lang=es").submit("Guardar", name="Tess Renamed"), tess.get(tess.home + "?lang=en")
+    tess.get(details.path + "?lang=es").submit("Guardar", name="Tess Renamed")
     disputed(language.submit("Save", language="en", reason="She called."), "“Spanish”")
+    tess.get(tess.home + "?lang=en")
     sees(details.submit("Save", region="RI")), sees(start.submit("Start my", category="FA-IMH"))
     sees(contact.submit("Correct name or email", reason="Checked."))
     now = tess.get(details.path).fields("Save")

@@ -5,6 +5,7 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
+#include "apply_known_texts.def"
 #include "apply_texts.def"
 
 enum { NAME_MOST = 120, PERSON_DIGITS = 12, FILE_DIGITS = 8 };
@@ -207,7 +208,9 @@ static void begin(struct visit *visit)
         read_return(visit, data);
     if (save_details(visit, person) && apply_send(visit, APPLICATION_REGISTERED, json_incref(data)))
         apply_done(visit, page_format(page, "/applications/%s", wf_text_in(visit->model, "id")),
-                   TEXT_STARTED);
+                   json_array_size(json_object_get(visit->person, "applications"))
+                       ? TEXT_STARTED_ANOTHER
+                       : TEXT_STARTED);
 }
 
 void apply_begin(struct page *page)

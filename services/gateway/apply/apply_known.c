@@ -1,23 +1,48 @@
-/* A training is entered once: what a person has elsewhere is offered to an application, and to their renewal.  GATEWAY 8.7. */
+/* An entry is typed once: what a person has elsewhere is offered to an application, and trainings also to their renewal.
+ * GATEWAY 8.7. */
 #include "apply_trainings.h"
 
 #include "import_list.h"
 #include "renew.h"
+#include "wf_sealed_text.h"
 #include "wf_slice.h"
 
 #include "wf_labels.h"
 
+#include "apply_known_texts.def"
 #include "apply_trainings_texts.def"
 
 enum { ID_DIGITS = 12, DAY_HUNDREDTHS = 2400, HOURS_MOST = 208000 };
 #define RECORD "" /* as a source: the person's hours for renewals */
 
-bool apply_titles_fit(const json_t *one, const json_t *other)
+static const struct kind {
+    const char *name;
+    enum wf_message message;
+} kinds[] = {{"training", WF_MESSAGE_TRAINING_ADDED},
+             {"education", WF_MESSAGE_EDUCATION_ADDED},
+             {"work", WF_MESSAGE_WORK_ADDED},
+             {"rsc", WF_MESSAGE_RSC_ADDED}};
+
+/* A row of RECORD names no kind, and is a training. */
+static const struct kind *kind_named(const char *name)
+{
+    const struct kind *kind = kinds + G_N_ELEMENTS(kinds) - 1;
+    while (kind > kinds && strcmp(kind->name, name) != 0)
+        kind--;
+    return kind;
+}
+
+static bool texts_fit(const json_t *one, const json_t *other, const char *name)
 {
     char first[WF_MOST_training_added_title + 1], second[sizeof first];
-    import_plain(wf_text_in(one, "title"), first, sizeof first);
-    import_plain(wf_text_in(other, "title"), second, sizeof second);
+    import_plain(wf_text_in(one, name), first, sizeof first);
+    import_plain(wf_text_in(other, name), second, sizeof second);
     return !first[0] || !second[0] || strcmp(first, second) == 0;
+}
+
+bool apply_titles_fit(const json_t *one, const json_t *other)
+{
+    return texts_fit(one, other, "title");
 }
 
 const char *apply_hours_words(const struct visit *visit, int64_t hundredths)
@@ -34,7 +59,7 @@ static json_t *ask(void *page, enum wf_message message, const char *to, json_t *
     return page_ask(page, message, to, arguments);
 }
 
-/* A copy keeps the ID that these pages gave a training, so the two stay known as one when either is changed. */
+/* A copy keeps the ID that these pages gave an entry, so the two stay known as one when either is changed. */
 static const char *lasting_id(struct page *page, const char *source, const char *id)
 {
     const char *bare = id + (g_str_has_prefix(id, RENEW_OWN) ? strlen(RENEW_OWN) : 0);
@@ -45,20 +70,22 @@ static const char *lasting_id(struct page *page, const char *source, const char 
     return page_format(page, "%.*s", ID_DIGITS, digest);
 }
 
-static json_t *trainings_among(struct page *page, const char *source, const json_t *rows)
+static json_t *entries_among(struct page *page, const char *source, const json_t *rows,
+                             const struct kind *kind)
 {
-    json_t *trainings = page_keep(page, json_array());
+    json_t *entries = page_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_auto_t *row = json_copy(json_array_get(rows, i));
         wf_put_text(row, "id", lasting_id(page, source, wf_text_in(row, "entryId")));
-        if (json_object_get(row, "topic"))
-            (void)json_array_append(trainings, row);
+        if (kind == kinds ? json_object_get(row, "topic") != NULL
+                          : kind == kind_named(wf_text_in(row, "kind_of_entry")))
+            (void)json_array_append(entries, row);
     }
-    return trainings;
+    return entries;
 }
 
-/* The trainings of an application, also the removed ones, or those of RECORD. */
-static json_t *trainings_of(struct visit *visit, const char *source)
+/* One kind of an application's entries, also the removed ones, or the trainings of RECORD. */
+static json_t *entries_of(struct visit *visit, const char *source, const struct kind *kind)
 {
     struct page *page = visit->page;
     json_auto_t *all =
@@ -69,30 +96,60 @@ static json_t *trainings_of(struct visit *visit, const char *source)
             : wf_slices_ask(ask, page, WF_MESSAGE_PEOPLE_READ, "intake",
                             json_pack("{s:s s:s}", "view", "trainings", "person",
                                       wf_text_in(visit->person, "id")));
-    return trainings_among(page, source, json_object_get(all, "rows"));
+    return entries_among(page, source, json_object_get(all, "rows"), kind);
 }
 
-/* Each that is there stands for one training of a source, since two sessions of a day can look the same. */
-static bool is_there(json_t *training, const json_t *there, const char *source)
+static bool are_same(const json_t *one, const json_t *other, const char *name)
 {
-    json_t *twin = wf_list_find(there, "id", wf_text_in(training, "id"));
+    return strcmp(wf_text_in(one, name), wf_text_in(other, name)) == 0;
+}
+
+static bool ends_before(const json_t *one, const json_t *other)
+{
+    const char *until = wf_text_in(one, "untilOn");
+    return until[0] && strcmp(until, wf_text_in(other, "fromOn")) < 0;
+}
+
+/* Trainings of one day, degrees of one level, and work of one kind or supervision that share days can be one thing. */
+static bool are_alike(const json_t *one, const json_t *other)
+{
+    if (json_object_get(one, "topic"))
+        return are_same(one, other, "completedOn");
+    return are_same(one, other, "level") && are_same(one, other, "kind") &&
+           !ends_before(one, other) && !ends_before(other, one);
+}
+
+/* Each that is there stands for one entry of a source, since two sessions of a day can look the same. */
+static bool is_there(json_t *entry, const json_t *there, const char *source)
+{
+    json_t *twin = wf_list_find(there, "id", wf_text_in(entry, "id"));
     for (size_t i = 0; !twin && i < json_array_size(there); i++) {
         json_t *one = json_array_get(there, i);
-        if (strcmp(wf_text_in(one, "completedOn"), wf_text_in(training, "completedOn")) != 0 ||
+        if (!are_alike(one, entry) ||
             g_strcmp0(json_string_value(json_object_get(one, "met_in")), source) == 0)
             continue;
-        if (wf_number_in(one, "hoursHundredths") == wf_number_in(training, "hoursHundredths") &&
-            apply_titles_fit(one, training))
+        if (wf_number_in(one, "hoursHundredths") == wf_number_in(entry, "hoursHundredths") &&
+            are_same(one, entry, "completedOn") && are_same(one, entry, "fromOn") &&
+            apply_titles_fit(one, entry) && texts_fit(one, entry, "employer") &&
+            texts_fit(one, entry, "providerName"))
             twin = one;
         else if (!wf_flag_in(one, "dropped"))
-            wf_put_flag(training, "is_alike", true);
+            wf_put_flag(entry, "is_alike", true);
     }
-    wf_put_text(twin ? twin : training, "met_in", source);
+    wf_put_text(twin ? twin : entry, "met_in", source);
     return twin != NULL;
 }
 
+/* A copy would name someone anew who asked to be forgotten. */
+static bool names_the_erased(const json_t *entry)
+{
+    return strcmp(wf_text_in(entry, "providerName"), WF_ERASED_TEXT) == 0 ||
+           strcmp(wf_text_in(entry, "supervisorName"), WF_ERASED_TEXT) == 0;
+}
+
 /* Adds the model's "offers": what other sources have since that day, and the target lacks.  NULL: not yet. */
-static json_t *add_offers(struct visit *visit, json_t *there, const char *target, const char *since)
+static json_t *add_offers(struct visit *visit, json_t *there, const char *target, const char *since,
+                          const struct kind *kind)
 {
     const json_t *applications = json_object_get(visit->person, "applications");
     json_t *offers = json_array();
@@ -100,13 +157,17 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
     wf_put(visit->model, "offers", offers);
     for (size_t n = 0; n <= json_array_size(applications); n++) { /* the last is RECORD */
         const char *source = wf_text_in(json_array_get(applications, n), "id");
-        const json_t *rows = strcmp(source, target) != 0 ? trainings_of(visit, source) : NULL;
+        bool has_any = strcmp(source, target) != 0 && (source[0] || kind == kinds);
+        const json_t *rows = has_any ? entries_of(visit, source, kind) : NULL;
         FOR_EACH_IN (row, rows) {
             int64_t hundredths = wf_number_in(row, "hoursHundredths");
             if (wf_flag_in(row, "dropped") || strcmp(wf_text_in(row, "completedOn"), since) < 0 ||
-                hundredths > HOURS_MOST || is_there(row, there, source))
+                hundredths > HOURS_MOST || names_the_erased(row) || is_there(row, there, source))
                 continue;
             wf_put_text(row, "amount", apply_hours_words(visit, hundredths));
+            wf_put_flag(row, "is_training", kind == kinds);
+            wf_put_flag(row, "goes_on",
+                        json_object_get(row, "fromOn") && !json_object_get(row, "untilOn"));
             wf_put_flag(row, "needs_days", !target[0] && hundredths > DAY_HUNDREDTHS);
             plain += !wf_flag_in(row, "is_alike") && !wf_flag_in(row, "needs_days");
             (void)json_array_append(there, row);
@@ -123,9 +184,8 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
 json_t *apply_add_known(struct visit *visit, const json_t *entries)
 {
     const char *id = wf_text_in(visit->model, "id");
-    if (strcmp(page_field(visit->page, "of"), "training") != 0 && !visit->page->web.is_post)
-        return NULL;
-    return add_offers(visit, trainings_among(visit->page, id, entries), id, "");
+    const struct kind *kind = kind_named(page_field(visit->page, "of"));
+    return add_offers(visit, entries_among(visit->page, id, entries, kind), id, "", kind);
 }
 
 static const char *const figures[] = {"hoursHundredths", "completedOn", "topic"};
@@ -148,7 +208,7 @@ static json_t *open_copies(struct visit *visit)
         const char *source = wf_text_in(other, "id");
         bool is_open = !other || (wf_flag_in(other, "is_open") &&
                                   strcmp(source, wf_text_in(visit->model, "id")) != 0);
-        const json_t *rows = is_open ? trainings_of(visit, source) : NULL;
+        const json_t *rows = is_open ? entries_of(visit, source, kinds) : NULL;
         for (size_t i = 0; i < json_array_size(rows); i++) {
             wf_put_text(json_array_get(rows, i), "source", source);
             if (!wf_flag_in(json_array_get(rows, i), "dropped"))
@@ -197,23 +257,30 @@ static json_t *chosen_of(struct page *page, const json_t *offers)
     return chosen;
 }
 
-static struct page_call copy_of(struct visit *visit, const json_t *training, bool is_for_renewal)
+/* A copy has only what the person said.  What staff confirmed of a supervisor is on that supervisor's record, and a
+ * transcript stays with its application. */
+static struct page_call copy_of(struct visit *visit, const json_t *entry, bool is_for_renewal)
 {
-    static const char *const kept[] = {"topic",  "title",       "presenter",
-                                       "format", "description", "competencies"};
-    const char *id = wf_text_in(training, "id"), *day = wf_text_in(training, "completedOn");
-    json_int_t hundredths = wf_number_in(training, "hoursHundredths");
-    json_t *data = is_for_renewal
-                       ? json_pack("{s:s+ s:I s:s s:s}", "activityId", RENEW_OWN, id,
-                                   "trainingHundredths", hundredths, "fromOn", day, "untilOn", day)
-                       : json_pack("{s:s s:I s:s}", "entryId", id, "hoursHundredths", hundredths,
-                                   "completedOn", day);
-    for (size_t i = 0; i < G_N_ELEMENTS(kept); i++)
-        wf_put(data, kept[i], json_deep_copy(json_object_get(training, kept[i])));
-    if (!is_for_renewal && wf_flag_in(training, "monthOnly"))
-        wf_put_flag(data, "monthOnly", true);
+    static const char for_both[] = "topic title presenter format description competencies";
+    static const char for_applications[] =
+        " completedOn monthOnly fromOn untilOn hoursHundredths level field school fieldOfStudy"
+        " licenseState licenseNumber kind role paid employer town hoursPerWeek families agesServed"
+        " hoursPerWeekHundredths supervisorId supervisorName providerId providerName providerEmail"
+        " providerCategory providerAgeLine frequency group peer aboutGivenRsc";
+    const char *id = wf_text_in(entry, "id"), *day = wf_text_in(entry, "completedOn");
+    json_t *data = is_for_renewal ? json_pack("{s:s+ s:I s:s s:s}", "activityId", RENEW_OWN, id,
+                                              "trainingHundredths",
+                                              (json_int_t)wf_number_in(entry, "hoursHundredths"),
+                                              "fromOn", day, "untilOn", day)
+                                  : json_pack("{s:s}", "entryId", id);
+    g_auto(GStrv) kept = g_strsplit(
+        page_format(visit->page, "%s%s", for_both, is_for_renewal ? "" : for_applications), " ",
+        -1);
+    for (char **name = kept; *name; name++)
+        wf_put(data, *name, json_deep_copy(json_object_get(entry, *name)));
     return (struct page_call){
-        .message = is_for_renewal ? WF_MESSAGE_OWN_HOURS_ADDED : WF_MESSAGE_TRAINING_ADDED,
+        .message = is_for_renewal ? WF_MESSAGE_OWN_HOURS_ADDED
+                                  : kind_named(wf_text_in(entry, "kind_of_entry"))->message,
         .to = page_format(visit->page, "intake/%s/%s", is_for_renewal ? "person" : "application",
                           wf_text_in(is_for_renewal ? visit->person : visit->model, "id")),
         .data = data,
@@ -287,7 +354,7 @@ static const char *copy(struct visit *visit, const json_t *chosen, bool is_for_r
     }
     if (json_array_size(chosen) == 0)
         return TEXT_NOTHING_NEW;
-    return is_saved ? TEXT_TRAININGS_SAVED : TEXT_KNOWN_FAILED;
+    return is_saved ? TEXT_COPIES_ADDED : TEXT_KNOWN_FAILED;
 }
 
 void apply_known(struct page *page)
@@ -298,9 +365,11 @@ void apply_known(struct page *page)
     if (!offers)
         return;
     const json_t *chosen = chosen_of(page, offers);
-    apply_done(&visit, "/entries?of=training",
+    const struct kind *kind = kind_named(page_field(page, "of"));
+    const char *no_room = kind == kinds ? TEXT_KNOWN_NO_ROOM : TEXT_COPIES_NO_ROOM;
+    apply_done(&visit, page_format(page, "/entries?of=%s", kind->name),
                json_array_size(entries) + json_array_size(chosen) > APPLY_ENTRIES_MOST
-                   ? TEXT_KNOWN_NO_ROOM
+                   ? no_room
                    : copy(&visit, chosen, false));
 }
 
@@ -312,9 +381,9 @@ void apply_hours(struct page *page)
     wf_date from = (wf_date)wf_number_in(renewal, "hoursFrom");
     if (renewal && !from)
         apply_done(&visit, "", NULL);
-    const json_t *offers =
-        from ? add_offers(&visit, trainings_of(&visit, RECORD), RECORD, apply_iso(&visit, from))
-             : NULL;
+    const json_t *offers = from ? add_offers(&visit, entries_of(&visit, RECORD, kinds), RECORD,
+                                             apply_iso(&visit, from), kinds)
+                                : NULL;
     if (!offers)
         return;
     page->actor = "self"; /* as on the renewal page, to which this sign-in leads anyway */

@@ -159,14 +159,16 @@ const char *apply_category_title(const struct visit *visit, const json_t *holder
 json_t *apply_categories(const struct visit *visit)
 {
     json_t *choices = json_array();
-    for (int n = WF_AGE_LINES; n < WF_CATEGORIES * WF_AGE_LINES; n++) {
-        int category = n / WF_AGE_LINES, line = n % WF_AGE_LINES;
-        if (!line || !wf_policy_offers(visit->edition, category, line))
+    for (int n = WF_CATEGORIES, last = 0; n < WF_CATEGORIES * WF_AGE_LINES; n++) {
+        int category = n % WF_CATEGORIES, line = n / WF_CATEGORIES;
+        if (!category || !wf_policy_offers(visit->edition, category, line))
             continue;
         json_t *row = json_pack("{s:i s:i}", "category", category, "age_line", line);
         wf_put_text(row, "value", apply_category_code(visit, row));
         wf_put_text(row, "label", apply_category_title(visit, row));
         wf_put_flag(row, "is_older", line == 2);
+        wf_put_flag(row, "is_first", line != last);
+        last = line;
         wf_append(choices, row);
     }
     return choices;

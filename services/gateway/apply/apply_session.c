@@ -1,6 +1,7 @@
 /* Signing in by a mailed link, and the session that follows.  GATEWAY 8.1. */
 #include "apply.h"
 
+#include "gateway_language.h"
 #include "http_guard.h"
 #include "page_mail.h"
 #include "wf_applicant.h"
@@ -256,6 +257,8 @@ bool apply_open(struct page *page, struct visit *visit)
     }
     if (page->web.is_post)
         (void)gateway_allows(page, LIMIT_FORMS, page->session->sign_in.email, 1);
+    wf_put_flag(visit->model, "has_new_language",
+                visit->person && gateway_share_language(page, visit->person));
     wf_put_text(visit->model, "signed_in_as", page->session->sign_in.email);
     wf_put_text(visit->model, "own_name", wf_text_in(visit->person, "name"));
     return true;

@@ -24,6 +24,7 @@ struct renewal {
     const json_t *again;             /* of hours that were typed: import_ask_alike() */
     const char *seen;                /* page_merge() of the edited hours, or NULL */
     unsigned status;                 /* of the page, if not the usual one */
+    bool has_new_language;           /* gateway_share_language() */
     bool has_applied;                /* for reinstatement, so `standing` is empty */
 };
 

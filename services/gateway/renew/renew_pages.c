@@ -63,6 +63,7 @@ static void show(struct renewal *renewal, const char *name, json_t *model)
 {
     unsigned usual = page_has_problems(renewal->page) ? 422 : 200;
     wf_put_text(model, "path", renewal->path);
+    wf_put_flag(model, "has_new_language", renewal->has_new_language);
     page_show_status(renewal->page, renewal->status ? renewal->status : usual, name,
                      wf_flag_in(renewal->standing, "isReturn") ? TEXT_RENEW_RETURN_TITLE
                                                                : TEXT_RENEW_TITLE,

@@ -1,6 +1,7 @@
 /* /renew: endorsed people renew through a mailed link.  services/renewal/SPEC.md 8. */
 #include "renew.h"
 
+#include "gateway_language.h"
 #include "import_entries_on_record.h"
 #include "page_merge.h"
 #include "wf_applicant.h"
@@ -221,11 +222,13 @@ static bool open_link(struct page *page, struct renewal *renewal)
         lead_to_sent(renewal);
         return false;
     }
-    if (page->web.is_post && wf_renew_link_is_valid(&link, email, page->web.now))
+    if (!wf_renew_link_is_valid(&link, email, page->web.now))
+        return refuse_link(renewal, 410);
+    if (page->web.is_post)
         (void)gateway_allows(page, LIMIT_FORMS, wf_email_is_valid(email) ? email : NULL, 1);
-    return wf_renew_link_is_valid(&link, email, page->web.now)
-               ? read_hours(renewal) && read_standing(renewal)
-               : refuse_link(renewal, 410);
+    renewal->has_new_language =
+        wf_email_is_valid(email) && gateway_share_language(page, person->json);
+    return read_hours(renewal) && read_standing(renewal);
 }
 
 /* ---- hours ---- */

@@ -30,18 +30,25 @@ struct gathering {
     json_t *people; /* by ID */
 };
 
+/* The newest comes first, since its entries are the ones that another application is offered. */
 static void add_application(void *context, const char *id, const struct read_brief *brief)
 {
     const struct gathering *gathering = context;
     const json_t *person = json_object_get(
         gathering->people, person_directory_continued(gathering->intake, brief->applicant));
-    if (person && !brief->is_mistaken)
-        wf_append(json_object_get(person, "applications"),
-                  json_pack("{s:s s:s s:i s:i s:b s:b s:o}", "id", id, "state",
+    if (!person || brief->is_mistaken)
+        return;
+    json_t *rows = json_object_get(person, "applications"),
+           *row = json_pack("{s:s s:s s:i s:i s:b s:b s:o}", "id", id, "state",
                             application_state_name(brief->state), "category", brief->category,
                             "age_line", brief->age_line, "is_open",
                             !application_state_is_final(brief->state), "is_return",
-                            brief->is_return, "registeredOn", json_date(brief->registered_on)));
+                            brief->is_return, "registeredOn", json_date(brief->registered_on));
+    size_t place = 0;
+    while (strcmp(wf_text_in(json_array_get(rows, place), "registeredOn"),
+                  wf_text_in(row, "registeredOn")) > 0)
+        place++;
+    (void)json_array_insert_new(rows, place, row);
 }
 
 static json_t *person_json(const struct read_asked *asked, const struct person_entry *entry,
@@ -54,10 +61,10 @@ static json_t *person_json(const struct read_asked *asked, const struct person_e
                                            "age_line", one->age_line, "status", one->status,
                                            "dueOn", json_date(one->renewal_due)));
     }
-    return json_pack("{s:s s:s s:s s:s s:b s:b s:o s:[]}", "id", entry->id, "name", entry->name,
-                     "email", entry->email, "region", state->region, "is_portals",
-                     state->keeper[0] != '\0', "is_endorsed", state->standing_count > 0,
-                     "standings", standings, "applications");
+    return json_pack("{s:s s:s s:s s:s s:s s:b s:b s:o s:[]}", "id", entry->id, "name", entry->name,
+                     "email", entry->email, "region", state->region, "language", state->language,
+                     "is_portals", state->keeper[0] != '\0', "is_endorsed",
+                     state->standing_count > 0, "standings", standings, "applications");
 }
 
 static int gather_people(const struct read_asked *asked, const char *email, json_t *people,

@@ -1,0 +1,106 @@
+#!/usr/bin/python3
+"""A second application starts with what the first one has, and letters follow the page's language."""
+from applicant import Applicant
+from apply_told_test import people_in, waive_all_and_approve
+from files_house import MASS, files_house
+from own_pages import switch_on_own_pages
+from renewal_office import sees
+
+TYPED = {
+    "education": {"fieldOfStudy": "Naps", "licenseState": "MA", "licenseNumber": "X-1", "description": "Two courses",
+                  "competencies": ["safe-visits"]},
+    "work": {"town": "Finchley", "kind": "WORK_INTERNSHIP", "hoursPerWeek": "37.5", "agesServed": "0 to 3", "supervisorName": "Ike Sample",
+             "untilOn": "2017-01-04"},
+    "rsc": {"providerName": "Olga Faraway", "providerEmail": "olga@work.example", "frequency": "Weekly", "group": "yes", "aboutGivenRsc": "yes"}}
+
+
+def entries(person, of):
+    person.house.system.wait_quiet()
+    return person.get(f"{person.url}/entries?of={of}")
+
+
+def as_typed(person, of):
+    fields = entries(person, of).follow("Change:").fields("Save")
+    return {name: value for name, value in fields.items() if name not in ("form-token", "seen-fields")}
+
+
+def copies_are_whole_and_single(house, bea, robin):
+    bea.start("Bea Example", "FS-IMH")
+    for of, fields in TYPED.items():
+        sees(bea.add(of, **fields), "Your entry is saved")
+    first = {of: as_typed(bea, of) for of in TYPED}
+    robin.get(bea.staff_url).follow("Confirm the provider").submit("Confirm the endorsement", fromOn="2015-01-01", reason="Seen on her registry")
+    bea.add("training", title="Only a training"), bea.add("work", title="Removed job", kind="WORK_LEADERSHIP").submit("Remove: Removed job")
+    house.pass_time("1d")
+    robin.sign_in()
+    sees(bea.sign_in().start("Bea Example", "MHS-IMH"), "Each section offers")
+    for of in TYPED:
+        page = sees(entries(bea, of), "entered elsewhere: 1")
+        for _ in range(2):
+            saved = sees(page.submit("Add:"), "Change")
+        assert "entered elsewhere" not in saved.text and saved.text.count("Remove :") == 1, saved.text
+        assert as_typed(bea, of) == first[of], of
+    assert "coordinator" not in entries(bea, "rsc").text.partition("My entries")[2].partition("Remove")[0], "her supervisor is confirmed"
+    entries(bea, "work").follow("Change:").submit("Save", employer="Renamed Visitors")
+
+
+def what_is_typed_again_is_not_doubled(bea):
+    bea.start("Bea Example", "FA-IMH")
+    assert "Quince Hollow" not in sees(entries(bea, "work"), "entered elsewhere: 1", "Renamed Visitors").text, "the newer one is offered"
+    assert "entered elsewhere" not in bea.add("education", title="BACHELOR of invented studies!").text
+    sees(bea.add("rsc", providerName="Dr. O. Faraway", fromOn="2025-01-06", hoursHundredths="12"), "You have an entry like this one")
+    sees(bea.post(bea.url + "/known", of="rsc", add="all"), "nothing new")
+    assert "like this one" not in sees(bea.add("work", kind="WORK_INTERNSHIP", fromOn="2017-01-05"), "entered elsewhere: 1").text
+
+
+def nothing_comes_from_others(house, bea):
+    """Cy has Bea's supervisor, who then asks to be forgotten."""
+    cy = Applicant(house, "cy@home.example").sign_in()
+    assert "Each section offers" not in cy.start("Cy Example", "FS-IMH").text
+    hers = entries(bea, "work").fields("Add:")["add"]
+    sees(cy.post(cy.url + "/known", of="work", add=hers), "nothing new", "Nothing is entered")
+    alone = people_in(house, cy)
+    cy.add("rsc", providerName="Gil Gone"), cy.add("work")
+    house.system.doors.ctl("people", "erase", *people_in(house, cy) - alone, "--association", MASS, "--reason", "Asked", "--yes")
+    house.pass_time("31m")
+    cy.start("Cy Example", "MHS-IMH")
+    sees(entries(cy, "work"), "If this work has ended since")
+    assert "entered elsewhere" not in entries(cy, "rsc").text
+
+
+def letters_follow_the_page(house, bea):
+    news = "le escribiremos en español"
+    sees(bea.get(bea.url + "?lang=es"), news)
+    assert news not in bea.get(bea.url).text, "it is said once"
+    bea.post(bea.url + "/withdraw")
+    house.letter(bea.email, "Su solicitud fue retirada")
+    laptop = Applicant(house, bea.email).sign_in()
+    sees(laptop.page, "Mis solicitudes")
+    laptop.start("Bea Example", "FA-IMH")
+    house.letter(bea.email, "Su solicitud de acreditación está abierta")
+    sees(laptop.get(laptop.home + "?lang=en"), "we will write to you in English")
+    laptop.post(laptop.url + "/withdraw")
+    house.letter(bea.email, "application was withdrawn")
+
+
+def a_renewal_has_their_language(mia):
+    link = mia.sign_in().get(mia.home).follow("Renewal and hours").path
+    sees(Applicant(mia.house, "phone").get(link + "?lang=es"), "le escribiremos en español")
+    assert '<html lang="es">' in Applicant(mia.house, "laptop").get(link).html
+    sees(Applicant(mia.house, "laptop").get(link + "?lang=en"), "we will write to you in English")
+
+
+def main():
+    with files_house() as house:
+        robin = switch_on_own_pages(house.workspace, MASS)
+        bea, mia = (Applicant(house, f"{name}@home.example").sign_in() for name in ("bea", "mia"))
+        mia.start("Mia Example", "FS-IMH")
+        waive_all_and_approve(house, robin, mia)
+        copies_are_whole_and_single(house, bea, robin)
+        what_is_typed_again_is_not_doubled(bea)
+        nothing_comes_from_others(house, bea)
+        letters_follow_the_page(house, bea)
+        a_renewal_has_their_language(mia)
+
+
+main()
