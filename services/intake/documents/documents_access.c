@@ -204,6 +204,8 @@ static int add_row(const struct visit *visit, const struct document *document, j
     wf_put_flag(row, "removed", document->state == DOCUMENT_REMOVED);
     if (document->state == DOCUMENT_REMOVED)
         wf_put(row, "deletedOn", day_of(visit, document->until));
+    if (!visit->portal[0] && !visit->applicant[0])
+        wf_put_number(row, "added_at", document->added_at);
     if (!visit->portal[0] && !visit->reviewer) {
         wf_put_text(row, "added_by", document->added_by);
         wf_put_number(row, "reads", document->reads);

@@ -355,6 +355,15 @@ static void say_code(const char *code, struct wf_buffer *text)
     wf_buffer_text(text, words);
 }
 
+/* The list has no words for these, so their codes are read as words. */
+static void say_unlisted(const json_t *codes, struct wf_buffer *text)
+{
+    FOR_EACH_IN (code, codes) {
+        wf_buffer_text(text, text->length ? ", " : "");
+        say_code(json_string_value(code), text);
+    }
+}
+
 /* "MHS-IMH" */
 static void say_claim(const struct application_entry *entry, int32_t age_line,
                       struct wf_buffer *text)
@@ -705,6 +714,11 @@ json_t *application_view(struct application_showing at, enum read_part part)
     bool is_own = at.audience == TO_SELF;
     if (part == READ_EVIDENCE || is_own || (part == READ_ENTRIES && at.audience & TO_READERS))
         judge_for_staff(&at, &list);
+    if ((part == READ_EVIDENCE || part == READ_ENTRIES) && at.audience & TO_READERS) {
+        at.reviewed = application_reviewed_open(at.intake, at.id, at.state, at.error);
+        if (!at.reviewed)
+            return NULL;
+    }
     if (part == READ_HEAD && at.audience == TO_PORTAL)
         judge_for_portal(&at, &list);
     if (part == READ_LOG || (part == READ_HEAD && at.audience == TO_APPLICANT))
@@ -714,6 +728,7 @@ json_t *application_view(struct application_showing at, enum read_part part)
                                                : views[part](&at, 0);
     json_decref(at.details);
     json_decref(at.competencies);
+    json_decref(at.reviewed);
     json_decref(at.told);
     json_decref(at.steps);
     wf_buffer_fini(&at.text);

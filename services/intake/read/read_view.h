@@ -34,7 +34,7 @@ struct application_showing {
     wf_time now;
     struct wf_error *error;
     /* The view's own. */
-    json_t *details, *competencies;
+    json_t *details, *competencies, *reviewed;
     const struct requirement_list *list;
     json_t *told, *steps;
     struct wf_buffer text;

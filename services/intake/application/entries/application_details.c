@@ -1,6 +1,7 @@
 #include "application_details.h"
 
 #include "application_codec.h"
+#include "application_judge.h"
 #include "erasure_texts.h"
 #include "wf_current.h"
 #include "wf_json.h"
@@ -19,6 +20,8 @@ enum { ENTRY_ARENA = 64 * 1024 };
 static const char details_index[] = "details", identifiers_index[] = "identifiers";
 /* The member that takes the place of all identifiers when the application ends. */
 static const char merged_member[] = "merged";
+/* The member of the details that outlines the entries as they were when the last round of review ended. */
+static const char reviewed_member[] = "reviewed";
 
 static bool application_adds_entry(enum wf_message message)
 {
@@ -215,6 +218,94 @@ static void merge_identifiers(const struct intake *intake, struct wf_plan *plan,
                         wf_text_in(kept, merged_member));
 }
 
+/* ---- what has changed since the last round ---- */
+
+/* An entry that only names other competencies is still the same entry, so the digest leaves them out. */
+static json_t *outline_of(const struct application_entry *entry, json_t *details)
+{
+    json_auto_t *words = json_copy(details);
+    (void)json_object_del(words, "competencies");
+    g_autofree char *said = json_object_size(words) ? json_dumps(words, JSON_SORT_KEYS) : NULL;
+    g_autofree char *figures = g_strdup_printf(
+        "%d %s %s %d %d %d %d %d %d %d %d %d %d%d%d%d%d", entry->kind, entry->slug, entry->provider,
+        entry->provider_category, entry->provider_age_line, entry->level, entry->hours_hundredths,
+        entry->hours_per_week, entry->week_hundredths, entry->from, entry->until, entry->families,
+        entry->month_only, entry->paid, entry->group, entry->peer, entry->about_given);
+    return json_pack("{s:i s:i s:i s:i s:O*}", "figures", application_digest(figures), "details",
+                     entry->details, "said", application_digest(said ? said : ""), "hours",
+                     entry->hours_hundredths, "competencies",
+                     json_object_get(details, "competencies"));
+}
+
+/* After any failure there is no outline of this round, and so the pages mark nothing. */
+static void keep_reviewed(const struct intake *intake, struct wf_plan *plan, const char *id,
+                          const struct application_state *state)
+{
+    struct wf_error error = {0};
+    struct wf_about about;
+    json_auto_t *rows = erasure_texts_rows(intake, details_index, id, &error);
+    json_auto_t *opened = erasure_texts_opened(intake, rows, &error);
+    json_auto_t *kept = json_object(), *entries = json_object();
+    json_auto_t *all = json_pack("{s:i s:I s:O}", "round", state->round, "at",
+                                 (json_int_t)wf_plan_now(plan), "entries", entries);
+    for (int32_t i = 0; i < state->entry_count; i++) {
+        const struct application_entry *entry = &state->entries[i];
+        g_autofree char *member = member_of(entry->id, entry->details);
+        if (!entry->withdrawn)
+            wf_put(entries, entry->id, outline_of(entry, json_object_get(opened, member)));
+    }
+    if (opened && !erasure_find_owner(intake, "application", id, false, &about, &error) &&
+        !put_sealed(intake, &about, all, kept, reviewed_member, &error))
+        erasure_texts_write(plan, details_index, id, reviewed_member,
+                            wf_text_in(kept, reviewed_member));
+}
+
+json_t *application_reviewed_open(const struct intake *intake, const char *id,
+                                  const struct application_state *state, struct wf_error *error)
+{
+    int32_t round = state->round - !application_is_draft(state->state);
+    json_auto_t *rows =
+        round > 0 ? erasure_texts_rows(intake, details_index, id, error) : json_object();
+    json_auto_t *one = json_pack("{s:O*}", reviewed_member, json_object_get(rows, reviewed_member));
+    json_auto_t *opened = rows ? erasure_texts_opened(intake, one, error) : NULL;
+    json_t *reviewed = json_object_get(opened, reviewed_member);
+    if (reviewed && wf_number_in(reviewed, "round") == round)
+        return json_incref(reviewed);
+    return opened ? json_object() : NULL;
+}
+
+static void add_lacking(json_t *lacking, const json_t *one, const json_t *other)
+{
+    FOR_EACH_IN (code, json_object_get(one, "competencies")) {
+        if (!wf_list_has_value(json_object_get(other, "competencies"), code))
+            (void)json_array_append(lacking, code);
+    }
+}
+
+json_t *application_entry_change(const json_t *reviewed, const struct application_entry *entry,
+                                 json_t *details)
+{
+    const json_t *entries = json_object_get(reviewed, "entries"),
+                 *was = json_object_get(entries, entry->id);
+    json_auto_t *is = entries && !entry->withdrawn ? outline_of(entry, details) : NULL;
+    if (!was && !is)
+        return NULL;
+    bool stays = was && is,
+         has_same_details = stays && wf_number_in(was, "details") == entry->details;
+    bool differs = wf_number_in(was, "figures") != wf_number_in(is, "figures") ||
+                   (!has_same_details && wf_number_in(was, "said") != wf_number_in(is, "said"));
+    json_t *shifted = json_array();
+    json_t *change = json_pack("{s:b s:b s:b s:o}", "is_added", !was, "is_taken_out", !is,
+                               "is_edited", stays && differs, "shifted", shifted);
+    if (stays && wf_number_in(was, "hours") != entry->hours_hundredths)
+        wf_put_number(change, "hours_before", wf_number_in(was, "hours"));
+    if (!has_same_details) {
+        add_lacking(shifted, was, is);
+        add_lacking(shifted, is, was);
+    }
+    return change;
+}
+
 void application_details_plan(const struct intake *intake, struct wf_plan *plan,
                               const struct application_event *event,
                               const struct application_state *before,
@@ -232,6 +323,10 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
         if ((ends && has_no_exam) || !json_object_get(has, member))
             erasure_texts_write(plan, identifiers_index, id, member, "");
     }
+    if (ends && before->round > 0)
+        erasure_texts_write(plan, details_index, id, reviewed_member, "");
+    if (application_is_with_reviewers(before->state) && application_is_draft(after->state))
+        keep_reviewed(intake, plan, id, before);
     if (json_object_size(had) > 0 && (json_object_size(has) == 0 || (ends && has_no_exam)))
         erasure_texts_write(plan, identifiers_index, id, merged_member, "");
     else if (ends && json_object_size(has) > 0)

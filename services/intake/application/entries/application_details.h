@@ -29,6 +29,15 @@ json_t *application_supervision_open(const struct intake *intake, const char *id
 json_t *application_identifiers_open(const struct intake *intake, const char *id,
                                      struct wf_error *error);
 
+/* A new object with the time `at` which the last round of review ended, and an outline of its entries.  It is empty
+ * if no such outline is kept, and NULL after a failure. */
+json_t *application_reviewed_open(const struct intake *intake, const char *id,
+                                  const struct application_state *state, struct wf_error *error);
+/* How the entry differs from that outline, as a new object; `shifted` lists the competencies that it gained or lost.
+ * NULL: there is nothing to compare. */
+json_t *application_entry_change(const json_t *reviewed, const struct application_entry *entry,
+                                 json_t *details);
+
 /* What someone typed about another person is sealed under the typist's key, so it outlives the other's
  * erasure, and must not be shown then.  Without an association, only an erasure everywhere counts. */
 int application_named_is_erased(const struct intake *intake, const char *person,
