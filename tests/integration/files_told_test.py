@@ -201,9 +201,9 @@ def a_request_that_reached_no_one(house, robin):
 
 
 def what_is_missing_comes_first(robin, draft):
-    table, folded = robin.get(draft.url).html.partition('id="evidence"')[0].split('<details class="file-met">')
-    assert ">Missing<" in table and ">Met<" not in table and ">Met<" in folded and ">Missing<" not in folded
-    assert "Nothing yet" not in folded and "<td>0" not in folded, folded
+    table, folded = robin.get(draft.url).html.partition('id="requirements"')[2].split("<details")[:2]
+    assert table.rindex(">Missing<") < table.index(">Met<") and ">Met<" in folded and ">Missing<" not in folded
+    assert "Nothing yet" not in folded and ">0" not in folded, folded
 
 
 def an_expiry_is_told_before_and_after(house, robin):
@@ -336,7 +336,7 @@ def an_application_on_paper(house, robin):
     form = robin.get(LIST).follow("Enter an application")
     fields = {"name": "José Ejemplo", "email": "jose@home.example", "category": "FA-IMH", "registeredOn": day(-120)}
     assert "José Ejemplo" in sees(form.submit("Open the file", **fields | {"category": ""}), "Endorsement", status=422).html
-    page = sees(form.submit("Open the file", **fields), "Enter what arrived", "Nothing yet")
+    page = sees(form.submit("Open the file", **fields), "Enter what arrived", "No entries yet")
     assert form.submit("Open the file", **fields).path == page.path
     a_paper_file_is_corrected_and_reopened(robin, page, day)
     sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo is not submitted yet", "we do not remind the applicant")

@@ -90,7 +90,7 @@ def the_fullest_portfolio_is_read_whole(house, robin):
 
 def staff_enter_and_edit(house, robin, case):
     sees(robin.get(case.url), TITLE, "Presenter or sponsor: Dr. Quillfeather", "Format: A series", "With homework.",
-         "not on this category's list: treating-the-pair", "No entry")
+         "not on this category's list: treating the pair", "No entry")
     before = entries(house, case), house.read(case)["requirements"]
     links = [link.attributes["href"] for link in robin.get(case.url).all("a") if "/do/edit-" in link.attributes["href"]]
     assert len(links) == len(before[0])

@@ -211,7 +211,7 @@ def check_reinstatement_fee_pays_for_the_return(office):
     send("application.fee.paid", paymentId="back", kind="FEE_REINSTATEMENT", amountMinor=7000, currency="USD", paidOn=today)
     judged = office.portal.get("/v1/applications/back").json["requirements"]
     assert [each["met"] for each in judged if each["requirement"] == "processing-fee"] == [True], judged
-    sees(office.get("/applications/back"), "Reinstatement fee $20 of $20", "$50 of $50 $50 of this was paid with the reinstatement fee")
+    sees(office.get("/applications/back"), "Reinstatement fee $20 $20", "$50 $50 $50 of this was paid with the reinstatement fee")
     office.system.doors.ctl("decision", "explain", "back")
     sees(office.get("/figures"), "Paid for new applications 0 applications $0", "Paid for reinstatements by application 1 application $70")
     figures_of(office.robin, BASE + "/figures")

@@ -1,5 +1,7 @@
 """Documents, as a portal sends them and as they lie on disk."""
 import pathlib
+import struct
+import zlib
 
 from portals import fetch
 from workspace import as_multipart
@@ -9,6 +11,15 @@ MOST = 8 * 1024 * 1024
 
 def pdf(words="An invented transcript", size=0):
     return f"%PDF-1.4\n{words}\n".encode().ljust(size, b".")
+
+
+def photo(width=900, height=400):
+    """A PNG that a browser can show: gray lines on white, like a page from afar."""
+    def chunk(kind, data):
+        return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
+    rows = b"".join(b"\0" + (b"\xa0" if row % 40 > 33 else b"\xff") * width for row in range(height))
+    return (b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", struct.pack(">IIBBBBB", width, height, 8, 0, 0, 0, 0)) +
+            chunk(b"IDAT", zlib.compress(rows)) + chunk(b"IEND", b""))
 
 
 def upload(portal, owner, document, content=pdf(), name="transcript.pdf", query="kind=DOCUMENT_TRANSCRIPT"):

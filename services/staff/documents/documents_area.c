@@ -97,6 +97,7 @@ static json_t *row_of(struct page *page, const json_t *file, json_t *document)
                     wf_counted(wf_number_in(row, "reads"), TEXT_DOCUMENT_DOWNLOAD,
                                TEXT_DOCUMENT_DOWNLOADS));
     wf_put_flag(row, "is_unofficial", is_unofficial);
+    wf_put_flag(row, "is_photo", g_str_has_prefix(wf_text_in(row, "mediaType"), "image/"));
     wf_put_flag(row, "is_outdated",
                 wf_flag_in(document, "official") && wf_flag_in(entry, "is_degree") &&
                     !wf_flag_in(entry, "official"));
@@ -132,6 +133,23 @@ bool documents_add_part(struct page *page, json_t *file)
 {
     if (!add_rows(page, file))
         return false;
+    FOR_EACH_IN (entry, json_object_get(file, "entries"))
+        (void)staff_put_list(entry, "papers");
+    json_t *loose = staff_put_list(file, "loose_papers");
+    FOR_EACH_IN (row, json_object_get(file, "documents")) {
+        json_t *entry = entry_of(page, file, wf_text_in(row, "entryId"));
+        (void)json_array_append(entry ? json_object_get(entry, "papers") : loose, row);
+        wf_put_flag(row, "is_placed", entry);
+        wf_put_flag(row, "is_new_paper", files_is_new(file, wf_number_in(row, "added_at")));
+        if (entry)
+            wf_put_flag(entry, "has_papers", true);
+        if (entry && wf_flag_in(row, "is_new_paper"))
+            wf_put_flag(entry, "has_new_paper", true);
+    }
+    size_t count = json_array_size(json_object_get(file, "documents")),
+           placed = count - json_array_size(loose);
+    wf_put_flag(file, "has_documents", count > 0);
+    wf_put_text(file, "placed_count", placed ? wf_number(placed) : "");
     wf_put_text(file, "documents_part", page_render(page, "documents_part.html", file));
     return true;
 }

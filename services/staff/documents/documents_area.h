@@ -4,7 +4,8 @@
 
 #include "staff_page.h"
 
-/* Adds `documents_part` to the model of an application, which must have its evidence.  False: not yet. */
+/* Gives each entry in the model of an application its `papers`, and adds `documents_part` with the other documents.
+ * False: not yet. */
 bool documents_add_part(struct page *page, json_t *file);
 
 #endif

@@ -96,10 +96,17 @@ bool files_add_competencies(struct page *page, json_t *file, const char *own_mar
 /* files_advice.c.  Adds the advisor's comments, and whether the advisor can write any. */
 void files_add_advice(struct page *page, json_t *file);
 
+/* files_entries.c.  Adds the file's `groups` of entries, and its `changes` since the last round. */
+void files_group_entries(struct page *page, json_t *file);
+const char *files_entry_name(const json_t *entry);
+/* Whether that time is after the last round, and whether other entries name the competency now than then. */
+bool files_is_new(const json_t *file, wf_time at);
+bool files_has_shifted(const json_t *file, const json_t *item);
+
 /* A copy of the file's entries; NULL until all have come. */
 json_t *files_entries(struct page *page);
 bool files_add_evidence(struct page *page, json_t *file); /* false: not yet */
-/* Asks early for the competencies and the documents, so that the entries are worked on fewer times. */
+/* Asks early for the competencies and the documents, and has files_add_evidence show the documents with their entries. */
 void files_ask_beside_evidence(struct page *page, json_t *file);
 /* Adds `lapses`: the person's lapsed endorsements, which a reinstatement could bring back. */
 void files_add_lapses(struct page *page, json_t *model, const char *person);

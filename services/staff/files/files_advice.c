@@ -3,8 +3,6 @@
 
 #include "page_merge.h"
 
-#include "documents/documents_area.h"
-
 #include "files_texts.def"
 
 void files_advising(struct page *page)
@@ -120,8 +118,7 @@ void files_advise(struct page *page)
         return;
     wf_put_flag(file, "is_advisor", true);
     files_ask_beside_evidence(page, file);
-    if (!files_add_evidence(page, file) || !documents_add_part(page, file) ||
-        !files_add_competencies(page, file, NULL))
+    if (!files_add_evidence(page, file) || !files_add_competencies(page, file, NULL))
         return;
     FOR_EACH_IN (section, sections) {
         wf_put_text(section, "problem", page_error_of(page, wf_text_in(section, "field")));

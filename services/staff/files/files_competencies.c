@@ -35,8 +35,12 @@ json_t *files_areas(json_t *items)
             wf_put_flag(area, "has_gaps", true);
             wf_put_more(area, "gaps", 1);
         }
+        wf_put_more(area, "item_count", 1);
+        wf_put_more(area, "checked_count", wf_flag_in(item, "is_checked"));
         if (wf_flag_in(item, "is_checked"))
             wf_put_flag(area, "has_checked", true);
+        if (wf_flag_in(item, "is_shifted"))
+            wf_put_flag(area, "has_shifted", true);
     }
     return areas;
 }
@@ -145,7 +149,7 @@ static void add_entries(json_t *items, const json_t *entries)
     for (size_t i = 0; i < json_array_size(entries); i++) {
         const json_t *entry = json_array_get(entries, i),
                      *codes = json_object_get(entry, "competencies");
-        const char *name = wf_text_in(entry, wf_text_in(entry, "title")[0] ? "title" : "text");
+        const char *name = files_entry_name(entry);
         for (size_t n = 0; !wf_flag_in(entry, "dropped") && n < json_array_size(codes); n++)
             wf_append(json_object_get(by_code, json_string_value(json_array_get(codes, n))),
                       json_pack("{s:s s:s s:b}", "entry", wf_text_in(entry, "entry"), "name", name,
@@ -184,6 +188,7 @@ bool files_add_competencies(struct page *page, json_t *file, const char *own_mar
                       (int64_t)json_array_size(json_object_get(item, "covered_by")));
         gaps += wf_number_in(item, "entries") == 0;
         wf_put_flag(item, "is_checked", own_marks && is_marked(own_marks, i));
+        wf_put_flag(item, "is_shifted", files_has_shifted(file, item));
         wf_put(item, "verdicts", verdicts_on(json_object_get(file, "reviews"), i));
     }
     json_t *model = page_keep(

@@ -26,12 +26,29 @@ static const char *amount(struct page *page, const json_t *file, const char *uni
     return page_format(page, "%s", text);
 }
 
-/* What the file has of it: "12 hours of 30 hours" would not read, so the unit follows the last number. */
+/* The requirements that a reviewer judges stay in sight when they are met.  Each links to its section. */
+static const struct wf_value sections[] = {{"education", "education"},
+                                           {"education-or-work", "education"},
+                                           {"work", "work"},
+                                           {"rsc-given", "work"},
+                                           {"leadership", "work"},
+                                           {"rsc", "rsc"},
+                                           {"training", "training"},
+                                           {"recent-training", "training"},
+                                           {"ratings", "ratings"},
+                                           {"new-ratings", "ratings"},
+                                           {0}};
+
+static bool is_yes_or_no(const json_t *requirement)
+{
+    return staff_is(requirement, "unit", "yes") ||
+           staff_is(requirement, "code", "education-or-work");
+}
+
+/* What the file has of it. */
 static const char *state_of(struct page *page, const json_t *file, const json_t *requirement)
 {
-    const char *unit = wf_text_in(requirement, "unit"), *code = wf_text_in(requirement, "code");
-    int64_t have = wf_number_in(requirement, "have"), needed = wf_number_in(requirement, "needed");
-    const char *there = amount(page, file, unit, have), *asked = amount(page, file, unit, needed);
+    int64_t have = wf_number_in(requirement, "have");
     if (json_object_get(requirement, "through_day"))
         return page_say(page, wf_flag_in(requirement, "met") ? TEXT_THROUGH : TEXT_ONLY_THROUGH,
                         {"date", wf_text_in(requirement, "through_day")});
@@ -39,23 +56,23 @@ static const char *state_of(struct page *page, const json_t *file, const json_t 
         return page_say(page, TEXT_SIGNED, {"date", wf_text_in(requirement, "signed_day")});
     if (json_object_get(requirement, "rater_name"))
         return wf_text_in(requirement, "rater_name");
-    if (strcmp(unit, "yes") == 0 || strcmp(code, "education-or-work") == 0)
-        return have > 0 ? "" : wf_label("lacking", code, TEXT_NOTHING_YET);
-    if (strcmp(unit, "persons-at-most") == 0)
-        return page_say(page, TEXT_AT_MOST, {"have", there}, {"needed", asked});
-    if (have > needed)
-        return page_say(page, TEXT_MORE_THAN, {"have", there}, {"needed", asked});
-    if (strcmp(unit, "minor-units") != 0)
-        there = page_format(
-            page, "%s",
-            wf_hundredths(strcmp(unit, "hour-hundredths") == 0 ? have : 100 * have, "", ""));
-    return page_say(page, TEXT_SO_MANY, {"have", there}, {"needed", asked});
+    if (is_yes_or_no(requirement))
+        return have > 0 ? ""
+                        : wf_label("lacking", wf_text_in(requirement, "code"), TEXT_NOTHING_YET);
+    return amount(page, file, wf_text_in(requirement, "unit"), have);
 }
 
 static void add_words(struct page *page, const json_t *file, json_t *requirement)
 {
     json_t *waiver = staff_find(json_object_get(file, "exceptions"), "exception",
                                 json_object_get(requirement, "exception"));
+    const char *needed =
+        amount(page, file, wf_text_in(requirement, "unit"), wf_number_in(requirement, "needed"));
+    if (staff_is(requirement, "unit", "persons-at-most"))
+        needed = page_say(page, TEXT_AT_MOST, {"needed", needed});
+    wf_put_text(requirement, "asked", is_yes_or_no(requirement) ? "" : needed);
+    wf_put_optional(requirement, "section",
+                    staff_look_up(sections, wf_text_in(requirement, "code")));
     wf_put_text(requirement, "label", label_of(requirement));
     wf_put_text(requirement, "there", state_of(page, file, requirement));
     wf_put_flag(requirement, "needs_reading",
@@ -99,12 +116,19 @@ static bool asks_nothing(const json_t *requirement)
 static const char *table_of(struct page *page, const json_t *file, json_t *rows,
                             const char *caption)
 {
+    FOR_EACH_IN (row, rows) {
+        const json_t *section = json_object_get(row, "section");
+        wf_put_flag(
+            row, "has_section",
+            staff_find(json_object_get(file, "groups"), "anchor", section) ||
+                (staff_is(row, "section", "ratings") && json_object_get(file, "ratings_part")));
+    }
     json_t *model = page_keep(page, json_pack("{s:O s:s s:s}", "rows", rows, "caption", caption,
                                               "file_url", wf_text_in(file, "file_url")));
     return json_array_size(rows) > 0 ? page_render(page, "files_requirements.html", model) : "";
 }
 
-/* What is missing comes first, then what needs a look.  The rest is folded. */
+/* What is missing comes first, then the main requirements and what needs a look.  The rest is folded. */
 static void add_tables(struct page *page, json_t *file, const json_t *requirements)
 {
     json_t *open = page_keep(page, json_array()), *folded = page_keep(page, json_array());
@@ -112,7 +136,8 @@ static void add_tables(struct page *page, json_t *file, const json_t *requiremen
     FOR_EACH_IN (one, requirements) {
         if (!wf_flag_in(one, "met"))
             (void)json_array_insert(open, missing++, one);
-        else if (json_object_get(one, "waiver") || wf_flag_in(one, "needs_reading"))
+        else if (json_object_get(one, "waiver") || wf_flag_in(one, "needs_reading") ||
+                 (json_object_get(one, "section") && !asks_nothing(one)))
             (void)json_array_append(open, one);
         else if (!asks_nothing(one))
             (void)json_array_append(folded, one);
@@ -193,10 +218,20 @@ static void mark_repeats(struct page *page, json_t *file, const json_t *entries)
     }
 }
 
+/* An advisor does not see what was taken out, so that page cannot say that nothing has changed. */
+static bool has_history(struct page *page, const json_t *file)
+{
+    if (page->role == STAFF_ADVISOR)
+        return json_array_size(json_object_get(file, "changes")) > 0;
+    return json_object_get(file, "round_ended_at") || json_object_get(file, "earlier_review") ||
+           (page->role == STAFF_REVIEWER &&
+            (json_object_get(file, "last_request") || json_object_get(file, "answer")));
+}
+
 void files_ask_beside_evidence(struct page *page, json_t *file)
 {
-    (void)files_competencies(page);
-    (void)documents_add_part(page, page_keep(page, json_copy(file)));
+    wf_put(file, "competency_items", json_incref(files_competencies(page)));
+    (void)documents_add_part(page, file);
 }
 
 bool files_add_evidence(struct page *page, json_t *file)
@@ -208,8 +243,10 @@ bool files_add_evidence(struct page *page, json_t *file)
     wf_put(file, "entries", json_incref(entries));
     json_t *requirements = json_object_get(evidence, "requirements"),
            *exceptions = json_object_get(file, "exceptions");
-    json_t *missing = json_array();
     (void)json_object_update(file, evidence);
+    if (json_object_get(file, "documents") && !documents_add_part(page, file))
+        return false;
+    json_t *missing = json_array();
     mark_repeats(page, file, entries);
     explain_fees(page, file, requirements);
     for (size_t i = 0; i < json_array_size(exceptions); i++)
@@ -223,7 +260,11 @@ bool files_add_evidence(struct page *page, json_t *file)
             !staff_find(missing, "value", code))
             staff_add_choice(missing, json_string_value(code), label_of(requirement));
     }
+    files_group_entries(page, file);
     add_tables(page, file, requirements);
+    wf_put_flag(file, "is_reviewer", page->role == STAFF_REVIEWER);
+    wf_put_flag(file, "has_fees", json_array_size(json_object_get(file, "fees")) > 0);
+    wf_put_flag(file, "has_history", has_history(page, file));
     wf_put_flag(file, "can_waive", json_array_size(missing) > 0);
     wf_put(file, "missing", missing);
     if (wf_flag_in(file, "is_new_draft"))

@@ -161,10 +161,19 @@ static json_t *table_of(json_t *columns)
 {
     const json_t *first = json_array_get(columns, 0);
     json_t *parts = json_array();
-    for (size_t domain = 0; domain_of(first, domain); domain++)
+    json_t *table = json_pack("{s:O s:o s:I}", "columns", columns, "parts", parts, "most",
+                              (json_int_t)wf_number_in(first, "most"));
+    for (size_t domain = 0; domain_of(first, domain); domain++) {
         wf_append(parts, domain_rows(columns, domain));
-    return json_pack("{s:O s:o s:I}", "columns", columns, "parts", parts, "most",
-                     (json_int_t)wf_number_in(first, "most"));
+        FOR_EACH_IN (row, json_object_get(json_array_get(parts, domain), "questions")) {
+            wf_put_more(table, "question_count", 1);
+            if (wf_flag_in(row, "differs"))
+                wf_put_more(table, "differences", 1);
+            if (ANY_IN(cell, json_object_get(row, "cells"), wf_text_in(cell, "remark")[0]))
+                wf_put_more(table, "remarked", 1);
+        }
+    }
+    return table;
 }
 
 /* One person with two addresses has two records, and so counts twice.  "" if no two names are alike. */

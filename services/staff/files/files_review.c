@@ -3,8 +3,6 @@
 
 #include "page_merge.h"
 
-#include "documents/documents_area.h"
-
 #include "files_texts.def"
 
 /* Intake gives no state to a reviewer who was taken off the file. */
@@ -58,7 +56,7 @@ void files_review(struct page *page)
         return;
     files_add_ratings(page, file);
     files_ask_beside_evidence(page, file);
-    if (!files_add_evidence(page, file) || !documents_add_part(page, file))
+    if (!files_add_evidence(page, file))
         return;
     const json_t *items = files_competencies(page);
     const char *marks = page->web.is_post ? files_read_marks(page, items)

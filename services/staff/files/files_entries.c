@@ -1,0 +1,160 @@
+/* A file's entries in a table for each kind, newest first, and what has changed since the last round. */
+#include "files.h"
+
+#include "files_texts.def"
+
+enum { ROWS_IN_SIGHT = 6, FEWEST_FOLDED = 3 };
+
+static const struct kind {
+    const char *code, *when, *what, *figure;
+    bool adds_up;
+} kinds[] = {{"education", TEXT_COMPLETED, TEXT_DEGREE, "", false},
+             {"work", TEXT_STARTED, TEXT_POSITION, TEXT_WEEKLY_HOURS, false},
+             {"rsc", TEXT_STARTED, TEXT_PROVIDER, TEXT_HOURS_COLUMN, true},
+             {"training", TEXT_COMPLETED, TEXT_TITLE_COLUMN, TEXT_HOURS_COLUMN, true}};
+
+static void add_change(json_t *file, const char *anchor, const char *what, const char *how)
+{
+    if (how[0])
+        wf_append(json_object_get(file, "changes"),
+                  json_pack("{s:s s:s s:s}", "anchor", anchor, "what", what, "how", how));
+}
+
+bool files_is_new(const json_t *file, wf_time at)
+{
+    return json_object_get(file, "round_ended_at") && at > wf_number_in(file, "round_ended_at");
+}
+
+bool files_has_shifted(const json_t *file, const json_t *item)
+{
+    return ANY_IN(entry, json_object_get(file, "entries"),
+                  wf_list_has(json_object_get(entry, "shifted"), wf_text_in(item, "code")));
+}
+
+const char *files_entry_name(const json_t *entry)
+{
+    bool is_of_provider =
+        staff_is(entry, "section", "rsc") && json_object_get(entry, "provider_name");
+    return wf_text_in(entry, json_object_get(entry, "title") ? "title"
+                             : is_of_provider                ? "provider_name"
+                                                             : "text");
+}
+
+static void add_words(struct page *page, json_t *entry)
+{
+    const json_t *before = json_object_get(entry, "hours_before");
+    wf_date dated = (wf_date)wf_number_in(entry, "dated"),
+            ended = (wf_date)wf_number_in(entry, "ended");
+    wf_put_text(entry, "entry_name", files_entry_name(entry));
+    if (dated)
+        wf_put_text(entry, "dated_day",
+                    wf_flag_in(entry, "is_by_month") ? wf_month(page->locale, dated)
+                                                     : staff_day(page, dated));
+    if (ended)
+        wf_put_text(entry, "ended_month", wf_month(page->locale, ended));
+    if (wf_number_in(entry, "hundredths"))
+        wf_put_text(entry, "hours_text", wf_hundredths(wf_number_in(entry, "hundredths"), "", ""));
+    if (before)
+        wf_put_text(entry, "hours_were", wf_hundredths(json_integer_value(before), "", ""));
+}
+
+static bool is_marked(const json_t *entry)
+{
+    return wf_flag_in(entry, "is_added") || wf_flag_in(entry, "is_edited") ||
+           wf_flag_in(entry, "is_taken_out") || wf_flag_in(entry, "has_new_paper") ||
+           wf_flag_in(entry, "is_repeated") || wf_flag_in(entry, "overlaps") ||
+           wf_flag_in(entry, "detailsLost") || json_object_get(entry, "doubt") ||
+           json_object_get(entry, "claim") || json_object_get(entry, "waiver") ||
+           json_object_get(entry, "edited_at");
+}
+
+/* "3 new, 1 changed" */
+static const char *say_changes(struct page *page, const json_t *entries)
+{
+    static const struct wf_value words[] = {
+        {"is_added", TEXT_ADDED}, {"is_edited", TEXT_EDITED}, {"is_taken_out", TEXT_TAKEN_OUT}};
+    const char *said = "";
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
+        int count = 0;
+        FOR_EACH_IN (entry, entries)
+            count += wf_flag_in(entry, words[i].name);
+        if (count)
+            said = page_format(page, "%s%s%d %s", said, said[0] ? ", " : "", count, words[i].value);
+    }
+    return said;
+}
+
+/* Every entry with a mark is in sight, and the newest of the others fill the room that is left. */
+static json_t *group_of(struct page *page, const struct kind *kind, const json_t *oldest_first)
+{
+    json_t *shown = json_array(), *folded = json_array();
+    int64_t count = 0, hundredths = 0, room = ROWS_IN_SIGHT, plain = 0;
+    FOR_EACH_IN (entry, oldest_first) {
+        room -= is_marked(entry);
+        plain += !is_marked(entry);
+        count += !wf_flag_in(entry, "dropped");
+        hundredths += wf_flag_in(entry, "dropped") ? 0 : wf_number_in(entry, "hundredths");
+    }
+    room = plain - MAX(room, 0) < FEWEST_FOLDED ? plain : room;
+    for (size_t i = json_array_size(oldest_first); i-- > 0;) {
+        json_t *entry = json_array_get(oldest_first, i);
+        add_words(page, entry);
+        (void)json_array_append(is_marked(entry) || room-- > 0 ? shown : folded, entry);
+    }
+    json_t *group =
+        json_pack("{s:s s:s s:s s:s s:s s:s s:[{s:o}]}", "anchor", kind->code, "heading",
+                  files_name("section", kind->code), "when_column", kind->when, "what_column",
+                  kind->what, "figure_column", kind->figure, "count",
+                  wf_counted(count, TEXT_ENTRY_ONE, TEXT_ENTRY_MANY), "tables", "rows", shown);
+    if (json_array_size(folded) > 0)
+        wf_append(json_object_get(group, "tables"),
+                  json_pack("{s:O s:i}", "rows", folded, "fold", (int)json_array_size(folded)));
+    json_decref(folded);
+    if (kind->adds_up)
+        wf_put_text(group, "sum",
+                    wf_hundredths(hundredths, files_name("one", "hour-hundredths"),
+                                  files_name("many", "hour-hundredths")));
+    return group;
+}
+
+/* Adds the lines about what is no entry.  A new document is found with its entry, if it has one. */
+static void add_other_changes(struct page *page, json_t *file)
+{
+    size_t papers = 0, ratings = 0, shifted = 0;
+    const char *place = "documents";
+    FOR_EACH_IN (item, json_object_get(file, "competency_items"))
+        shifted += files_has_shifted(file, item);
+    FOR_EACH_IN (paper, json_object_get(file, "documents")) {
+        papers += wf_flag_in(paper, "is_new_paper");
+        if (wf_flag_in(paper, "is_new_paper") && wf_flag_in(paper, "is_placed"))
+            place = page_format(page, "entry-%s", wf_text_in(paper, "entryId"));
+    }
+    FOR_EACH_IN (rater, json_object_get(file, "raters"))
+        ratings += json_object_get(file, "ratings_part") && wf_flag_in(rater, "is_answered") &&
+                   files_is_new(file, wf_number_in(rater, "changed_at"));
+    add_change(file, place, files_name("section", "documents"),
+               papers ? wf_counted(papers, TEXT_ADDED, TEXT_ADDED) : "");
+    add_change(file, "competencies", files_name("section", "competencies"),
+               shifted ? wf_counted(shifted, TEXT_SHIFTED, TEXT_SHIFTED) : "");
+    add_change(file, "ratings", files_name("requirement", "ratings"),
+               ratings ? wf_counted(ratings, TEXT_ADDED, TEXT_ADDED) : "");
+}
+
+void files_group_entries(struct page *page, json_t *file)
+{
+    const json_t *sorted = staff_sorted(page, json_object_get(file, "entries"), "dated");
+    json_t *groups = staff_put_list(file, "groups");
+    (void)staff_put_list(file, "changes");
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        json_auto_t *entries = json_array();
+        FOR_EACH_IN (entry, sorted) {
+            if (staff_is(entry, "section", kinds[i].code))
+                (void)json_array_append(entries, entry);
+        }
+        if (json_array_size(entries) > 0)
+            wf_append(groups, group_of(page, &kinds[i], entries));
+        add_change(file, kinds[i].code, files_name("section", kinds[i].code),
+                   say_changes(page, entries));
+    }
+    add_other_changes(page, file);
+}
