@@ -109,7 +109,7 @@ def check_hours_after_the_form_are_counted(office, robin, due):
 def check_decisions(office):
     office.advance("120d")
     office.robin.sign_in()
-    waiting = sees(office.get("/today"), "2 people have signed a Code of Ethics that we do not know").follow("See who")
+    waiting = sees(office.get("/today"), "2 people have signed a Code of Ethics that we do not know").follow("have signed a Code")
     assert {AVERY, BLAKE} <= {entry["name"] for entry in fetch(f"{office.system.http}/v1/registry/{ASSOCIATION}").json["entries"]}
     assert not office.letters(AVERY, "late") and not office.letters(AVERY, "lapsed")
     sees(waiting.follow(AVERY).follow("Accept").submit("Accept the signature", reason=WHY), "The signature counts", "Accepted")
