@@ -1,6 +1,8 @@
 #!/usr/bin/python3
-"""An applicant goes from the home page to the registry on a phone without scripts, and loses the connection during an entry
-and an upload.  The coordinator only confirms and decides, and the test prints their clicks."""
+"""An applicant with 36 trainings goes from the home page to the registry on a phone without scripts.  She covers every
+competency, and loses the connection during an entry and an upload.  The coordinator only confirms and decides.  The test
+prints the pages that she opened until she had submitted, and the coordinator's clicks."""
+import dataclasses
 import pathlib
 
 from applicant import Applicant
@@ -14,6 +16,10 @@ from uploads import pdf
 
 EMAIL = "ada@home.example"
 RATERS = (("Sage Sample", "Provider of"), ("Pat Placeholder", "Program supervisor"), ("Tam Testname", "Teacher"))
+TRAININGS = [(f"{subject} {group}", f"{2024 + row % 3}-{1 + number % 9:02}-{10 + row}")
+             for row, group in enumerate(("with babies", "with toddlers", "with fathers", "at home"))
+             for number, subject in enumerate(("Listening", "Playing", "Feeding", "Sleeping", "Reading", "Singing", "Parting", "Grieving", "Talking"))]
+COMPETENCIES, MOST_PAGES = 22, 70
 
 
 def fill(visitor, fields):
@@ -45,38 +51,68 @@ def enter(ada, task, fields):
     fill(ada, fields)
 
 
+def paste_trainings(ada):
+    ada.press("Training")
+    ada.press("spreadsheet")
+    rows = "Title\tDate\tHours\tTopic\n" + "".join(f"{title}\t{day}\t1.5\tInfant and early childhood mental health\n" for title, day in TRAININGS)
+    box = ada.driver.find_element("tag name", "textarea")
+    ada.driver.execute_script("arguments[0].value = arguments[1]", box, rows)
+    ada.press("Continue")
+    ada.press("Add these")
+    assert ada.text().count("Counts") == len(TRAININGS), ada.text()
+    ada.picture("apply-entries")
+
+
+def cover_competencies(ada):
+    """Her job has the first, so the task list leads to the second.  She takes the last one by keyboard."""
+    ada.sees(f"1 of {COMPETENCIES}", "Reviewers look for each one")
+    ada.press("Competencies")
+    phone = ada.variant
+    for place in range(2, COMPETENCIES + 1):
+        ada.variant = dataclasses.replace(phone, keyboard=place == COMPETENCIES)
+        ada.sees(f"Competency {place} of {COMPETENCIES}")
+        ada.choose(TRAININGS[place][0])
+        if place == 12:
+            ada.choose("Bachelor of")
+            ada.picture("apply-competency")
+            ada.toggle("See all")
+            ada.kinds_seen.clear()  # axe-core has not seen it unfolded
+            ada.check()
+            ada.sees(f"11 of {COMPETENCIES}")
+            ada.picture("apply-competencies")
+        ada.press("Save and continue")
+    ada.variant = phone
+    ada.sees("Your competencies are saved", f"{COMPETENCIES} of {COMPETENCIES}")
+
+
 def enter_evidence(house, ada):
     enter(ada, "Education", {"Kind of degree": "Bachelor", "Title": "Bachelor of Invented Studies", "School": "Nowhere College",
                              "Day it was": "2015-05-15"})
     ada.press("Save")
+    ada.picture("apply-degree")
     ada.press("My application")
     enter(ada, "Work", {"Job title": "Home visitor", "Employer": "Quince Hollow Visitors", "Kind of work": "Work with", "Was it paid": "Yes",
-                        "First day": "2016-01-04", "Hours per week": "40"})
-    ada.press("Save")
-    ada.press("My application")
-    enter(ada, "Training", {"Title": "Listening to babies", "Day it was": "2025-03-03", "Hours": "thirty", "Topic": "Infant"})
+                        "First day": "2016-01-04", "Hours per week": "forty"})
+    ada.toggle("Competencies that")
     ada.toggle("Theoretical")
     ada.activate(ada.driver.find_element("name", "competencies"))
     ada.kinds_seen.clear()  # the refused form is another page at the same address
-    ada.press("Save and add another")
-    ada.picture("apply-entry")
-    ada.fill("Hours", "30")
-    with ada.offline():
-        ada.press("Save and add another")
-    ada.reload()
-    fill(ada, {"Title": "Whose normal?", "Day it was": "2025-04-04", "Hours": "3", "Topic": "Diversity"})
     ada.press("Save")
-    assert ada.text().count("Competencies named") == 1 and ada.text().count("Counts") == 2, ada.text()
-    ada.picture("apply-entries")
+    ada.picture("apply-entry")
+    ada.fill("Hours per week", "40")
+    with ada.offline():
+        ada.press("Save")
+    ada.reload()
+    assert ada.text().count("Competencies named") == 1 and ada.text().count("Counts") == 1, ada.text()
+    ada.press("My application")
+    paste_trainings(ada)
     ada.press("My application")
     enter(ada, "Reflective supervision", {"Name of your": RATERS[0][0], "Their email": address_of(RATERS[0][0]),
                                           "First day": "2024-06-03", "Last day": "2025-12-01", "Hours in all": "30"})
     ada.press("Save")
     ada.sees("Counts")
     ada.press("My application")
-    ada.press("Competencies")
-    ada.picture("apply-competencies")
-    ada.press("My application")
+    cover_competencies(ada)
     ada.press("Documents")
     transcript = pathlib.Path(house.system.state, "transcript.pdf")
     transcript.write_bytes(pdf(size=2_000_000))
@@ -158,7 +194,11 @@ def main():
         ada.open(next(word for word in house.letter(EMAIL, "ready to submit").split() if "/my/" in word))
         ada.press("Check and submit")
         ada.picture("apply-check")
+        assert "without an entry" not in ada.text()
         ada.press("Submit my application")
+        ada.sees("Your application is submitted")
+        print(f"the applicant's pages: {ada.pages}")
+        assert ada.pages <= MOST_PAGES
         decide(robin, today)
         house.pass_time()
         entry = next(word for word in house.letter(EMAIL, "/entry/").split() if "/entry/" in word)

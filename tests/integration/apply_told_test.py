@@ -75,7 +75,7 @@ def entries_are_kept_as_typed(ada, robin):
     sees(ada.get(ada.url + "/competencies"), "Listening to babies", "Gap")
     refused(ada.add("work", untilOn="2010-01-01"), "before the first day")
     sees(ada.add("work", paid="no", title="Helper"), "Does not count", "Only paid work counts")
-    sees(ada.add("education"), "Adds nothing to a minimum")
+    sees(ada.add("education"), "Saved for the reviewers")
     sees(ada.add("work"), "Counts")
     sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "all that the rules ask")
     twice = sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?")
@@ -121,15 +121,18 @@ def raters_stay_unseen(house, ada, robin):
     house.pass_time("3d")
     sees(ada.post(ada.url + "/raters", item="4", remind="yes"), "link again")
     house.until("the reminder", lambda: len(house.letters(RATERS[2][1], "/rate/")) > 1)
-    page = sees(ada.get(ada.url), "a teacher, trainer, or consultant")
-    assert "a program supervisor" not in page.text, "only what the named raters cannot bring is asked for"
+    page = sees(ada.get(ada.url), "one rater who is: Teacher, trainer, or consultant / Parent or client")
+    sees(ada.get(ada.url + "/raters"), "Raters in all: 3 With your raters", "One of these: Teacher, trainer, or consultant Parent or client To do")
+    assert "Program supervisor" not in page.text, "only what the named raters cannot bring is asked for"
     return [RATERS[0][1], known.email, RATERS[2][1]]
 
 
 def their_word_sets_nothing(house, ada, robin):
     sees(ada.get(ada.url + "/fees"), "How to pay").submit("I have paid", note="By check\nnumber 7")
-    sees(ada.get(ada.url).follow("Membership").submit("I am a member"), "With the coordinator", "for the registration fee", "current membership")
-    refused(ada.post(ada.url + "/check"), "still missing")
+    sees(ada.get(ada.url).follow("Membership").submit("I am a member"), "Membership With the coordinator", "Fees With the coordinator")
+    refused(ada.post(ada.url + "/check"), "still missing", "With the coordinator: a current membership", "With the coordinator: $15")
+    for path, words in ("/fees", "To pay"), ("/message?topic=NOTICE_MEMBERSHIP", "Still needed"):
+        assert words not in sees(ada.get(ada.url + path), "With the coordinator").text
     sees(robin.get(f"/staff/{MASS}"), "Ada Example is waiting for your confirmation")
     sees(robin.get(ada.staff_url), "says that they have paid", "number 7", "says that they are a member")
     sees(robin.get(ada.staff_url + "/do/answer?item=NOTICE_FEES").submit("Send the answer", note="No check has come."), "No check has come")
@@ -251,7 +254,7 @@ def a_draft_can_change(house, eve, robin):
 
 def every_page(ada):
     for path in ("/entries?of=education /entries?of=work /entries?of=training /entries?of=rsc /competencies /documents /raters /sign /fees "
-                 "/category /check /exam /message?topic=NOTICE_RATERS").split():
+                 "/category /check /exam /competencies?item=safe-visits /message?topic=NOTICE_RATERS").split():
         ada.get(ada.url + path)
     ada.get(ada.url), ada.get(ada.home)
 

@@ -88,7 +88,7 @@ class Visitor:
 
     def __init__(self, browser, variant):
         self.browser, self.driver, self.variant = browser, browser.driver, variant
-        self.clicks = 0
+        self.clicks = self.pages = 0
         self.kinds_seen = set()
         self.command("Network.enable")
         self.command("Network.clearBrowserCookies")
@@ -181,9 +181,13 @@ class Visitor:
             self.browser.size(self.variant.width)
 
     def look(self):
+        """At a page that has just opened."""
+        if not self.driver.execute_script("return location.href").startswith("chrome-error:"):
+            self.pages += 1
+            self.check()
+
+    def check(self):
         url = self.driver.execute_script("return location.href")
-        if url.startswith("chrome-error:"):
-            return
         assert self.browser.content_width() <= self.variant.width, f"{url} scrolls sideways"
         errors = [line for line in self.browser.complaints() if re.search("Uncaught|Content Security Policy", line)]
         assert not errors, f"{url}: {errors}"

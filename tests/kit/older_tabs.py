@@ -1,4 +1,6 @@
 """Scenes of apply_told_test.py: a form that was left open overwrites no newer change (common/web/page/page_merge.h)."""
+import re
+
 from applicant import Applicant
 from portals import cloud_event
 from renewal_office import sees
@@ -36,6 +38,48 @@ def a_supervision_keeps_its_boxes_and_provider(tess, robin):
     now = tess.get(laptop.path).fields("Save")
     assert [now[name] for name in ("group", "aboutGivenRsc", "providerName", "frequency", "hoursHundredths")] == \
         [[], ["yes"], ["Wren Madeup"], ["Weekly"], ["31"]], now
+
+
+def a_competency_changes_only_its_own_boxes(house, robin):
+    xia = Applicant(house, "xia@home.example").sign_in()
+    xia.start("Xia Example", "FS-IMH")
+
+    def tab(item="safe-visits"):
+        return xia.get(f"{xia.url}/competencies?item={item}")
+
+    def forms():
+        return [{name: values for name, values in xia.get(path).fields("Save").items() if name not in ("form-token", "seen-fields", "competencies")}
+                for path in paths]
+
+    sees(tab(), "First enter your education")
+    paths = [xia.add(of, **fields).follow("Change").path for of, fields in (
+        ("education", {"description": "Two\nlines"}), ("work", {"hoursPerWeek": "37.5", "kind": "WORK_INTERNSHIP", "supervisorName": "Wren Madeup"}),
+        ("rsc", {"group": "yes", "providerEmail": "sage@xia.example"}), ("training", {"completedOn": "March 2025", "format": "TRAINING_SERIES"}))]
+    degree, job, supervision, training = ids = [re.search(r"item=(\w+)", path)[1] for path in paths]
+    robin.post(xia.staff_url + "/do/transcript", item=degree, entryId=degree, official="yes")
+    sees(xia.get(xia.url + "/documents"), "Official copy is here")
+    laptop, phone, other = tab(), tab(), tab("growing-up")
+    xia.get(paths[3]).submit("Save", hoursHundredths="5", description="Newer than the tabs.")
+    before = forms()
+    for _ in range(2):  # a double click
+        sees(laptop.submit("Save and continue", entry=[degree, job, supervision]), "Which of your entries show this?")
+    phone.submit("Save and continue", entry=[job, training]), other.submit("Save and continue", entry=[job])
+    assert tab().fields("Save and")["entry"] == ids and tab(other.fields("Save and")["item"][0]).fields("Save and")["entry"] == [job]
+    assert forms() == before
+    sees(xia.get(xia.url + "/documents"), "Official copy is here")
+    sees(xia.get(xia.url), "2 of 22", "Reviewers look for each one")
+    gaps = sees(xia.get(xia.url + "/check"), "Competencies without an entry", "Knows how the months before a birth")
+    assert gaps.html.count("/competencies?item=") == 20
+
+    older, stale = tab(), tab("before-birth")
+    tab().submit("Save and continue", entry=[degree, job, training])
+    older.submit("Save and continue", entry=[degree, supervision, training])
+    laptop.submit("Save and continue", entry=[degree, job, supervision])  # once more, long after
+    assert tab().fields("Save and")["entry"] == [degree, training]
+    xia.post(xia.url + "/entries", of="training", remove=training)
+    sees(stale.submit("Save and continue", entry=[job, training]), "has been removed meanwhile")
+    sees(xia.get(xia.url + "/entries?of=training"), "Nothing is entered here yet")
+    sees(xia.post(xia.url + "/competencies", item="no-such", entry=job), "nothing was saved", status=422)
 
 
 def details_and_messages_stay(tess, robin):
@@ -95,3 +139,5 @@ def run(house, robin, mia):
         house.play(scene, tess, robin)
     house.play(hours_for_a_renewal_stay, house, robin, mia)
     house.play(a_portals_older_name_is_answered, house)
+    with house.told.looking_away():
+        a_competency_changes_only_its_own_boxes(house, robin)

@@ -628,6 +628,21 @@ START_LOOP_TEST(an_applicant_s_change_of_a_degree_makes_its_transcript_unofficia
 }
 END_TEST
 
+/* The page of a competency sends a degree again with other details, and without `replaces`. */
+START_LOOP_TEST(a_competency_leaves_a_transcript_official_unless_the_degree_was_removed, 0, 2)
+{
+    static struct application_event edit;
+    application_script_play(&script, "A: register FA One p1 2026-03-01; A: education edu1; "
+                                     "S: transcript edu1");
+    script.state.entries[0].withdrawn = _i;
+    ck_assert(application_script_event(&script, "A: education edu1", &edit));
+    edit.is.entry.details = 7;
+    application_script_step(&script, &edit);
+    ck_assert_int_eq(script.state.entries[0].details, 7);
+    ck_assert_int_eq(script.state.transcripts[0].official, !_i);
+}
+END_TEST
+
 /* SPEC 2.23: the ID of a payment may be a bank's reference. */
 START_TEST(a_removed_file_keeps_amounts_without_their_references)
 {

@@ -105,11 +105,18 @@ void apply_add_tasks(struct visit *visit);
 json_t *apply_all_entries(struct visit *visit);
 /* Only those of that kind, or with that ID; "" is any. */
 json_t *apply_some_entries(struct visit *visit, const char *kind, const char *id);
+enum wf_message apply_message_of(const json_t *entry); /* the event that adds it */
 void apply_add_raters(struct visit *visit);
 bool apply_add_documents(struct visit *visit); /* false: not yet */
 /* Leads a form whose file is too large back to its page.  False: the refusal is another. */
 bool apply_refuse_document(const struct wf_http_request *request, struct wf_http_response *response,
                            struct wf_buffer *body);
+
+/* ---- apply_competencies.c ---- */
+
+/* Adds "areas", and returns their items in one list.  Only if they are counted, which opens every entry, are "gaps" and
+ * "covered" true. */
+json_t *apply_add_competencies(struct visit *visit, bool is_counted);
 
 /* ---- apply_fields.c: the forms of entries, by apply_fields.def ---- */
 

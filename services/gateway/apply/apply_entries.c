@@ -1,4 +1,4 @@
-/* Education, work, training, and reflective supervision, and the competencies that they cover.  GATEWAY 8.3. */
+/* Education, work, training, and reflective supervision.  GATEWAY 8.3. */
 #include "apply_trainings.h"
 #include "import_typed.h"
 #include "wf_locale.h"
@@ -63,20 +63,12 @@ json_t *apply_some_entries(struct visit *visit, const char *kind, const char *id
     return rows;
 }
 
-/* The items by area: [{area_title, items}].  NULL: not yet. */
-static json_t *competencies_of(struct visit *visit)
+enum wf_message apply_message_of(const json_t *entry)
 {
-    const json_t *list = apply_part(visit, json_pack("{s:s}", "part", "competencies"));
-    const json_t *items = json_object_get(list, "items");
-    json_t *areas = list ? page_keep(visit->page, json_array()) : NULL;
-    FOR_EACH_IN (item, items) {
-        const char *title = wf_text_in(item, "areaTitle");
-        if (!wf_list_find(areas, "area_title", title))
-            wf_append(areas, json_pack("{s:s s:[]}", "area_title", title, "items"));
-        wf_append(json_object_get(wf_list_find(areas, "area_title", title), "items"),
-                  json_deep_copy(item));
-    }
-    return areas;
+    const struct kind *kind = kinds + G_N_ELEMENTS(kinds) - 1;
+    while (kind > kinds && strcmp(kind->name, wf_text_in(entry, "kind_of_entry")) != 0)
+        kind--;
+    return kind->message;
 }
 
 /* ---- saving ---- */
@@ -328,7 +320,7 @@ void apply_entry(struct page *page)
     const char *item = page_field(page, "item");
     const json_t *all = item[0] ? apply_some_entries(&visit, kind->name, item) : NULL;
     const json_t *old = wf_list_find(all, "entryId", item);
-    json_t *areas = competencies_of(&visit);
+    (void)apply_add_competencies(&visit, false);
     add_uncounted(&visit, kind);
     if (page_is_waiting(page))
         return;
@@ -347,10 +339,9 @@ void apply_entry(struct page *page)
                                      page->web.form_id)
                        : list_of(&visit, kind),
                    saved);
-    mark_chosen(page, areas);
+    mark_chosen(page, json_object_get(visit.model, "areas"));
     wf_put(visit.model, "fields", apply_fields(&visit, kind->name));
-    wf_put(visit.model, "areas", json_incref(areas));
-    wf_put_flag(visit.model, "has_areas", json_array_size(areas) > 0);
+    wf_put_flag(visit.model, "names_any", page_field(page, "competencies")[0]);
     wf_put_flag(visit.model, "edits", old);
     wf_put_flag(visit.model, "has_transcript",
                 wf_flag_in(old, "official") || wf_flag_in(old, "unofficial"));
@@ -358,46 +349,4 @@ void apply_entry(struct page *page)
     wf_put_flag(visit.model, "detailsLost", wf_flag_in(old, "detailsLost"));
     wf_put_flag(visit.model, "restores", wf_flag_in(old, "dropped"));
     apply_show(&visit, "apply_entry.html", old ? TEXT_CHANGE_ENTRY : kind->adding);
-}
-
-static bool covers(const json_t *entry, const json_t *item)
-{
-    return wf_list_has_value(json_object_get(entry, "competencies"),
-                             json_object_get(item, "code")) &&
-           !wf_flag_in(entry, "dropped");
-}
-
-static void add_covering(json_t *area, const json_t *entries)
-{
-    const json_t *items = json_object_get(area, "items");
-    wf_put_number(area, "covered", 0);
-    wf_put_number(area, "total", (int64_t)json_array_size(items));
-    for (size_t n = 0; n < json_array_size(items); n++) {
-        json_t *item = json_array_get(items, n), *by = json_array();
-        FOR_EACH_IN (entry, entries) {
-            if (covers(entry, item))
-                wf_append(by, json_string(wf_text_in(
-                                  entry, wf_text_in(entry, "name")[0] ? "name" : "text")));
-        }
-        wf_put_more(area, "covered", json_array_size(by) > 0);
-        wf_put(item, "by", by);
-    }
-}
-
-void apply_competencies(struct page *page)
-{
-    struct visit visit;
-    if (!apply_open_file(page, &visit))
-        return;
-    const json_t *entries = apply_all_entries(&visit);
-    json_t *areas = competencies_of(&visit);
-    for (size_t i = 0; i < json_array_size(areas); i++)
-        add_covering(json_array_get(areas, i), entries);
-    FOR_EACH_IN (entry, entries) {
-        if (wf_flag_in(entry, "detailsLost") && !wf_flag_in(entry, "dropped"))
-            wf_put_flag(visit.model, "is_unsure", true);
-    }
-    apply_add_section(&visit, "competencies");
-    wf_put(visit.model, "areas", json_incref(areas));
-    apply_show(&visit, "apply_competencies.html", TEXT_TASK_COMPETENCIES);
 }

@@ -89,6 +89,15 @@ static const struct section *section_of(struct page *page, const json_t *require
     return NULL;
 }
 
+/* While too few raters are named, their roles are left to the raters' page. */
+static bool goes_without_saying(const struct visit *visit, const json_t *one)
+{
+    const json_t *count = apply_requirement(visit, "ratings");
+    return count && one != count && strcmp(wf_text_in(one, "unit"), "ratings") == 0 &&
+           !wf_flag_in(count, "met") && !wf_flag_in(one, "is_with_coordinator") &&
+           (!wf_flag_in(count, "is_coming") || wf_flag_in(one, "is_coming"));
+}
+
 /* Returns how many requirements ask something of the section, which may be NULL. */
 static size_t add_missing(struct visit *visit, const struct section *section, json_t *row)
 {
@@ -99,6 +108,8 @@ static size_t add_missing(struct visit *visit, const struct section *section, js
         if (section_of(visit->page, one) != section)
             continue;
         asking += wf_number_in(one, "needed") > 0;
+        if (goes_without_saying(visit, one))
+            continue;
         if (wf_flag_in(one, "is_with_coordinator"))
             (void)json_array_append(checking, json_object_get(one, "missing"));
         else if (wf_flag_in(one, "is_coming"))
@@ -115,6 +126,8 @@ static size_t add_missing(struct visit *visit, const struct section *section, js
     return asking;
 }
 
+/* A payment, a membership, or a transcript that the applicant has reported is missing until the coordinator confirms it, but
+ * is no longer theirs to do. */
 static void add_notice(struct visit *visit, const struct section *section, json_t *row)
 {
     const json_t *advice = json_object_get(visit->model, "advice");
@@ -122,6 +135,9 @@ static void add_notice(struct visit *visit, const struct section *section, json_
     json_t *notice =
         wf_list_find(json_object_get(visit->model, "notices"), "topic", section->topic);
     wf_put(row, "notice", notice ? json_incref(notice) : json_false());
+    wf_put_flag(row, "is_reported",
+                notice && !wf_flag_in(notice, "answered") &&
+                    strstr("fees membership documents", section->name));
     json_t *comment = wf_list_find(advice, "section", section->name);
     wf_put(row, "comment", comment ? json_incref(comment) : json_false());
 }
@@ -152,11 +168,30 @@ static void add_status(struct visit *visit, size_t asking, json_t *row)
     wf_put_text(row, "tone", tone);
 }
 
+/* Competencies are no requirement, so their row has a count in place of a status, and leads to the first gap. */
+static void add_coverage(struct visit *visit, json_t *row)
+{
+    const json_t *model = visit->model, *gap = json_array_get(json_object_get(model, "gaps"), 0);
+    if (wf_flag_in(model, "is_unsure") || !wf_flag_in(model, "has_areas"))
+        return;
+    wf_put_said(row, "status", apply_in(visit, TEXT_COVERED),
+                {"covered", wf_number(wf_number_in(model, "covered"))},
+                {"total", wf_number(wf_number_in(model, "total"))});
+    wf_put_text(row, "tone", gap ? "todo" : "met");
+    wf_put_flag(row, "explains", gap);
+    if (gap && !json_is_object(json_object_get(row, "comment")))
+        wf_put_text(row, "href",
+                    page_format(visit->page, "%s/competencies?item=%s", visit->url,
+                                wf_text_in(gap, "code")));
+}
+
 void apply_add_tasks(struct visit *visit)
 {
     struct page *page = visit->page;
     json_t *tasks = json_array(), *others = json_object();
     apply_add_raters(visit);
+    if (wf_flag_in(visit->model, "can_edit"))
+        (void)apply_add_competencies(visit, true);
     for (const struct section *one = sections; one < sections + G_N_ELEMENTS(sections); one++) {
         json_auto_t *row = json_object();
         size_t asking = add_missing(visit, one, row);
@@ -170,6 +205,13 @@ void apply_add_tasks(struct visit *visit)
                               : page_format(page, "%s/details", visit->home));
         int64_t entered = wf_number_in(json_object_get(visit->model, "entered"), one->name);
         wf_put(row, "count", entered ? json_integer(entered) : json_false());
+        /* Of several transcripts, the applicant may have reported only one. */
+        wf_put_flag(row, "is_left_to_coordinator",
+                    wf_flag_in(row, "is_reported") &&
+                        (strcmp(one->name, "documents") != 0 ||
+                         wf_number_in(apply_requirement(visit, "transcripts"), "needed") == 1));
+        if (strcmp(one->name, "competencies") == 0)
+            add_coverage(visit, row);
         (void)json_array_append(tasks, row);
     }
     (void)add_missing(visit, NULL, others);

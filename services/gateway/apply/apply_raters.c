@@ -7,6 +7,8 @@
 #include "wf_labels.h"
 #include "wf_names.h"
 
+#include "endorse/v1/events.pb-c.h"
+
 #include "apply_texts.def"
 
 enum { NAME_MOST = 120 };
@@ -22,9 +24,40 @@ static const struct rating_state {
               {"RATING_EXPIRED", TEXT_RATING_OLD, "todo"},
               {NULL, TEXT_RATING_UNCOUNTED, "todo"}};
 
+/* Adds "rules", a row for each requirement about raters.  A role has the words of the form on which a rater is named. */
+static void add_rules(struct visit *visit)
+{
+    const json_t *all = json_object_get(visit->model, "requirements");
+    json_t *rules = json_array();
+    FOR_EACH_IN (one, all) {
+        if (strcmp(wf_text_in(one, "unit"), "ratings") != 0)
+            continue;
+        json_t *choices = json_array();
+        const char *joined = "";
+        for (unsigned i = 0; i < endorse__v1__rater_role__descriptor.n_values; i++) {
+            const ProtobufCEnumValue *role = &endorse__v1__rater_role__descriptor.values[i];
+            const char *words = apply_in(visit, wf_label("role", role->name, ""));
+            if (!(wf_number_in(one, "roles") >> role->value & 1))
+                continue;
+            wf_append(choices, json_string(words));
+            joined = page_format(visit->page, "%s%s%s", joined, joined[0] ? " / " : "", words);
+        }
+        if (joined[0])
+            wf_put_said(one, "missing", apply_in(visit, TEXT_LACKS_ROLE), {"roles", joined});
+        wf_put_flag(one, "is_role", joined[0]);
+        wf_put_flag(one, "is_choice", json_array_size(choices) > 1);
+        wf_put_flag(one, "is_endorsed", strcmp(wf_text_in(one, "code"), "endorsed-raters") == 0);
+        wf_put(one, "choices", choices);
+        wf_append(rules, json_incref(one));
+    }
+    wf_put_flag(visit->model, "has_rules_open", ANY_IN(one, rules, !wf_flag_in(one, "met")));
+    wf_put(visit->model, "rules", rules);
+}
+
 void apply_add_raters(struct visit *visit)
 {
     const json_t *raters = json_object_get(visit->model, "raters");
+    add_rules(visit);
     FOR_EACH_IN (rater, raters) {
         const struct rating_state *state = states;
         while (state->code && (wf_flag_in(rater, "set_aside") ||
@@ -40,6 +73,8 @@ void apply_add_raters(struct visit *visit)
         wf_put_flag(rater, "has_answered",
                     strcmp(wf_text_in(rater, "state"), "RATING_COMPLETED") == 0);
     }
+    wf_put_flag(visit->model, "awaits_rating", wf_list_find(raters, "tone", "waits"));
+    wf_put_flag(visit->model, "has_raters", json_array_size(raters) > 0);
 }
 
 static bool open_raters(struct page *page, struct visit *visit)
@@ -79,7 +114,7 @@ void apply_raters(struct page *page)
                                    json_pack("{s:s s:b}", "raterId", id, "waived",
                                              strcmp(page_field(page, "waived"), "yes") == 0))))
         apply_done(&visit, "/raters", reminds ? TEXT_RATER_REMINDED : TEXT_WAIVER_SAVED);
-    if (!page->web.is_post && wf_list_find(json_object_get(visit.model, "raters"), "tone", "waits"))
+    if (!page->web.is_post && wf_flag_in(visit.model, "awaits_rating"))
         wf_put_text(visit.model, "mail_delay", page_mail_letter_delay(page, "rating-request"));
     apply_show(&visit, "apply_raters.html", TEXT_TASK_RATERS);
 }

@@ -6,7 +6,7 @@
 
 #include "apply_texts.def"
 
-enum { NOTE_MOST = 2000 };
+enum { NOTE_MOST = 2000, UNFOLDED_MOST = 5 };
 /* Names the sentences of apply_sign.html, so it changes when they do. */
 #define AGREEMENT_VERSION "own-pages-1"
 
@@ -161,8 +161,15 @@ static json_t *by_kind(struct visit *visit, const json_t *entries)
                 strcmp(wf_text_in(entry, "kind_of_entry"), kinds[n].name) == 0)
                 (void)json_array_append(kept, entry);
         }
-        wf_append(groups, json_pack("{s:s s:s s:o}", "of", kinds[n].name, "group_title",
-                                    apply_in(visit, kinds[n].value), "kept", kept));
+        /* A long list is folded before submitting, unless one of its entries needs a look. */
+        bool folds = json_array_size(kept) > UNFOLDED_MOST &&
+                     wf_flag_in(visit->model, "can_edit") &&
+                     !ANY_IN(one, kept,
+                             wf_text_in(one, "doubt")[0] || wf_flag_in(one, "is_repeated") ||
+                                 json_object_get(one, "differs"));
+        wf_append(groups, json_pack("{s:s s:s s:b s:i s:o}", "of", kinds[n].name, "group_title",
+                                    apply_in(visit, kinds[n].value), "folds", folds, "count",
+                                    (int)json_array_size(kept), "kept", kept));
     }
     return groups;
 }
@@ -187,10 +194,6 @@ void apply_check(struct page *page)
         apply_compare_copies(&visit, entries);
     wf_put(model, "groups", by_kind(&visit, entries));
     apply_add_tasks(&visit);
-    for (size_t i = 0; i < json_array_size(json_object_get(model, "raters")); i++) {
-        if (wf_flag_in(json_array_get(json_object_get(model, "raters"), i), "is_awaited"))
-            wf_put_flag(model, "awaits_rating", true);
-    }
     wf_put_flag(model, "is_sent_back", json_object_get(model, "reasons"));
     wf_put_text(model, "typed_note", wf_text_in(model, "answer"));
     apply_show(&visit, "apply_check.html", TEXT_MY_APPLICATION);
@@ -230,6 +233,7 @@ void apply_withdraw(struct page *page)
     if (!wf_flag_in(visit.model, "is_open") || wf_flag_in(visit.model, "is_portals") ||
         (page->web.is_post && apply_send(&visit, APPLICATION_WITHDRAWN, json_object())))
         apply_done(&visit, "", NULL);
+    apply_add_raters(&visit);
     apply_show(&visit, "apply_withdraw.html", TEXT_WITHDRAW);
 }
 

@@ -86,12 +86,12 @@ static json_t *codes_in(const json_t *details)
     return set;
 }
 
-/* Pages have the entries anyway, and count for themselves. */
+/* Counting opens every entry, so pages get it only if they ask for it. */
 json_t *read_competencies(struct application_showing *at)
 {
     int32_t places[APPLICATION_ENTRIES];
     at->competencies = list_of(at);
-    if (at->audience != TO_PORTAL)
+    if (at->audience != TO_PORTAL && !wf_flag_in(at->asked->arguments, "counted"))
         return json_incref(at->competencies);
     at->after = "";
     at->details = application_details_open(at->intake, at->id, at->state, places,

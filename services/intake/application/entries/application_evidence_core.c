@@ -93,8 +93,10 @@ static void forget_transcript(struct application_work *work, const struct applic
 {
     struct application_state *state = work->after;
     bool is_same_kind = is->kind == was->kind && is->level == was->level;
-    /* The school is among the sealed details, so any change of them by the applicant needs a new look. */
+    /* The school is among the sealed details, so any change of them by the applicant needs a new look.  The page of
+     * a competency changes nothing but the competencies, and says so by leaving out `replaces`. */
     bool needs_look = wf_is_applicant(work->event->meta.actor) &&
+                      (is->replaces || was->withdrawn) &&
                       (is->until != was->until || is->details != was->details);
     if (application_spared_later_checks(state) || was->kind != ENTRY_EDUCATION ||
         (is_same_kind && !needs_look))

@@ -1,0 +1,213 @@
+/* Competencies from their own side: the applicant takes one at a time, and checks the entries that show it.  The gateway's
+ * SPEC describes it under "Competencies". */
+#include "apply_trainings.h"
+#include "wf_locale.h"
+#include "wf_path.h"
+
+#include "apply_texts.def"
+
+json_t *apply_add_competencies(struct visit *visit, bool is_counted)
+{
+    const json_t *list =
+        apply_part(visit, json_pack("{s:s s:b}", "part", "competencies", "counted", is_counted));
+    json_t *items = page_keep(visit->page, json_deep_copy(json_object_get(list, "items")));
+    json_t *areas = json_array(), *gaps = json_array();
+    FOR_EACH_IN (item, items) {
+        const char *title = wf_text_in(item, "areaTitle");
+        bool is_covered = wf_number_in(item, "entries") > 0;
+        if (!wf_list_find(areas, "area_title", title))
+            wf_append(areas, json_pack("{s:s s:s s:[]}", "area_title", title, "first",
+                                       wf_text_in(item, "code"), "items"));
+        json_t *area = wf_list_find(areas, "area_title", title);
+        wf_append(json_object_get(area, "items"), json_incref(item));
+        wf_put_more(area, "covered", is_covered);
+        wf_put_more(area, "total", 1);
+        wf_put_flag(area, "has_gaps", wf_number_in(area, "covered") < wf_number_in(area, "total"));
+        wf_put_flag(item, "is_covered", is_covered);
+        if (!is_covered)
+            wf_append(gaps, json_incref(item));
+    }
+    size_t total = json_array_size(items), lacking = json_array_size(gaps);
+    bool is_unsure = wf_number_in(list, "entriesLost") > 0;
+    wf_put(visit->model, "areas", areas);
+    wf_put(visit->model, "gaps", gaps);
+    wf_put_flag(visit->model, "has_areas", total > 0);
+    wf_put_flag(visit->model, "has_gaps", lacking > 0 && !is_unsure);
+    wf_put_flag(visit->model, "is_unsure", is_unsure);
+    wf_put_number(visit->model, "total", (int64_t)total);
+    wf_put_number(visit->model, "covered", (int64_t)(total - lacking));
+    return items;
+}
+
+static bool covers(const json_t *entry, const char *code)
+{
+    return wf_list_has(json_object_get(entry, "competencies"), code) &&
+           !wf_flag_in(entry, "dropped");
+}
+
+/* An event replaces all details of its entry, so an entry whose details cannot be read is left alone. */
+static bool can_change(const json_t *entry)
+{
+    return entry && !wf_flag_in(entry, "dropped") && !wf_flag_in(entry, "detailsLost");
+}
+
+/* ---- saving ---- */
+
+/* Sends the entry as it is now, with one competency more or less.  Without "replaces", intake refuses figures that have
+ * changed meanwhile, and keeps a degree's transcript official.  Only the removal of an entry's last detail needs that flag. */
+static bool toggle(struct visit *visit, const json_t *entry, const char *code)
+{
+    enum wf_message message = apply_message_of(entry);
+    const ProtobufCMessageDescriptor *type = wf_message_row(message)->descriptor;
+    const json_t *had = json_object_get(entry, "competencies");
+    json_t *data = json_object(), *codes = json_pack("[s*]", covers(entry, code) ? NULL : code);
+    char name[WF_JSON_NAME_MAX];
+    for (unsigned i = 0; i < type->n_fields; i++) {
+        wf_json_name(type->fields[i].name, name);
+        wf_put(data, name, json_incref(json_object_get(entry, name)));
+    }
+    FOR_EACH_IN (other, had) {
+        if (strcmp(json_string_value(other), code) != 0)
+            wf_append(codes, json_incref(other));
+    }
+    wf_put_flag(data, "replaces", json_array_size(codes) == 0 && !wf_text_in(entry, "title")[0]);
+    wf_put(data, "competencies", codes);
+    /* The number comes from the ID, since the entry may have another place in the list when the form is sent again. */
+    return apply_act(visit, (struct page_call){.message = message,
+                                               .data = data,
+                                               .number = g_str_hash(wf_text_in(entry, "entryId"))});
+}
+
+/* The form lists in "was" the boxes that were checked when it was drawn.  Only a box that the applicant has changed since is
+ * saved, so an older tab undoes nothing.  Returns false unless all of them are saved. */
+static bool save(struct visit *visit, const json_t *entries, const char *code)
+{
+    const json_t *was = page_fields(visit->page, "was"), *is = page_fields(visit->page, "entry");
+    bool is_saved = true;
+    FOR_EACH_IN (entry, entries) {
+        const char *id = wf_text_in(entry, "entryId");
+        bool is_wanted = wf_list_has(is, id);
+        if (can_change(entry) && is_wanted != wf_list_has(was, id) &&
+            is_wanted != covers(entry, code))
+            is_saved &= toggle(visit, entry, code);
+    }
+    return is_saved;
+}
+
+static void go_on(struct visit *visit, const json_t *entries, const json_t *next)
+{
+    const json_t *checked = page_fields(visit->page, "entry");
+    const char *sentence = next ? NULL : TEXT_COMPETENCIES_SAVED;
+    if (ANY_IN(id, checked, !can_change(wf_list_find(entries, "entryId", json_string_value(id)))))
+        sentence = TEXT_CHECKED_IS_REMOVED;
+    apply_done(visit,
+               next ? page_format(visit->page, "/competencies?item=%s", wf_text_in(next, "code"))
+                    : "",
+               sentence);
+}
+
+/* ---- showing ---- */
+
+static int latest_first(const void *one, const void *other)
+{
+    return strcmp(wf_text_in(*(json_t *const *)other, "completedOn"),
+                  wf_text_in(*(json_t *const *)one, "completedOn"));
+}
+
+static void add_box(json_t *groups, const char *title, json_t *entry, const char *line)
+{
+    if (!wf_list_find(groups, "group_title", title))
+        wf_append(groups, json_pack("{s:s s:[]}", "group_title", title, "boxes"));
+    wf_put_text(entry, "line", line);
+    wf_append(json_object_get(wf_list_find(groups, "group_title", title), "boxes"),
+              json_incref(entry));
+}
+
+/* The few entries of other kinds come first, and then the trainings by year. */
+static json_t *groups_of(struct visit *visit, const json_t *entries)
+{
+    struct page *page = visit->page;
+    g_autoptr(GPtrArray) trainings = g_ptr_array_new();
+    json_t *groups = json_array();
+    FOR_EACH_IN (entry, entries) {
+        if (can_change(entry) && apply_message_of(entry) == WF_MESSAGE_TRAINING_ADDED)
+            g_ptr_array_add(trainings, entry);
+        else if (can_change(entry))
+            add_box(groups, apply_in(visit, TEXT_OTHER_ENTRIES), entry, wf_text_in(entry, "text"));
+    }
+    g_ptr_array_sort(trainings, latest_first);
+    for (guint i = 0; i < trainings->len; i++) {
+        json_t *entry = trainings->pdata[i];
+        wf_date day = WF_NO_DATE;
+        bool is_dated = wf_date_parse(wf_text_in(entry, "completedOn"), &day);
+        add_box(groups,
+                page_format(page, "%s %.4s", apply_in(visit, TEXT_TASK_TRAINING),
+                            wf_text_in(entry, "completedOn")),
+                entry,
+                page_format(page, "%s · %s", is_dated ? wf_month(page->web.locale, day) : "",
+                            apply_hours_words(visit, wf_number_in(entry, "hoursHundredths"))));
+    }
+    return groups;
+}
+
+/* Each of those entries gives its member `name`, or else its figures in words. */
+static json_t *covering(const json_t *entries, const char *code, const char *name)
+{
+    json_t *list = json_array();
+    FOR_EACH_IN (entry, entries) {
+        if (covers(entry, code))
+            wf_append(list,
+                      json_string(wf_text_in(entry, wf_text_in(entry, name)[0] ? name : "text")));
+    }
+    return list;
+}
+
+static void serve_one(struct visit *visit, const json_t *entries, json_t *items, size_t place)
+{
+    struct page *page = visit->page;
+    json_t *model = visit->model, *item = json_array_get(items, place);
+    const char *code = wf_text_in(item, "code");
+    if (!page->web.is_post) {
+        wf_put(page->web.fields, "entry", covering(entries, code, "entryId"));
+        wf_put(page->web.fields, "was", covering(entries, code, "entryId"));
+    } else if (save(visit, entries, code)) {
+        go_on(visit, entries, json_array_get(items, place + 1));
+    }
+    wf_put_flag(item, "is_here", true);
+    wf_put(model, "track", json_incref(items));
+    wf_put(model, "competency", json_incref(item));
+    wf_put(model, "before", place ? json_incref(json_array_get(items, place - 1)) : NULL);
+    wf_put_text(model, "after", wf_text_in(json_array_get(items, place + 1), "code"));
+    wf_put_number(model, "place", (int64_t)place + 1);
+    wf_put(model, "was", json_copy(page_fields(page, "was")));
+    wf_put(model, "groups", groups_of(visit, entries));
+    wf_put_flag(model, "has_boxes", ANY_IN(entry, entries, can_change(entry)));
+    apply_show(visit, "apply_competency.html",
+               page_say(page, apply_in(visit, TEXT_COMPETENCY_PLACE),
+                        {"place", wf_number((int64_t)place + 1)},
+                        {"total", wf_number(wf_number_in(model, "total"))}));
+}
+
+/* Without an item, or once the application is submitted, the page lists all competencies. */
+void apply_competencies(struct page *page)
+{
+    struct visit visit;
+    if (!(page->web.is_post ? apply_open_draft : apply_open_file)(page, &visit))
+        return;
+    json_t *items = apply_add_competencies(&visit, true);
+    const json_t *entries = apply_all_entries(&visit);
+    if (!entries)
+        return;
+    apply_add_section(&visit, "competencies");
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const char *code = wf_text_in(json_array_get(items, i), "code");
+        if (wf_flag_in(visit.model, "can_edit") && strcmp(code, page_field(page, "item")) == 0) {
+            serve_one(&visit, entries, items, i);
+            return;
+        }
+        wf_put(json_array_get(items, i), "by", covering(entries, code, "name"));
+    }
+    if (page->web.is_post)
+        page_problem(page, NULL, TEXT_COMPETENCY_GONE);
+    apply_show(&visit, "apply_competencies.html", TEXT_TASK_COMPETENCIES);
+}
