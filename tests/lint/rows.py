@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Finds the steps of the recipes in services/README.md that compile when forgotten: rows that lead nowhere.
+"""Finds the steps of the recipes in services/RECIPES.md that compile when forgotten: rows that lead nowhere.
 
 It looks for names in the sources, so it proves that a step was taken, not that it is right."""
 import functools
