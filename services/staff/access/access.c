@@ -134,10 +134,9 @@ static const char *next_url(struct page *page, const json_t *account)
 {
     const json_t *grants = json_object_get(account, "grants");
     const char *next = page_cookie(page, "next");
-    for (size_t i = 0; i < json_array_size(grants); i++) {
+    FOR_EACH_IN (grant, grants) {
         if (g_str_has_prefix(next,
-                             page_format(page, "/staff/%s",
-                                         wf_text_in(json_array_get(grants, i), "association"))))
+                             page_format(page, "/staff/%s", wf_text_in(grant, "association"))))
             return next;
     }
     return home_of(page, account);

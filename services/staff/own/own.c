@@ -187,10 +187,9 @@ static void settle(struct page *page, const json_t *questions)
 {
     const char *account = page_field(page, "account"), *id = page_field(page, "record"),
                *answer = page_field(page, "answer");
-    bool is_other = strcmp(answer, "other") == 0, is_open = false;
-    for (size_t i = 0; i < json_array_size(questions); i++)
-        is_open |= staff_is(json_array_get(questions, i), "account", account) &&
-                   staff_is(json_array_get(questions, i), "id", id);
+    bool is_other = strcmp(answer, "other") == 0;
+    bool is_open =
+        ANY_IN(one, questions, staff_is(one, "account", account) && staff_is(one, "id", id));
     if (!is_open || (!is_other && strcmp(answer, "same") != 0)) {
         page_problem(page, NULL, TEXT_SETTLED);
         return;

@@ -116,9 +116,8 @@ static bool open_texts(struct page *page, json_t *whole, const char *id)
 {
     json_t *exceptions = json_object_get(whole, "exceptions"),
            *payments = json_object_get(whole, "payments");
-    bool is_sealed = json_array_size(exceptions) > 0;
-    for (size_t i = 0; i < json_array_size(payments); i++)
-        is_sealed |= json_object_get(json_array_get(payments, i), "reference") != NULL;
+    bool is_sealed = json_array_size(exceptions) > 0 ||
+                     ANY_IN(one, payments, json_object_get(one, "reference") != NULL);
     if (!is_sealed)
         return true;
     json_t *opened = page_ask(

@@ -109,11 +109,8 @@ const struct staff_field origin_field = {.read = read_origin};
 /* Where an active endorsement just came from, or "". */
 static const char *moved_from(const json_t *held)
 {
-    FOR_EACH_IN (one, held) {
-        if (people_is_active(one) && wf_text_in(one, "movedFrom")[0])
-            return wf_text_in(one, "movedFrom");
-    }
-    return "";
+    return wf_text_in(FIRST_IN(one, held, people_is_active(one) && wf_text_in(one, "movedFrom")[0]),
+                      "movedFrom");
 }
 
 static const char *association_name(const struct page *page, const char *id)

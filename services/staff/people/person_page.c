@@ -438,13 +438,10 @@ static json_t *question_of(struct page *page, int kind, const json_t *apart, con
 static bool holds(const json_t *person, const json_t *like)
 {
     const json_t *held = json_object_get(person, "endorsements");
-    bool is = false;
-    FOR_EACH_IN (one, held) {
-        is |= people_is_active(one) &&
-              (!like || (people_int(one, "category") == people_int(like, "category") &&
-                         people_int(one, "ageLine") == people_int(like, "ageLine")));
-    }
-    return is;
+    return ANY_IN(one, held,
+                  people_is_active(one) &&
+                      (!like || (people_int(one, "category") == people_int(like, "category") &&
+                                 people_int(one, "ageLine") == people_int(like, "ageLine"))));
 }
 
 /* Adds each leave, retirement, or ending of this record that the other one's active endorsement overrides. */
@@ -465,11 +462,8 @@ static void add_overridden(struct page *page, const json_t *person, const json_t
 static bool ends_lapse(const json_t *person, const json_t *joined)
 {
     const json_t *held = json_object_get(person, "endorsements");
-    bool does = false;
-    FOR_EACH_IN (one, held) {
-        does |= people_int(one, "status") == PEOPLE_STATUS(LAPSED) && holds(joined, one);
-    }
-    return does;
+    return ANY_IN(one, held,
+                  people_int(one, "status") == PEOPLE_STATUS(LAPSED) && holds(joined, one));
 }
 
 /* The owners try the join on copies.  Returns the result with its questions, or NULL until they have answered. */

@@ -119,14 +119,6 @@ static void add_own_dates(struct page *page, json_t *models, const json_t *rows,
     }
 }
 
-static bool has_overdue(const json_t *rows)
-{
-    bool has = false;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        has |= people_is_overdue(json_array_get(rows, i));
-    return has;
-}
-
 void renewals_page(struct page *page)
 {
     static const char *const owing[] = {"owing", "not-begun", "missing", "more-time", "late", NULL};
@@ -159,7 +151,7 @@ void renewals_page(struct page *page)
     wf_put_flag(model, "can_remind",
                 g_strv_contains(owing, list) && people_count(summary, "remindable") > 0);
     wf_put_flag(model, "has_owing", staff_find(rows, "isOwing", json_true()) != NULL);
-    wf_put_flag(model, "has_overdue", has_overdue(rows));
+    wf_put_flag(model, "has_overdue", ANY_IN(row, rows, people_is_overdue(row)));
     wf_put_flag(model, "is_debt", strcmp(list, "debt") == 0 || strcmp(list, "return-fee") == 0);
     wf_put_flag(model, "is_lapsed",
                 strcmp(list, "lapsed") == 0 || strcmp(list, "ended-listing") == 0 ||

@@ -23,12 +23,10 @@ static const char *id_of(struct page *page, const json_t *notice)
 static json_t *open_notice(struct page *page)
 {
     const json_t *notices = ask_notices(page);
-    for (size_t i = 0; i < json_array_size(notices); i++) {
-        if (strcmp(id_of(page, json_array_get(notices, i)), page->id) == 0)
-            return json_array_get(notices, i);
-    }
-    page_not_found(page);
-    return NULL;
+    json_t *notice = FIRST_IN(one, notices, strcmp(id_of(page, one), page->id) == 0);
+    if (!notice)
+        page_not_found(page);
+    return notice;
 }
 
 /* An auditor sees how far the coordinators are. */

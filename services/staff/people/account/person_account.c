@@ -120,10 +120,8 @@ static const char *late_payment(struct page *page, const json_t *person)
                  *held = staff_find(json_object_get(person, "endorsements"), "isDue", json_true()),
                  *last = json_array_get(json_object_get(person, "payments"), 0);
     wf_date due = people_int(person, "due"), opens = people_int(person, "opensOn");
-    bool is_charged = false;
-    for (size_t i = 0; i < json_array_size(entries); i++)
-        is_charged |= staff_is(json_array_get(entries, i), "item", "late-fee") &&
-                      people_int(json_array_get(entries, i), "due") >= opens;
+    bool is_charged =
+        ANY_IN(one, entries, staff_is(one, "item", "late-fee") && people_int(one, "due") >= opens);
     return is_charged && wf_number_in(account, "owedMinor") > 0 &&
                    people_int(held, "formOn") >= opens && people_int(held, "formOn") <= due &&
                    due != 0 && people_int(last, "on") > due && people_int(last, "returnedOn") == 0
