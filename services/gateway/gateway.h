@@ -137,6 +137,9 @@ void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *r
                         const struct http_params *params, page_f *serve, bool trims);
 /* Makes it an association's page, which can change its language.  `association` may be NULL. */
 void gateway_page_for(struct page *page, const struct wf_association *association);
+/* A person's own pages and their letters have one language.  `person` has the "id", "email", and "language" of their
+ * record.  True: this request changed the language of their letters. */
+bool gateway_share_language(struct page *page, const json_t *person);
 /* The associations that this installation serves, and the page's own, by name: [{"id", "name"}].  GATEWAY 4.10. */
 json_t *gateway_served(struct page *page);
 /* A new {title, version, paragraphs}. */

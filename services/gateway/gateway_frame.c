@@ -1,6 +1,6 @@
 /* Whom a page is for: the visitor's language and the association. */
 
-#include "gateway_language.h"
+#include "gateway.h"
 
 #include "wf_applicant.h"
 

@@ -159,10 +159,14 @@ json_t *staff_ask_rows(struct page *page, enum wf_message message, const char *t
 json_t *staff_this_page(struct page *page);
 /* Paging by ?page=: how many rows come before this page, and the links for {{&pages}}, which keep the filter. */
 enum { STAFF_PAGE_ROWS = 50 };
+size_t staff_page_rows(struct page *page); /* that many; with ?page=all, more than any list has */
 size_t staff_offset(struct page *page);
 const char *staff_pages(struct page *page, size_t total);
 /* This address, at the page that has the row at `offset`. */
 const char *staff_page_url(struct page *page, size_t offset);
+const char *staff_all_url(struct page *page); /* this address, with all rows */
+/* If a search found one row, leads to `folder` and that row's member `id`, and returns true. */
+bool staff_open_only(struct page *page, const json_t *rows, const char *folder, const char *id);
 
 /* ---- Today, and the frame ---- */
 

@@ -1,5 +1,5 @@
 /* Lists: asking for their slices, and paging by ?page=. */
-#include "staff_paging.h"
+#include "staff_page.h"
 
 #include "wf_slice.h"
 
@@ -67,9 +67,7 @@ const char *staff_pages(struct page *page, size_t total)
     if (!offset && end == total)
         return "";
     wf_put_text(model, "first", wf_number(offset + 1));
-    /* Today is a list to work through, and always comes in parts. */
-    wf_put_optional(model, "all",
-                    g_str_has_suffix(page->web.path, "/today") ? NULL : staff_all_url(page));
+    wf_put_text(model, "all", staff_all_url(page));
     wf_put_text(model, "last", wf_number(end));
     wf_put_optional(model, "total", offset < end ? wf_number(total) : NULL);
     wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);

@@ -58,6 +58,8 @@ static void say_text(const json_t *held, const char *member, const char *text, G
     const char *group = label_of(member).group, *words = group ? wf_label(group, text, NULL) : NULL;
     if (g_str_has_suffix(member, "On") && wf_date_parse(text, &date))
         g_string_append(out, wf_day(wf_text_in(held, "locale"), date));
+    else if (strcmp(member, "region") == 0 && strchr(text, '-'))
+        g_string_append(out, strchr(text, '-') + 1); /* The country has a line of its own. */
     else if (words) /* The label of a letter begins with whom it is to. */
         g_string_append(out, strstr(words, ": ") ? strstr(words, ": ") + 2 : words);
     else

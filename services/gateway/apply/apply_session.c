@@ -1,7 +1,6 @@
 /* Signing in by a mailed link, and the session that follows.  GATEWAY 8.1. */
 #include "apply.h"
 
-#include "gateway_language.h"
 #include "http_guard.h"
 #include "page_mail.h"
 #include "wf_applicant.h"

@@ -296,6 +296,8 @@ void renew_show_overview(struct renewal *renewal)
     wf_put_flag(model, "has_confirmations",
                 need_of(renewal, "renewal-fee") || need_of(renewal, "membership") ||
                     need_of(renewal, "audit"));
+    wf_put_flag(model, "must_pay_or_join",
+                renew_lacks(renewal, "renewal-fee") || renew_lacks(renewal, "membership"));
     show(renewal, "renew.html", model);
 }
 

@@ -1,7 +1,6 @@
 /* /renew: endorsed people renew through a mailed link.  services/renewal/SPEC.md 8. */
 #include "renew.h"
 
-#include "gateway_language.h"
 #include "import_entries_on_record.h"
 #include "page_merge.h"
 #include "wf_applicant.h"

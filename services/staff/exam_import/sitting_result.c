@@ -1,6 +1,5 @@
 /* What an import brought, and the way back.  Only what is still on record as it was imported is taken back. */
 #include "sitting_import.h"
-#include "staff_paging.h"
 
 struct undoing {
     struct staff_work work;

@@ -1,8 +1,6 @@
 /* One file, and its pages for raters, exceptions, and what arrives on paper. */
 #include "files.h"
 
-#include "documents/documents_area.h"
-
 #include "wf_names.h"
 
 #include "files_texts.def"
@@ -132,7 +130,7 @@ void files_file(struct page *page)
                     0);
     files_ask_beside_evidence(page, file);
     if (!files_add_evidence(page, file) || !files_add_competencies(page, file, NULL) ||
-        !documents_add_part(page, file) || page_is_waiting(page))
+        page_is_waiting(page))
         return;
     add_rater_words(page, file);
     const json_t *emails = json_object_get(file, "emails");

@@ -1,7 +1,6 @@
 /* Applications: who is stuck, at what, for how long. */
 #include "files.h"
 
-#include "staff_paging.h"
 #include "wf_sheet.h"
 
 #include "files_texts.def"

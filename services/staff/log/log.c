@@ -1,5 +1,4 @@
 /* The Record: who did what, and why.  SPEC 4. */
-#include "staff_paging.h"
 #include "staff_subject.h"
 
 #include "wf_sheet.h"

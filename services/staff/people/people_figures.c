@@ -1,7 +1,6 @@
 /* The board's figures of a year, and the list behind each.  Renewal counts endorsements, and intake applications. */
 #include "people.h"
 
-#include "staff_paging.h"
 #include "wf_branding.h"
 
 #include "figures_texts.def"

@@ -4,7 +4,6 @@
 
 #include "files/files.h"
 #include "import_person_and_events.h"
-#include "staff_paging.h"
 #include "wf_labels.h"
 
 #include "people_texts.def"

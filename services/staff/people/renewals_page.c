@@ -1,6 +1,5 @@
 /* Renewals: who still owes one?  Also their lines on Today. */
 #include "people.h"
-#include "staff_paging.h"
 
 #include "files/files.h"
 #include "today/today.h"

@@ -1,6 +1,5 @@
 /* The list of readers, one reader, and their lines on Today. */
 #include "readers.h"
-#include "staff_paging.h"
 
 #include "wf_category_names.h"
 

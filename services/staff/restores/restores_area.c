@@ -1,5 +1,4 @@
 /* After a restore: the line on Today, and the page of lost work.  services/intake/staff/restores/SPEC.md. */
-#include "staff_paging.h"
 #include "staff_subject.h"
 
 #include "lost_texts.def"

@@ -29,6 +29,13 @@ static const char *say_day(struct page *page, const char *value)
     return page_format(page, "%s", day->str);
 }
 
+/* "America/New_York" is read as "New York". */
+static const char *say_zone(struct page *page, const char *value)
+{
+    g_autofree char *city = g_path_get_basename(value);
+    return page_format(page, "%s", g_strdelimit(city, "_", ' '));
+}
+
 static const char *say_kept(struct page *page, const char *value)
 {
     return page->policy->keep_files_months > 0 ? value : TEXT_NO_LIMIT;

@@ -1,6 +1,5 @@
 /* The lists of sittings and of examinees, and the page of one of each. */
 #include "sittings.h"
-#include "staff_paging.h"
 
 #include "wf_labels.h"
 

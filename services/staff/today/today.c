@@ -59,7 +59,7 @@ static void show_today(struct page *page)
     json_t *shown = json_array(), *open = by_person(page, lines.open);
     if (offset < count) /* A page begins with a name. */
         wf_put_flag(json_array_get(open, offset), "is_again", false);
-    for (size_t i = offset; i < MIN(count, offset + STAFF_PAGE_ROWS); i++)
+    for (size_t i = offset; i < MIN(count, offset + staff_page_rows(page)); i++)
         json_array_append(shown, json_array_get(open, i));
     json_t *model = json_pack("{s:o, s:O, s:b}", "lines", shown, "aside", lines.aside, "is_whole",
                               lines.is_whole);
