@@ -122,8 +122,8 @@ def enter_evidence(house, ada):
     ada.reload()
     ada.sees("Unofficial copy")
     ada.picture("apply-documents")
-    ada.press("Ask the coordinator to check")
-    ada.press("Send")
+    ada.sees("Waiting for the coordinator")
+    ada.press("Back to my application")
 
 
 def ask_sign_and_pay(ada):

@@ -51,7 +51,7 @@ def withdrawing_brings_no_new_room(house):
         visitor.start("Some Visitor", "FA-IMH", "SC")
         sees(visitor.post(visitor.url + "/documents", what="DOCUMENT_OTHER", file=("a.pdf", b"<html>")), "PDF, JPEG", status=422)
         for _ in range(2 if files < 12 else 0):
-            page = visitor.post(visitor.url + "/documents", what="DOCUMENT_OTHER", file=("a.pdf", pdf(size=MOST)))
+            page = visitor.post(visitor.url + "/documents", what="DOCUMENT_OTHER", file=("a.pdf", pdf(f"Scan {files}", MOST)))
             files += 1
             assert (page.status, "uploaded too much" in page.text) == ((200, False) if files < 12 else (422, True)), page
         sees(visitor.post(visitor.url + "/withdraw"), "Withdrawn")

@@ -8,7 +8,7 @@ from applicant import Applicant
 from files_house import MASS
 from owners import MESSAGES, Owners
 from renewal_office import sees
-from uploads import MOST, pdf
+from uploads import MOST, pdf, stored
 
 SHEET = """\tMy trainings
 \tHoras\tTítulo\tFecha\tPresenter\tDescripción
@@ -75,8 +75,8 @@ def a_sheet_is_asked_about_and_saved_once(pia):
 
 def a_file_goes_the_same_way(uma):
     first = asks(send_file(uma, workbook()), "2 ready, 1 to check", "That is 7.5 hours", "only the sheet “2024”", "Row 3 has the headings",
-                 "“Name”: not used", "“CEUs”: not used", "Tantrums Row 4 · March 5, 2024 · 6 hours", "Row 6: This row is hidden or crossed out",
-                 "looks like a total")
+                 "“Name”: not used", "“CEUs”: CEUs or credits", "Tantrums Row 4 · March 5, 2024 · 6 hours",
+                 "Row 6: This row is hidden or crossed out", "looks like a total")
     assert 'role="alert"' not in first.html, "she has made no mistake"
     asks(first.submit("Use these columns"), "2 ready, 1 to check", "only the sheet “2024”")
     sees(first.submit("Check again", skip6="yes").submit("Add these"), "you have 7.5 of 30")
@@ -103,14 +103,57 @@ def several_documents_go_at_once(uma):
 
     pages = [(f"page{number}.pdf", pdf(f"Page {number}")) for number in range(3)]
     sees(send(*pages, ("notes.txt", b"Notes")), "none of the files, because of notes.txt", "not added a file yet", status=422)
-    for _ in range(2):
-        saved = sees(send(*pages), "documents are saved", "Unofficial copy")
+    for words in "documents are saved", "already added these files":
+        saved = sees(send(*pages), words, "Unofficial copy")
     assert saved.html.count("/document?item=") == 3 and all(saved.follow(name).body == content for name, content in pages)
     with uma.house.told.looking_away():
         for number in range(5):
             sees(send((f"large{number}.pdf", pdf(f"Scan {number}", 7_900_000))))
         full = sees(send(("fits.pdf", pdf()), ("over.pdf", pdf(size=7_900_000))), "only the files before over.pdf", "There is room for", status=422)
         assert full.follow("fits.pdf").body == pdf()
+
+
+def a_file_is_added_once(ivy):
+    def send(*files, what="DOCUMENT_CERTIFICATE"):
+        return ivy.get(ivy.url + "/documents").submit("Save the document", what=what, **{"file[]": list(files)})
+
+    first, before = ("first.pdf", pdf("First")), stored(ivy.house.system.state)
+    sees(send(first), "document is saved")
+    [file] = stored(ivy.house.system.state) - before
+    assert "renamed" not in sees(send(("renamed.pdf", first[1])), "You already added this file").text
+    file.unlink()
+    page = sees(send(first), "document is saved")
+    assert page.follow("first.pdf").body == first[1], "a lost file is mended"
+    sees(page.submit("Remove"), "Put it back")
+    assert "Put it back" not in sees(send(first), "document is saved").text
+    assert sees(send(first, ("second.pdf", pdf("Second"))), "We saved the new files").html.count("/document?item=") == 2
+    assert sees(send(first, what="DOCUMENT_LICENSE"), "document is saved").html.count("/document?item=") == 3
+
+
+def an_uploaded_transcript_only_waits(ivy, robin):
+    ivy.add("education")
+    sees(ivy.get(ivy.url + "/documents").follow("Ask the coordinator to check").submit("Send"))
+    sees(ivy.get(ivy.url + "/documents").submit("Take my message back"))
+    page = ivy.get(ivy.url + "/documents")
+    transcript = {"what": page.all("option")[1].attributes["value"], "file": ("mine.pdf", pdf("Mine"))}
+    page = sees(page.submit("Save the document", **transcript), "Waiting for the coordinator")
+    assert "Take my message back" not in page.text and "Ask the coordinator" not in page.text
+    robin.get(ivy.staff_url + "/documents").submit("Mark as official")
+    sees(page.submit("Save the document", **transcript), "You already added this file", "Official copy is here")
+
+
+def ceus_stand_in_for_hours(ivy):
+    for heading, row in ("Hrs\tCEUs", "{}\t{}"), ("CEUs\tHrs", "{1}\t{0}"):
+        text = (f"Date\tTitle\t{heading}\n2022\nJune 5-6, 2025\tNaps\t{row.format(2, 0.3)}\n7–8 de mayo de 2025\tBaths\t{row.format('', 0.4)}\n"
+                f"2025-02-03\tMeals\t{row.format('-', 6)}\n2025-02-04\tWalks\t{row.format(1, '')}")
+        page = asks(paste(ivy, text), "2 ready, 2 to check", "June 6, 2025 · 2 hours", "looks like a total", "How long was “0.4 CEU”?")
+        asks(page.submit("Use these columns"), "2 ready, 2 to check")
+    page = asks(page.submit("Check again", unit="10"), "3 ready, 1 to check", "May 8, 2025 · 4 hours", "Row 5: These are many hours")
+    sees(page.submit("Check again", hours5="6"), "4 ready to add", "That is 13 hours")
+
+
+def a_second_application_must_wait(ivy):
+    sees(ivy.get(ivy.home + "/start"), "cannot submit it until")
 
 
 def columns_are_not_guessed(pia):
@@ -277,6 +320,12 @@ def run(house, ada, robin):
     uma.start("Uma Example", "FS-IMH")
     house.play(a_file_goes_the_same_way, uma)
     house.play(several_documents_go_at_once, uma)
+    ivy = Applicant(house, "ivy@home.example").sign_in()
+    assert "cannot submit it until" not in ivy.get(ivy.home + "/start").text
+    ivy.start("Ivy Example", "FS-IMH")
+    for scene in a_file_is_added_once, ceus_stand_in_for_hours, a_second_application_must_wait:
+        house.play(scene, ivy)
+    house.play(an_uploaded_transcript_only_waits, ivy, robin)
     house.play(another_application_takes_them, ada)
     house.play(a_renewal_takes_them, house, ada)
     house.play(the_home_page_tells_the_way, house, ada, robin)

@@ -2,6 +2,7 @@
 
 #include "page_site.h"
 #include "wf_config.h"
+#include "wf_list.h"
 #include "wf_log.h"
 #include "wf_seal.h"
 
@@ -144,14 +145,15 @@ static struct sealed_file file_of(struct page *page, const json_t *told)
 /* ---- uploads ---- */
 
 struct upload {
-    unsigned turn;
+    unsigned turn, repeats; /* the second counts only earlier turns */
     char digest[WF_DOCUMENT_HEX + 1];
     char attempt[PAGE_HEX + 1]; /* a form that failed may be sent again, and is then tried anew */
     struct wf_bytes content;
     struct sealed_file file;
     struct wf_error error;
     bool is_repeat, is_there; /* it is listed already; and its file opens */
-    int64_t written_at;       /* monotonic microseconds; 0: it was not written */
+    bool was_removed;
+    int64_t written_at; /* monotonic microseconds; 0: it was not written */
     enum { COPY_AWAITED, COPY_MADE, COPY_MISSED } copy;
 };
 
@@ -284,6 +286,12 @@ unsigned wf_document_turn(struct page *page)
     return upload ? upload->turn : 0;
 }
 
+unsigned wf_document_repeats(struct page *page)
+{
+    const struct upload *upload = page_stashed(page);
+    return upload->repeats + (upload->is_there && !upload->was_removed);
+}
+
 bool wf_document_end_turn(struct page *page)
 {
     g_autoptr(GArray) files = page_uploads(page, WF_DOCUMENT_FILES);
@@ -291,7 +299,7 @@ bool wf_document_end_turn(struct page *page)
     if (upload->turn + 1 >= files->len)
         return true;
     page_end_work(page);
-    *upload = (struct upload){.turn = upload->turn + 1};
+    *upload = (struct upload){.turn = upload->turn + 1, .repeats = wf_document_repeats(page)};
     page_forget(page);
     page_pause(page, 0);
     return false;
@@ -310,6 +318,27 @@ static struct page_file file_in_turn(struct wf_document_visit *visit)
         g_array_index(files, struct page_file, i < files->len ? i : wf_document_turn(visit->page));
     visit->file_name = files->len > 1 ? file.name : NULL;
     return file;
+}
+
+/* The same bytes for the same purpose get the same ID, so intake takes them as a repeat.  A repeat needs the document's
+ * first name, and a removed document is put back for it. */
+static bool identify(struct wf_document_visit *visit, struct upload *upload,
+                     Endorse__V1__DocumentAct *begin)
+{
+    char id[PAGE_HEX + 1];
+    page_mac(visit->page,
+             page_format(visit->page, "document %s %d %s %s", address_of(visit), begin->kind,
+                         begin->entry_id, upload->digest),
+             id);
+    begin->document_id = (char *)page_format(visit->page, "%s", id);
+    const json_t *list = wf_documents_list(visit);
+    const json_t *known = wf_list_find(json_object_get(list, "documents"), "documentId", id);
+    if (known)
+        begin->name = (char *)wf_text_in(known, "name");
+    upload->was_removed |= wf_flag_in(known, "removed");
+    return list &&
+           (!upload->was_removed ||
+            is_granted(visit, act(visit, act_on(id, DOCUMENT_ACT(RESTORE)), upload->attempt)));
 }
 
 json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_upload wanted)
@@ -332,10 +361,12 @@ json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_uplo
     begin.size = (uint32_t)file.bytes.length;
     begin.name = (char *)name_of(page, file);
     begin.digest = upload->digest;
+    if (!wanted.id && !identify(visit, upload, &begin))
+        return NULL;
     const json_t *told = is_granted(visit, act(visit, begin, upload->attempt))
-                             ? ask(visit, "coming", wanted.id)
+                             ? ask(visit, "coming", begin.document_id)
                              : NULL;
-    if (!told || !keep(visit, upload, wanted.id, told))
+    if (!told || !keep(visit, upload, begin.document_id, told))
         return NULL;
     return json_object_get(told, "document");
 }

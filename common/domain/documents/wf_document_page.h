@@ -30,7 +30,8 @@ struct wf_document_visit {
 json_t *wf_documents_list(struct wf_document_visit *visit);
 
 struct wf_document_upload {
-    const char *id;    /* the same upload with the same ID is stored once */
+    const char
+        *id; /* the same upload with the same ID is stored once; NULL: the content makes the ID */
     const char *kind;  /* a name of the enum DocumentKind */
     const char *entry; /* or "" */
 };
@@ -41,6 +42,8 @@ json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_uplo
 #define WF_DOCUMENT_FILES "file[]"
 /* Whose turn it is among them, from 0. */
 unsigned wf_document_turn(struct page *page);
+/* How many files, up to that one, were there already and whole. */
+unsigned wf_document_repeats(struct page *page);
 /* Call it once all is done for that file.  True: it was the last.  Otherwise the page runs anew for the next. */
 bool wf_document_end_turn(struct page *page);
 /* What to say of a form that the server refused for its size, before any page saw it. */

@@ -105,7 +105,13 @@ void apply_add_tasks(struct visit *visit);
 json_t *apply_all_entries(struct visit *visit);
 /* Only those of that kind, or with that ID; "" is any. */
 json_t *apply_some_entries(struct visit *visit, const char *kind, const char *id);
-enum wf_message apply_message_of(const json_t *entry); /* the event that adds it */
+struct apply_kind {
+    const char *name, *adding;
+    enum wf_message message; /* the event that adds an entry */
+};
+/* Any other name means training, since hours for a renewal name no kind. */
+const struct apply_kind *apply_kind_named(const char *name);
+#define apply_message_of(entry) (apply_kind_named(wf_text_in(entry, "kind_of_entry"))->message)
 void apply_add_raters(struct visit *visit);
 bool apply_add_documents(struct visit *visit); /* false: not yet */
 /* Leads a form whose file is too large back to its page.  False: the refusal is another. */

@@ -97,7 +97,7 @@ static size_t count_of(const struct sheet *sheet, enum meaning meaning)
 {
     size_t count = 0;
     for (size_t i = 0; i < sheet->width; i++)
-        count += cell_for(sheet->columns[i]) == meaning;
+        count += sheet->columns[i] == meaning || cell_for(sheet->columns[i]) == meaning;
     return count;
 }
 
@@ -146,6 +146,8 @@ static void guess_columns(struct sheet *sheet)
         enum meaning meaning = by_heading(heading_of(sheet, i), &is_sure)
                                    ? UNUSED
                                    : mostly(sheet, i, (size_t[MEANINGS]){0});
+        if (by_heading(heading_of(sheet, i), &(bool){0}) == UNITS && !count_of(sheet, UNITS))
+            sheet->columns[i] = UNITS; /* for the rows that have no hours */
         bool is_taken = count_of(sheet, meaning) > 0;
         if (meaning && !is_taken)
             sheet->columns[i] = meaning;
@@ -167,8 +169,11 @@ static bool settle_columns(struct sheet *sheet)
     (void)json_object_del(page->web.fields, "column"); /* the kit would choose each in all lists */
     if (!is_answered)
         guess_columns(sheet);
-    for (enum meaning meaning = TITLE; meaning < MEANINGS; meaning++)
-        is_whole &= count_of(sheet, meaning) == 1 || (meaning > HOURS && !count_of(sheet, meaning));
+    for (enum meaning meaning = TITLE; meaning < MEANINGS; meaning++) {
+        size_t count = count_of(sheet, meaning);
+        is_whole &= count >= (meaning <= HOURS) &&
+                    count <= 1 + (meaning == HOURS ? count_of(sheet, UNITS) : 0);
+    }
     if (!is_whole || sheet->is_unsure)
         page_problem(page, "columns",
                      is_whole      ? TEXT_CHECK_COLUMNS
@@ -222,6 +227,19 @@ static size_t usual_cells(const struct sheet *sheet)
     return least;
 }
 
+/* Of a column of hours and one of CEUs, each row takes the CEUs only if they alone have a number. */
+static bool gives_way(const struct sheet *sheet, size_t row, size_t column)
+{
+    bool has[2] = {false, false}; /* hours, and CEUs */
+    for (size_t i = 0; i < sheet->width; i++) {
+        if (cell_for(sheet->columns[i]) == HOURS)
+            has[sheet->columns[i] == UNITS] =
+                strpbrk(wf_table_cell(sheet->table, row, i), "123456789");
+    }
+    return cell_for(sheet->columns[column]) == HOURS && count_of(sheet, HOURS) > 1 &&
+           (sheet->columns[column] == UNITS) != (has[1] && !has[0]);
+}
+
 static void fill_rows(const struct sheet *sheet)
 {
     struct page *page = sheet->visit->page;
@@ -236,7 +254,7 @@ static void fill_rows(const struct sheet *sheet)
             const char *cell = wf_table_cell(sheet->table, row, i);
             if (meaning != cell_for(meaning) && cell[0] && !cell[strspn(cell, "0123456789.,/ ")])
                 cell = page_format(page, "%s %s", cell, meaning == UNITS ? "CEU" : "min");
-            if (meaning)
+            if (meaning && !gives_way(sheet, row, i))
                 apply_fill(page,
                            page_format(page, "%s%u", meanings[cell_for(meaning)].name, number),
                            cell);

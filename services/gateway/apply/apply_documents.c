@@ -105,24 +105,36 @@ static bool upload(struct visit *visit, struct wf_document_visit *shelf)
     struct page *page = visit->page;
     const char *what = page_field(page, "what");
     const char *degree = g_str_has_prefix(what, "of:") ? what + strlen("of:") : "";
-    unsigned turn = wf_document_turn(page);
-    char id[PAGE_HEX + 1];
-    page_mac(page, page_format(page, "file %u of %s", turn, page->web.form_id), id);
-    struct wf_document_upload upload = {turn ? id : page->web.form_id,
-                                        degree[0] ? "DOCUMENT_TRANSCRIPT" : what, degree};
-    if (degree[0] && !wf_list_find(json_object_get(visit->model, "degrees"), "entryId", degree)) {
+    const json_t *entry = wf_list_find(json_object_get(visit->model, "degrees"), "entryId", degree);
+    struct wf_document_upload upload = {NULL, degree[0] ? "DOCUMENT_TRANSCRIPT" : what, degree};
+    if (degree[0] && !entry) {
         page_problem(page, "what", TEXT_CHOOSE_ONE);
         return false;
     }
-    return gateway_allows(page, LIMIT_KILOBYTES, page->session->sign_in.email,
-                          kilobytes_of(page)) &&
-           wf_document_add(shelf, upload) &&
-           (!degree[0] ||
+    if (!gateway_allows(page, LIMIT_KILOBYTES, page->session->sign_in.email, kilobytes_of(page)))
+        return false;
+    const json_t *document = wf_document_add(shelf, upload);
+    const char *id = wf_text_in(document, "documentId");
+    /* A file that is listed already must not make an official transcript unofficial. */
+    bool is_settled = wf_flag_in(entry, "official") &&
+                      wf_list_find(json_object_get(visit->model, "documents"), "documentId", id);
+    return document &&
+           (!degree[0] || is_settled ||
             apply_act(visit, (struct page_call){.message = WF_MESSAGE_TRANSCRIPT_RECEIVED,
                                                 .data = json_pack("{s:s s:s}", "entryId", degree,
-                                                                  "documentId", upload.id),
-                                                .number = turn})) &&
+                                                                  "documentId", id),
+                                                .number = wf_document_turn(page)})) &&
            wf_document_end_turn(page);
+}
+
+static const char *words_of_upload(struct page *page)
+{
+    unsigned files = wf_document_turn(page) + 1, repeats = wf_document_repeats(page);
+    if (files == 1)
+        return repeats ? TEXT_FILE_REPEATED : TEXT_DOCUMENT_SAVED;
+    return repeats == files ? TEXT_FILES_REPEATED
+           : repeats        ? TEXT_NEW_FILES_SAVED
+                            : TEXT_DOCUMENTS_SAVED;
 }
 
 static void say_failure(struct visit *visit, const struct wf_document_visit *shelf)
@@ -154,6 +166,10 @@ static bool add_degrees(struct visit *visit)
     wf_put(visit->model, "degrees", degrees);
     wf_put_flag(visit->model, "wants_official", visit->edition->transcripts_official);
     apply_add_section(visit, "documents");
+    /* An upload gives the coordinator a notice too, but that is no message to take back. */
+    wf_put_flag(visit->model, "waits_by_upload",
+                !wf_text_in(json_object_get(visit->model, "notice"), "note")[0] &&
+                    ANY_IN(one, degrees, wf_flag_in(one, "unofficial")));
     return all != NULL;
 }
 
@@ -170,8 +186,8 @@ void apply_documents(struct page *page)
     else if (page->web.is_post && (changes ? change(&visit, &shelf) : upload(&visit, &shelf)))
         apply_done(&visit, "/documents",
                    page_field(page, "remove")[0] ? TEXT_DOCUMENT_REMOVED
-                   : wf_document_turn(page)      ? TEXT_DOCUMENTS_SAVED
-                                                 : TEXT_DOCUMENT_SAVED);
+                   : changes                     ? TEXT_DOCUMENT_SAVED
+                                                 : words_of_upload(page));
     if (shelf.failure.status)
         say_failure(&visit, &shelf);
     page->frame.script = "photos.js";

@@ -10,13 +10,11 @@
 
 enum { ENTRY_DIGITS = 12 };
 
-static const struct kind {
-    const char *name, *adding;
-    enum wf_message message;
-} kinds[] = {{"education", TEXT_ADD_EDUCATION, WF_MESSAGE_EDUCATION_ADDED},
-             {"work", TEXT_ADD_WORK, WF_MESSAGE_WORK_ADDED},
-             {"training", TEXT_ADD_TRAINING, WF_MESSAGE_TRAINING_ADDED},
-             {"rsc", TEXT_ADD_RSC, WF_MESSAGE_RSC_ADDED}};
+static const struct apply_kind kinds[] = {
+    {"education", TEXT_ADD_EDUCATION, WF_MESSAGE_EDUCATION_ADDED},
+    {"work", TEXT_ADD_WORK, WF_MESSAGE_WORK_ADDED},
+    {"training", TEXT_ADD_TRAINING, WF_MESSAGE_TRAINING_ADDED},
+    {"rsc", TEXT_ADD_RSC, WF_MESSAGE_RSC_ADDED}};
 
 static json_t *ask(void *visit, enum wf_message message, const char *to, json_t *arguments)
 {
@@ -63,12 +61,13 @@ json_t *apply_some_entries(struct visit *visit, const char *kind, const char *id
     return rows;
 }
 
-enum wf_message apply_message_of(const json_t *entry)
+const struct apply_kind *apply_kind_named(const char *name)
 {
-    const struct kind *kind = kinds + G_N_ELEMENTS(kinds) - 1;
-    while (kind > kinds && strcmp(kind->name, wf_text_in(entry, "kind_of_entry")) != 0)
-        kind--;
-    return kind->message;
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        if (strcmp(kinds[i].name, name) == 0)
+            return &kinds[i];
+    }
+    return &kinds[2];
 }
 
 /* ---- saving ---- */
@@ -192,7 +191,7 @@ static const json_t *compare_hours(struct visit *visit, const json_t *old, const
 
 /* A new entry's ID comes from the form, so one that is sent twice is saved once.  Returns the sentence for the next page, or
  * NULL. */
-static const char *save(struct visit *visit, const struct kind *kind, const json_t *old)
+static const char *save(struct visit *visit, const struct apply_kind *kind, const json_t *old)
 {
     struct page *page = visit->page;
     const char *id = old ? wf_text_in(old, "entryId")
@@ -231,11 +230,11 @@ static const char *save(struct visit *visit, const struct kind *kind, const json
 /* ---- the pages ---- */
 
 /* NULL: the request is answered, or waits. */
-static const struct kind *open_kind(struct page *page, struct visit *visit)
+static const struct apply_kind *open_kind(struct page *page, struct visit *visit)
 {
     if (!apply_open_draft(page, visit))
         return NULL;
-    for (const struct kind *kind = kinds; kind < kinds + G_N_ELEMENTS(kinds); kind++) {
+    for (const struct apply_kind *kind = kinds; kind < kinds + G_N_ELEMENTS(kinds); kind++) {
         if (strcmp(kind->name, page_field(page, "of")) != 0)
             continue;
         apply_add_section(visit, kind->name);
@@ -253,7 +252,7 @@ static const struct kind *open_kind(struct page *page, struct visit *visit)
     return NULL;
 }
 
-static const char *list_of(struct visit *visit, const struct kind *kind)
+static const char *list_of(struct visit *visit, const struct apply_kind *kind)
 {
     return page_format(visit->page, "/entries?of=%s", kind->name);
 }
@@ -261,7 +260,7 @@ static const char *list_of(struct visit *visit, const struct kind *kind)
 void apply_entries(struct page *page)
 {
     struct visit visit;
-    const struct kind *kind = open_kind(page, &visit);
+    const struct apply_kind *kind = open_kind(page, &visit);
     if (kind && kind->message == WF_MESSAGE_TRAINING_ADDED)
         apply_compare_copies(&visit,
                              NULL); /* asks at once, since each answer runs the page again */
@@ -302,7 +301,7 @@ static void mark_chosen(struct page *page, const json_t *areas)
 }
 
 /* Whoever goes on to the next entry does not see the list, which says that the last one does not count. */
-static void add_uncounted(struct visit *visit, const struct kind *kind)
+static void add_uncounted(struct visit *visit, const struct apply_kind *kind)
 {
     const char *id = page_field(visit->page, "saved");
     const json_t *saved = wf_id_is_valid(id) ? apply_some_entries(visit, kind->name, id) : NULL;
@@ -314,7 +313,7 @@ static void add_uncounted(struct visit *visit, const struct kind *kind)
 void apply_entry(struct page *page)
 {
     struct visit visit;
-    const struct kind *kind = open_kind(page, &visit);
+    const struct apply_kind *kind = open_kind(page, &visit);
     if (!kind)
         return;
     const char *item = page_field(page, "item");

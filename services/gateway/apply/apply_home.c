@@ -225,5 +225,9 @@ void apply_begin(struct page *page)
         read_return(&visit, page_keep(page, json_object()));
     wf_put(visit.model, "categories", apply_categories(&visit));
     wf_put_flag(visit.model, "needs_cohort", visit.edition->cohorts);
+    const json_t *earlier = json_object_get(visit.person, "applications");
+    wf_put_flag(visit.model, "must_wait",
+                !visit.edition->simultaneous_categories &&
+                    ANY_IN(one, earlier, wf_flag_in(one, "is_open")));
     apply_show(&visit, "apply_start.html", TEXT_START);
 }

@@ -14,23 +14,7 @@
 
 enum { ID_DIGITS = 12, DAY_HUNDREDTHS = 2400, HOURS_MOST = 208000 };
 #define RECORD "" /* as a source: the person's hours for renewals */
-
-static const struct kind {
-    const char *name;
-    enum wf_message message;
-} kinds[] = {{"training", WF_MESSAGE_TRAINING_ADDED},
-             {"education", WF_MESSAGE_EDUCATION_ADDED},
-             {"work", WF_MESSAGE_WORK_ADDED},
-             {"rsc", WF_MESSAGE_RSC_ADDED}};
-
-/* A row of RECORD names no kind, and is a training. */
-static const struct kind *kind_named(const char *name)
-{
-    const struct kind *kind = kinds + G_N_ELEMENTS(kinds) - 1;
-    while (kind > kinds && strcmp(kind->name, name) != 0)
-        kind--;
-    return kind;
-}
+#define TRAININGS apply_kind_named("training")
 
 static bool texts_fit(const json_t *one, const json_t *other, const char *name)
 {
@@ -71,21 +55,21 @@ static const char *lasting_id(struct page *page, const char *source, const char 
 }
 
 static json_t *entries_among(struct page *page, const char *source, const json_t *rows,
-                             const struct kind *kind)
+                             const struct apply_kind *kind)
 {
     json_t *entries = page_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_auto_t *row = json_copy(json_array_get(rows, i));
         wf_put_text(row, "id", lasting_id(page, source, wf_text_in(row, "entryId")));
-        if (kind == kinds ? json_object_get(row, "topic") != NULL
-                          : kind == kind_named(wf_text_in(row, "kind_of_entry")))
+        if (kind == TRAININGS ? json_object_get(row, "topic") != NULL
+                              : kind == apply_kind_named(wf_text_in(row, "kind_of_entry")))
             (void)json_array_append(entries, row);
     }
     return entries;
 }
 
 /* One kind of an application's entries, also the removed ones, or the trainings of RECORD. */
-static json_t *entries_of(struct visit *visit, const char *source, const struct kind *kind)
+static json_t *entries_of(struct visit *visit, const char *source, const struct apply_kind *kind)
 {
     struct page *page = visit->page;
     json_auto_t *all =
@@ -149,7 +133,7 @@ static bool names_the_erased(const json_t *entry)
 
 /* Adds the model's "offers": what other sources have since that day, and the target lacks.  NULL: not yet. */
 static json_t *add_offers(struct visit *visit, json_t *there, const char *target, const char *since,
-                          const struct kind *kind)
+                          const struct apply_kind *kind)
 {
     const json_t *applications = json_object_get(visit->person, "applications");
     json_t *offers = json_array();
@@ -157,7 +141,7 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
     wf_put(visit->model, "offers", offers);
     for (size_t n = 0; n <= json_array_size(applications); n++) { /* the last is RECORD */
         const char *source = wf_text_in(json_array_get(applications, n), "id");
-        bool has_any = strcmp(source, target) != 0 && (source[0] || kind == kinds);
+        bool has_any = strcmp(source, target) != 0 && (source[0] || kind == TRAININGS);
         const json_t *rows = has_any ? entries_of(visit, source, kind) : NULL;
         FOR_EACH_IN (row, rows) {
             int64_t hundredths = wf_number_in(row, "hoursHundredths");
@@ -165,7 +149,7 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
                 hundredths > HOURS_MOST || names_the_erased(row) || is_there(row, there, source))
                 continue;
             wf_put_text(row, "amount", apply_hours_words(visit, hundredths));
-            wf_put_flag(row, "is_training", kind == kinds);
+            wf_put_flag(row, "is_training", kind == TRAININGS);
             wf_put_flag(row, "goes_on",
                         json_object_get(row, "fromOn") && !json_object_get(row, "untilOn"));
             wf_put_flag(row, "needs_days", !target[0] && hundredths > DAY_HUNDREDTHS);
@@ -184,7 +168,7 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
 json_t *apply_add_known(struct visit *visit, const json_t *entries)
 {
     const char *id = wf_text_in(visit->model, "id");
-    const struct kind *kind = kind_named(page_field(visit->page, "of"));
+    const struct apply_kind *kind = apply_kind_named(page_field(visit->page, "of"));
     return add_offers(visit, entries_among(visit->page, id, entries, kind), id, "", kind);
 }
 
@@ -208,7 +192,7 @@ static json_t *open_copies(struct visit *visit)
         const char *source = wf_text_in(other, "id");
         bool is_open = !other || (wf_flag_in(other, "is_open") &&
                                   strcmp(source, wf_text_in(visit->model, "id")) != 0);
-        const json_t *rows = is_open ? entries_of(visit, source, kinds) : NULL;
+        const json_t *rows = is_open ? entries_of(visit, source, TRAININGS) : NULL;
         for (size_t i = 0; i < json_array_size(rows); i++) {
             wf_put_text(json_array_get(rows, i), "source", source);
             if (!wf_flag_in(json_array_get(rows, i), "dropped"))
@@ -279,8 +263,7 @@ static struct page_call copy_of(struct visit *visit, const json_t *entry, bool i
     for (char **name = kept; *name; name++)
         wf_put(data, *name, json_deep_copy(json_object_get(entry, *name)));
     return (struct page_call){
-        .message = is_for_renewal ? WF_MESSAGE_OWN_HOURS_ADDED
-                                  : kind_named(wf_text_in(entry, "kind_of_entry"))->message,
+        .message = is_for_renewal ? WF_MESSAGE_OWN_HOURS_ADDED : apply_message_of(entry),
         .to = page_format(visit->page, "intake/%s/%s", is_for_renewal ? "person" : "application",
                           wf_text_in(is_for_renewal ? visit->person : visit->model, "id")),
         .data = data,
@@ -365,8 +348,8 @@ void apply_known(struct page *page)
     if (!offers)
         return;
     const json_t *chosen = chosen_of(page, offers);
-    const struct kind *kind = kind_named(page_field(page, "of"));
-    const char *no_room = kind == kinds ? TEXT_KNOWN_NO_ROOM : TEXT_COPIES_NO_ROOM;
+    const struct apply_kind *kind = apply_kind_named(page_field(page, "of"));
+    const char *no_room = kind == TRAININGS ? TEXT_KNOWN_NO_ROOM : TEXT_COPIES_NO_ROOM;
     apply_done(&visit, page_format(page, "/entries?of=%s", kind->name),
                json_array_size(entries) + json_array_size(chosen) > APPLY_ENTRIES_MOST
                    ? no_room
@@ -381,8 +364,8 @@ void apply_hours(struct page *page)
     wf_date from = (wf_date)wf_number_in(renewal, "hoursFrom");
     if (renewal && !from)
         apply_done(&visit, "", NULL);
-    const json_t *offers = from ? add_offers(&visit, entries_of(&visit, RECORD, kinds), RECORD,
-                                             apply_iso(&visit, from), kinds)
+    const json_t *offers = from ? add_offers(&visit, entries_of(&visit, RECORD, TRAININGS), RECORD,
+                                             apply_iso(&visit, from), TRAININGS)
                                 : NULL;
     if (!offers)
         return;

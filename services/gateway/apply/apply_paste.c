@@ -14,6 +14,7 @@
 #include "apply_trainings_texts.def"
 
 enum { ROWS_MOST = 300, FIRST_DAY = -7305 /* of 1950 */, HOURS_USUAL = 6000, HOURS_MOST = 208000 };
+enum { HOURS_USUAL_OF_UNITS = 1200 /* one answer covers all CEUs, and may not fit each row */ };
 enum { ROOM_LITTLE = 20 /* entries: from here on, the page says how many are left */ };
 
 struct paste {
@@ -75,10 +76,21 @@ static void survey_dates(struct paste *paste, const json_t *numbers)
         paste->dates = seen[IMPORT_DAY_FIRST] ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
 }
 
+/* "June 5-6, 2025" and "5-6 June 2025" lose their first day. */
+static const char *last_day_of(struct page *page, const char *cell)
+{
+    g_autoptr(GRegex) first = g_regex_new("(?<=[\\pL.] )\\d\\d? ?[-–] ?(?=\\d\\d?,? "
+                                          "\\d{4}$)|^\\d\\d? ?[-–] ?(?=\\d\\d? \\pL.* \\d{4}$)",
+                                          0, 0, NULL);
+    char *rest = g_regex_replace_literal(first, cell, -1, 0, "", 0, NULL);
+    return rest ? page_own(page, rest) : cell;
+}
+
 static void read_day(struct paste *paste)
 {
     struct visit *visit = paste->visit;
-    const char *cell = cell_of(paste, "day"), *locale = visit->page->web.locale;
+    const char *cell = last_day_of(visit->page, cell_of(paste, "day")),
+               *locale = visit->page->web.locale;
     wf_date day = 0, other = 0;
     if (import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other) == IMPORT_DAY_EITHER &&
         (!paste->dates || page_field(visit->page, "dates")[0]))
@@ -227,6 +239,8 @@ static bool is_total(const struct paste *paste)
     const char *day = cell_of(paste, "day"), *title = cell_of(paste, "title");
     g_autofree char *both = g_strconcat(day, " ", title, NULL);
     g_autofree char *words = import_words(g_strdelimit(both, "0123456789", ' '));
+    if (!title[0] && g_regex_match_simple("^(19|20)\\d\\d$", day, 0, 0))
+        return true;
     if (strpbrk(day, "0123456789") && g_ascii_strncasecmp(day, "total", strlen("total")) != 0)
         return false;
     return !(day[0] || (title[0] && cell_of(paste, "hours")[0])) ||
@@ -265,7 +279,8 @@ static const char *judge(struct paste *paste)
     if (cell_of(paste, "split")[0])
         doubt(paste,
               strcmp(cell_of(paste, "split"), "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
-    if (wf_number_in(paste->data, "hoursHundredths") > HOURS_USUAL)
+    if (wf_number_in(paste->data, "hoursHundredths") >
+        (apply_units_in(cell_of(paste, "hours")) ? HOURS_USUAL_OF_UNITS : HOURS_USUAL))
         doubt(paste, TEXT_ROW_MANY_HOURS);
     if (twin) {
         wf_put_text(paste->data, "entryId", wf_text_in(twin, "entryId"));
