@@ -62,10 +62,53 @@ def five_parts_bring_one_letter(house, robin):
     assert ada.get(ada.url + "/fees").text.count("Payment:") == 2
     assert "Unofficial" not in sees(robin.get(ada.staff_url), "Official transcript on file").text
     [letter] = letters_after(house, ada, before)
-    for words in "your membership", "your transcript", "a supervisor is", "a rater is", "registration fee", "processing fee", "Still missing":
+    for words in "your membership", "your transcript", "supervisor's endorsement, which we confirmed", "rater's endorsement, which we could not confirm", "registration fee", "processing fee", "Still missing":
         assert words in letter, (words, letter)
     assert "has everything" not in letter
     sees(robin.get(ada.staff_url + "/confirm"), "Nothing on this file waits")
+
+
+def takes_all_back(house, robin):
+    cy = applies(house, "Cy Example")
+    cy.add("education")
+    page = cy.get(cy.url + "/documents")
+    page.submit("Save the document", what=re.search(r'value="(of:\w+)"', page.html)[1], file=("mine.pdf", pdf("Mine")))
+    house.system.wait_quiet()
+    before = house.letters(cy.email)
+    page = robin.get(cy.staff_url + "/confirm")
+    sees(page.submit(SAVE, **answers(page, "confirm-fees", "official")), "Saved: Fees; Transcript")
+    sees(page.follow("A payment").submit("The transcript is not official"), "Unofficial transcript on file")
+    for _ in range(2):
+        page.follow("A payment").follow("Correct: Payment").submit("Take it out", reason="A slip.")
+    assert letters_after(house, cy, before) == []
+    page = sees(robin.get(cy.staff_url + "/confirm"), "They say that they have paid", "mine.pdf is official")
+    return cy, page
+
+
+def a_degree_that_comes_back_needs_a_look(house, robin, cy, page):
+    page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership", "official"))
+    page.follow("A payment").follow("Correct").submit("Take it out", reason="A slip.")
+    cy.get(cy.url + "/entries?of=education").follow("Put it back").submit("Save")
+    assert "Official copy is here" not in cy.get(cy.url + "/documents").text
+    page = sees(robin.get(cy.staff_url + "/confirm"), "mine.pdf is official")
+    page.submit(SAVE, **answers(page, "official"))
+
+
+def the_letter_gives_the_answer(house, robin):
+    di = applies(house, "Di Example")
+    di.add("rsc")
+    for name in "Al Madeup", "Bo Madeup", "Cam Madeup":
+        di.name_rater(name, name.split()[0].lower() + "@work.example")
+    house.system.wait_quiet()
+    before = house.letters(di.email)
+    page = robin.get(di.staff_url + "/confirm")
+    page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership", "deny"))
+    [letter] = letters_after(house, di, before)
+    letter = " ".join(letter.split())
+    for words in "supervisor's endorsement, which we could not confirm", "please add supervision", "the raters whom you named":
+        assert words in letter, (words, letter)
+    for words in "count yet", "coordinator confirms it", "more ratings":
+        assert words not in letter + sees(di.get(di.url + "/entries?of=rsc"), "could not confirm").text, (words, letter)
 
 
 def a_refusal_says_what_was_saved(house, robin):
@@ -92,7 +135,7 @@ def today_names_each_person_once(house, robin, bea):
     for category in "FA-IMH", "MHS-IMH":
         bea.start("Bea Example", category)
         bea.get(bea.url + "/fees").submit("I have paid")
-    today = wait_until("both lines", lambda: (page := robin.get(TODAY)).text.count("is waiting for your confirmation") == 2 and page)
+    today = wait_until("three lines, one for the payment that was taken out", lambda: (page := robin.get(TODAY)).text.count("is waiting for your confirmation") == 3 and page)
     assert sees(today, "The same person is waiting").text.count("Bea Example") == 1
     today_buttons.check(today)
 
@@ -112,6 +155,8 @@ def main():
     with files_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         five_parts_bring_one_letter(house, robin)
+        a_degree_that_comes_back_needs_a_look(house, robin, *takes_all_back(house, robin))
+        the_letter_gives_the_answer(house, robin)
         today_names_each_person_once(house, robin, a_refusal_says_what_was_saved(house, robin))
 
 

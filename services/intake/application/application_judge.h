@@ -16,6 +16,13 @@ bool application_judge_on(const struct intake_policy *policy, const struct appli
 bool application_count_waiting(const struct intake_policy *policy,
                                const struct application_state *state, wf_time now,
                                bool with_questions, struct requirement_list *list);
+/* Whether the raters who are awaited can meet the requirement at that place of the list. */
+bool application_is_coming(const struct intake_policy *policy,
+                           const struct application_state *state, wf_time now,
+                           const struct requirement_list *list, int32_t place);
+/* Beside a topic's own bit, `gathered.topics` has one for a person whom the coordinator could not confirm, and one for
+ * a notice that was settled meanwhile.  Stored. */
+enum { GATHERED_DENIED = 8, GATHERED_SETTLED = 16 };
 /* As an approval today would judge a submitted application, or as its approval did, with the corrections since. */
 bool application_judge_approval(const struct intake_policy *policy,
                                 const struct application_state *state, wf_time now,

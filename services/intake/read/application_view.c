@@ -592,26 +592,6 @@ static void say_missing(const SHOWING *at, int32_t place, struct wf_buffer *text
     requirements_say_missing(at->state, &one, text);
 }
 
-/* Whether the raters who are awaited can meet it.  Who of them is endorsed is their record's to know, until they answer. */
-static bool is_coming(const SHOWING *at, int32_t place)
-{
-    enum requirement_id id = at->list->results[place].id;
-    if (requirement_row(id)->of != REQUIREMENT_OF_RATERS)
-        return false;
-    g_autofree struct application_state *hoped = g_memdup2(at->state, sizeof *hoped);
-    struct requirement_list list;
-    bool is_awaited = false;
-    FOR_EACH (rater, raters, hoped) {
-        if (!application_rating_is_open(rater) || rater->state == RATING_IS_BOUNCED)
-            continue;
-        is_awaited = true;
-        rater->state = RATING_IS_COMPLETED;
-    }
-    return is_awaited &&
-           (id == REQUIREMENT_ENDORSED_RATERS ||
-            (application_judge(at->policy, hoped, at->now, &list) && list.results[place].met));
-}
-
 static bool is_in_question(const SHOWING *at, const char *person, bool is_rater)
 {
     for (int32_t i = 0; i < at->brief->question_count; i++) {

@@ -175,6 +175,28 @@ bool application_count_waiting(const struct intake_policy *policy,
     return any;
 }
 
+/* Who of them is endorsed is their record's to know, until they answer. */
+bool application_is_coming(const struct intake_policy *policy,
+                           const struct application_state *state, wf_time now,
+                           const struct requirement_list *list, int32_t place)
+{
+    enum requirement_id id = list->results[place].id;
+    if (requirement_row(id)->of != REQUIREMENT_OF_RATERS)
+        return false;
+    struct application_state hoped = *state;
+    struct requirement_list then;
+    bool is_awaited = false;
+    FOR_EACH (rater, raters, &hoped) {
+        if (!application_rating_is_open(rater) || rater->state == RATING_IS_BOUNCED)
+            continue;
+        is_awaited = true;
+        rater->state = RATING_IS_COMPLETED;
+    }
+    return is_awaited &&
+           (id == REQUIREMENT_ENDORSED_RATERS ||
+            (application_judge(policy, &hoped, now, &then) && then.results[place].met));
+}
+
 static bool mails_applicant(const struct application_work *work)
 {
     bool does = false;
@@ -239,6 +261,19 @@ struct wf_verdict application_gather(struct application_work *work)
     return wf_applied();
 }
 
+/* Someone who is both a rater and a supervisor is reported twice, and only the first report brings their endorsement. */
+static int32_t topics_of_person(const struct application_work *work)
+{
+    const struct application_state *after = work->after;
+    const struct application_facts *facts = &work->event->is.facts;
+    int32_t roles = application_is_rater(after, facts->person) << NOTICE_RATERS |
+                    (application_provider_of(after, facts->person) != NULL) << NOTICE_SUPERVISION;
+    if (application_has_history(after, facts->person) &&
+        (after->span_count > work->before->span_count || after->gathered.topics & roles))
+        return roles;
+    return facts->is_checked ? roles << GATHERED_DENIED : 0;
+}
+
 /* True if the gathered letter will leave, and so will also tell of this step. */
 static bool gather_step(struct application_work *work)
 {
@@ -251,18 +286,41 @@ static bool gather_step(struct application_work *work)
     *topics |= (after->member_until != work->before->member_until) << NOTICE_MEMBERSHIP;
     if (event->kind == APPLICATION_EVENT_TRANSCRIPT && event->is.transcript.official)
         *topics |= 1 << NOTICE_TRANSCRIPTS;
-    if (event->kind == APPLICATION_EVENT_PERSON_FACTS &&
-        (event->is.facts.is_checked || after->span_count != work->before->span_count))
-        *topics |= (event->is.facts.role == ROLE_RATER) << NOTICE_RATERS |
-                   (event->is.facts.role == ROLE_PROVIDER) << NOTICE_SUPERVISION;
-    return *topics != 0;
+    if (event->kind == APPLICATION_EVENT_PERSON_FACTS)
+        *topics |= topics_of_person(work);
+    return *topics % (1 << GATHERED_SETTLED) != 0;
+}
+
+static bool is_degree_on_file(const struct application_state *state, const char *id)
+{
+    bool is = false;
+    for (int32_t i = 0; i < state->entry_count; i++)
+        is |= !state->entries[i].withdrawn && strcmp(state->entries[i].id, id) == 0;
+    return is;
+}
+
+/* The bits of `gathered.topics` that would be true to tell, since staff may have taken something back. */
+static int32_t what_stands(const struct application_state *state, unsigned lacks)
+{
+    int32_t topics = 1 << NOTICE_ANSWER | (state->gathered.fees > 0) << NOTICE_FEES |
+                     !(lacks >> NOTICE_MEMBERSHIP & 1) << NOTICE_MEMBERSHIP;
+    FOR_EACH (one, transcripts, state)
+        topics |= (one->official && is_degree_on_file(state, one->entry)) << NOTICE_TRANSCRIPTS;
+    FOR_EACH (one, providers, state)
+        topics |= (application_has_history(state, one->id) | one->is_checked << GATHERED_DENIED)
+                  << NOTICE_SUPERVISION;
+    FOR_EACH (one, raters, state)
+        topics |= (application_has_history(state, one->id) | one->is_checked << GATHERED_DENIED)
+                  << NOTICE_RATERS;
+    return topics;
 }
 
 /* The letter's day is the first on which the draft can be submitted, if it lacks nothing. */
 void application_send_gathered(struct application_work *work)
 {
     wf_date ready_on = WF_NO_DATE;
-    bool lacks = lacks_of(work, work->after, false, &ready_on);
+    unsigned lacks = lacks_of(work, work->after, false, &ready_on);
+    work->after->gathered.topics &= what_stands(work->after, lacks);
     work->after->gathered.until = 0;
     if (work->after->gathered.topics)
         application_mail(work, APPLICATION_MAIL_CHECKED, lacks ? WF_NO_DATE : ready_on);
@@ -287,8 +345,14 @@ void application_mind_applicant(struct application_work *work)
     unsigned lacked = lacks_of(work, before, false, &ready_on),
              lacks = lacks_of(work, after, false, &ready_on);
     for (int topic = NOTICE_FEES; topic < NOTICE_EXAM; topic++) {
-        if ((lacked & ~lacks) >> topic & 1)
-            after->noticed_at[topic] = 0;
+        wf_time *since = &after->noticed_at[topic];
+        int32_t settled = after->gathered.until ? 1 << (GATHERED_SETTLED + topic) : 0;
+        if ((lacked & ~lacks) >> topic & 1 && *since) {
+            *since = 0;
+            after->gathered.topics |= settled;
+        } else if ((lacks & ~lacked) >> topic & 1 && !*since && after->gathered.topics & settled) {
+            *since = work->now; /* no letter has told them that it was settled */
+        }
     }
     if (is_theirs && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&
         lacks >> NOTICE_TRANSCRIPTS & 1 && !after->noticed_at[NOTICE_TRANSCRIPTS])

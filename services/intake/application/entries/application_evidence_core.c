@@ -87,6 +87,16 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
                                                             : application_rule_entry(work);
 }
 
+/* Only the coordinator can make it official again, so an applicant's file comes back to Today. */
+static void unmark(struct application_work *work, struct application_transcript *transcript)
+{
+    wf_time *since = &work->after->noticed_at[NOTICE_TRANSCRIPTS];
+    if (transcript->official && !*since &&
+        (work->after->by_applicant || !application_by_staff(work)))
+        *since = work->now;
+    transcript->official = false;
+}
+
 /* A bachelor's transcript proves no master's degree. */
 static void forget_transcript(struct application_work *work, const struct application_entry *was,
                               const struct application_entry *is)
@@ -94,10 +104,10 @@ static void forget_transcript(struct application_work *work, const struct applic
     struct application_state *state = work->after;
     bool is_same_kind = is->kind == was->kind && is->level == was->level;
     /* The school is among the sealed details, so any change of them by the applicant needs a new look.  The page of
-     * a competency changes nothing but the competencies, and says so by leaving out `replaces`. */
-    bool needs_look = wf_is_applicant(work->event->meta.actor) &&
-                      (is->replaces || was->withdrawn) &&
-                      (is->until != was->until || is->details != was->details);
+     * a competency changes nothing but the competencies, and says so by leaving out `replaces`.  A degree that
+     * comes back may have been taken out for its transcript. */
+    bool is_changed = is->replaces && (is->until != was->until || is->details != was->details);
+    bool needs_look = wf_is_applicant(work->event->meta.actor) && (is_changed || was->withdrawn);
     if (application_spared_later_checks(state) || was->kind != ENTRY_EDUCATION ||
         (is_same_kind && !needs_look))
         return;
@@ -105,9 +115,7 @@ static void forget_transcript(struct application_work *work, const struct applic
         if (strcmp(state->transcripts[i].entry, was->id) != 0)
             continue;
         if (is_same_kind) {
-            if (state->transcripts[i].official && !state->noticed_at[NOTICE_TRANSCRIPTS])
-                state->noticed_at[NOTICE_TRANSCRIPTS] = work->now;
-            state->transcripts[i].official = false;
+            unmark(work, &state->transcripts[i]);
             continue;
         }
         state->transcripts[i] = state->transcripts[--state->transcript_count];
@@ -167,6 +175,7 @@ struct wf_verdict application_rule_entry_restored(struct application_work *work)
     enum application_reason_id doubt = doubt_entry(work, entry);
     if (doubt != APPLICATION_REASON_NONE)
         return application_refuse(doubt);
+    forget_transcript(work, entry, entry);
     entry->withdrawn = false;
     return wf_applied();
 }
@@ -178,9 +187,13 @@ struct wf_verdict application_rule_transcript(struct application_work *work)
     FOR_EACH (one, transcripts, after) {
         if (strcmp(one->entry, transcript->entry) != 0)
             continue;
-        if (one->official || !transcript->official)
+        if (one->official == transcript->official || (one->official && !application_by_staff(work)))
             return application_unchanged(work, APPLICATION_REASON_KNOWN);
-        one->official = true;
+        if (one->official) {
+            unmark(work, one);
+            application_doubt_submission(after);
+        }
+        one->official = transcript->official;
         return wf_applied();
     }
     if (after->transcript_count == APPLICATION_TRANSCRIPTS)

@@ -35,7 +35,8 @@ struct draft {
     struct application_exam exam; /* that attempt */
     wf_time now;
     wf_date today;
-    bool was_complete; /* so the letter must name what has gone, whoever can bring it back */
+    bool was_complete;  /* so the letter must name what has gone, whoever can bring it back */
+    bool spares_raters; /* what the awaited raters can bring is one line of what is missing */
     json_t *arguments;
     struct wf_buffer text; /* the argument being written */
 };
@@ -123,9 +124,12 @@ static void put_state(struct draft *draft)
 }
 
 /* What a submission would lack today. */
-static void say_missing(struct draft *draft, const struct requirement_list *list, bool is_reported)
+static void say_missing(struct draft *draft, const struct requirement_list *list, bool is_reported,
+                        bool is_coming)
 {
     requirements_say_missing(draft->state, list, &draft->text);
+    if (is_coming)
+        wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_RATERS));
     if (is_reported)
         wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_CONFIRMATION));
     requirements_say_uncounted(draft->state, list, &draft->text);
@@ -147,10 +151,16 @@ static void put_missing(struct draft *draft)
     bool is_reported =
         application_count_waiting(draft->policy, draft->state, draft->now,
                                   draft->state->by_applicant && !draft->was_complete, &list);
-    say_missing(draft, &list, is_reported);
+    bool is_coming = false;
+    for (int32_t i = 0; draft->spares_raters && i < list.count; i++) {
+        if (!list.results[i].met &&
+            application_is_coming(draft->policy, draft->state, draft->now, &list, i))
+            is_coming = list.results[i].met = true;
+    }
+    say_missing(draft, &list, is_reported, is_coming);
     put_text(draft, "missing");
     memcpy(list.locale, SPANISH, sizeof SPANISH);
-    say_missing(draft, &list, is_reported);
+    say_missing(draft, &list, is_reported, is_coming);
     put_text(draft, "missing-es");
     for (int32_t i = 0; i < list.count; i++) {
         if (!list.results[i].met && requirement_row(list.results[i].id)->of == REQUIREMENT_OF_FEES)
@@ -188,7 +198,6 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
     put(draft, "case", wf_number(g_str_hash(effect->event)));
 }
 
-/* "Checked" is true whatever the coordinator found, and also of what they have taken back since. */
 static void put_gathered(struct draft *draft, const char *checked, const char *payments,
                          const char *locale)
 {
@@ -197,7 +206,10 @@ static void put_gathered(struct draft *draft, const char *checked, const char *p
                                          [NOTICE_TRANSCRIPTS] = TEXT_CHECKED_TRANSCRIPT,
                                          [NOTICE_SUPERVISION] = TEXT_CHECKED_PROVIDER,
                                          [NOTICE_RATERS] = TEXT_CHECKED_RATER,
-                                         [NOTICE_ANSWER] = TEXT_CHECKED_MESSAGE};
+                                         [NOTICE_ANSWER] = TEXT_CHECKED_MESSAGE,
+                                         [GATHERED_DENIED + NOTICE_SUPERVISION] =
+                                             TEXT_DENIED_PROVIDER,
+                                         [GATHERED_DENIED + NOTICE_RATERS] = TEXT_DENIED_RATER};
     const struct application_state *state = draft->state;
     for (size_t i = 0; i < G_N_ELEMENTS(topics); i++) {
         if (state->gathered.topics >> i & 1)
@@ -216,6 +228,7 @@ static void put_checked(struct draft *draft, wf_date ready_on)
     put_day(draft, ready_on != WF_NO_DATE ? "complete-on" : "confirmed-on", draft->today);
     if (ready_on > draft->today)
         put_day(draft, "submit-from", ready_on);
+    draft->spares_raters = true;
     if (ready_on == WF_NO_DATE && application_is_draft(draft->state->state))
         put_missing(draft);
 }

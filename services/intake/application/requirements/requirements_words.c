@@ -192,6 +192,15 @@ void requirements_say_missing(const struct application_state *state,
     wf_judgement_free(judgement);
 }
 
+/* The coordinator has answered about the entry's provider, so no sentence may say that the hours wait. */
+static bool is_answered(const struct application_state *state,
+                        const struct requirement_doubt *doubt)
+{
+    return doubt->of == REQUIREMENT_OF_ENTRIES &&
+           ANY(one, providers, state,
+               one->is_checked && strcmp(one->id, state->entries[doubt->place].provider) == 0);
+}
+
 void requirements_say_doubt(const struct application_state *state,
                             const struct requirement_list *list,
                             const struct requirement_doubt *doubt, const char *locale,
@@ -205,6 +214,8 @@ void requirements_say_doubt(const struct application_state *state,
         text = TEXT_PERIOD_WAITS;
     else if (is_outside && state->entries[doubt->place].until < doubt->from)
         text = TEXT_BEFORE_PERIOD;
+    else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED && is_answered(state, doubt))
+        text = TEXT_CLAIM_DENIED;
     wf_buffer_text(out, wf_in(locale, text));
     if (doubt->until != 0 && !may_move) {
         wf_buffer_text(out, " ");
@@ -248,7 +259,9 @@ void requirements_say_uncounted(const struct application_state *state,
         is_said[doubt->why] = true;
         requirements_say_doubt(state, list, doubt, list->locale, &reason);
         wf_buffer_text(out, "\n- ");
-        wf_say(out, wf_in(list->locale, TEXT_NOT_COUNTED), {"reason", wf_buffer_string(&reason)});
+        wf_say(out,
+               wf_in(list->locale, is_answered(state, doubt) ? TEXT_LEFT_OUT : TEXT_NOT_COUNTED),
+               {"reason", wf_buffer_string(&reason)});
         wf_buffer_fini(&reason);
     }
 }
