@@ -74,7 +74,7 @@ def photos_are_shrunk(house, ada, visitor):
 
 
 def without_script(house, ada, visitor, photo):
-    visitor.open(f"{house.system.http}{ada.url}/documents")
+    visitor.open(f"{house.system.http}{ada.url}/documents?lang=es")
     visitor.fill("¿Qué es", "Certificado")
     visitor.fill("Archivos o fotos", photo)
     visitor.press("Guardar el documento")

@@ -6,7 +6,7 @@ import today_buttons
 from applicant import Applicant
 from files_house import MASS, files_house
 from own_pages import switch_on_own_pages
-from renewal_office import HEADINGS, open_office, sees
+from renewal_office import open_office, sees
 from system import wait_until
 from uploads import pdf
 

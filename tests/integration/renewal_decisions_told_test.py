@@ -183,6 +183,7 @@ def check_a_lapse_leads_to_an_application(office):
     steps = [step for step in re.findall("<li>([^<]+)</li>", page.html) if f"- {step} " in letter]
     assert len(steps) == letter.count(" - ") and "a signature on the Endorsement Agreement" in steps, (steps, letter)
     sees(visitor.get(link + "?lang=es"), "3 evaluaciones de referencia nuevas")
+    visitor.get(link + "?lang=en")  # Her letters follow the language of her page.
     assert "Send a renewal link" not in office.person(FRANKIE).text
 
 

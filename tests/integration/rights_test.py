@@ -501,6 +501,7 @@ def an_account_is_kept_and_then_erased(office):
     link = office.link(name, "link")
     sees(own.get(link), "You have a credit of $15")
     sees(own.get(link + "?lang=es"), "saldo a favor de $15")
+    own.get(link + "?lang=en")  # Their letters follow the language of their page.
     do("end", "End", cause="ENDING_RESIGNATION", reason="They wrote.")
     for form, button in ("gift", "Keep it"), ("credit", "Use it"):
         assert is_on_today("money that no renewal uses")

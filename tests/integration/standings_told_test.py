@@ -123,6 +123,7 @@ def hours_count_or_say_why_not(office):
     mo.look()
     ada.look()
     ada.own("?lang=es")
+    ada.own("?lang=en")
     office.told.step("Exceptions and a second form complete it")
     ada.send("standing.exception.granted", exceptionId="x1", entryId="divided", reason=WHY, decidedBy="board")
     ada.send("standing.exception.granted", exceptionId="x2", requirement="rsc-months", reason=WHY, decidedBy="board")

@@ -42,8 +42,7 @@ class Scene:
         return bool(re.search(f"of {name} Trywell needs your confirmation", self.page(self.robin, TODAY).text))
 
     def question(self, applicant, name):
-        section = self.page(self.robin, applicant.staff_url).html.split('id="questions"')[1].split("</section>")[0]
-        return self.robin.get(re.search(f'href="([^"]*)">{re.escape(name)}<', section)[1])
+        return self.page(self.robin, applicant.staff_url).follow("Confirm or answer").follow(f"Vet {name},")
 
     def link(self, applicant, name, to="Ellen Quillon"):
         form = self.question(applicant, name)
