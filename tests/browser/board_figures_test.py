@@ -69,6 +69,7 @@ def print_a_list(robin, listed):
     assert on_paper() == (50, True) and "only a part" not in robin.text()
     robin.press("Show all")
     assert on_paper() == (listed, False)
+    assert printed_pages(robin) <= 3, "on paper, a person is one row of a table"
 
 
 def main():

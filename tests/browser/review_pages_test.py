@@ -74,17 +74,19 @@ def first_round(visitor, house, case, robin):
     house.pass_time()
 
 
-def second_round(visitor, house, case, trainings):
+def second_round(visitor, house, case, trainings, robin):
     send(house, case, *(training(house, number, trainings[0]["competencies"]) for number in (40, 41, 42)),
          trainings[9] | {"hoursHundredths": 300}, trainings[10] | {"title": "A Better Title"},
          trainings[11] | {"competencies": trainings[0]["competencies"] + trainings[11]["competencies"]},
          trainings[12] | {"hoursHundredths": 900}, trainings[12])
     house.office.tell(case.event("application.entry.withdrawn", {"entryId": "more-31"}))
     upload(house.office.door, f"applications/{case.id}", "d-3", pdf("Another"), "license.pdf", "kind=DOCUMENT_LICENSE")
+    assert robin.post(case.url + "/documents/d-2/remove").status == 200
     house.office.tell(*case.submission())
     read(visitor, house, case, "second")
-    visitor.sees(ASKED, "Training: 3 new, 2 changed, 1 removed", "Competencies: 2 with different entries", "Documents: 1 new",
-                 "Part 40 New", "Part 9 Changed", "was 2", "A Better Title Changed", "Part 31 Removed", "license.pdf New")
+    visitor.sees(ASKED, "Training: 3 new, 2 changed, 1 removed", "Competencies: 2 with different entries", "Documents: 1 new, 1 removed",
+                 "Part 40 New", "Part 9 Changed", "was 2", "A Better Title Changed", "Part 31 Removed", "license.pdf New", "Certificate Removed")
+    assert "certificate.pdf" not in visitor.driver.page_source, "a reviewer does not learn a removed document's name"
     assert re.search(r"Reflection (\d) of \1 checked", visitor.text()), "the checks of the first round are kept"
 
 
@@ -111,7 +113,7 @@ def main():
             visitor.open(rita.link())
             visitor.press("Sign in")
             first_round(visitor, house, case, robin)
-            second_round(visitor, house, case, trainings)
+            second_round(visitor, house, case, trainings, robin)
             erase(house, case)
 
 

@@ -106,9 +106,11 @@ def reviewers_decide_unless_they_differ(house):
     assert outside(house, case) == before
     sees(form.submit("Send my review", decision="defer", about="work-question", words="Please add a year.").follow("Change it"), "Steady work.")
     today = sees(vale.get(f"/staff/{VIRGINIA}/today"), "Wren Instance waits for your decision", "The reviewers differ")
-    sees(today.follow("Decide"), "Umber Specimen advises: Defer", "Continue")
+    form = sees(today.follow("Decide"), "Umber Specimen advises: Defer").fields("Continue")
+    assert (form["about"], form["words"]) == (["work-question"], ["Please add a year."]), form
 
     sees(umber.get(case.review_url).submit("Hand the file back"), "No file waits for you")
+    sees(vale.get(case.url), "Umber Specimen handed the file back.")
     sees(old_tab.submit("Send my review", decision="approve", why="Late words"), "not with you now", "Late words")
     sees(vale.get(f"/staff/{VIRGINIA}/today"), "Wren Instance needs a reviewer")
     vale.get(case.url + "/reviewers").submit("Assign", reviewer=umber.person)

@@ -474,7 +474,7 @@ def check_what_a_reinstatement_rests_on(office):
     page = sees(sam.get(page.path), "Active since", "$25", f"June 30, {office.year + 2}", "Remove the hours")
     office.advance("1d")  # On the day of its entry, a removed payment would undo the reinstatement.
     sam.get(page.path).follow("Remove the payment").submit("Remove", reason="It bounced.")
-    line = "1 person has a debt"
+    line = "has a debt"
     sees(sam.get(base).follow(line), name)
     sam.get(page.path).follow("waive the fee").submit("Waive it", reason="A hardship.")
     assert line not in sam.get(base).text

@@ -265,7 +265,7 @@ def a_reinstatement_takes_one_way_and_one_fee(office):
     sees(sam.get(application + "/do/reopen").submit("Reopen", reason=WHY), "so they need no application", status=422)
     sees(stranger(office).get(office.link(name)), "An entry of reflective supervision that names the provider")
 
-    line = "1 person has paid for a reinstatement that is not complete"
+    line = "has paid for a reinstatement that is not complete"
     assert line not in sam.get(base + "/today").text
     office.advance("14d")
     successor = office.workspace.add("coordinator", "NAIMH")

@@ -77,11 +77,11 @@ def check_short_hours_are_audited(office):
     renew(office, "RIAIMH", person, "2026-12", 200, f"{office.year}-01-10")
     assert "fewer than you confirmed" in words_of(office, CASEY, "Please send records") and office.letters(CASEY, "is renewed")
     robin.sign_in()
-    sees(robin.get("/staff/RIAIMH/today"), "1 person has an open audit", "For 1 person, the hours entered fall short")
+    sees(robin.get("/staff/RIAIMH/today"), "has an open audit", "For 1 person, the hours entered fall short")
     tell(office, person, "renewal.activity.added", activityId="h2", topic="TRAINING_DEI", trainingHundredths=4800,
          fromOn=f"{office.year}-02-01", untilOn=f"{office.year}-02-20")
     wait_until("enough hours", lambda: "fall short" not in robin.get("/staff/RIAIMH/today").text)
-    sees(robin.get("/staff/RIAIMH/today"), "1 person has an open audit")
+    sees(robin.get("/staff/RIAIMH/today"), "has an open audit")
     check_hours_after_the_form_are_counted(office, robin, due)
 
 

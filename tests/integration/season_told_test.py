@@ -152,7 +152,7 @@ def check_renewal_by_hand(office):
                     "only for a slip", "their deadline stays as it was")
     reopened = sees(removing.submit("Remove", reason=WHY), "$25 to pay", "We removed the payment of $25 on")
     assert reopened.text.count("because a payment that it needed no longer counted") == 2, "in a note, and in the history"
-    sees(sees(office.get("/today"), "1 person has a renewal that is open again").follow("1 person has a renewal"), AVERY)
+    sees(sees(office.get("/today"), "has a renewal that is open again").follow("has a renewal"), AVERY)
     waived = sees(sees(reopened.follow("Waive: Fee"), "Amount forgiven $25").submit("Waive it", reason=WHY), "Up to date", f"Robin Example: {WHY}")
     assert "open again" not in office.get("/today").text
     undone = sees(sees(waived.follow("Undo the waiver"), "They will owe $25").submit("Undo", reason=WHY), "$25 to pay")
@@ -439,7 +439,7 @@ def endings_and_corrections(office):
     sees(audited.follow("Undo the audit").submit("Undo", reason=WHY))
     sees(transfer(), "ask the coordinator there", "Moved to another association since")
     arrived = wait_until("the transfer", lambda: (there := sam.get(f"/staff/VAIMH/people/{ben_id}")) and "Undo the transfer" in there.text and there)
-    sees(sees(sam.get("/staff/VAIMH/today"), "1 person has been transferred here").follow("1 person has been transferred"), ben)
+    sees(sees(sam.get("/staff/VAIMH/today"), "has been transferred here").follow("has been transferred"), ben)
     assert "been transferred" not in office.get("/today").text
     corrected = sees(arrived.follow("Correct the category").submit("Save", newCategory="FS-IMH", reason=WHY))
     assert figures_of(sam, "/staff/VAIMH/figures")["Moved here"] == 1, "a corrected category keeps its history"

@@ -218,14 +218,22 @@ static int add_row(const struct visit *visit, const struct document *document, j
 static int list_all(const struct visit *visit, const struct documents *documents, json_t *answer,
                     struct wf_error *error)
 {
-    json_t *rows = json_array();
+    json_t *rows = json_array(), *removals = json_array();
     const char *state_dir = wf_config_text(wf_worker_config(visit->intake->worker), "state_dir");
     char shelf[WF_DOCUMENT_HEX + 1];
     wf_documents_shelf(visit->of, shelf);
     wf_put(answer, "documents", rows);
+    wf_put(answer, "removals", removals);
     for (int32_t i = 0; documents && i < documents->count; i++) {
         const struct document *one = &documents->list[i];
         size_t place = json_array_size(rows);
+        /* A reviewer learns that a document is gone, but not its name. */
+        if (one->state == DOCUMENT_REMOVED && !visit->portal[0] && !visit->applicant[0])
+            wf_append(removals,
+                      json_pack("{s:o s:I s:I}", "kind",
+                                json_enum_name(&endorse__v1__document_kind__descriptor, one->kind),
+                                "added_at", (json_int_t)one->added_at, "removed_at",
+                                (json_int_t)(one->until - DOCUMENT_WAY_BACK)));
         if ((one->state == DOCUMENT_KEPT || (one->state == DOCUMENT_REMOVED && !visit->reviewer)) &&
             add_row(visit, one, rows, error))
             return -1;

@@ -121,6 +121,12 @@ static bool add_rows(struct page *page, json_t *model)
     for (size_t i = 0; i < json_array_size(rows); i++)
         wf_append(wf_flag_in(json_array_get(rows, i), "removed") ? removed : kept,
                   row_of(page, model, json_array_get(rows, i)));
+    json_t *gone = staff_put_list(model, "gone_papers");
+    FOR_EACH_IN (one, json_object_get(list, "removals")) {
+        if (files_is_new(model, wf_number_in(one, "removed_at")) &&
+            !files_is_new(model, wf_number_in(one, "added_at")))
+            wf_append(gone, json_string(wf_label("document", wf_text_in(one, "kind"), "")));
+    }
     wf_put_flag(model, "has_removed_documents", json_array_size(removed) > 0);
     wf_put_text(model, "documents_url", list_url(page));
     wf_put_flag(model, "takes_documents", wf_flag_in(list, "takes_more"));
@@ -149,7 +155,9 @@ bool documents_add_part(struct page *page, json_t *file)
     size_t count = json_array_size(json_object_get(file, "documents")),
            placed = count - json_array_size(loose);
     wf_put_flag(file, "has_documents", count > 0);
-    wf_put_text(file, "placed_count", placed ? wf_number(placed) : "");
+    wf_put_text(file, "placed_count",
+                placed ? wf_counted(placed, TEXT_DOCUMENT_IS_PLACED, TEXT_DOCUMENTS_ARE_PLACED)
+                       : "");
     wf_put_text(file, "documents_part", page_render(page, "documents_part.html", file));
     return true;
 }

@@ -96,6 +96,16 @@ static json_t *read_decision(struct page *page, const json_t *file, wf_date *ans
     return act;
 }
 
+static void fill_from_reviews(struct page *page, json_t *file, const json_t *items)
+{
+    const json_t *reviews = json_object_get(file, "reviews");
+    json_auto_t *topics = json_array();
+    FOR_EACH_IN (review, reviews)
+        (void)json_array_extend(topics, json_object_get(review, "topics"));
+    wf_put(file, "reasons", reasons_among(topics));
+    wf_put_text(file, "typed_words", files_say_requests(page, items, reviews));
+}
+
 void files_decision(struct page *page)
 {
     json_t *file = files_open(page);
@@ -112,8 +122,7 @@ void files_decision(struct page *page)
     wf_put_flag(file, "has_own_part", wf_flag_in(conflict, "isInvolved"));
     files_fill_verdict(page, file);
     if (!page->web.is_post && !wf_text_in(file, "typed_words")[0])
-        wf_put_text(file, "typed_words",
-                    files_say_requests(page, items, json_object_get(file, "reviews")));
+        fill_from_reviews(page, file, items);
     wf_put_text(file, "typed_reason", wf_text_in(file, "typed_why"));
     wf_put_text(file, "approval", files_name("approval", wf_text_in(approval, "state")));
     wf_put_text(file, "refusal", wf_text_in(approval, "refusal"));

@@ -132,8 +132,11 @@ static void add_other_changes(struct page *page, json_t *file)
     FOR_EACH_IN (rater, json_object_get(file, "raters"))
         ratings += json_object_get(file, "ratings_part") && wf_flag_in(rater, "is_answered") &&
                    files_is_new(file, wf_number_in(rater, "changed_at"));
-    add_change(file, place, files_name("section", "documents"),
-               papers ? wf_counted(papers, TEXT_ADDED, TEXT_ADDED) : "");
+    size_t gone = json_array_size(json_object_get(file, "gone_papers"));
+    add_change(file, gone ? "documents" : place, files_name("section", "documents"),
+               page_format(page, "%s%s%s", papers ? wf_counted(papers, TEXT_ADDED, TEXT_ADDED) : "",
+                           papers && gone ? ", " : "",
+                           gone ? wf_counted(gone, TEXT_TAKEN_OUT, TEXT_TAKEN_OUT) : ""));
     add_change(file, "competencies", files_name("section", "competencies"),
                shifted ? wf_counted(shifted, TEXT_SHIFTED, TEXT_SHIFTED) : "");
     add_change(file, "ratings", files_name("requirement", "ratings"),

@@ -24,6 +24,9 @@ static void add_act(struct page *page, json_t *story, const json_t *entry)
     const char *person = wf_text_in(entry, "person");
     const char *text =
         files_name(wf_flag_in(entry, "undone") ? "undid" : "did", wf_text_in(entry, "did"));
+    if (staff_is(entry, "did", "reviewer-withdrawn") &&
+        strcmp(files_person(page, wf_text_in(entry, "by")), files_person(page, person)) == 0)
+        text = TEXT_STORY_HANDED_BACK;
     json_t *line = files_add_line(page, story, wf_number_in(entry, "at"),
                                   page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
                                            {"who", files_person(page, wf_text_in(entry, "by"))},

@@ -1,5 +1,6 @@
 /* Emails that did not leave: by cause for operations, by file for a coordinator. */
 #include "ops.h"
+#include "people/people.h"
 #include "wf_mail_condition.h"
 
 static const struct cause {
@@ -199,6 +200,18 @@ void ops_mail(struct page *page)
 
 /* ---- for a coordinator ---- */
 
+/* A letter to someone without a working address is told of by that person's own line on Today. */
+static bool has_own_line(const json_t *letter, GPtrArray *unreachable)
+{
+    struct wf_address asker = {0};
+    const char *state = state_of(letter);
+    (void)wf_address_parse(wf_text_in(letter, "asker"), &asker);
+    const char *person = strcmp(asker.kind, "standing") == 0 ? strchr(asker.id, '~') : NULL;
+    return person && unreachable &&
+           (strcmp(state, "bounced") == 0 || strcmp(state, "no-address") == 0) &&
+           g_ptr_array_find_with_equal_func(unreachable, person + 1, g_str_equal, NULL);
+}
+
 static void add_letter(struct page *page, const json_t *letter, json_t *model)
 {
     struct wf_address asker = {0};
@@ -242,7 +255,8 @@ void ops_undelivered(struct page *page)
 
 static void add_failed_line(struct page *page, struct staff_todo todo)
 {
-    json_t *found = json_object_get(ask_causes(page, "", 0), "causes"), *cause = NULL;
+    json_t *all = ask_causes(page, "", 0), *found = json_object_get(all, "causes"), *cause = NULL;
+    g_autoptr(GPtrArray) unreachable = people_list(page, "unreachable");
     const char *key = NULL;
     int64_t count = 0;
     todo.since = page->web.now;
@@ -253,6 +267,8 @@ static void add_failed_line(struct page *page, struct staff_todo todo)
         count += wf_number_in(cause, "count");
         todo.since = MIN(todo.since, wf_number_in(cause, "since"));
     }
+    FOR_EACH_IN (letter, json_object_get(all, "letters"))
+        count -= has_own_line(letter, unreachable);
     todo.key = page_format(page, "undelivered/%lld", (long long)count);
     todo.title = page_say(page, TEXT_TODAY_FAILED,
                           {"emails", wf_counted(count, TEXT_ONE_EMAIL, TEXT_EMAILS)});

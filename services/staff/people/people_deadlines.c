@@ -90,6 +90,18 @@ static void add_first_steps(struct page *page, const json_t *summary)
                                                   .figure = steps[i][2]});
 }
 
+/* Adds the `person` and their `name` to a deadline that is only one person's. */
+static void add_the_one(struct page *page, const char *list, json_t *found)
+{
+    json_t *asked = json_pack("{s:s}", "list", list);
+    people_deadline_ask(page, list, asked);
+    wf_put_number(asked, "firstDay", staff_deadline_span(page).from);
+    g_autoptr(GPtrArray) ids = people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);
+    const json_t *person = json_array_get(people_rows(page, ids, 0, 1), 0);
+    wf_put_text(found, "person", wf_text_in(person, "id"));
+    wf_put_text(found, "name", person ? people_name(page, person) : "");
+}
+
 void people_deadlines_today(struct page *page, const json_t *summary)
 {
     struct staff_span span = staff_deadline_span(page);
@@ -99,8 +111,10 @@ void people_deadlines_today(struct page *page, const json_t *summary)
     for (size_t i = 0; found && i < G_N_ELEMENTS(deadlines); i++) {
         const struct staff_deadline *deadline = &deadlines[i];
         const json_t *kinds = json_object_get(found, deadline->is_past ? "ended" : "ends");
-        staff_deadline(page, deadline, staff_url(page, "/renewals?list=%s", deadline->name),
-                       json_object_get(kinds, strchr(deadline->name, '-') + 1));
+        json_t *one = json_object_get(kinds, strchr(deadline->name, '-') + 1);
+        if (deadline->detail && wf_number_in(one, "count") == 1)
+            add_the_one(page, deadline->name, one);
+        staff_deadline(page, deadline, staff_url(page, "/renewals?list=%s", deadline->name), one);
     }
     if (page->is_stand_in)
         return;

@@ -173,19 +173,53 @@ static wf_time since_day(const struct page *page, wf_date date)
     return date != 0 ? wf_policy_midnight(page->book, page->policy, date) : 0;
 }
 
+static bool has_paid_after_lapsing(const json_t *person)
+{
+    const json_t *payments = json_object_get(person, "payments");
+    wf_date last_day = people_int(person, "missedUntil");
+    return last_day && ANY_IN(one, payments, people_int(one, "on") > last_day);
+}
+
+/* A line about one person names them, and its button says the act. */
+static void name_the_one(struct page *page, const char *list, const json_t *person,
+                         struct staff_todo *todo)
+{
+    const char *id = todo->person = wf_text_in(person, "id");
+    todo->name = people_name(page, person);
+    if (strcmp(list, "to-confirm") == 0) {
+        bool owes = wf_number_in(person, "feeOwed") > 0;
+        todo->button = owes ? TEXT_ENTER_PAYMENT : TEXT_ENTER_MEMBERSHIP;
+        todo->button_url = staff_url(page, "/people/%s/%s", id, owes ? "payment" : "membership");
+    } else if (strcmp(list, "money-left") == 0 && people_is_overdue(person) &&
+               has_paid_after_lapsing(people_one(page, id))) {
+        todo->title = TEXT_TODO_PAID_LAPSED;
+        todo->detail = TEXT_TODO_PAID_LAPSED_DETAIL;
+        todo->button = TEXT_TODO_BRING_BACK;
+        todo->button_url = staff_url(page, "/renewals/bring-back?person=%s", id);
+    } else if (!todo->button_url) {
+        todo->button_url = staff_url(page, "/people/%s", id);
+    }
+}
+
 static void todo_list(struct page *page, const char *list, int64_t count, struct staff_todo todo)
 {
     if (count == 0)
         return;
     todo.key = page_format(page, "%s/%d%s", list, todo.due ? (int)todo.due : (int)count,
                            todo.key ? todo.key : "");
-    todo.title = page_say(page, todo.title,
-                          {"people", wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
     todo.url = list_url(page, list);
+    bool is_money = strcmp(list, "money-left") == 0;
+    g_autoptr(GPtrArray) ids = count == 1 || is_money ? people_list(page, list) : NULL;
+    const json_t *rows = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
+    if (is_money && ANY_IN(row, rows, people_is_overdue(row)))
+        todo.detail = page_format(page, "%s %s", TEXT_TODO_SOME_LAPSED, todo.detail);
+    if (count == 1 && json_array_size(rows) == 1)
+        name_the_one(page, list, json_array_get(rows, 0), &todo);
+    todo.title =
+        page_say(page, todo.title,
+                 {"people", todo.name ? page_say(page, TEXT_NAME_HAS, {"name", todo.name})
+                                      : wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
     /* The acts are on a person's page, and a list of several only leads there. */
-    g_autoptr(GPtrArray) ids = count == 1 && !todo.button_url ? people_list(page, list) : NULL;
-    if (ids && ids->len == 1)
-        todo.button_url = staff_url(page, "/people/%s", (const char *)ids->pdata[0]);
     if (!todo.button_url)
         todo.button = TEXT_SEE_PEOPLE;
     staff_todo(page, &todo);
@@ -277,8 +311,7 @@ static const struct line news[] = {
      "returnPaidSince", false},
     {0}};
 static const struct line decisions[] = {
-    {"to-confirm", TEXT_TODO_CONFIRM, TEXT_TODO_CONFIRM_DETAIL, TEXT_CONFIRM, "toConfirmSince",
-     false},
+    {"to-confirm", TEXT_TODO_CONFIRM, TEXT_TODO_CONFIRM_DETAIL, TEXT_OPEN, "toConfirmSince", false},
     {"to-decide", TEXT_TODO_SIGNATURE, TEXT_TODO_SIGNATURE_DETAIL, TEXT_DECIDE, "toDecideSince",
      false},
     {"to-check", TEXT_TODO_PROVIDER, TEXT_TODO_PROVIDER_DETAIL, TEXT_DECIDE, NULL, false},
@@ -361,7 +394,7 @@ static const char *maybe_seen(struct page *page, int64_t completed)
     const json_t *later = people_view(page, WF_MESSAGE_RENEWALS_READ, "summary",
                                       json_pack("{s:i}", "since", visit + 1));
     int64_t count = later ? completed - wf_number_in(later, "completed") : 0;
-    return count > 0 ? page_say(page, TEXT_MAYBE_SEEN, {"count", wf_number(count)}) : NULL;
+    return count > 0 ? TEXT_MAYBE_SEEN : NULL;
 }
 
 static void add_beside(struct page *page, const json_t *summary)

@@ -108,9 +108,16 @@ void staff_deadline(struct page *page, const struct staff_deadline *deadline, co
                               .detail = deadline->detail,
                               .url = span_url(page, url, span.from),
                               .button = TEXT_SEE_WHO,
+                              .person = wf_text_in(found, "person"),
+                              .name = wf_text_in(found, "name"),
                               .has_ended = deadline->is_past};
     if (count == 0)
         return;
+    if (todo.name[0]) { /* The name takes the place of "1 person". */
+        todo.title = page_format(page, "%s%s", todo.name, strchr(deadline->one, ' '));
+        todo.button = TEXT_OPEN_PERSON;
+        todo.button_url = staff_url(page, "/people/%s", todo.person);
+    }
     wf_date last = (wf_date)wf_number_in(found, "last");
     if (deadline->detail && last > day)
         todo.detail = page_format(page, "%s %s",

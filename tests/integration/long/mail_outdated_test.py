@@ -62,6 +62,9 @@ def an_overtaken_letter_says_so(season, person):
     sees(season.get(f"/people/{person}").follow("Send a reminder").submit("Send 1 reminder"))
     season.advance("1d")
     send_back(season, person, "5.1.1", -2)
+    season.system.wait_quiet()
+    today = sees(season.get("/today"), "has no working email address")
+    assert "did not arrive" not in today.text, today.text
     assert season.system.doors.ctl("mails", "retry", "--failed")["left"] == 1
     assert season.letters(person, "")[-1].text.startswith("This email was delayed"), subjects(season, person)
     page = sees(season.get(f"/people/{person}"), "Failed at first, then sent")

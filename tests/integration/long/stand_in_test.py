@@ -36,7 +36,8 @@ def a_sole_coordinator_renews_like_anyone(office):
     sees(office.get("/today"), "Your own renewal waits for a stand-in")
     val = office.workspace.add("stand-in", ASSOCIATION, name="Val Prototype")
     assert "stand-in" not in office.get("/today").text
-    told(val, "1 person has sent everything but").follow(name).follow("Enter a membership").submit("Save", until=office.due)
+    assert val.get(f"/staff/{ASSOCIATION}/today").follow("Enter a payment").path == f"{path}/payment"
+    told(val, "has sent everything but").follow(name).follow("Enter a membership").submit("Save", until=office.due)
     for status in 200, 422:  # the second may be the first again
         sees(val.get(path).follow("Enter a payment").submit("Save", amount="5"), "$5", status=status)
     sees(val.get(path).follow("Waive: Fee").submit("Waive it", reason="Hardship"), "Up to date", "Hardship")
@@ -48,23 +49,27 @@ def a_stand_in_is_told_of_deadlines(office, val):
     name, year = "Drew Secondfile", office.year
     office.endorse(office.row(name))
     office.get("/my-records").submit("This record is mine", record=email_of(name))
-    path = told(val, "1 person has not renewed").follow(name).path
+    path = told(val, f"{name} has not renewed").follow(name).path
     val.get(path).follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{year}-05-05")
     val.get(path).follow("Enter a renewal").submit("Save", ethics="yes", statement="yes")
     office.advance("107d")  # January 25
     val.sign_in()
-    sees(told(val, "1 person is about to lapse"), name)
+    sees(told(val, "is about to lapse"), name)
     office.advance("8d")
     val.sign_in()
-    form = told(val, "1 person has lapsed").follow(name).follow("Bring back")
+    told(val, "has lapsed").follow(name).follow("Enter a payment").submit("Save", amount="20")
+    form = sees(val.get(f"/staff/{ASSOCIATION}/today"), "has paid after lapsing").follow("Bring back")
     sees(form.submit("Bring", reason="Nobody confirmed it"), name)
     office.system.wait_quiet()
     office.robin.sign_in()
-    sees(office.get("/today"), "(1 on the day of your visit")
+    sees(office.get("/today"), "(counting all of that day)")
     row, = csv.DictReader(io.StringIO(office.get("/lists/more-time?format=csv").body.decode("utf-8-sig")))
     assert row["Renewed through"] == f"{year}-12-31", "more time is no renewal"
-    val.get(path).follow("Enter a membership").submit("Save", until=f"{year + 1}-12-31")
-    sees(val.get(path).follow("Enter a payment").submit("Save"), "Up to date")
+    assert "No renewal uses" not in val.get(path).text, "what she paid after lapsing counts now"
+    sees(val.get(path).follow("Enter a payment").submit("Save"))
+    office.system.wait_quiet()
+    form = val.get(f"/staff/{ASSOCIATION}/today").follow("Enter a membership")
+    sees(form.submit("Save", until=f"{year + 1}-12-31"), "Up to date")
     sees(val.get(f"/staff/{ASSOCIATION}/today"), "Nothing waits for you")
 
 
