@@ -101,7 +101,7 @@ def check_others_see_nothing(office):
 
 def check_reminders(office):
     wait_until("the bounce", lambda: f"{BOUNCES} has no working" in office.get("/today").text)
-    wait_until("the courier's heartbeat", lambda: "send them again" in office.get("/today").text)
+    assert "send them again" not in office.get("/today").text, "the email that came back is told of once"
     check = sees(office.get("/today").follow("Remind them"), "Send 6 reminders", REMINDER,
                  f"{NO_EMAIL}: We have no email", f"{BOUNCES}: An email came back")
     sees(check.submit("Send 6"), "6 reminders leave at")
