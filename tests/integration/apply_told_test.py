@@ -312,7 +312,7 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     robin.get(ada.staff_url + "/documents").submit("Mark as official")
     degree = sees(ada.get(ada.url + "/entries?of=education").follow("Change"), "check the transcript again")
     degree.submit("Save", school="Other College")
-    sees(robin.get(ada.staff_url), "check their transcripts", "the degree has been changed").follow("Add or remove a document").submit("Mark as official")
+    sees(robin.get(ada.staff_url), "check their transcripts", "needs a new look").follow("Add or remove a document").submit("Mark as official")
     robin.post(ada.staff_url + "/do/vet", item="2", vetted="yes")
     for address, rater in zip(raters, application(1, "portal").raters):
         answer_form(house.link_of(address), rater)

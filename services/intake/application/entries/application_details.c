@@ -325,7 +325,8 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
     }
     if (ends && before->round > 0)
         erasure_texts_write(plan, details_index, id, reviewed_member, "");
-    if (application_is_with_reviewers(before->state) && application_is_draft(after->state))
+    if (intake->worker && application_is_with_reviewers(before->state) &&
+        application_is_draft(after->state))
         keep_reviewed(intake, plan, id, before);
     if (json_object_size(had) > 0 && (json_object_size(has) == 0 || (ends && has_no_exam)))
         erasure_texts_write(plan, identifiers_index, id, merged_member, "");
