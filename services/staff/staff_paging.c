@@ -22,7 +22,8 @@ json_t *staff_ask_rows(struct page *page, enum wf_message message, const char *t
 
 size_t staff_page_rows(struct page *page)
 {
-    return strcmp(page_field(page, "page"), "all") == 0 ? INT32_MAX : STAFF_PAGE_ROWS;
+    /* The word "all" is no page's number. */
+    return wf_slice_page(page_field(page, "page")) ? STAFF_PAGE_ROWS : INT32_MAX;
 }
 
 json_t *staff_this_page(struct page *page)

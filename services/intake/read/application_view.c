@@ -284,12 +284,6 @@ static int64_t carried_over(const struct application_state *state,
     return rest;
 }
 
-void read_say_codes(const json_t *codes, struct wf_buffer *text)
-{
-    for (size_t i = 0; i < json_array_size(codes); i++)
-        wf_buffer_format(text, "%s%s", i ? ", " : "", json_string_value(json_array_get(codes, i)));
-}
-
 static json_t *advice_of(SHOWING *at)
 {
     json_t *advice = at->has_failed ? NULL : read_advice(at);

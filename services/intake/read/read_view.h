@@ -11,8 +11,6 @@ enum { READ_PAGE_BYTES = 64 * 1024 }; /* the fullest entry still fits the frame 
 
 /* ---- application_view.c ---- */
 
-void read_say_codes(const json_t *codes, struct wf_buffer *text);
-
 struct application_showing {
     enum wf_audience audience;
     const char *id;
