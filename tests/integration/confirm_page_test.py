@@ -52,6 +52,7 @@ def five_parts_bring_one_letter(house, robin):
     before = house.letters(ada.email)
     sees(page.submit(SAVE), "Nothing was saved", status=422)
     chosen = answers(page, "confirm-fees", "confirm-membership", "official")
+    official = next(name for name in chosen if name.startswith("degree-"))
     people = [box.attributes["id"] for box in page.all("fieldset") if box.attributes["id"].startswith("person-")]
     chosen |= dict(zip(people, ("confirm", "deny"), strict=True))
     kept = sees(page.submit(SAVE, **chosen), "Please give a reason", status=422)
@@ -66,6 +67,14 @@ def five_parts_bring_one_letter(house, robin):
         assert words in letter, (words, letter)
     assert "has everything" not in letter
     sees(robin.get(ada.staff_url + "/confirm"), "Nothing on this file waits")
+    for take_back, missing in ((lambda: robin.post(ada.staff_url + "/do/unofficial", item=official.removeprefix("degree-")), "transcript"),
+                               (lambda: robin.post(ada.staff_url + "/do/membership", untilOn="2020-12-31"), "member")):
+        before = house.letters(ada.email)
+        take_back()
+        [letter] = letters_after(house, ada, before)
+        assert "no longer counts" in " ".join(letter.split()) and missing in letter.split("Still missing")[1], letter
+    page = robin.get(ada.staff_url + "/confirm")  # The transcript waits again, and would stay on Today.
+    sees(page.submit(SAVE, **answers(page, "official")), "Saved: Transcript")
 
 
 def takes_all_back(house, robin):
@@ -111,6 +120,17 @@ def the_letter_gives_the_answer(house, robin):
         assert words not in letter + sees(di.get(di.url + "/entries?of=rsc"), "could not confirm").text, (words, letter)
 
 
+def the_file_gives_the_same_answer(house, robin):
+    eve = Applicant(house, "eve@home.example").sign_in()
+    eve.start("Eve Example", "FS-IMH")
+    eve.add("rsc")
+    house.system.wait_quiet()
+    before = house.letters(eve.email)
+    robin.get(eve.staff_url + "/confirm").follow("Vet Sage").follow("Answer that you cannot").submit("I cannot confirm it")
+    [letter] = letters_after(house, eve, before)
+    assert "supervisor's endorsement, which we could not confirm" in " ".join(letter.split()), letter
+
+
 def a_refusal_says_what_was_saved(house, robin):
     """And a payment that is taken out in time is in no letter."""
     bea = applies(house, "Bea Example")
@@ -120,8 +140,8 @@ def a_refusal_says_what_was_saved(house, robin):
     assert "Transcript" not in page.text and "Reason" not in page.text
     house.system.wait_quiet()
     before = house.letters(bea.email)
-    wrong = {"about_membership-confirm-membership-boughtOn": "1999-01-01"}
-    page = sees(page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership"), **wrong), "stopped at “Membership”", "Saved: Fees.", status=422)
+    wrong = {"about_membership-confirm-membership-boughtOn": "2020-05-10"}
+    page = sees(page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership"), **wrong), "stopped at “Membership”", "Saved: Fees.", "membership ended on", status=422)
     assert "about_fees" not in page.fields(SAVE)
     sees(page.submit(SAVE, about_membership="answer", **{"about_membership-answer-note": "Not on our list."}), "Saved: Membership.")
     page.follow("A payment").follow("Correct").submit("Take it out", reason="A slip.")
@@ -157,6 +177,7 @@ def main():
         five_parts_bring_one_letter(house, robin)
         a_degree_that_comes_back_needs_a_look(house, robin, *takes_all_back(house, robin))
         the_letter_gives_the_answer(house, robin)
+        the_file_gives_the_same_answer(house, robin)
         today_names_each_person_once(house, robin, a_refusal_says_what_was_saved(house, robin))
 
 

@@ -132,6 +132,6 @@ enum application_topic application_topic_of(enum requirement_id requirement);
 wf_time application_first_notice(const struct application_state *state);
 
 /* The effect's `index` in a reminder about a draft that has just stopped being complete. */
-enum { REMINDER_WAS_COMPLETE = 1 };
+enum { REMINDER_WAS_COMPLETE = 1, REMINDER_TAKEN_BACK };
 
 #endif

@@ -168,8 +168,7 @@ static const char *with(struct page *page, const char *list, const char *more)
     return page_format(page, "%s%s%s", list, list[0] ? "; " : "", more);
 }
 
-/* True if the applicant gets one letter for all that follows.  If not, each part sends what it does by itself. */
-static bool gather_letters(struct page *page)
+bool files_gather_letters(struct page *page)
 {
     const struct page_answer *answer = page_side_act(
         page, &(struct page_call){
@@ -192,7 +191,7 @@ static void save(struct sheet *sheet)
     files_log(page, (struct staff_record_entry){.what = did, .reason = reason});
     if (page_has_problems(page) || page_is_waiting(page))
         return;
-    bool mails = gather_letters(page);
+    bool mails = files_gather_letters(page);
     for (guint i = 0; i < sheet->chosen->len && !page_is_waiting(page); i++) {
         struct choice *choice = sheet->chosen->pdata[i];
         const char *title = wf_text_in(choice->part, "part_title");

@@ -321,6 +321,24 @@ static bool send_owed(struct staff_form *form, struct page_call call)
     return is_sent;
 }
 
+/* A membership that has ended would be saved, and the requirement would stay missing. */
+static bool send_membership(struct staff_form *form, struct page_call call)
+{
+    struct page *page = form->page;
+    wf_date bought = WF_NO_DATE, until = page->today;
+    (void)wf_date_parse(wf_text_in(call.data, "boughtOn"), &bought);
+    if (wf_text_in(call.data, "untilOn")[0])
+        (void)wf_date_parse(wf_text_in(call.data, "untilOn"), &until);
+    else if (page->policy && bought != WF_NO_DATE)
+        until = wf_policy_membership_end(wf_policy_edition(page->policy, bought), bought);
+    if (until >= page->today)
+        return staff_form_act(form, call)->is_ok;
+    json_decref(call.data);
+    page_problem(page, NULL,
+                 page_say(page, TEXT_MEMBERSHIP_ENDED, {"date", staff_day(page, until)}));
+    return false;
+}
+
 /* "FS-IMH" */
 static const char *entered_code(const struct staff_form *form)
 {
@@ -582,6 +600,9 @@ static bool carry_out(struct staff_form *form)
     if (namesake[0])
         form->reason = page_say(page, TEXT_NAMESAKE_DENIED, {"number", namesake});
     staff_form_record(form);
+    /* Only the gathered letter says that an endorsement could not be confirmed. */
+    if (wf_flag_in(form->facts, "gathers") && !files_gather_letters(page) && page_is_waiting(page))
+        return false;
     /* The asker's word that the applicant only has their name is stored, and someone else is asked to confirm it. */
     bool is_ok =
         (!newcomer || add_person(page, newcomer, &is_added)) &&
@@ -720,6 +741,7 @@ void files_form(struct page *page)
     if (files_is_about_named(page->second_id) &&
         !files_add_named(page, file, named, files_url(page, "/do")))
         return;
+    wf_put_flag(file, "gathers", strcmp(page->second_id, "deny") == 0);
     wf_put_flag(file, "offers_refund",
                 strcmp(page->second_id, "drop-fee") == 0 && wf_flag_in(file, "can_refund"));
     if (strcmp(page->second_id, "category") == 0 && !page->web.is_post)

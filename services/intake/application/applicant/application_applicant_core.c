@@ -242,6 +242,25 @@ static bool is_handed_back(const struct application_work *work, unsigned lacks)
            asks_coordinator(work, work->before, of) && !asks_coordinator(work, work->after, of);
 }
 
+/* A requirement that rests on the coordinator's word was met, and this step took some of that away. */
+static bool is_taken_back(const struct application_work *work)
+{
+    struct requirement_list was, is;
+    bool is_taken = false;
+    if (strcmp(work->before->registration.person, work->after->registration.person) != 0 ||
+        !application_judge(work->policy, work->before, work->now, &was) ||
+        !application_judge(work->policy, work->after, work->now, &is))
+        return false;
+    for (int32_t i = 0; i < was.count && i < is.count; i++) {
+        const struct requirement_result *then = &was.results[i], *now = &is.results[i];
+        enum application_topic topic = application_topic_of(now->id);
+        is_taken |= then->id == now->id && then->met && !now->met && now->have < then->have &&
+                    (topic == NOTICE_MEMBERSHIP || topic == NOTICE_TRANSCRIPTS ||
+                     topic == NOTICE_SUPERVISION || now->id == REQUIREMENT_ENDORSED_RATERS);
+    }
+    return is_taken;
+}
+
 /* The last awaited rating is in. */
 static bool is_left_by_raters(const struct application_work *work)
 {
@@ -366,9 +385,10 @@ void application_mind_applicant(struct application_work *work)
     unsigned theirs = lacks_of(work, after, true, &ready_on);
     if (lacked && !lacks)
         application_mail(work, APPLICATION_MAIL_READY, ready_on);
-    else if (!lacked && lacks)
+    else if (lacks && (!lacked || is_taken_back(work)))
         application_mail_about(work, APPLICATION_MAIL_REMINDER,
-                               application_last_day(work->policy, after), REMINDER_WAS_COMPLETE);
+                               application_last_day(work->policy, after),
+                               lacked ? REMINDER_TAKEN_BACK : REMINDER_WAS_COMPLETE);
     else if (theirs && (is_left_by_raters(work) || is_handed_back(work, theirs)))
         application_mail(work, APPLICATION_MAIL_REMINDER,
                          application_last_day(work->policy, after));

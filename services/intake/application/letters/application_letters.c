@@ -35,7 +35,7 @@ struct draft {
     struct application_exam exam; /* that attempt */
     wf_time now;
     wf_date today;
-    bool was_complete;  /* so the letter must name what has gone, whoever can bring it back */
+    int32_t loss; /* if not 0, the letter must name what has gone, whoever can bring it back */
     bool spares_raters; /* what the awaited raters can bring is one line of what is missing */
     json_t *arguments;
     struct wf_buffer text; /* the argument being written */
@@ -148,9 +148,11 @@ static void put_missing(struct draft *draft)
                                id == REQUIREMENT_LAPSED;
     }
     /* Nor for what the applicant has reported, least of all for the money again. */
-    bool is_reported =
-        application_count_waiting(draft->policy, draft->state, draft->now,
-                                  draft->state->by_applicant && !draft->was_complete, &list);
+    struct application_state told = *draft->state;
+    if (draft->loss == REMINDER_TAKEN_BACK) /* Taking a transcript back opens a notice too. */
+        told.noticed_at[NOTICE_TRANSCRIPTS] = 0;
+    bool is_reported = application_count_waiting(draft->policy, &told, draft->now,
+                                                 told.by_applicant && !draft->loss, &list);
     bool is_coming = false;
     for (int32_t i = 0; draft->spares_raters && i < list.count; i++) {
         if (!list.results[i].met &&
@@ -238,9 +240,12 @@ static void put_reminder(struct draft *draft, const struct application_effect *e
     const struct application_state *state = draft->state;
     bool is_asked = state->state == APPLICATION_MORE_INFORMATION;
     put_day(draft, "until", effect->day);
-    draft->was_complete = effect->index == REMINDER_WAS_COMPLETE;
+    draft->loss = effect->index == REMINDER_WAS_COMPLETE || effect->index == REMINDER_TAKEN_BACK
+                      ? effect->index
+                      : 0;
     put(draft, "task",
         effect->index == REMINDER_WAS_COMPLETE ? TEXT_TASK_COMPLETE_AGAIN
+        : effect->index == REMINDER_TAKEN_BACK ? TEXT_TASK_TAKEN_BACK
         : is_asked                             ? TEXT_TASK_ANSWER
         : application_is_draft(state->state)   ? TEXT_TASK_SUBMIT
                                                : TEXT_TASK_EXAM);
