@@ -76,7 +76,7 @@ static int lay_aside(void *service, enum wf_message message, ProtobufCMessage *p
     return paper_lay_aside(service, message, payload, aside, error);
 }
 
-/* What is judged by the records of several people. */
+/* True for the acts whose decision depends on the records of several people. */
 static bool judges(enum wf_message message)
 {
     return message == WF_MESSAGE_APPLICATION_SUBMITTED ||

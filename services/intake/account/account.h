@@ -19,14 +19,14 @@ struct account_member {
     char invited_name[WF_NAME_MAX + 1];
     struct account_state state;
 };
-/* All members by ID, until the next call of this or account_team.  NULL on failure. */
+/* All staff accounts by ID, valid until the next call of this or account_team().  NULL: failure. */
 GHashTable *account_members(struct intake *intake, struct wf_error *error);
-GHashTable *account_members_read(const struct intake *intake); /* as that last read them, or NULL */
+GHashTable *account_members_read(const struct intake *intake); /* cached, or NULL */
 
 /* A new array of the account's roles: {account, association, role, person, since}. */
 json_t *account_grants(const char *id, const struct account_state *account);
-/* The same of all accounts that have one of these roles there ("": anywhere), with the name "givenBy" if staff gave
- * a role in an association.  NULL on failure. */
+/* Like account_grants(), for all accounts with one of these roles at the association ("": any).  A
+ * row has "givenBy" if staff gave the role in an association.  NULL on failure. */
 json_t *account_team(struct intake *intake, const char *association, uint32_t roles,
                      struct wf_error *error);
 void account_team_touch(struct wf_plan *plan, const char *id);

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { LINKS_MAILED_MOST = 5 /* within the life of one */ };
+enum { LINKS_MAILED_MOST = 5 /* per lifetime of a link */ };
 
 const struct wf_reason account_reasons[ACCOUNT_REASON_COUNT] = {
 #define ACCOUNT_REASON(symbol, its_code, its_text)                                                 \
@@ -46,7 +46,7 @@ static struct wf_verdict rule_refuse_active(struct work *work)
     return wf_refused(ACCOUNT_REASON_ACTIVE);
 }
 
-/* ---- what was said of records ---- */
+/* ---- ties: which people's records are the holder's own ---- */
 
 static int32_t find_tie(const struct account_state *account, const char *person)
 {
@@ -69,7 +69,7 @@ enum account_tie_kind account_tie_of(const struct account_state *account, const 
     return ACCOUNT_UNSAID;
 }
 
-/* False: there is no room. */
+/* Records whether a person's record is the holder's own.  False: there is no room. */
 static bool set_tie(struct account_state *after, const char person[static WF_ID_MAX + 1],
                     enum account_tie_kind kind)
 {
@@ -128,7 +128,8 @@ static uint16_t check_actor(const struct work *work)
     const char *actor = event->meta.actor;
     if (!wf_is_staff(actor))
         return ACCOUNT_REASON_NONE; /* the terminal */
-    /* A coordinator knows the examinees anyway, and often has no colleague. */
+    /* A coordinator may make themselves registrar: they know the examinees, and often work
+     * alone. */
     bool may_be_own = event->grant.role == STAFF_REGISTRAR &&
                       account_roles_at(work->after, event->grant.association) & STAFF_COORDINATOR;
     if (is_by_owner(event) && !may_be_own)
@@ -160,8 +161,9 @@ static bool is_everywhere(const char *place)
     return strcmp(place, STAFF_OPS) == 0 || strcmp(place, STAFF_NETWORK) == 0;
 }
 
-/* Readers serve all associations, so a registrar is kept from them everywhere.  The other roles see when an
- * application's exam moves, which names the writer to someone who sees when its paper does. */
+/* True if the grant and `roles` together would let one person link an exam paper to its writer.  A
+ * role that sees papers conflicts with a registrar anywhere, and in the same scope with the roles
+ * that see when an application's exam changes. */
 static bool unblinds(const struct account_grant *grant, uint32_t roles, const char *place)
 {
     uint32_t naming = STAFF_REGISTRAR;
@@ -172,7 +174,8 @@ static bool unblinds(const struct account_grant *grant, uint32_t roles, const ch
            (grant->role & naming && roles & STAFF_BLIND);
 }
 
-/* People remember, so changing sides takes an operator, who can wait until the sitting is over. */
+/* Refuses a role that conflicts with a current one.  Staff also cannot grant one that conflicts
+ * with a former role, since its holder remembers names.  An operator can, after the sitting. */
 static uint16_t check_blindness(const struct work *work)
 {
     const struct account_state *account = work->after;
@@ -314,7 +317,7 @@ static struct wf_verdict rule_answer(struct work *work)
 
 /* ---- erasure ---- */
 
-/* The name goes from every Record, so staff erase only someone who worked nowhere but with them. */
+/* An erasure removes the name everywhere, so staff erase only those who worked in their scope. */
 static uint16_t check_eraser(const struct work *work)
 {
     const struct account_state *after = work->after;
@@ -359,7 +362,7 @@ wf_time account_next_deadline(const void *policy, const void *state)
     return account->key_due ? account->key_due : WF_NEVER;
 }
 
-/* It comes back until the key is known to be gone. */
+/* Clears the account and destroys its key.  `key_due` retries until that is confirmed. */
 static struct wf_verdict forget(struct work *work, wf_time erased_at)
 {
     struct account_state *after = work->after;
@@ -378,7 +381,8 @@ static struct wf_verdict rule_forget(struct work *work)
     return forget(work, after->erase_at ? work->now : after->erased_at);
 }
 
-/* Even an account that the backup lacks keeps the time, so that no later restore erases someone invited since. */
+/* Repeats an erasure after a restore.  Its time is stored even if the backup lacks the account, so
+ * that a later restore does not erase someone who was invited again since. */
 static struct wf_verdict rule_erase_again(struct work *work)
 {
     wf_time erased_at = work->event->link.until;
@@ -446,7 +450,8 @@ static struct wf_verdict rule_sign_in(struct work *work)
     struct account_state *after = work->after;
     if (!account_takes_link(after, work->event->link, work->event->wall))
         return wf_refused(ACCOUNT_REASON_LINK);
-    /* Whoever can print a link can be anyone here, so the owner hears of all but their first. */
+    /* An operator can sign in as anyone by a printed link, so its use is emailed, except at
+     * first. */
     if (work->event->link.number & STAFF_LINK_PRINTED && after->used_count)
         work->effects->mail = ACCOUNT_MAIL_PRINTED;
     use_link(after, work->event->link);
@@ -588,7 +593,8 @@ static struct wf_verdict rule_tell_waiting(struct work *work)
     return wf_applied();
 }
 
-/* A condition that has ended is forgotten, so that it is news when it begins again.  No one can turn these emails off. */
+/* Emails operations about conditions.  An ended condition is forgotten, so it is reported again if
+ * it returns.  No one can turn these emails off. */
 static struct wf_verdict rule_tell_conditions(struct work *work)
 {
     const struct account_event *event = work->event;
@@ -615,7 +621,7 @@ static struct wf_verdict rule_tell_review(struct work *work)
     return wf_applied();
 }
 
-/* The event names who is told. */
+/* Changes nothing.  The plan emails the people whom the event lists. */
 static struct wf_verdict rule_tell_others(struct work *work)
 {
     return work->event->coordinator_count ? wf_applied() : wf_ignored();

@@ -46,7 +46,7 @@ struct account_grant {
     char person[WF_ID_MAX + 1];              /* "": the account's own id */
     char given_by[STAFF_ACCOUNT_LENGTH + 1]; /* "": the terminal, or before release 0.4 */
     wf_time since;
-    wf_time visit, visit_before; /* to Today: the latest, and the last before a long pause */
+    wf_time visit, visit_before; /* to Today: the latest visit, and the last before a long pause */
     wf_date told_on;             /* of the latest daily email */
 };
 /* Sessions and links end by the machine's clock. */
@@ -64,7 +64,7 @@ struct account_mark {
     uint32_t line;
     wf_date until;
 };
-/* What was said of a person's record.  Stored: never change a number. */
+/* Whether a person's record is the account holder's own.  Stored: never change a number. */
 enum account_tie_kind {
     ACCOUNT_UNSAID = 0,
     ACCOUNT_TIED = 1,
@@ -77,7 +77,7 @@ struct account_tie {
 };
 struct account_place {
     char association[STAFF_PLACE_MAX + 1];
-    uint32_t roles; /* that have ended there; earlier releases did not keep them */
+    uint32_t roles; /* ended roles at that association; 0 in older accounts */
 };
 
 struct account_state {
@@ -86,14 +86,14 @@ struct account_state {
     wf_time answered_at;                /* when the owner said which records are theirs; 0: never */
     wf_time erase_at;                   /* 0: no erasure waits */
     wf_time key_due;                    /* when to destroy the key again; 0: done */
-    wf_time erased_at;                  /* what was done by then has no name */
+    wf_time erased_at;                  /* earlier entries of the Record show no name */
     int32_t tie_count, former_count;
     struct account_tie ties[ACCOUNT_TIES];
     struct account_place former[ACCOUNT_GRANTS]; /* where a role has ended */
     uint32_t mails_off;                          /* enum staff_mail bits */
     wf_time links_after;                         /* links that expire by then count as used */
     wf_time mailed_since;
-    int32_t mailed; /* links, since then */
+    int32_t mailed; /* links emailed since then */
     int32_t grant_count, session_count, used_count, aside_count, told_count;
     struct account_grant grants[ACCOUNT_GRANTS];
     struct account_session sessions[ACCOUNT_SESSIONS];

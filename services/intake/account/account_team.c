@@ -85,7 +85,7 @@ static void add_matching(json_t *team, const json_t *grants, const char *associa
     }
 }
 
-/* An address that is invited again after its erasure has the same ID, so the time decides. */
+/* Adds who gave each role, unless that account was erased since, even if its ID is in use again. */
 static void add_givers(json_t *grants, GHashTable *members, const struct account_state *account)
 {
     for (int32_t i = 0; i < account->grant_count; i++) {
@@ -157,6 +157,6 @@ static void close_team(struct intake *intake)
     g_clear_pointer(&intake->account->members, g_hash_table_destroy);
 }
 
-/* The machine is the staff floor's, because its steps look at cases and exam readers. */
+/* The account machine is declared in staff/, because its steps read cases and exam readers. */
 const struct intake_part account_part = {.state_size = sizeof(struct account_floor),
                                          .closes = {close_team}};

@@ -167,7 +167,7 @@ static int check_application(struct checking *checking, struct wf_error *error)
         return -1;
     checking->found.has_part = twins.has_part;
     checking->found.is_assigned = twins.is_assigned;
-    /* A file that began after the erasure would keep whatever its portal sends. */
+    /* Flag a new application of an erased person, or it would store their data again. */
     checking->found.is_erased =
         meta->message == WF_MESSAGE_APPLICATION_REGISTERED && !file->registration.person[0] &&
         person_is_erased_at(checking->person, wf_named_text(checking->message, "association"));
@@ -244,7 +244,7 @@ static bool is_plain(const struct checking *checking, const char *actor, enum wf
             person->erasure_count == 0);
 }
 
-/* A stranger's endorsement must not make hours count. */
+/* Flags hours whose sender means someone else by the provider's ID, so that they are refused. */
 static int check_provider(struct checking *checking, const char *actor,
                           const ProtobufCMessage *hours, struct wf_error *error)
 {
@@ -302,7 +302,7 @@ static bool says_who(enum wf_message message)
            message == WF_MESSAGE_PERSON_PROFILE_CHANGED;
 }
 
-/* The keeper hears of a standing only in place of the association's own portals, and only if it serves it. */
+/* Finds out whether the keeper serves the report's association.  If not, it gets no outcome. */
 static int check_report(struct checking *checking, struct wf_error *error)
 {
     struct person_state *person = checking->person;
@@ -357,7 +357,8 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     }
     if (message == WF_MESSAGE_ACTIVITY_ADDED && check_provider(checking, actor, event, error))
         return -1;
-    /* Whether a sender may say who the person is cannot be judged by a damaged record, so the sender must keep the event. */
+    /* A damaged record cannot show who may change the person.  So fail, and the sender will
+     * retry. */
     const char *id = checking->meta->self.id;
     if (says_who(message) && !sealed_for
             ? wf_current_read(checking->intake->worker, &person_machine, id, checking->person,
@@ -418,7 +419,7 @@ static int seal_and_check(void *intake, const struct wf_event_meta *meta, struct
                  : is_report ? check_report(&checking, error)
                              : check_application(&checking, error);
     size_t size = protobuf_c_message_get_packed_size(&checking.found.base);
-    /* An application tells from empty findings that the look-up was made. */
+    /* Empty findings are journaled too, so the application knows that the check was made. */
     if (result == 0 && (naming[meta->message] || size > 0)) {
         append_varint(kept, PERSON_CHECKED_FIELD << 3 | LENGTH_DELIMITED);
         append_varint(kept, size);

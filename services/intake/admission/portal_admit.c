@@ -66,7 +66,7 @@ static bool is_reserved_for_other(const struct act *act, const char *id)
            !(portal_card_allows_association(owner, act->association) || is_made_here(id));
 }
 
-/* An ID that keeps to the prefixes costs no round trip. */
+/* Refuses a new ID that breaks a portal's prefix.  Only an ID that breaks one is looked up. */
 static int admit_id(const struct act *act, const char *kind, const char *id, bool is_subject,
                     struct wf_error *error)
 {

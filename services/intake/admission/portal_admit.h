@@ -1,15 +1,15 @@
-/* portal_admit.h - what an operator has reserved for a portal or withdrawn from it: its ID prefix, and the right to
- * enroll exam readers.  Acts are checked where they are decided, so both doors, the workspace, and imports share one
- * rule.  SPEC 5.1. */
+/* portal_admit.h - what an operator has reserved for a portal or withdrawn from it: its ID prefix,
+ * and the right to enroll exam readers.  Acts are checked where they are decided, so both doors,
+ * the workspace, and imports share one rule.  See portal/SPEC.md, "ID prefixes". */
 #ifndef PORTAL_ADMIT_H
 #define PORTAL_ADMIT_H
 
 #include "portal_cards.h"
 
-/* The domain's `screen`. */
+/* wf_domain.screen: refuses an act before it is stored, and sets `reason`. */
 int portal_admit(void *service, const struct wf_event_meta *meta, const ProtobufCMessage *payload,
                  const char **reason, struct wf_error *error);
-/* The events of a testing vendor.  SPEC 5.2. */
+/* The events of a testing vendor. */
 bool portal_vendor_sends(enum wf_message message);
 /* For a PortalPut or a PortalSet: WF_DENIED if its prefix overlaps another, or if others use such IDs. */
 int portal_prefix_admit(struct intake *intake, const struct wf_event_meta *meta,

@@ -1,4 +1,4 @@
-/* Whether a portal can reserve a prefix of IDs.  SPEC 5.1. */
+/* Whether a portal can reserve a prefix of IDs.  See portal/SPEC.md, "ID prefixes". */
 #include "portal_admit.h"
 
 #include "application_codec.h"

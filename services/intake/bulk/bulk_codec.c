@@ -75,7 +75,7 @@ int bulk_decode(void *service, const ProtobufCMessage *payload, void *event, str
 
 /* ---- the payloads, which may name people ---- */
 
-/* Its secret is kept like an application's. */
+/* The owner of a bulk act's secret: a made-up application ID, so that the same key store serves. */
 static struct wf_about owner_of(const char *id)
 {
     struct wf_about about = {0};
@@ -84,7 +84,7 @@ static struct wf_about owner_of(const char *id)
     return about;
 }
 
-/* Takes them out of the steps, and appends them in base64. */
+/* Moves the payloads out of the part's steps, and appends them to `text` in base64. */
 static void take_payloads(Endorse__V1__BulkPart *part, struct wf_buffer *text)
 {
     Endorse__V1__BulkPayloads all = ENDORSE__V1__BULK_PAYLOADS__INIT;
@@ -151,7 +151,7 @@ int bulk_open_part(const struct intake *intake, Endorse__V1__BulkPart *part, str
     return result;
 }
 
-/* Destroying before the commit needs no deadline of its own: the bulk act runs until this is committed. */
+/* Destroys the secret before the closing commit.  The act is resent until then, so it retries. */
 int bulk_destroy_secret(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                         struct wf_buffer *kept, struct wf_error *error)
 {

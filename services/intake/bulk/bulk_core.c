@@ -88,7 +88,7 @@ static struct wf_verdict rule_begin(struct work *work)
     return rule_resume(work);
 }
 
-/* It runs without any part, because closing is what destroys its secret. */
+/* Runs an abandoned bulk act with no parts, so that it closes and its secret is destroyed. */
 static struct wf_verdict rule_abandon(struct work *work)
 {
     work->after->head.parts = 0;

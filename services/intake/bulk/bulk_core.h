@@ -48,7 +48,7 @@ struct bulk_event {
     const void *payload; /* for the plan; borrowed for the step */
 };
 struct bulk_effects {
-    bool goes_on; /* with the next part, or by closing */
+    bool goes_on; /* the run goes on with the next part, or closes */
     bool ends;
 };
 

@@ -1,5 +1,5 @@
-/* Carries out one part of a bulk act at a time.  Nothing here is stored: after a crash the part begins again, and its
- * steps, which have the same keys, get their first answers. */
+/* Carries out one part of a bulk act at a time.  Nothing here is stored: after a crash the part
+ * starts over, and its steps get their earlier results through their idempotency keys. */
 #include "bulk.h"
 
 #include "bulk_floor.h"
@@ -16,8 +16,8 @@
 #define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
 
 enum {
-    AT_ONCE = 5,  /* items; other people's questions wait behind these */
-    QUIET_MS = 5, /* between two questions of one page */
+    AT_ONCE = 5,  /* items in flight; other requests queue behind them */
+    QUIET_MS = 5, /* the usual gap between two questions of one page */
     YIELD_MOST_MS = 60,
     PAUSE_LEAST_MS = 4,
     PAUSE_MOST_MS = 1000,
@@ -102,7 +102,7 @@ static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char
     /* Portals know this answer as "unchanged", but the payment is kept, and an Undo has to remove it. */
     if (kind == RESULT(UNCHANGED) && strcmp(reason, "paid-already") == 0)
         kind = RESULT(APPLIED);
-    /* The owner's advice is for someone who wants to add to the record. */
+    /* The usual text for `erased` says to use a new ID, which makes no sense in an Undo. */
     if (strcmp(reason, "erased") == 0 && strcmp(task->run->bulk.head.kind, "undo") == 0)
         text = TEXT_ERASED_SINCE;
     task->has_failed = kind == RESULT(REFUSED);
@@ -112,7 +112,7 @@ static void end_step(struct task *task, Endorse__V1__ResultKind kind, const char
     task->result.is_refused |= task->has_failed;
     if (kind != RESULT(UNCHANGED))
         add_text(task, reason, text);
-    /* A step without a result counts as a change, since an Undo must follow it.  So only the reason tells of it. */
+    /* A pending step counts as a change, so that an Undo covers it.  Only its reason shows it. */
     if (kind == RESULT(PENDING) && !task->result.is_refused)
         (void)g_strlcpy(task->reason, reason, sizeof task->reason);
     while (++task->step < task->item->n_steps && !is_due(task))
@@ -201,7 +201,7 @@ static void look_for_result(struct task *task)
 static void submit(struct intake *intake, const char *id, enum wf_message message,
                    const ProtobufCMessage *payload)
 {
-    /* If there is no room for it, the deadline comes back here. */
+    /* If the queue is full, the bulk act's deadline retries. */
     (void)intake_submit(intake, message, wf_address_make(WF_INTAKE, bulk_machine.kind, id),
                         "progress", payload);
 }
@@ -234,7 +234,7 @@ static wf_time advance(struct bulk_run *run, wf_time now)
 {
     wf_time next = WF_NEVER;
     size_t open = 0;
-    /* A page asks several times in a row, and each question would wait for a commit.  So it goes first, for a while. */
+    /* Pause briefly for a page's questions, each of which would otherwise wait for a commit. */
     wf_time yields_until = MIN(run->intake->page_asked_at + QUIET_MS, run->sent_at + YIELD_MOST_MS);
     if (now < yields_until)
         return yields_until;
@@ -310,7 +310,7 @@ void bulk_perform(struct intake *intake, const struct wf_address *aggregate, con
     intake->bulk->runs = run;
     (void)g_strlcpy(run->id, id, sizeof run->id);
     wf_arena_init(&run->arena, BULK_ARENA);
-    /* Otherwise the next page would have to read all that the parts since the last one have changed. */
+    /* Refresh the directory after each part, or the next page would pay for all their changes. */
     if (load(run, &error) || (person_directory_is_read(intake) &&
                               person_directory_refresh(intake, &error) && error.code != WF_AGAIN))
         free_run(&intake->bulk->runs);
@@ -329,7 +329,7 @@ wf_time bulk_runs_turn(struct intake *intake, wf_time now)
     return next;
 }
 
-/* A program that stops does not wait, since the next one goes on. */
+/* False during a shutdown, which need not wait: the next start resumes the bulk act. */
 bool bulk_is_running(void *service)
 {
     const struct intake *intake = service;

@@ -12,7 +12,7 @@
 #include <glib.h>
 
 enum { LISTED_AT_ONCE = 100, PARTS_AT_ONCE = 20, ROWS_ENOUGH = 20 };
-/* What a sitting's import has brought takes a few words a row, so that many times as much fits a frame. */
+/* A sitting's rows are short, so a slice can have this many times more of them. */
 enum { SITTING_FACTOR = 12 };
 
 struct bulk_list {

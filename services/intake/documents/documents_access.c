@@ -22,7 +22,7 @@ struct visit {
     struct wf_documents_of of;
     const char *portal, *staff_of; /* who asks: one of these is "" */
     const char *reviewer;          /* NULL unless a reviewer or an advisor asks */
-    unsigned role;                 /* which of the two; an act does not say */
+    unsigned role;                 /* reviewer or advisor; an act does not say */
     const char *applicant;         /* "" unless the person asks, on the pages of `staff_of` */
     const char *entry;             /* that a new document names, or NULL */
 
@@ -101,7 +101,8 @@ static int admit(struct visit *visit, const char *id, struct wf_error *error)
 
 /* ---- acts ---- */
 
-/* The journal keeps an event's entropy, so the key cannot come from that.  After an erasure, nothing is sealed. */
+/* Makes a new document's key, and seals it with the name.  The key is not derived from the event's
+ * entropy, which is journaled.  After an erasure, nothing is sealed. */
 static int seal_new(const struct visit *visit, Endorse__V1__DocumentAct act, struct wf_buffer *kept,
                     struct wf_error *error)
 {

@@ -39,7 +39,7 @@ const struct document *documents_find(const struct documents *documents, const c
     return NULL;
 }
 
-/* For a rule that applies.  Returns the named document, or the place for a new one. */
+/* Copies the state for an applied event.  Returns the named document, or a slot for a new one. */
 static struct document *change(struct work *work)
 {
     *work->after = *work->before;
@@ -134,7 +134,7 @@ static struct wf_verdict rule_begin(struct work *work)
     return wf_applied();
 }
 
-/* Making a transcript official may have moved it to another entry. */
+/* Ignores a repeated upload.  An official transcript may have moved to another entry since. */
 static struct wf_verdict rule_repeat(struct work *work)
 {
     const struct document *known = work->known, *sent = work->sent;

@@ -1,4 +1,4 @@
-/* An ended application is no longer linked to its applicant, so an erasure looks for them all.  The machine here
+/* Erases a person's data outside their record, also in ended applications.  The machine here
  * decides nothing: its commit makes the messages to reference and the courier durable. */
 #include "erasure.h"
 
@@ -119,7 +119,8 @@ static void take_group(void *context, struct wf_bytes group, struct wf_bytes row
         g_ptr_array_add(search->groups, g_strndup((const char *)group.data, group.length));
 }
 
-/* A group's secret is kept like an application's. */
+/* Destroys the secrets of shared reasons that concern the person.  Each is stored as if for an
+ * application. */
 static int forget_groups(struct intake *intake, struct group_search search, struct wf_error *error)
 {
     g_autoptr(GPtrArray) groups = search.groups = g_ptr_array_new_with_free_func(g_free);
@@ -146,7 +147,8 @@ static int order(struct intake *intake, const char *person, const GPtrArray *ids
     return is_taken ? 0 : wf_fail(error, WF_AGAIN, "too many acts are waiting");
 }
 
-/* A rater who was replaced, or whose application ended, is no longer linked to it. */
+/* Finds the applications that the person declined to rate, and orders their reasons hidden.  The
+ * record's links would miss ended applications and those that replaced the rater. */
 static int order_as_rater(struct intake *intake, const char *person, const char *association,
                           struct wf_error *error)
 {
@@ -234,7 +236,8 @@ int erasure_carry_out(struct intake *intake, const char *person, const char *ass
     return cause.code == WF_AGAIN ? 0 : wf_fail(error, cause.code, "%s", cause.text);
 }
 
-/* Destroying before the commit needs no deadline: the message comes again until it is committed. */
+/* Destroys the key and files before the commit.  The message is resent until then, so it
+ * retries. */
 int erasure_destroy_application(void *service, const struct wf_event_meta *meta,
                                 struct wf_bytes payload, struct wf_buffer *kept,
                                 struct wf_error *error)

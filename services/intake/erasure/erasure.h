@@ -16,8 +16,9 @@ int erasure_carry_out(struct intake *intake, const char *person, const char *ass
 int erasure_destroy(struct intake *intake, const char *person, const char *association,
                     struct wf_error *error) WF_MUST_CHECK;
 
-/* From this commit on, erasing anyone whom `ids` (people or applications) lead to destroys the secret of `group`.
- * An erasure at another association does not, unless `association` is "". */
+/* Registers a reason that several people share: from this commit on, erasing any person or
+ * applicant in `ids` destroys the secret of `group`.  An erasure at another association does not,
+ * unless `association` is "". */
 void erasure_list_group(struct wf_plan *plan, const char *group, const char *association,
                         const GPtrArray *ids);
 

@@ -12,7 +12,8 @@
 
 #define REWRITE_AFTER_PAPER (10 * WF_MINUTE)
 
-/* SPEC 3.7.  Where it fails, the deadline of the erased person comes back to it. */
+/* Carries out an erasure and reports it to the record.  On failure, the record's deadline
+ * retries. */
 static void destroy_key(struct intake *intake, const struct wf_address *person,
                         const char *association)
 {
@@ -27,7 +28,7 @@ static void destroy_key(struct intake *intake, const struct wf_address *person,
                         &message.base);
 }
 
-/* Unlike an erasure it leaves no mark, so a corrected list can use the ID again.  That may have happened already. */
+/* Destroys the key of a record that an import's Undo removed, unless the ID is in use again. */
 static void drop_key(struct intake *intake, const char *person)
 {
     struct wf_error error = {0};
@@ -51,7 +52,8 @@ void erasure_rewrite_soon(struct intake *intake)
     intake->erasure->paper_forgotten = true;
 }
 
-/* SPEC 3.7: once a day, and sooner when exam and desk have followed a paper that ended. */
+/* Has Redis rewrite its log daily, and sooner after a paper's key was destroyed.  See
+ * person/SPEC-erasure.md, "Erasure". */
 wf_time erasure_rewrite_turn(struct intake *intake, wf_time now)
 {
     struct erasure_floor *own = intake->erasure;

@@ -64,7 +64,7 @@ static void drop_person(void *context, struct wf_bytes id, struct wf_bytes unuse
     (void)g_hash_table_remove(search->people, person);
 }
 
-/* Whoever has a portal or an application, but is not on the list of people with a name, may be erased. */
+/* Finds candidates for an old erasure: people with a portal or an application, but no name. */
 static int find_left(struct wf_store *store, struct search *search, GPtrArray *left,
                      struct wf_error *error)
 {

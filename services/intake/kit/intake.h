@@ -15,15 +15,15 @@ enum {
 
 struct intake {
     struct intake_policy policy;
-    struct wf_worker *worker;               /* borrowed */
-    struct wf_ethics_book *ethics;          /* owned; NULL: any version of a code counts */
-    struct wf_exam_book *forms;             /* owned: prompts, names and comments of the essays */
-    struct json_t *competencies;            /* owned: the lists of wf_competencies.h */
-    const char *exam_office;                /* borrowed: the sender of exam readers' emails */
-    uint8_t person_key[32];                 /* wraps the persons' keys */
-    uint8_t essay_key[32];                  /* wraps the papers' keys */
-    bool holds_door;                        /* this instance also does what only one of them may */
-    wf_time page_asked_at;                  /* monotonic: the workspace's last request */
+    struct wf_worker *worker;      /* borrowed */
+    struct wf_ethics_book *ethics; /* owned; NULL: any version of a code counts */
+    struct wf_exam_book *forms;    /* owned: prompts, names and comments of the essays */
+    struct json_t *competencies;   /* owned: the lists of wf_competencies.h */
+    const char *exam_office;       /* borrowed: the sender of exam readers' emails */
+    uint8_t person_key[32];        /* wraps the persons' keys */
+    uint8_t essay_key[32];         /* wraps the papers' keys */
+    bool holds_door;               /* this instance runs the door and other singleton work */
+    wf_time page_asked_at;         /* monotonic: the workspace's last request */
     const struct intake_part *const *parts; /* one for each floor */
     /* Each floor's own state.  Its members are in the floor's private/ folder, which no other floor can include. */
     union {
@@ -52,7 +52,8 @@ struct wf_about;
 typedef int intake_owner_f(const struct intake *intake, const char *id, bool is_current,
                            struct wf_about *about, struct wf_error *error);
 
-/* An act of intake's own; `payload` may be NULL.  False: too many acts are waiting, so a deadline must come back to it. */
+/* Submits an act from intake itself; `payload` may be NULL. False: the queue is full, so a deadline
+ * must retry. */
 bool intake_submit(const struct intake *intake, enum wf_message message, struct wf_address to,
                    const char *message_id, const ProtobufCMessage *payload);
 

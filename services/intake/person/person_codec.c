@@ -196,7 +196,7 @@ static void write_sealed(const char *name, const struct person_sealed *sealed,
                       (struct wf_bytes){.data = sealed->bytes, .length = sealed->length});
 }
 
-/* For those who open names without knowing the rest of the record (wf_people.h). */
+/* Writes a list of associations as its own field, for programs that use only wf_people.h. */
 static void write_codes(const char *name, struct wf_buffer *codes, struct wf_fields *fields)
 {
     if (codes->length > 0)

@@ -1,4 +1,4 @@
-/* The machine of a person's record.  SPEC 3. */
+/* The machine of a person's record. */
 
 #include "person_core.h"
 
@@ -70,8 +70,8 @@ static person_rule *const cells[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = {
 #undef WF_CELLS
 };
 
-/* SAID: the event states a fact about the person, so a repeat changes nothing.  SHARED: joined records
- * get a copy of the change. */
+/* SAID: the event states a fact about the person, so sending it twice changes nothing.  SHARED:
+ * records that were joined into this one get a copy of the change. */
 enum { SAID = 1, SHARED = 2 };
 static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_NAME] = SAID | SHARED,
@@ -97,7 +97,7 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_IMPORT_UNDONE] = SHARED,
 };
 
-/* Compares the states, ignoring the keeper, who means the person, and whether they were known. */
+/* True if the event changed nothing but `keeper`, `known`, or `state`. */
 static bool says_nothing_new(const struct person_state *before, struct person_state *after)
 {
     struct person_portal keeper;
@@ -115,7 +115,7 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     return is_same;
 }
 
-/* Whoever corrects a name or an address, the keeper would otherwise send the old one again. */
+/* Tells the keeper that its name or address was corrected, or it would send the old one again. */
 static void tell_keeper(struct person_work *work)
 {
     const char *keeper = work->after->keeper;
@@ -127,7 +127,8 @@ static void tell_keeper(struct person_work *work)
         memcpy(person_push(work, PERSON_TELL_STAFF_ACT, 0)->portal, keeper, strlen(keeper));
 }
 
-/* A new record becomes the association's, and the portals hear of an act once it counts.  SPEC 3.12. */
+/* After an act of staff or an applicant: notifies the association's portals if the act took effect,
+ * and gives a new record to that association.  See SPEC.md, "Acts of staff". */
 static void finish_staff_act(struct person_work *work, const struct person_state *before,
                              bool is_same)
 {
@@ -150,19 +151,20 @@ static void finish_staff_act(struct person_work *work, const struct person_state
         person_note_helper(work, "", association);
 }
 
-/* A repeated fact changes nothing: rating links stay valid, and only the sender is told.  SPEC 3.2. */
+/* Runs after each applied rule.  If the event only repeats a known fact, its effects are dropped,
+ * so rating links stay valid, and the sender is told that nothing changed. */
 static void finish(struct person_work *work, const struct person_state *before)
 {
     struct person_state *after = work->after;
     int what = meaning[work->event->kind];
-    if (person_only_reads(after)) /* no association or portal has them, or hears of them */
+    if (person_only_reads(after)) /* an invited exam reader is hidden from all associations */
         return;
     person_note_time(work);
     person_follow_import(work);
     person_follow_address(work, before);
     bool is_same = says_nothing_new(before, after);
     person_note_admitted(work, before);
-    if (!is_same && work->event->kind == PERSON_EVENT_CONTACT) /* redaction uses them */
+    if (!is_same && work->event->kind == PERSON_EVENT_CONTACT) /* redaction needs these */
         person_touch_papers(work);
     person_follow_changes(work, before);
     if (is_same && what & SAID && before->state != PERSON_JOINED &&

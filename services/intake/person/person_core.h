@@ -1,6 +1,6 @@
-/* person_core.h - a person's record, and who is notified of changes.  Pure.  SPEC 3.  The core sees
- * names and addresses only as sealed bytes.  Add any new member of the state to the tables in
- * person_codec.c. */
+/* person_core.h - a person's record, and who is notified of changes.  Pure.  The core sees names
+ * and addresses only as sealed bytes.  Add any new member of the state to person_codec.c's
+ * tables. */
 #ifndef PERSON_CORE_H
 #define PERSON_CORE_H
 
@@ -29,13 +29,13 @@ enum {
     PERSON_ASSOCIATIONS = 48, /* more than a portal can serve */
     PERSON_CLAIMS = 24,
     PERSON_ERASURES = 16,
-    PERSON_DEATHS = 16, /* associations that recorded it */
+    PERSON_DEATHS = 16, /* associations that recorded the death */
     PERSON_CLOSED = 16, /* applications that a death ended */
     PERSON_JOINT = 16,  /* open applications of records that were joined */
-    PERSON_OTHERS = 8,  /* records that ended in this one */
+    PERSON_OTHERS = 8,  /* records that were joined into this one */
     PERSON_CONTACTS = 8,
     PERSON_RECOGNITIONS = 8,
-    PERSON_CHANGES = 16, /* by imports, within the days of their Undo */
+    PERSON_CHANGES = 16, /* values that imports replaced, kept for an Undo */
     PERSON_STANDINGS = 64,
     PERSON_ACTIVITIES = 256,
     PERSON_SPANS = 24, /* as many as PersonFacts can carry */
@@ -82,9 +82,9 @@ struct person_profile {
 struct person_membership {
     char association[32];
     wf_date until;       /* WF_NO_DATE: not a member anymore */
-    wf_time verified_at; /* when that date was told; 0: not known */
+    wf_time verified_at; /* when `until` was reported; 0: not known */
     wf_time cut_at;      /* when an expiration or a correction was last told; 0: never */
-    int32_t cut_until;   /* the last day that it left */
+    int32_t cut_until;   /* the end date that this expiration or correction set */
 };
 struct person_contact { /* as one association entered it, sealed; "": it has none */
     char association[32];
@@ -121,7 +121,7 @@ struct person_mistake {         /* what a standing had before staff corrected it
     wf_date from, corrected_from;
 };
 
-struct person_death { /* as one association recorded it.  SPEC 3.15 */
+struct person_death { /* as one association recorded it */
     char association[32];
     wf_date on;
 };
@@ -142,30 +142,28 @@ struct person_activity {
     char provider[WF_ID_MAX + 1];
     bool is_asked;        /* the provider has not answered yet */
     uint32_t categories;  /* the provider's at the time: bits by Category, bit 0: vetted */
-    bool is_followed;     /* the provider tells whenever that changes */
+    bool is_followed;     /* this record subscribes to the provider's periods */
     bool is_keepers;      /* the keeper entered it */
     char association[32]; /* or else whose staff or portal did; empty: the person, or not known */
     int64_t details;      /* a digest of its sealed title and the like; 0: it has none */
-    bool is_edited;       /* its figures were replaced, so renewal may have others */
-    bool
-        is_restated; /* its details were edited, or it was removed and entered again, but not by an import */
+    bool is_edited;       /* its hours or dates were edited, so renewal must replace them */
+    bool is_restated;     /* someone, not an import, edited its details or re-entered it */
     struct wf_former former;
-    char unchecked_at[32]; /* that coordinator has yet to say whether the provider is endorsed */
+    char unchecked_at[32]; /* the association that must still check the provider, or "" */
 };
 struct person_span { /* a period of endorsement; category 0: vetted by the association */
     char association[32];
     int32_t category, age_line;
     wf_date from, until; /* WF_NO_DATE: it goes on */
     bool is_verified;    /* verified by the association, not a standing here */
-    char linked_at
-        [32]; /* it is the period of the person to whom this association linked the record */
+    char linked_at[32];  /* the association whose link brought this period, or "" */
 };
-/* The period comes from a standing of this very record. */
+/* True if the period comes from this record's own standing, not a verification or a link. */
 static inline bool person_span_is_own(const struct person_span *span)
 {
     return !span->is_verified && !span->linked_at[0];
 }
-struct person_recognition { /* an association's answer to who a rater or a provider is.  SPEC 3.6 */
+struct person_recognition { /* an association's answer to who a rater or a provider is */
     char association[32];
     char as[WF_ID_MAX + 1];         /* an endorsed professional; "": none could be confirmed */
     char goes_on_as[WF_ID_MAX + 1]; /* their record after all joins; "" until it has answered */
@@ -175,11 +173,12 @@ struct person_other {
     char id[WF_ID_MAX + 1];
 };
 
-/* Whether a portal or an association means this person by the ID.  Stored: never change a number. */
+/* Whether a portal or an association uses the ID for this person (SAME), for someone else
+ * (DIFFERENT), or it is not known yet (OPEN).  Stored: never change a number. */
 enum person_finding { PERSON_OPEN, PERSON_SAME, PERSON_DIFFERENT };
 struct person_claim {
     char association[32];       /* empty: it is about the portal */
-    char portal[WF_ID_MAX + 1]; /* as actor; of an association, the one whose word led to it */
+    char portal[WF_ID_MAX + 1]; /* as actor; for an association, the portal behind the finding */
     int32_t finding;
     bool name_differs, email_differs;
     bool is_ruled;    /* by an operator */
@@ -188,13 +187,13 @@ struct person_claim {
 struct person_named {
     char association[32];
 };
-struct person_hold { /* of an association's letters to the person */
+struct person_hold { /* suspends an association's letters to the person */
     char association[32];
-    char portal[WF_ID_MAX + 1]; /* whose word led to it, as actor; empty: an operator's */
+    char portal[WF_ID_MAX + 1]; /* the portal that caused the hold; "": an operator */
     wf_time noticed_at;         /* from then on, a letter may have found no address */
     bool has_ended_links;
 };
-struct person_known { /* who means this person.  SPEC 3.13 */
+struct person_known { /* which portals and associations use the ID for this person */
     int32_t claim_count, named_count, hold_count;
     struct person_claim claims[PERSON_CLAIMS];
     struct person_hold holds[PERSON_ASSOCIATIONS];
@@ -202,9 +201,8 @@ struct person_known { /* who means this person.  SPEC 3.13 */
         named[PERSON_PORTALS]; /* where the keeper named them as rater or provider */
     /* The name or address that a new keeper replaced, until it is clear that it means this person. */
     struct person_sealed replaced;
-    wf_time replaced_at; /* 0: there is none */
-    struct
-        person_times { /* the `time` of the keeper's newest event of each kind; 0: none had one.  SPEC 3.2 */
+    wf_time replaced_at;  /* 0: there is none */
+    struct person_times { /* of the keeper's newest event of each kind; 0: none had a time */
         wf_time name, address, residence, language, profile;
     } said_at;
 };
@@ -216,14 +214,14 @@ struct person_amendment { /* of an exam reader's enrollment */
     char enroller[WF_ID_MAX + 1]; /* "": as before */
 };
 
-struct person_erasure { /* at one association.  SPEC 3.7 */
+struct person_erasure { /* at one association */
     char association[32];
     wf_time due;     /* it waits for an Undo until then; 0: it is done */
     wf_time key_due; /* when to retry destroying the association's key; 0: not now */
     bool is_owed;    /* the association's portals have yet to hear of it */
     char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* that asked for it; empty: by hand */
-    char keeper_serves[PERSON_ASSOCIATIONS * 12];     /* while it waits */
-    wf_date done_on; /* 0: it waits, or an earlier release did it and kept no periods */
+    char keeper_serves[PERSON_ASSOCIATIONS * 12];     /* the keeper's associations, until `due` */
+    wf_date done_on; /* 0: still pending, or done by a release that kept no periods */
 };
 
 enum { /* the protocol's ImportedPart */
@@ -234,7 +232,7 @@ enum { /* the protocol's ImportedPart */
        PERSON_PART_NAME,
        PERSON_PART_RECORD
 };
-struct person_change { /* what an import replaced.  SPEC 3.17 */
+struct person_change { /* what an import replaced */
     char association[32];
     char import[WF_ID_MAX + 1]; /* "": it was undone, but the record was still needed */
     int32_t part;
@@ -264,7 +262,7 @@ struct person_state {
     int32_t activity_count, span_count;
     int32_t sanction_count, opposed_count;
     char joined[WF_ID_MAX + 1];      /* JOINED: the record that continues */
-    char joined_last[WF_ID_MAX + 1]; /* and where its joins lead, if it has ended too */
+    char joined_last[WF_ID_MAX + 1]; /* the last record in the chain of joins, or "" */
     int32_t other_count;
     struct person_other others[PERSON_OTHERS];
     bool is_listed; /* in index "people": a name or an address is known */
@@ -272,7 +270,7 @@ struct person_state {
     struct person_membership memberships[PERSON_MEMBERSHIPS];
     struct person_enrolment enrolments[PERSON_ENROLMENTS];
     struct person_link links[PERSON_LINKS];
-    struct person_link opposed[PERSON_OPPOSED]; /* oldest first.  SPEC 3.3 */
+    struct person_link opposed[PERSON_OPPOSED]; /* with a negative rating; oldest first */
     struct person_portal portals[PERSON_PORTALS];
     struct person_standing standings[PERSON_STANDINGS];
     struct person_sanction sanctions[PERSON_STANDINGS];
@@ -288,7 +286,7 @@ struct person_state {
     int32_t death_count, closed_count, joint_count;
     struct person_death deaths[PERSON_DEATHS];
     struct person_link closed[PERSON_CLOSED];
-    struct person_link joint[PERSON_JOINT]; /* first to last.  SPEC 3.8 */
+    struct person_link joint[PERSON_JOINT]; /* open applications of joined records, oldest first */
     int32_t change_count;
     struct person_change changes[PERSON_CHANGES]; /* oldest first */
     struct wf_removed removed_hours;
@@ -321,7 +319,7 @@ enum {
     PERSON_SANCTIONED = 4
 };
 enum { PERSON_EMERITUS = 6 };
-/* Whether the endorsement of this period now stands as emeritus, or staff recorded its end. */
+/* True if this period's endorsement is now emeritus, or staff recorded its end. */
 bool person_has_given_up(const struct person_state *state, const struct person_span *span);
 
 struct person_associations {
@@ -532,7 +530,8 @@ int32_t person_find_meant(const struct person_state *state, const char *sent_to,
 bool person_edits_hours(const struct person_state *state, const struct person_event *event);
 /* True if an operator imported the person for any association. */
 bool person_is_imported(const struct person_state *state);
-/* True for a record that a chief reader began.  It is on no list, since that would show who reads.  SPEC 12.4. */
+/* True for the record of an exam reader whom a chief reader invited.  It is on no list, since that
+ * would reveal who reads.  See exam/reader/SPEC.md, "The chief reader's readers". */
 bool person_only_reads(const struct person_state *state);
 /* True if an exam reader's links and sessions end, because one of their addresses has changed. */
 bool person_ends_sign_ins(const struct person_state *before, const struct person_state *after);
@@ -542,11 +541,11 @@ const struct person_contact *person_contact_at(const struct person_state *state,
 /* NULL: the association has not said who this rater or provider is. */
 const struct person_recognition *person_recognition_at(const struct person_state *state,
                                                        const char *association);
-/* Why the record cannot end in another, whoever asks; PERSON_REASON_COUNT if it can. */
+/* Why this record cannot be joined into another, whoever asks; PERSON_REASON_COUNT if it can. */
 enum person_reason_id person_why_it_continues(const struct person_state *state);
 /* The record that goes on after all joins, or "" if this one does. */
 const char *person_continues_as(const struct person_state *state);
-/* The record as it will be once `said` has ended in it.  SPEC 3.8. */
+/* Previews a join: changes `state` as if the record in `said` had been joined into it. */
 void person_try_join(const struct intake_policy *policy, const struct person_event *said,
                      wf_time now, struct person_state *state, struct person_effects *effects);
 /* Returns the membership in an association, or NULL. */
@@ -558,7 +557,7 @@ wf_date person_member_until(const struct wf_policy_book *book, const struct pers
                             const char *association, wf_date on);
 /* Goes through the open applications of all the person's records, first to last.  *at starts at 0; NULL ends it. */
 const struct person_link *person_next_application(const struct person_state *state, int32_t *at);
-/* Adds those of `from` to the joint ones of `state`, which may be the same. */
+/* Adds the open applications of `from` to `state->joint`.  Both may be the same record. */
 void person_take_applications(struct person_state *state, const struct person_state *from);
 /* Returns an application that was open at the association before the link's own, or "". */
 const char *person_earlier_application(const struct person_state *state,
@@ -566,17 +565,17 @@ const char *person_earlier_application(const struct person_state *state,
 /* Returns the enrollment that lasts longest, or NULL. */
 const struct person_enrolment *person_enrolment_at(const struct person_state *state,
                                                    const char *association);
-/* SANCTION_BEING_ASKED: only the standing knows, because earlier releases did not report it. */
+/* Returns the sanction there.  The state SANCTION_BEING_ASKED means that renewal must be asked. */
 struct person_sanction person_sanction_at(const struct person_state *state,
                                           const char *association);
 /* True if the person is erased there, or everywhere. */
 bool person_is_erased_at(const struct person_state *state, const char *association);
-/* Cuts a period to what an association may know of it, which ends with its erasure.  False: nothing is left. */
+/* Ends the period on the day the association erased the person, if it did.  False: none is left. */
 bool person_cut_span_for(const struct person_state *state, const char *association,
                          struct person_span *span);
 /* The day of their death as the association recorded it, or with NULL as any did.  WF_NO_DATE: none has. */
 wf_date person_died_on(const struct person_state *state, const char *association);
-/* When an erasure that waits takes effect there, or with NULL anywhere.  WF_NEVER: none waits. */
+/* When the pending erasure at the association (NULL: at any) takes effect, or WF_NEVER. */
 wf_time person_erasure_due(const struct person_state *state, const char *association);
 /* Returns the link's index, or -1. */
 int32_t person_find_link(const struct person_link *links, int32_t count,

@@ -1,4 +1,4 @@
-/* Messages become a person's events.  SPEC 3. */
+/* Messages become a person's events. */
 #include "person_codec.h"
 
 #include "paper_key.h"
@@ -396,7 +396,7 @@ DECODING(claimed, ImportClaimed)
     PAYLOAD_FIELD(reader, event->is.fact.association, import_claimed, from, association);
 }
 
-/* A membership that is taken back altogether reaches the standing as one that expired on `until`. */
+/* If the Undo removes a membership, the standing is told that it expired on `until`, long ago. */
 DECODING(import_undone, ImportUndone)
 {
     PAYLOAD_FIELD(reader, event->is.fact.association, import_undone, from, association);

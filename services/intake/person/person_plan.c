@@ -1,4 +1,4 @@
-/* Turns a decision about a person into messages, outcomes, and index rows.  SPEC 3. */
+/* Turns a decision about a person into messages, outcomes, and index rows. */
 #include "person_plan.h"
 
 #include "badge_index.h"
@@ -35,7 +35,7 @@ struct person_planning {
     const struct intake *intake;
 };
 
-/* ---- applications, papers, and other people (SPEC 3.3, 3.6) ---- */
+/* ---- applications, papers, and other people ---- */
 
 /* A PersonFacts message with storage for its texts. */
 struct facts {
@@ -75,7 +75,8 @@ static void fill_spans(struct facts *facts, const struct person_state *state,
     facts->message.endorsed = facts->list;
 }
 
-/* A link is an answer once the other record has told its periods. */
+/* Lists who the associations say this rater or provider is.  A link to an endorsed professional is
+ * left out until that professional's record has sent its periods. */
 static void fill_recognized(struct facts *facts, const struct person_state *state)
 {
     facts->message.recognized = facts->recognized;
@@ -129,8 +130,9 @@ static void send_touched(struct wf_plan *plan, const Endorse__V1__PersonFacts *f
     wf_plan_send(plan, WF_MESSAGE_PERSON_TOUCHED_PAPER, paper, &message.base);
 }
 
-/* A link counts only for what the person gives to others, at the association that made it.  Hours for renewals name no
- * association, so their record chooses. */
+/* Filters the periods that this record has through a link to an endorsed professional.  They go
+ * only to applications at the linking association that name the person as rater or provider, and to
+ * people whom the person supervised, whose records filter for themselves. */
 static void keep_links_of(Endorse__V1__PersonFacts *facts, const struct person_link *link,
                           Endorse__V1__EndorsedSpan *kept[static PERSON_SPANS])
 {
@@ -216,8 +218,8 @@ static bool is_sanctioned_at(const struct person_state *state, const char *assoc
                    strcmp(standing->association, association) == 0);
 }
 
-/* An erased endorsement counts only for what the person gave to others, and never for their own application.  Nor is one
- * under a sanction elsewhere a ground for an application here, whatever day that is judged by. */
+/* Drops the periods that cannot support the person's own application: those at an association that
+ * erased them and, with `minds_sanctions`, those at another one that has sanctioned them. */
 static void drop_unfit_spans(struct facts *facts, const struct person_state *state,
                              const char *association, bool minds_sanctions)
 {
@@ -232,7 +234,8 @@ static void drop_unfit_spans(struct facts *facts, const struct person_state *sta
     facts->message.n_endorsed = kept;
 }
 
-/* The latest come first.  Another association's ratings are its own. */
+/* Lists the person's other applications with a negative rating at this association, newest
+ * first. */
 static void fill_opposed(struct facts *facts, const struct person_state *state,
                          const struct person_link *link)
 {
@@ -271,7 +274,7 @@ static void person_tell_facts(struct person_planning *person, const struct perso
     fill(&facts, person, link->association);
     if (person->event->kind == PERSON_EVENT_LINKED)
         facts.message.asked = person->event->is.linked.asked;
-    /* No request could reach them, whoever recorded the death. */
+    /* A new rater counts as dead whichever association recorded it, since no email reaches them. */
     if (person->event->kind == PERSON_EVENT_LINKED && link->role == LINKED_RATER)
         facts.message.has_died = person->after->death_count > 0;
     if (link->role == LINKED_APPLICANT)
@@ -279,7 +282,8 @@ static void person_tell_facts(struct person_planning *person, const struct perso
     person_send_facts(person->outcomes.plan, &facts.message, link);
 }
 
-/* The application opens again, and then links anew for the rest of the facts. */
+/* After the Undo of a death, reopens an application that the death had ended.  The application then
+ * subscribes again and gets the remaining facts. */
 static void person_tell_closed(struct person_planning *person, const struct person_effect *effect)
 {
     struct person_link link = {.role = LINKED_APPLICANT};
@@ -347,7 +351,7 @@ static void person_tell_pages(struct person_planning *person, const struct perso
 
 /* ---- who gave hours ---- */
 
-/* Begins or ends the following of a record: for an entry of hours, or for an association's link. */
+/* Subscribes to another record's periods, or unsubscribes: a provider's or a linked person's. */
 static void follow(const struct person_planning *person, const char *record,
                    const struct person_activity *hours, const char *linked_at, bool ends)
 {
@@ -362,14 +366,15 @@ static void follow(const struct person_planning *person, const char *record,
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PROVIDER_ASKED, record, &message.base);
 }
 
-/* Only a record that goes on follows another, since one that has ended gets a copy. */
+/* The ID to which the association linked this record, or "".  A joined record subscribes to
+ * none. */
 static const char *followed_at(const struct person_state *state, const char *association)
 {
     const struct person_recognition *one = person_recognition_at(state, association);
     return one && state->state == PERSON_KNOWN ? one->as : "";
 }
 
-/* Begins, or ends, the following of each linked person whom `state` has and `other` lacks. */
+/* Subscribes to (or with `ends`, leaves) each linked person whom `state` has and `other` lacks. */
 static void follow_linked(struct person_planning *person, const struct person_state *state,
                           const struct person_state *other, bool ends)
 {
@@ -380,7 +385,7 @@ static void follow_linked(struct person_planning *person, const struct person_st
     }
 }
 
-/* ---- standings in renewal (SPEC 3.4, 3.5) ---- */
+/* ---- standings in renewal ---- */
 
 static void standing_id(const struct person_planning *person, const char *association,
                         char id[static WF_ID_MAX + 1])
@@ -415,7 +420,7 @@ static void send(struct person_planning *person, const char *association, enum w
     if (hours && wf_former_is_set(hours->former.ids[0]))
         message.former_ids =
             (ProtobufCBinaryData){.data = (uint8_t *)&hours->former, .len = sizeof hours->former};
-    /* Hours arrive under the ID that they have here, but only the standing knows its payments and exceptions. */
+    /* Only renewal can resolve the former IDs of payments and exceptions, so it needs `sent_to`. */
     if (person->event->kind == PERSON_EVENT_STANDING_FACT && is_its_event)
         message.sent_to = (char *)person->event->sent_to;
     message.corrects_date = as == WF_MESSAGE_MEMBERSHIP_EXPIRED && !person_is_portal(meta->actor);
@@ -511,12 +516,12 @@ static void person_pass_withdrawn(struct person_planning *person,
     send_to(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, &data.base, true, NULL);
 }
 
-/* Moves the standing to the continuing record.  SPEC 3.8. */
+/* Moves the standing to the continuing record. */
 static void person_hand_standing(struct person_planning *person, const char *association)
 {
     Endorse__V1__PersonJoined data = ENDORSE__V1__PERSON_JOINED__INIT;
     data.other_person_id = (char *)person->after->joined;
-    /* Nobody answers for the payments of an association that they cannot see. */
+    /* The sender can declare duplicate payments only at the associations that it serves. */
     const struct person_associations *serves = &person->event->sender.serves;
     data.same_payments = person->event->same_payments &&
                          (serves->count == 0 || person_associations_have(serves, association));
@@ -532,7 +537,7 @@ static void person_pass_erased(struct person_planning *person, const char *assoc
     wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_ERASED, standing, &message.base);
 }
 
-/* ---- the exam reader (SPEC 12) ---- */
+/* ---- the exam reader ---- */
 
 enum { READER_ARENA = 512 * 1024 }; /* the worst case for 4 KiB: 2,000 empty spans */
 
@@ -573,7 +578,7 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
     message.person_id = (char *)event->meta.self.id;
     message.enrolled = (Endorse__V1__ExamReaderEnrolled *)wf_unpack(
         &endorse__v1__exam_reader_enrolled__descriptor, data, &arena);
-    if (message.enrolled) /* decode packed it */
+    if (message.enrolled) /* always: the decoder packed it */
         wf_plan_send(plan, WF_MESSAGE_READER_PUT, after->reader, &message.base);
     wf_arena_fini(&arena);
 }
@@ -591,7 +596,7 @@ static void person_end_reader(struct wf_plan *plan, const struct person_event *e
     wf_plan_send(plan, WF_MESSAGE_READER_PUT, said->reader, &message.base);
 }
 
-/* ---- the other record of a joined person (SPEC 3.8) ---- */
+/* ---- the other record of a joined person ---- */
 
 static void person_send_joining(struct person_planning *person)
 {
@@ -689,7 +694,7 @@ static void person_send_forwarded(struct person_planning *person)
                  &message.base);
 }
 
-/* ---- indexes for the registry and for imports (SPEC 3.9, 3.10) ---- */
+/* ---- indexes for the registry and for imports ---- */
 
 static bool name_changed(const struct person_state *before, const struct person_state *after)
 {
@@ -735,7 +740,7 @@ static void index_standings(const struct person_state *before, const struct pers
     }
 }
 
-/* Maintains the index in which imports look for existing people.  SPEC 3.9. */
+/* Maintains the index in which imports look for existing people. */
 static void list_person(const char *person, bool is_listed, struct wf_plan *plan)
 {
     struct wf_index row = {.op = is_listed ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
@@ -745,10 +750,10 @@ static void list_person(const char *person, bool is_listed, struct wf_plan *plan
     wf_plan_index(plan, &row);
 }
 
-/* Updates the credential index for each changed standing (SPEC 9.2).  Increments `name-mark` when
- * someone with a standing is renamed, and when someone gains a standing, because their name may have
- * arrived before the gateway knew of it.  An import passes the record first, so from then on a new name
- * counts as a renaming, and a long list does not have the gateway read all names again and again. */
+/* Updates the indexes of credentials and people.  Increments `name-mark`, which makes the gateway
+ * reload all names, when someone with a standing is renamed or gains a standing.  A standing from
+ * an import is exempt, or a long list would cause a reload for each row.  See
+ * SPEC.md, "Names on the registry". */
 static void person_registry_plan(const struct person_state *before,
                                  const struct person_state *after, const char *person,
                                  struct wf_plan *plan)
@@ -756,7 +761,7 @@ static void person_registry_plan(const struct person_state *before,
     index_standings(before, after, person, plan);
     if (before->is_listed != after->is_listed)
         list_person(person, after->is_listed, plan);
-    /* The gateway reads a death with the name. */
+    /* A death counts as a renaming, because the gateway loads both together. */
     bool renamed = (after->standing_count > 0 || after->unreleased[0]) &&
                    (name_changed(before, after) || before->death_count != after->death_count);
     if (!renamed &&
@@ -769,7 +774,7 @@ static void person_registry_plan(const struct person_state *before,
 
 /* ---- portals, and the plan ---- */
 
-/* Takes the data. */
+/* Adds an outcome for the portal.  Takes ownership of `data`. */
 static void tell(struct person_planning *person, enum intake_outcome outcome, const char *portal,
                  const char *cause, json_t *data)
 {
@@ -778,14 +783,14 @@ static void tell(struct person_planning *person, enum intake_outcome outcome, co
         (struct told){.outcome = outcome, .portal = portal, .cause = cause, .data = data});
 }
 
-/* An erased person's key is destroyed by a job after the commit.  SPEC 3.7. */
+/* An erased person's key is destroyed by a job after the commit. */
 static void destroy_key(struct person_planning *person, const char *association)
 {
     wf_plan_erase(person->outcomes.plan);
     wf_plan_perform(person->outcomes.plan, association, strlen(association) + 1);
 }
 
-/* Only the portal that asked has an event to be named as the cause. */
+/* Sends `person.erased`.  Only the portal that asked for it gets its event named as the cause. */
 static void tell_erased(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_state *before = person->before;
@@ -837,7 +842,8 @@ static bool has_effect(const struct person_effects *effects, enum person_effect_
     return false;
 }
 
-/* An event that renewal or another record judges is pending, and whoever judges it tells its end.  SPEC 6. */
+/* Marks an event as pending if renewal or another record will decide it, or reports as applied an
+ * event that another record passed to this one. */
 static void tell_progress(struct person_planning *person, const struct person_effects *effects)
 {
     const struct person_event *event = person->event;
@@ -869,7 +875,7 @@ static enum intake_outcome outcome_of_note(const char *about)
 static void tell_note(struct person_planning *person, const char *portal)
 {
     json_t *data = json_loads(person->event->is.note.data, 0, NULL);
-    if (data == NULL) /* our own program wrote it */
+    if (data == NULL) /* renewal always writes valid JSON */
         return;
     tell(person, outcome_of_note(person->event->is.note.about), portal, "", data);
 }
@@ -894,7 +900,7 @@ static void tell_staff_act(struct person_planning *person, const char *portal)
                                : wf_message_row(message)->type);
 }
 
-/* Sends this record's data as it was before the join. */
+/* Sends the continuing record this record's data as it was before the join. */
 static void say_all(struct person_planning *person)
 {
     struct person_state *all = malloc(sizeof *all);
@@ -1080,7 +1086,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
                                        .intake = service,
                                        .book = ((const struct intake *)service)->policy.book};
     (void)error;
-    if (!told->meta.from.kind[0]) /* what another record passed on is held there */
+    if (!told->meta.from.kind[0]) /* a forwarded event is listed where it first arrived */
         outcome_plan_hold(&planning.outcomes);
     if (verdict.step == WF_REFUSED) {
         tell_refusal(&planning, (enum person_reason_id)verdict.reason);

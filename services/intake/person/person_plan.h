@@ -29,7 +29,8 @@ intake_decode_f page_decode;
 /* "<person>.<number>" */
 void page_id(const char *person, int32_t number, char id[static WF_ID_MAX + 1]);
 
-/* The job that destroys a key names an association, or "" for all, or has this for a record that an Undo removed. */
+/* The job that destroys a key carries an association, "" for all, or this value for a record that
+ * an import's Undo removed. */
 #define PERSON_REMOVED "/"
 
 #endif

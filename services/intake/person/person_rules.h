@@ -28,12 +28,13 @@ person_rule person_rule_refuse_joined;
 person_rule person_rule_refuse_unknown;
 
 /* ---- person_identity_core.c ---- */
-/* The first portal to send an event about a person becomes their keeper.  An operator never does.
- * SPEC 3.2. */
+/* The first portal to send an event about a person becomes their keeper.  An operator never
+ * does. */
 void person_meet(struct person_work *work);
-/* Staff pass, because person_admit() has judged them. */
+/* True if the record has a keeper other than the sender.  False for staff and applicants. */
 bool person_is_kept_elsewhere(const struct person_work *work);
-/* Whether the keeper has sent the same kind of fact with a later `time`; the second notes the event's.  SPEC 3.2. */
+/* The first is true if the keeper already sent this kind of event with a later `time`.  The second
+ * stores the event's `time` for that comparison. */
 bool person_is_outdated(const struct person_work *work);
 void person_note_time(struct person_work *work);
 /* A full list drops its oldest portal; in practice no one has sixteen. */
@@ -48,21 +49,22 @@ person_rule person_rule_language;
 person_rule person_rule_profile;
 
 /* ---- person_phone_and_notes_core.c ---- */
-/* Two empty texts remove it.  False: there is no room. */
+/* Sets an association's phone number and mailing address; two "" remove them.  False: no room. */
 bool person_set_contact(struct person_state *state, const struct person_contact *contact);
 person_rule person_rule_contact;
 person_rule person_rule_remark;
-/* Fills what the continuing record lacks. */
+/* In a join, copies the phone numbers and mailing addresses that the continuing record lacks. */
 void person_take_contacts(struct person_state *after, const struct person_state *said);
 
 /* ---- person_email_change_core.c ---- */
 bool person_is_same_text(const struct person_sealed *one, const struct person_sealed *other);
-/* After every applied event: tells an address that was replaced, and ends its links. */
+/* After every applied event: emails a replaced address, and ends the links that went to it. */
 void person_follow_address(struct person_work *work, const struct person_state *before);
 person_rule person_rule_bounced;
 
 /* ---- person_exam_reader_core.c ---- */
-/* Keeps a reader's sign-in address unless a portal has changed it. */
+/* Keeps an exam reader's sign-in links going to their former address, unless a portal changed
+ * it. */
 void person_follow_sign_in(struct person_work *work, const struct person_state *before);
 person_rule person_rule_reader;
 person_rule person_rule_invited;
@@ -74,10 +76,11 @@ void person_follow_import(struct person_work *work);
 person_rule person_rule_import_claimed;
 
 /* ---- person_import_undo_core.c ---- */
-/* After every applied event: keeps what an import replaced, and forgets it once anyone else has spoken. */
+/* After every applied event: saves the values that an import replaced, for its Undo, and drops a
+ * saved value once anyone else has changed or confirmed the field. */
 void person_follow_changes(struct person_work *work, const struct person_state *before);
-/* True if an import's Undo takes back a payment or hours of a record that has ended since the Undo was planned.  The
- * join may have counted them once with the other record's, so they stay. */
+/* True if an import's Undo would withdraw a payment or hours of a record that has since been joined
+ * into this one.  They stay, because the join may have merged them with this record's. */
 bool person_undo_comes_late(const struct person_event *event);
 person_rule person_rule_import_undone;
 
@@ -87,27 +90,27 @@ enum person_reason_id person_admit(const struct person_state *state,
                                    const struct person_event *event);
 /* True if the portal that sent the event is the keeper, or may become it. */
 bool person_may_keep(const struct person_state *state, const struct person_event *event);
-/* Remembers the grounds on which an applied event brought in an association. */
+/* Records that the event's association means this person, if the sender has proved that. */
 void person_note_admitted(struct person_work *work, const struct person_state *before);
-/* True if renewal refuses the fact unless the person has a case there, so that it must not open one. */
+/* True for events that need an existing case at the association, and so must not open one. */
 bool person_needs_case(const struct person_event *event);
 
 /* ---- person_claims_core.c ---- */
-/* A portal that has shown that it means this person opens a case at the association. */
+/* If the portal is known to mean this person, records the same of the association. */
 void person_note_case(struct person_work *work, const char *actor, const char *association);
-/* An import or a transfer says that the association means this person. */
+/* Records that the association means this person, as an import or a transfer has proved. */
 void person_vouch(struct person_work *work, const char *association);
 /* This portal, or else the association's own pages, named the person as a rater or a provider. */
 void person_note_helper(struct person_work *work, const char *portal, const char *association);
-/* A new keeper of someone whom others entered has yet to show that it means them. */
+/* If others entered the person first, has the new keeper's name and address compared. */
 void person_note_keeper(struct person_work *work);
 void person_forget_replaced(struct person_state *state);
 /* Gives the record to an association that had it without proof, once all others have erased the person. */
 void person_hand_over(struct person_work *work, const char *association);
 void person_take_claims(struct person_state *after, const struct person_state *said);
-/* For a name or an address from a portal that may not change it. */
+/* Compares a name or an address from a portal that may not change it, and keeps the finding. */
 person_rule person_compare_only;
-/* For one from a portal that may.  False: it means someone else, and has been told. */
+/* The same for the keeper.  False: it means someone else, and its event was refused. */
 bool person_compare_first(struct person_work *work);
 person_rule person_rule_ruled;
 
@@ -115,10 +118,10 @@ person_rule person_rule_ruled;
 /* Holds the association's letters, unless the record is its own or it is known to mean this person. */
 void person_hold(struct person_work *work, const char *portal, const char *association,
                  bool ends_links);
-/* A letter of the association is about to be written. */
+/* Notes that a letter is being sent during the hold, so raters are asked again when it ends. */
 void person_notice_hold(struct person_work *work, const char *association);
 void person_end_hold(struct person_work *work, const char *association);
-/* Leaves out those that mean someone else. */
+/* Ends the holds of these associations, except of those that mean someone else by the ID. */
 void person_end_holds(struct person_work *work, const struct person_associations *associations);
 void person_take_holds(struct person_state *after, const struct person_state *said);
 
@@ -126,7 +129,7 @@ void person_take_holds(struct person_state *after, const struct person_state *sa
 /* Notifies the links that have this role.  A NULL association means all associations. */
 void person_tell_links(struct person_work *work, enum person_effect_id kind, int32_t role,
                        const char *association);
-/* Papers connected with the person reread their record. */
+/* Tells the exam papers linked to the person, and their exam reader, to reread the record. */
 void person_touch_papers(struct person_work *work);
 /* Sends changed endorsements to every link that depends on them: all except reviewers and papers. */
 void person_tell_spans(struct person_work *work);
@@ -140,7 +143,7 @@ person_rule person_rule_linked;
 void person_pass_membership(struct person_work *work, const char *association);
 /* Sends the date that counts to each standing that a membership in this association concerns. */
 void person_pass_memberships(struct person_work *work, const char *association, bool cuts);
-/* `former` has no association if there was none. */
+/* Restores the membership that an import replaced.  A `former` without association removes it. */
 void person_restore_membership(struct person_work *work, const char *association,
                                const struct person_membership *former);
 person_rule person_rule_membership_verified;
@@ -155,14 +158,15 @@ void person_forget_activities(struct person_work *work);
 /* Starts following the providers of hours stored by an earlier release, which asked only once. */
 void person_follow_providers(struct person_work *work);
 person_rule person_rule_activity;
-/* Gives the hours that both records have the IDs of the one that ends.  It runs before any are taken. */
+/* In a join, gives each entry that both records have its ID on the ending record as a former ID.
+ * Call it before person_take_activity(). */
 void person_note_twins(struct person_work *work);
 /* Adds hours from a joined record, skipping duplicates.  `activity` points into the event.
  * Returns the new entry, or NULL if none was added. */
 struct person_activity *person_take_activity(struct person_work *work,
                                              const struct person_activity *activity);
 person_rule person_rule_activity_withdrawn;
-/* What was held on all of those days, as bits by Category, where bit 0 means vetted. */
+/* The categories held on every day from `from` to `until`, as bits by Category; bit 0: vetted. */
 uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date from,
                             wf_date until);
 person_rule person_rule_provider_asked;
@@ -173,7 +177,7 @@ person_rule person_rule_provider_told;
 enum person_reason_id person_may_pass_on(const struct person_work *work, const char *association);
 bool person_has_status_at(const struct person_state *state, const char *association,
                           int32_t status);
-/* Looks at the first `before` standings only. */
+/* True if one of the first `before` standings is at the association. */
 bool person_has_standing_at(const struct person_state *state, const char *association,
                             int32_t before);
 person_rule person_rule_standing_fact;
@@ -190,13 +194,13 @@ person_rule person_rule_standing_handed;
 person_rule person_rule_fact_refused;
 person_rule person_rule_noted;
 
-/* Keeps or forgets that an application has a rating against them; true if that is news. */
+/* Records whether the application has a negative rating of the person.  True if that changed. */
 bool person_note_opposed(struct person_state *state, const struct person_link *link,
                          bool is_opposed);
 
 /* ---- person_recognition_core.c ---- */
 person_rule person_rule_recognized;
-/* For what the record of a linked person tells. */
+/* Stores the periods that the record of a linked professional has sent. */
 person_rule person_take_linked;
 
 /* ---- person_sanction_core.c ---- */
@@ -226,10 +230,10 @@ person_rule person_rule_mirror;
 /* ---- person_death_core.c ---- */
 person_rule person_rule_death;
 void person_pass_death(struct person_work *work, const char *association);
-/* Called when a link ends. */
+/* When a link ends, remembers an application that a death ended, so that an Undo can reopen it. */
 void person_note_closed(struct person_state *state, const struct person_link *link);
 void person_drop_death(struct person_state *state, const char *association);
-/* A joined record takes over what the continuing one says. */
+/* Copies the deaths of the continuing record (`said`) to a record that was joined into it. */
 void person_follow_deaths(struct person_work *work, const struct person_state *said);
 
 #endif

@@ -1,4 +1,4 @@
-/* A person's story and state, for `endorsectl show`.  SPEC 3. */
+/* A person's story and state, for `endorsectl show`. */
 
 #include "outcome_plan.h"
 #include "person_belonging_core.h"
@@ -124,7 +124,7 @@ static const char *note_text(const char *about)
 void person_say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct person_event *told = event;
-    /* What a portal sends is not always recorded if it had to be looked up. */
+    /* If intake looked up the sender, the name or address may have been compared and not stored. */
     bool is_compared = person_is_portal(told->meta.actor) && told->sender.serves.count > 0;
     (void)locale;
     switch (told->kind) {
@@ -291,7 +291,7 @@ json_t *person_links_json(const struct person_link *links, int32_t count)
     json_t *list = json_array();
     for (int32_t i = 0; i < count; i++) {
         json_t *object = json_object();
-        /* A paper's handle would unblind it without the two operators of SPEC 11.3. */
+        /* A paper's handle is hidden: linking it to its writer takes two exam operators. */
         wf_put(object, "application",
                json_string(links[i].role == LINKED_PAPER ? "" : links[i].application));
         wf_put(object, "as", json_string(person_role_name(links[i].role)));

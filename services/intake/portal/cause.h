@@ -1,4 +1,5 @@
-/* cause.h - names what led to an outcome, however many messages lie in between.  SPEC 6. */
+/* cause.h - names what led to an outcome, however many messages lie in between.  See
+ * intake/SPEC.md, "Outcomes". */
 #ifndef CAUSE_H
 #define CAUSE_H
 

@@ -48,9 +48,11 @@ struct door {
 
 /* ---- the order of a subject's events ---- */
 
-/* The owner does not hear of what the door turns away, and could take an earlier sending of that ID for it.  So a
- * refusal breaks the subject's chain until an event comes that follows none.  That event leaves its subject's mark, so
- * subjects that share a place can only cost each other a second request.  proto/SPEC.md 4.9. */
+/* A subject's chain is its run of events that each name the one before.  The aggregate never hears
+ * of an event that the door refuses, and could mistake an earlier event with that ID for it.  So a
+ * refusal breaks the chain until an event comes that follows none.  That event stores its subject's
+ * mark, so a hash collision only costs a second request.  See
+ * proto/SPEC.md, "The order of a batch". */
 enum { CHAIN_WHOLE, CHAIN_BROKEN };
 
 /* FNV-1a.  GLib's hash is the same for many IDs that differ in two characters. */
@@ -161,8 +163,8 @@ struct pending {
     char id[WF_ID_MAX + 1];
 };
 
-/* An event that a rule refused was still stored, so its receipt is ACCEPTED and an outcome gives the
- * reason (proto/SPEC.md 5.3). */
+/* An event that a rule refused was still stored, so its receipt is ACCEPTED and an outcome gives
+ * the reason.  See proto/SPEC-doors.md, "Receipts". */
 static Endorse__V1__ReceiptStatus status_of(enum wf_reply reply)
 {
     switch (reply) {

@@ -1,4 +1,5 @@
-/* intake_outcome.h - the kinds of outcomes that portals are told.  Pure.  SPEC 6. */
+/* intake_outcome.h - the kinds of outcomes that portals are told.  Pure.  See
+ * intake/SPEC.md, "Outcomes". */
 #ifndef INTAKE_OUTCOME_H
 #define INTAKE_OUTCOME_H
 

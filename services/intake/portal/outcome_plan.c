@@ -101,8 +101,7 @@ void outcome_plan_hold(struct outcome_plan *outcomes)
     subject_of(&outcomes->meta->self, subject);
     (void)snprintf(name, sizeof name, "held:%s", portal);
     (void)snprintf(member, sizeof member, "%s %s", subject, outcomes->meta->message_id);
-    /* Old rows are trimmed now and then, when their deduplication keys have expired (proto/SPEC.md
-     * 5.5). */
+    /* Old rows are trimmed now and then, once their idempotency keys have expired. */
     char least[24] = "";
     if (wf_plan_version(outcomes->plan) % HELD_CUT_EVERY == 0)
         (void)snprintf(least, sizeof least, "%lld",
@@ -158,7 +157,7 @@ void outcome_plan_add(struct outcome_plan *outcomes, struct told told)
     message.subject = subject;
     message.time_ms = wf_plan_now(outcomes->plan);
     message.data_json = data;
-    /* An aggregate sends a portal only outcomes, so the lane's sequence numbers them.  SPEC 6. */
+    /* An aggregate sends a portal only outcomes, so the lane's sequence numbers them. */
     message.number = wf_plan_lane_sequence(outcomes->plan, &to) + 1;
     wf_plan_send(outcomes->plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &message.base);
     free(data);

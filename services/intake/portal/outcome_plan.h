@@ -1,4 +1,5 @@
-/* outcome_plan.h - adds to a plan what portals read: outcomes, and the index of accepted events.  SPEC 6. */
+/* outcome_plan.h - adds to a plan what portals read: outcomes, and the index of accepted events.
+ * See intake/SPEC.md, "Outcomes". */
 #ifndef OUTCOME_PLAN_H
 #define OUTCOME_PLAN_H
 
@@ -24,12 +25,13 @@ struct told {
 
 const char *intake_outcome_type(enum intake_outcome outcome);
 
-/* Puts the current event into held:<portal>, if a portal sent it (proto/SPEC.md 5.5).  Its result is
- * "applied" unless the plan goes on to say otherwise. */
+/* Lists the current event among its portal's accepted events, in held:<portal>. Its result is
+ * "applied" unless the plan later says otherwise. */
 void outcome_plan_hold(struct outcome_plan *outcomes);
 /* The current event is judged later: in this aggregate (NULL), or in the record `judge` of the same kind. */
 void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge);
-/* An outcome that tells what became of its cause is also that event's result.  proto/SPEC.md 5.3. */
+/* Adds an outcome.  One that reports on the event that caused it also becomes that event's
+ * result. */
 void outcome_plan_add(struct outcome_plan *outcomes, struct told told);
 /* Tells the owning portal of an applied act, if the actor is staff. */
 void outcome_plan_staff_act(struct outcome_plan *outcomes, const char *portal, const char *actor,

@@ -1,4 +1,4 @@
-/* Queries about portals: their list, their failing webhooks, and what they may read.  SPEC 5. */
+/* Queries about portals: their list, their failing webhooks, and what they may read. */
 
 #include "portal_codec.h"
 #include "portal_plan.h"

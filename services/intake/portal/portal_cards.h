@@ -1,4 +1,4 @@
-/* portal_cards.h - a cache of the index "portals": keys and permissions.  SPEC 5. */
+/* portal_cards.h - a cache of the index "portals": keys and permissions. */
 #ifndef PORTAL_CARDS_H
 #define PORTAL_CARDS_H
 

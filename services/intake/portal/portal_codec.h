@@ -1,4 +1,4 @@
-/* portal_codec.h - the portal's stored fields and events.  SPEC 5. */
+/* portal_codec.h - the portal's stored fields and events. */
 #ifndef PORTAL_CODEC_H
 #define PORTAL_CODEC_H
 

@@ -1,4 +1,4 @@
-/* Portals: keys, and the numbers of their outcomes.  SPEC 5. */
+/* Portals: keys, and the numbers of their outcomes. */
 #include "portal_core.h"
 
 #include "wf_grid.h"
@@ -145,7 +145,7 @@ static void set_webhook(struct work *work)
     work->effects->next = after->outcomes + 1;
 }
 
-/* An address that the courier would never call is refused up front.  SPEC 5. */
+/* An address that the courier would never call is refused up front. */
 static bool is_out_of_reach(const struct work *work)
 {
     return work->event->is.put.webhook_url[0] && work->event->is.put.reach > work->policy->webhooks;
@@ -203,7 +203,7 @@ static struct wf_verdict rule_put(struct work *work)
     return wf_applied();
 }
 
-/* One part; keys, tokens and all other parts stay. */
+/* Changes one setting of the portal.  Its keys, tokens, and other settings stay. */
 static struct wf_verdict rule_set(struct work *work)
 {
     switch (work->event->is.put.part) {
@@ -318,7 +318,8 @@ static int32_t keep_good(void *items, int32_t count, const void *good, size_t si
     return kept;
 }
 
-/* The later ones come from a list that no one has signed, so they only push older ones out. */
+/* After a restore, ends the keys and tokens that were replaced since the backup.  The list of
+ * replacements is unsigned, so it can only push old ones out and never makes a new one valid. */
 static struct wf_verdict rule_replaced(struct work *work)
 {
     struct portal_state *after = work->after, lost = *after;
@@ -360,7 +361,7 @@ static struct wf_verdict rule_outcome(struct work *work)
 {
     work->after->outcomes++;
     push(work, PORTAL_LOG);
-    if (work->after->webhook_url[0]) /* one that was given up ignores it */
+    if (work->after->webhook_url[0]) /* the courier ignores this if it gave up */
         push(work, PORTAL_PUSH);
     return wf_applied();
 }

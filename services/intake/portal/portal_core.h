@@ -1,4 +1,4 @@
-/* portal_core.h - who may speak for a portal, and the numbers of what it was told; pure.  SPEC 5.
+/* portal_core.h - a portal's keys, rights, webhook, and count of outcomes.  Pure.
  *
  * Add any new member of the state to the tables in portal_codec.c. */
 #ifndef PORTAL_CORE_H
@@ -96,7 +96,7 @@ struct portal_state {
     bool webhook_off;                       /* the courier gave up on it */
     bool webhook_failing;                   /* it is being retried */
     char webhook_answer[PORTAL_ANSWER + 1]; /* the last response, if off or failing */
-    bool webhook_begun;                     /* there has been one */
+    bool webhook_begun;                     /* a webhook was set at some time */
     uint32_t webhook_secret;                /* number of the one in use */
     wf_time former_secret_until;            /* the one before signs too; 0: there is none */
     bool reads_ratings;                     /* for reviewers whom it names */
@@ -107,7 +107,7 @@ struct portal_state {
     char former_sealed_secret[PORTAL_SEALED + 1];
     bool signs_ed25519;
     struct portal_restore restored;
-    char id_prefix[PORTAL_PREFIX + 1]; /* empty: none.  SPEC 5.1 */
+    char id_prefix[PORTAL_PREFIX + 1]; /* empty: none */
     bool is_vendor;                    /* it sends only exam events, for anyone's applications */
     bool bars_readers;                 /* it may not enroll exam readers */
 };
@@ -160,13 +160,13 @@ struct portal_event {
 
 enum portal_effect_id {
     PORTAL_EFFECT_NONE,
-    PORTAL_CARD,     /* the doors must know */
-    PORTAL_ENDPOINT, /* the courier must know */
+    PORTAL_CARD,     /* rewrites the card that the doors read */
+    PORTAL_ENDPOINT, /* tells the courier of the webhook */
     PORTAL_LOG,      /* the current outcome, as number `outcomes` */
-    PORTAL_PUSH,     /* the courier must know that there is one */
+    PORTAL_PUSH,     /* tells the courier of a new outcome */
     PORTAL_TEST,     /* the courier sends a test event */
     PORTAL_RESTORED, /* the portal is told of a restore */
-    PORTAL_GIVEN_UP  /* the portal is told so */
+    PORTAL_GIVEN_UP  /* tells the portal that its webhook was disabled */
 };
 struct portal_effects {
     uint64_t next; /* of ENDPOINT: the outcome to go on with; 0: where it was */

@@ -8,7 +8,7 @@
 #include "wf_config.h"
 #include "wf_log.h"
 
-/* One that cannot be read must not keep the others waiting. */
+/* Updates the condition about failing webhooks.  A failure is only logged, so that work goes on. */
 static void watch_portals(struct wf_worker *worker)
 {
     struct wf_error error = {0};

@@ -1,4 +1,4 @@
-/* What a decision of the portal writes and sends.  SPEC 5. */
+/* What a decision of the portal writes and sends. */
 #include "portal_plan.h"
 
 #include "outcome_plan.h"
@@ -92,8 +92,8 @@ static void set_endpoint(struct planning *planning)
     wf_plan_send(planning->plan, WF_MESSAGE_ENDPOINT_SET, planning->id, &message.base);
 }
 
-/* Keeps the newest outcomes and any that an active webhook still needs. endorse-audit has the rest
- * (proto/SPEC.md 5.4). */
+/* Sets where the log is trimmed.  It keeps the newest outcomes and any that an active webhook still
+ * needs; endorse-audit has the rest.  See proto/SPEC-doors.md, "Outcomes". */
 static void least_of_log(const struct portal_state *after, char least[static 24])
 {
     least[0] = '\0';

@@ -1,4 +1,4 @@
-/* A webhook as its portal sees it, and the sealing of a secret that the portal chose.  SPEC 5. */
+/* A webhook as its portal sees it, and the sealing of a secret that the portal chose. */
 #include "intake.h"
 #include "portal_codec.h"
 #include "portal_plan.h"

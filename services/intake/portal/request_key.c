@@ -1,6 +1,6 @@
-/* The Idempotency-Key of a portal's HTTP request.  The runtime remembers the key and content of every act, and
- * answers CONFLICT when the key comes with other content.  That is all it takes, so this machine ignores its one
- * event and never has a state.  GATEWAY 2.2. */
+/* The Idempotency-Key of a portal's HTTP request.  The runtime remembers the key and content of
+ * every act, and answers CONFLICT when the key comes with other content.  So this machine ignores
+ * its one event and has no state.  See gateway/SPEC.md, "`POST /v1/events`". */
 #include "portal_codec.h"
 
 int request_key_decode(void *service, const ProtobufCMessage *payload, void *event,

@@ -1,4 +1,5 @@
-/* Shows an application by application_members.def, and makes the values that do not fit a row.  SPEC 15.7. */
+/* Shows an application by application_members.def, and makes the values that do not fit a row.  See
+ * SPEC.md, "Views". */
 #include "read_view.h"
 
 #include "application_details.h"
@@ -52,7 +53,8 @@ static const char *const exam_statuses[] = {[EXAM_ELIGIBLE] = "canceled",
 
 /* ---- sealed texts and the log ---- */
 
-/* `place` names a coordinator's text, which is "" once it is erased. */
+/* Decrypts a stored text.  `place` is the label of a coordinator's text, which is "" once
+ * erased. */
 static const char *open_text(SHOWING *at, const char *stored, const char *place)
 {
     const struct application_registration *registration = &at->state->registration;
@@ -218,7 +220,8 @@ static void say_entry_doubt(const SHOWING *at, int32_t place, const char *locale
     }
 }
 
-/* Two entries can share their days, so the rules count both.  Readers are told, unless only one is of a group. */
+/* True if an earlier supervision entry overlaps this one.  The rules count both, so it is
+ * flagged. */
 static bool overlaps_earlier(const SHOWING *at, int32_t place)
 {
     const struct application_entry *all = at->state->entries, *is = &all[place];
@@ -233,7 +236,7 @@ static bool overlaps_earlier(const SHOWING *at, int32_t place)
     return false;
 }
 
-/* Of a rating's doubts, only this one shows in nothing else about the rater. */
+/* The text of the doubt RATING_NOT_NEW, or NULL. A rater's other doubts show in other members. */
 static const char *age_doubt_of(const struct requirement_list *list, int32_t place)
 {
     const char *text = requirement_doubt_row(REQUIREMENT_DOUBT_RATING_NOT_NEW)->text;
@@ -305,7 +308,7 @@ static const char *ethics_version(const SHOWING *at)
     return code ? code->version : "paper";
 }
 
-/* WF_NO_DATE is today. */
+/* The day as of which the requirements are judged.  WF_NO_DATE means today. */
 static wf_date day_to_judge(const SHOWING *at)
 {
     if (application_is_draft(at->state->state))
@@ -349,7 +352,7 @@ static void say_code(const char *code, struct wf_buffer *text)
     wf_buffer_text(text, words);
 }
 
-/* The list has no words for these, so their codes are read as words. */
+/* Appends codes that are not on the list of competencies, spelled as words. */
 static void say_unlisted(const json_t *codes, struct wf_buffer *text)
 {
     FOR_EACH_IN (code, codes) {
@@ -456,7 +459,7 @@ static const char *why_category_stays(const struct application_state *state)
                                        : "";
 }
 
-/* Those who may not review it. */
+/* The people who may not review the application: applicant, advisor, raters, and providers. */
 static json_t *involved(const struct application_state *state)
 {
     json_t *list =
@@ -523,7 +526,8 @@ static const json_t *step_with(const SHOWING *at, const char *name, int64_t numb
 #define newest_notice(at, topic) step_with(at, "topic", topic)
 
 /* What the applicant wrote in answer to the latest request. */
-/* A transcript gives notice by itself, and then an older message is not its own. */
+/* The applicant's newest message on the topic, or NULL if a later notice, such as an uploaded
+ * transcript, came without one. */
 static const json_t *current_notice(SHOWING *at, int32_t topic)
 {
     const json_t *step = newest_notice(at, topic);
@@ -623,7 +627,7 @@ static bool is_entry_unconfirmed(const SHOWING *at, int32_t place)
     return false;
 }
 
-/* Whether the coordinator's answers can meet it.  What the applicant only reported is still missing. */
+/* True if the coordinator's confirmation of a rater or provider could meet this requirement. */
 static bool is_with_coordinator(const SHOWING *at, int32_t place)
 {
     enum requirement_id id = at->list->results[place].id;

@@ -1,4 +1,5 @@
-/* Shows a person by person_members.def, and makes the values that do not fit a row.  SPEC 15.7. */
+/* Shows a person by person_members.def, and makes the values that do not fit a row.  See
+ * SPEC.md, "Views". */
 #include "read_view.h"
 
 #include "application_details.h"

@@ -1,4 +1,5 @@
-/* read.h - what portals, staff, and applicants read of applications, people, and the rules.  SPEC 15. */
+/* read.h - what portals, staff, and applicants read of applications, people, and the rules.  See
+ * SPEC.md, "Reads". */
 #ifndef READ_H
 #define READ_H
 
@@ -14,7 +15,7 @@ json_t *read_fees(const struct wf_association *association, wf_date on, int32_t 
 
 intake_answer_f read_one_file, read_files, read_examinees, read_own_file, read_session,
     application_list_answer;
-/* Answers PEOPLE_READ, only ever about the people of the question's association.  SPEC 3.11. */
+/* Answers PEOPLE_READ, only ever about the people of the question's association. */
 intake_answer_f person_views_answer;
 /* {type, id, arguments}: a question of wf_held.h, whose answer must be about the question's person.  NULL: see the error. */
 json_t *read_own_copy(struct intake *intake, const Endorse__V1__StaffQuestion *question,

@@ -1,4 +1,5 @@
-/* A portal's applications: which it may read, and what they wait for.  SPEC 15.1. */
+/* A portal's applications: which it may read, and what they wait for.  See
+ * SPEC.md, "`GET /v1/applications/<id>`". */
 #include "read_view.h"
 
 #include "application_codec.h"

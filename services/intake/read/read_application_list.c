@@ -1,4 +1,5 @@
-/* The list of all applications.  Each row is read from the stored application, so it cannot be out of date.  SPEC 2.17. */
+/* The list of all applications.  Each row is read from the stored application, so it cannot be out
+ * of date.  See application/SPEC.md, "Sectors and the list of applications". */
 #include "application_codec.h"
 #include "read_view.h"
 #include "wf_json.h"

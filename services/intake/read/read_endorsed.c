@@ -1,4 +1,5 @@
-/* What a coordinator needs to say whether a rater or a provider is endorsed.  SPEC 3.6. */
+/* What a coordinator needs to say whether a rater or a provider is endorsed.  See
+ * person/SPEC.md, "Endorsements of raters and providers". */
 #include "read.h"
 
 #include "person_directory.h"

@@ -1,4 +1,5 @@
-/* The registrar's lists of examinees and sittings, from the briefs.  SPEC 15.5. */
+/* The registrar's lists of examinees and sittings, from the briefs.  See
+ * SPEC.md, "What staff read". */
 #include "read.h"
 
 #include "application_exam_plan.h"
@@ -169,7 +170,8 @@ static const struct view {
 } views[] = {{"sittings", picks_sat},      {"sitting", picks_sitting}, {"waiting", picks_waiting},
              {"attempts", picks_finished}, {"one", picks_one},         {"found", picks_found}};
 
-/* One's own released attempts count in a report, which names no one. */
+/* Adds the row if the view picks it.  The asker's own exams are left out, except from the report,
+ * which names no one. */
 static void offer(struct listing *listing, struct row *row)
 {
     const struct intake *intake = listing->asked.intake;
@@ -177,7 +179,8 @@ static void offer(struct listing *listing, struct row *row)
         return;
     if (listing->view->picks != picks_finished &&
         own_relation(&listing->own, row->brief->applicant) != OWN_OTHER) {
-        /* Under a stage, even the count would tell how one's own exam stands. */
+        /* With a filter by stage, even this count would reveal the stage of the asker's own
+         * exam. */
         listing->own_count += !wf_text_in(listing->asked.arguments, "stage")[0];
         return;
     }

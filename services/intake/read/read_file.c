@@ -1,4 +1,5 @@
-/* One application for the workspace, in parts that each fit a frame.  SPEC 15.5. */
+/* One application for the workspace, in parts that each fit a frame.  See
+ * SPEC.md, "What staff read". */
 #include "read_view.h"
 
 #include "application_staff.h"
@@ -18,7 +19,7 @@ struct trial {
     struct application_effects effects;
 };
 
-/* Without a decision it tries the correction of the last one. */
+/* Builds the event for a dry run of a decision, or without one, of recalling the last decision. */
 static void fill_trial(const struct read_asked *asked, struct application_event *event)
 {
     const json_t *reasons = json_object_get(asked->arguments, "reasons");
@@ -47,7 +48,7 @@ static json_t *letter_json(const struct application_showing *file, const struct 
     return NULL;
 }
 
-/* The letter of an endorsement follows the standing's answer. */
+/* Simulates renewal's answer to a grant, since only that answer brings the endorsement's letter. */
 static void answer_grant(const struct application_showing *file, struct trial *trial)
 {
     wf_time until = trial->held.pending.until;
@@ -59,7 +60,7 @@ static void answer_grant(const struct application_showing *file, struct trial *t
                            &trial->effects);
 }
 
-/* The real event gets the same findings.  If the record cannot be read now, it is read again then. */
+/* Gives the dry run the findings that the real event would get, if the person's record loads. */
 static void check_grant(const struct application_showing *file, struct application_event *event)
 {
     struct person_state *person = g_malloc(sizeof *person);
@@ -73,7 +74,7 @@ static void check_grant(const struct application_showing *file, struct applicati
     g_free(person);
 }
 
-/* Takes the real steps on a copy: {state, letter} or {refusal}. */
+/* A dry run of the decision on a copy of the state.  Returns {state, letter} or {refusal}. */
 static json_t *trial_json(const struct application_showing *file)
 {
     struct trial *trial = g_new0(struct trial, 1);

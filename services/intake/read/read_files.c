@@ -1,4 +1,5 @@
-/* An association's applications for the workspace, from briefs in memory.  SPEC 15.5. */
+/* An association's applications for the workspace, from briefs in memory.  See
+ * SPEC.md, "What staff read". */
 #include "read_view.h"
 
 #include "own_case.h"
@@ -106,7 +107,8 @@ static int64_t paid_as(const struct listing *listing, const struct read_brief *b
                : 0;
 }
 
-/* A figure and a line of Today count the files that have an event, and their lists are those files. */
+/* True if the application counts under `event`.  Figures and their lists share this, so they
+ * agree. */
 static bool has_event(const struct listing *listing, const struct row *row, const char *event)
 {
     const struct read_brief *brief = row->brief;
@@ -175,7 +177,7 @@ static bool is_new(wf_date on, wf_time at, wf_date first, wf_time since)
     return on != WF_NO_DATE && on >= first && (at == 0 || at > since);
 }
 
-/* A step counts even if the file has moved on. */
+/* Counts an application's steps since that time, even if it has reached a later stage. */
 static void count_steps(struct listing *listing, const struct read_brief *brief, wf_time since)
 {
     const struct read_asked *asked = listing->asked;
@@ -216,7 +218,7 @@ static bool view_today(struct listing *listing, const struct row *row)
     if (has_event(listing, row, "owing")) {
         count(listing->counts, "owing", 1);
         count(listing->counts, "owedMinor", brief->owed);
-        count(listing->counts, "owingMark", g_str_hash(row->id)); /* another debtor is news */
+        count(listing->counts, "owingMark", g_str_hash(row->id)); /* changes with the debtors */
     }
     if (has_event(listing, row, "overpaid")) {
         count(listing->counts, "overpaid", 1);
@@ -310,8 +312,8 @@ static int by_wait(const void *left, const void *right)
     return strcmp(one->id, other->id);
 }
 
-/* One's own file does not say what it waits for, or who has it.  It waits for its owner only while no one else can
- * take it. */
+/* Hides what the asker's own application waits for and who has it.  It shows as the asker's task
+ * only while no colleague can take it. */
 static void place_own(const struct listing *listing, struct row *row)
 {
     bool is_denied = own_is_denied(listing->own, row->brief->applicant);
@@ -391,7 +393,7 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
     return slice.answer;
 }
 
-/* A match would confirm a guess, so only what the association may see can match. */
+/* Keeps a match only if the association may see what matched, or a search would confirm a guess. */
 static void take_found(void *context, void *owner, enum wf_name_match match)
 {
     const struct listing *listing = context;
@@ -447,7 +449,7 @@ struct recognizing {
     struct finding same, named, addressed;
 };
 
-/* A file keeps the ID under which it met someone, also after a join, and its guards compare IDs.  NULL: it has none. */
+/* The ID under which the application names this person, which a join does not change; or NULL. */
 static const char *id_in_file(const struct read_asked *asked, const char *person)
 {
     const json_t *involved = json_object_get(asked->arguments, "involved");
@@ -459,7 +461,8 @@ static const char *id_in_file(const struct read_asked *asked, const char *person
     return NULL;
 }
 
-/* 0: a stranger.  A record with a case goes before one that the portal entered only as a rater. */
+/* Ranks a candidate: 2 with a case or a part in this application, 1 if only entered, 0 a
+ * stranger. */
 static int closeness_of(const struct read_asked *asked, const struct person_entry *entry)
 {
     if (person_entry_is_erased_at(entry, asked->association->id))
@@ -495,7 +498,7 @@ static void note_found(struct finding *finding, const char *person, int rank)
         *finding = (struct finding){person, rank > finding->rank ? 1 : finding->count + 1, rank};
 }
 
-/* Weighs the record that goes on, with the names of all that ended in it. */
+/* Scores a search result as its continuing record, with the names of all records joined into it. */
 static void take_candidate(void *context, void *owner, enum wf_name_match match)
 {
     struct recognizing *at = context;

@@ -1,5 +1,5 @@
-/* Which categories fit what someone says of themselves.  It makes up an application of that, and the rules that judge
- * real ones judge it.  Nothing is stored.  SPEC 15.9. */
+/* Finds the categories that fit a visitor's answers.  It builds an application from them in memory,
+ * and judges it by the real rules.  Nothing is stored.  See SPEC.md, "Which categories fit". */
 #include "read.h"
 
 #include "application_judge.h"
@@ -106,7 +106,8 @@ static void add_monthly(const struct fitting *at, int64_t hours, bool is_about_g
     }
 }
 
-/* No one was asked about the provider, so this one qualifies for everything, and the answer says who does. */
+/* Adds the supervision hours.  The visitor is not asked about the provider, so a fully qualified
+ * one is assumed. */
 static void add_supervision(const struct fitting *at)
 {
     int32_t hours = said(at, "rscHundredths", AMOUNT_MOST),

@@ -1,4 +1,4 @@
-/* What an applicant's copy has of their application's log.  SPEC 15.6. */
+/* What an applicant's copy has of their application's log.  See SPEC.md, "A person's copy". */
 #include "read_view.h"
 
 #include <glib.h>
@@ -14,7 +14,7 @@ static bool did(const json_t *entry, enum application_event_id step)
     return strcmp(wf_text_in(entry, "did"), application_event_name(step)) == 0;
 }
 
-/* The reason for any other step can tell of a rating or a review. */
+/* True for the steps whose reason the applicant may read.  Others can reveal a rating or review. */
 static bool is_about_applicant(const json_t *entry)
 {
     static const enum application_event_id steps[] = {APPLICATION_EVENT_NOTE,

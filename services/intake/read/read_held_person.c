@@ -1,4 +1,5 @@
-/* Reads from the store what a person's copy needs besides their record.  SPEC 15.6. */
+/* Reads from the store what a person's copy needs besides their record.  See
+ * SPEC.md, "A person's copy". */
 #include "read_view.h"
 
 #include "listing_codec.h"
@@ -27,7 +28,7 @@ static int add_profile(const struct person_showing *at, json_t *person, struct w
     struct person_associations keeper_serves;
     struct wf_buffer packed = {0};
     struct wf_arena arena;
-    /* Another association's portal told it.  Of that, this one has only the mailing address. */
+    /* If another association's portal sent the profile, this one gets only the mailing address. */
     person_served_by(intake, at->state->keeper, &keeper_serves);
     if (!person_is_home(at->state, at->association, &keeper_serves)) {
         wf_put(person, "addresses", postal[0] ? json_pack("[s]", postal) : NULL);
@@ -108,7 +109,7 @@ static int add_choices(const struct person_showing *at, json_t *person, struct w
     return 0;
 }
 
-/* The ID of a record that only another association had is not this one's to tell. */
+/* Adds the IDs of joined records, except those that only another association had. */
 static int add_joined_ids(const struct person_showing *at, json_t *ids, struct wf_error *error)
 {
     struct person_state *ended = g_new(struct person_state, 1);
@@ -129,7 +130,7 @@ static int add_joined_ids(const struct person_showing *at, json_t *ids, struct w
     return result;
 }
 
-/* What the gathering needs, and then takes out: every record of theirs, with the requests that it declined. */
+/* Lists each record of the person with the ratings that it declined, for building the copy. */
 static int add_records(const struct person_showing *at, json_t *records, struct wf_error *error)
 {
     for (int32_t i = -1; i < at->state->other_count; i++) {

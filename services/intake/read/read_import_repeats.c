@@ -122,7 +122,7 @@ static void add_fees(struct looking *at, const char *id, json_t *fees)
     }
 }
 
-/* As the application judges it when an import's Undo would remove a fee. */
+/* True if the application was approved, by the test that keeps an import's Undo from its fees. */
 static bool was_approved(const struct application_state *file)
 {
     if (file->state == APPLICATION_WITHDRAWN || file->state == APPLICATION_EXPIRED)
@@ -130,7 +130,8 @@ static bool was_approved(const struct application_state *file)
     return file->state == APPLICATION_EXAM_ELIGIBLE || file->state == APPLICATION_ENDORSED;
 }
 
-/* Where there are too many, those with the row's amount or entry stay. */
+/* Adds a payment that may match the row.  In a full list, the row's amount or entry has
+ * priority. */
 static void add_payment(const struct looking *at, const char *id, const struct application_fee *fee,
                         json_t *alike)
 {
@@ -211,7 +212,7 @@ static int put_applications(struct looking *at, bool is_hours, json_t *answer,
     return 0;
 }
 
-/* An import's Undo names the entry that it would take back. */
+/* For an import's Undo: sets "editedFrom" if the hours that it would withdraw were edited since. */
 static void put_edited(const struct looking *at, json_t *answer)
 {
     int32_t place = person_find_activity(&at->person, wf_text_in(at->row, "entry"));

@@ -1,4 +1,5 @@
-/* read_import_repeats.h - what a person has on record that a row of a list may repeat, or pay for.  SPEC 3.9. */
+/* read_import_repeats.h - what a person has on record that a row of a list may repeat, or pay for.
+ * See person/SPEC-identity.md, "Finding existing people". */
 #ifndef READ_IMPORT_REPEATS_H
 #define READ_IMPORT_REPEATS_H
 

@@ -1,4 +1,4 @@
-/* One slice of a portal's list, by partition and then by ID.  SPEC 15.4. */
+/* One slice of a portal's list, by partition and then by ID. See SPEC.md, "Lists". */
 #include "read.h"
 
 #include "intake.h"

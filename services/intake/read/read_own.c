@@ -1,4 +1,5 @@
-/* What an applicant's own pages read: whose mailbox has signed in, and their applications.  SPEC 15.10. */
+/* What an applicant's own pages read: whose mailbox has signed in, and their applications.  See
+ * SPEC.md, "What applicants read". */
 #include "read_view.h"
 
 #include "application_staff.h"
@@ -95,7 +96,8 @@ static bool has_case(const json_t *person)
            json_array_size(json_object_get(person, "applications")) > 0;
 }
 
-/* Anyone can name an address as a rater's, so a record without a case stands back behind one that has one. */
+/* Lists the people with this address.  Anyone can enter an address for a rater, so records without
+ * a case are left out if one has a case. */
 static json_t *rows_of(json_t *people)
 {
     json_t *rows = json_array(), *person = NULL;
@@ -194,7 +196,7 @@ const char *read_namesake(const struct read_asked *asked, const char *person)
 
 /* ---- an application ---- */
 
-/* Takes the real step on a copy. */
+/* Tests whether a submission would be accepted, by a dry run on a copy of the state. */
 bool read_own_can_submit(const struct application_showing *at)
 {
     const struct application_registration *whose = &at->state->registration;

@@ -1,7 +1,8 @@
-/* The questions of wf_held.h, for a person who fetches their own copy.  SPEC 15.10.
+/* The questions of wf_held.h, for a person who fetches their own copy.  See
+ * SPEC.md, "What applicants read".
  *
- * Each gets the answer that a coordinator would, so the two copies cannot differ.  It must be about the asker, and a list
- * keeps only the members that the copy uses. */
+ * Each gets the answer that a coordinator would, so the two copies cannot differ.  It must be about
+ * the asker, and a list keeps only the members that the copy uses. */
 #include "read.h"
 
 #include "application_codec.h"
@@ -44,7 +45,7 @@ static bool has_one_of(const struct copying *at, const char *name, const char *c
     return g_strv_contains(values, wf_text_in(at->arguments, name));
 }
 
-/* `names` has each between spaces. */
+/* Deletes all members of `object` but those in `names`, a list like " view person ". */
 static void keep_only(json_t *object, const char *names)
 {
     const char *name = NULL;
@@ -58,7 +59,7 @@ static void keep_only(json_t *object, const char *names)
     }
 }
 
-/* A sealed text says whom it is about. */
+/* True if every sealed text in `value` is about the asker. */
 static bool are_their_texts(const struct copying *at, json_t *value)
 {
     struct wf_about about = {0};
@@ -72,7 +73,8 @@ static bool are_their_texts(const struct copying *at, json_t *value)
     return are;
 }
 
-/* Also drops the arguments that no copy needs, and sets the members that rows keep, if not all. */
+/* True if the question is about the asker.  Also drops the arguments that no copy needs, and sets
+ * `kept` to the members that the answer's rows keep, if not all. */
 static bool is_theirs(const struct copying *at, enum wf_message message, const char **kept)
 {
     const char *person = wf_text_in(at->arguments, "person");

@@ -1,4 +1,5 @@
-/* The lists of an association's people, in which a linked record is shown once.  SPEC 3.11. */
+/* The lists of an association's people, in which a linked record is shown once.  See
+ * person/SPEC.md, "Names for the staff". */
 #include "read_people_pages.h"
 
 #include "person_log.h"
@@ -36,7 +37,7 @@ static GHashTable *folded_entries(const struct viewing *viewing)
     return folded;
 }
 
-/* Takes the entries.  A search that finds only a linked record leads to the one under which it is shown. */
+/* Frees `found`, and returns its entries with each linked record replaced by its person's, once. */
 static GPtrArray *each_once(const struct viewing *viewing, GPtrArray *found)
 {
     g_autoptr(GPtrArray) entries = found;
@@ -149,7 +150,8 @@ static bool is_as_entered(const struct viewing *viewing, const struct person_ent
            !viewing->state->keeper[0];
 }
 
-/* Two names get one address that way only after the answer that they are two people, unless a list gave both an ID. */
+/* True if staff have said that two records with one address are two people.  That is inferred:
+ * staff entered both under different names, and at least one has a generated ID. */
 static bool are_said_two(const struct viewing *viewing, const struct person_entry *one,
                          const struct person_entry *other)
 {

@@ -1,4 +1,6 @@
-/* Whom a typed name, or a row of an imported list, means.  SPEC 3.6, 3.9. */
+/* Whom a typed name, or a row of an imported list, means.  See
+ * person/SPEC.md, "Endorsements of raters and providers", and
+ * person/SPEC-identity.md, "Finding existing people". */
 #include "read_people_pages.h"
 
 #include "person_import_ids.h"
@@ -80,7 +82,7 @@ json_t *viewing_named(void *context, const json_t *asked, struct wf_error *error
 
 /* ---- whom a row of a list means ---- */
 
-/* Bits, from the least telling.  Someone with a case goes before their other record as a rater. */
+/* How a record matches a row, weakest first.  FITS_LISTED prefers a record with a case. */
 enum { FITS_LISTED = 1, FITS_ALIKE = 2, FITS_NAME = 4, FITS_EMAIL = 8, FITS_ALL = 15 };
 
 struct matching {
@@ -93,7 +95,7 @@ struct matching {
     size_t count;
 };
 
-/* A search that finds someone whose name it does not fit has found a name or an address that they had. */
+/* The FITS_ bits for a search result.  If the current name does not fit, a former one was found. */
 static unsigned fit_of(const struct matching *matching, const struct person_entry *entry,
                        const char *search)
 {
@@ -157,7 +159,7 @@ static void add_without_middle(struct matching *matching)
     add_matches(matching, ends);
 }
 
-/* So would a last name that was joined to theirs with a hyphen. */
+/* Searches for each half of a hyphenated last name, since the record may have only one. */
 static void add_without_hyphen(struct matching *matching)
 {
     const char *name = matching->name, *last = strrchr(name, ' '),

@@ -1,4 +1,5 @@
-/* The records beside a person's that the check before an erasure lists.  SPEC 3.7. */
+/* The records beside a person's that the check before an erasure lists.  See
+ * person/SPEC-erasure.md, "Erasure". */
 #include "read_people_pages.h"
 
 static void add_other(GPtrArray *others, const struct person_entry *entry)
@@ -34,7 +35,7 @@ static void add_addressed(const struct viewing *viewing, GPtrArray *others,
         add_other(others, found->pdata[i]);
 }
 
-/* The association's other records that may be this person's, and that their erasure leaves.  SPEC 3.7. */
+/* The association's other records that may be this person's, and that their erasure leaves. */
 GPtrArray *viewing_other_records(const struct viewing *viewing, const char *id)
 {
     const struct person_entry *person = viewing_entry(viewing, id);

@@ -1,4 +1,5 @@
-/* What the pages about people read: what all views share, the views of one person, and the table of views.  SPEC 3.11. */
+/* What the pages about people read: what all views share, the views of one person, and the table of
+ * views.  See person/SPEC.md, "Names for the staff". */
 #include "read_people_pages.h"
 
 #include "person_codec.h"
@@ -52,7 +53,8 @@ struct returning {
     json_t *opened;
 };
 
-/* The applications for reinstatement that were not granted, since a request would be a second way to the same end. */
+/* Notes the person's applications for reinstatement that were not granted, since a separate request
+ * would duplicate them. */
 static void note_return(void *context, const char *id, const struct read_brief *brief)
 {
     const struct returning *returning = context;
@@ -72,7 +74,7 @@ static void note_return(void *context, const char *id, const struct read_brief *
                   json_pack("{s:s s:I s:i}", "id", id, "paid", paid, "on", brief->registered_on));
 }
 
-/* A record forgets an application once that has ended. */
+/* Sets "hasApplied" from the briefs, since a person's record forgets ended applications. */
 static void note_applicant(void *context, const char *id, const struct read_brief *brief)
 {
     const struct returning *who = context;
@@ -153,7 +155,7 @@ const char *viewing_meant(const struct viewing *viewing, const struct person_ent
     return linked && linked[0] ? person_directory_continued(viewing->intake, linked) : entry->id;
 }
 
-/* An address that the association may not see connects no records. */
+/* The people who have or had this address, as far as the association may see their address. */
 GPtrArray *viewing_ever_at(const struct viewing *viewing, const char *email)
 {
     GPtrArray *found = g_ptr_array_new();
@@ -328,7 +330,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    /* The first is not for staff, whose `person` is their ID as a reviewer. */
+    /* "own-copy" is not for staff, whose `person` is their ID as a reviewer. */
     static const struct wf_view views[] = {{"own-copy", view_own_copy},
                                            {"ids", viewing_ids},
                                            {"rows", viewing_rows},
@@ -353,7 +355,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
     bool is_staff = question->account[0] || question->role;
     bool is_search = question->account[0] && strcmp(wf_text_in(asked, "view"), "ids") == 0 &&
                      !wf_flag_in(asked, "mustBeWhole");
-    /* A refusal would tell the public, or another association's search, that a name or an address is on record. */
+    /* Only staff hear of a damaged record, and not in a search: the error shows that it exists. */
     if (person_directory_refresh(service, error) ||
         (is_staff && !is_search &&
          person_directory_require(service, wf_text_in(asked, "person"), wf_text_in(asked, "find"),

@@ -1,4 +1,5 @@
-/* read_people_pages.h - the views that answer PEOPLE_READ, and what they share.  SPEC 3.11. */
+/* read_people_pages.h - the views that answer PEOPLE_READ, and what they share.  See
+ * person/SPEC.md, "Names for the staff". */
 #ifndef READ_PEOPLE_PAGES_H
 #define READ_PEOPLE_PAGES_H
 

@@ -1,4 +1,5 @@
-/* A person as their portal reads them: references only.  The gateway adds their renewals.  SPEC 15.2. */
+/* A person as their portal reads them: references only.  The gateway adds their renewals.  See
+ * SPEC.md, "`GET /v1/people/<id>`". */
 #include "read_view.h"
 
 #include "person_belonging_core.h"
@@ -16,7 +17,7 @@ static bool is_own(const struct person_state *state, const char *portal)
     return own;
 }
 
-/* A portal that had them only where they are erased does not learn that others still have them. */
+/* True if the portal had the person only where they were erased.  It must not learn of others. */
 static bool is_erased_for(const struct person_state *person, const Endorse__V1__PortalRead *asked)
 {
     bool is_erased = false,

@@ -1,4 +1,5 @@
-/* An application's entries with their details, and the competencies that they cover.  SPEC 15.8. */
+/* An application's entries with their details, and the competencies that they cover.  See
+ * SPEC.md, "Entries and competencies". */
 #include "read_view.h"
 
 #include "application_details.h"

@@ -1,4 +1,5 @@
-/* What an association requires on a day, in the names and units of a portal's events.  SPEC 15.3. */
+/* What an association requires on a day, in the names and units of a portal's events.  See
+ * SPEC.md, "`GET /v1/associations/<id>/requirements?on=<date>`". */
 #include "read.h"
 
 #include "application_judge.h"

@@ -1,4 +1,4 @@
-/* read_view.h - the showings of applications and persons (wf_show.h).  SPEC 15.7. */
+/* read_view.h - the showings of applications and persons (wf_show.h).  See SPEC.md, "Views". */
 #ifndef READ_VIEW_H
 #define READ_VIEW_H
 
@@ -31,7 +31,7 @@ struct application_showing {
     const char *locale;                     /* of the applicant's own pages */
     wf_time now;
     struct wf_error *error;
-    /* The view's own. */
+    /* Scratch values that the view computes for itself. */
     json_t *details, *competencies, *reviewed;
     const struct requirement_list *list;
     json_t *told, *steps;

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-/* Without the secret no credentials are issued.  SPEC 9.1. */
+/* Without the secret no credentials are issued. */
 static int open_badges(struct intake *intake, const struct wf_config *config,
                        struct wf_error *error)
 {

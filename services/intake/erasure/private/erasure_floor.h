@@ -6,7 +6,7 @@
 
 struct erasure_floor {
     struct erasure_sweep *sweep; /* owned; NULL before the first turn */
-    wf_time rewrite_at;          /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
+    wf_time rewrite_at;          /* monotonic: next rewrite of the store's log, or 0 */
     bool paper_forgotten;        /* a paper's key was destroyed since the last turn */
     bool owes_rewrite;           /* a key was destroyed while the store was rewriting its log */
 };

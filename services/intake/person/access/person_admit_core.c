@@ -1,11 +1,12 @@
-/* Which events of portals and staff reach the rules of a person's record.  SPEC 3.2 and 3.12. */
+/* Decides whether a sender may send an event about a person.  See SPEC.md, "Whose person it is" and
+ * "Acts of staff". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"
 
 #include <string.h>
 
-/* What an event needs of its sender.  One without a row needs the most. */
+/* The right that an event needs of its sender.  An event missing from `needs` has NEEDS_RECORD. */
 enum need {
     NEEDS_RECORD,  /* it changes who the person is, for everyone who has them */
     NEEDS_SAY,     /* it takes something away, or is only for those who have the person */
@@ -63,7 +64,7 @@ static const char *association_of(const struct person_event *event)
     }
 }
 
-/* An association that means someone else can still take back what it put on the record. */
+/* True if an association that means someone else by the ID withdraws its own entry.  It may. */
 static bool takes_back(const struct person_state *state, const struct person_event *event)
 {
     return (event->kind == PERSON_EVENT_VERIFIED_WITHDRAWN ||
@@ -97,7 +98,7 @@ static bool speaks_for_any(const struct person_state *state, const struct person
     return does;
 }
 
-/* A record that is joined into another ends for every association that has it. */
+/* True if the sender serves all the record's associations, since a join ends it for them all. */
 static bool may_end(const struct person_state *state, const struct person_event *event)
 {
     struct person_associations own;
@@ -121,7 +122,8 @@ static enum person_reason_id may_add(const struct person_state *state,
     return reason;
 }
 
-/* To those who had the person only where they are erased, they are erased altogether.  SPEC 3.7. */
+/* True if the sender had the person only at associations that have erased them.  The sender then
+ * gets `erased`, and cannot tell that another association still has the person. */
 static bool is_erased_for(const struct person_state *state, const struct person_event *event)
 {
     const struct person_associations *serves = &event->sender.serves;
@@ -139,8 +141,8 @@ static bool is_erased_for(const struct person_state *state, const struct person_
     return is_erased && !is_held;
 }
 
-/* An applicant begins the record of a rater or a supervisor, and changes no one's but their own.  There, a portal's
- * word goes before theirs, and the name on a registry is the association's to change.  SPEC 3.18. */
+/* An applicant may enter a new rater's or supervisor's name and address, and otherwise change only
+ * their own record.  A keeper locks their name and address, and a standing locks their name. */
 static bool applicant_may(const struct person_state *state, const struct person_event *event)
 {
     bool is_name = event->kind == PERSON_EVENT_NAME;
@@ -161,7 +163,7 @@ enum person_reason_id person_admit(const struct person_state *state,
     bool is_staff = wf_is_staff(actor);
     enum person_reason_id foreign =
         is_staff ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_OTHER_PORTAL;
-    if (event->kind == PERSON_EVENT_INVITED) /* its rule judges the office */
+    if (event->kind == PERSON_EVENT_INVITED) /* its rule checks the sender's exam office */
         return PERSON_REASON_NONE;
     if (person_only_reads(state) && (is_staff || person_is_portal(actor)))
         return foreign;
@@ -221,7 +223,7 @@ void person_note_admitted(struct person_work *work, const struct person_state *b
         person_vouch(work, association);
     else
         person_note_case(work, actor, association);
-    /* Without an application, the record would otherwise not know whom to tell of this case. */
+    /* Remember the portal, or it would get no outcomes about a case that has no application. */
     if (person_is_portal(actor) && strcmp(work->after->keeper, actor) != 0 &&
         !person_associations_have(&event->sender.keeper_serves, association))
         person_remember_portal(work->after, association, actor);

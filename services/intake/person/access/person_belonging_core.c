@@ -134,12 +134,13 @@ bool person_is_home(const struct person_state *state, const char *association,
     if (state->keeper[0])
         return person_associations_have(keeper_serves, association);
     if (state->portal_count > 0 && person_is_erased_at(state, state->portals[0].association))
-        return false; /* the next one does not inherit a record that it may have mistaken */
+        return false; /* the next association may mean someone else, so it does not inherit */
     person_associations(state, &own);
     return own.count > 0 && strcmp(own.ids[0], association) == 0;
 }
 
-/* A reviewer's link does not count, because staff can assign any ID that they typed into an invitation. */
+/* True if the person is a rater, provider, or enrolled reviewer for the association.  Being
+ * assigned a review does not count, because staff can assign any ID that they typed. */
 static bool helps(const struct person_state *state, const char *association)
 {
     bool does = person_enrolment_at(state, association) != NULL;
@@ -175,7 +176,7 @@ const char *person_unchecked_at(const struct person_state *state)
                : "";
 }
 
-/* The keeper has this person for the association's sake, and for no case of their own. */
+/* True if the association's portal entered the person, as a rater for example, without a case. */
 static bool is_entered_for(const struct person_state *state, const char *association,
                            const struct person_associations *keeper_serves)
 {
@@ -202,7 +203,7 @@ bool person_is_mistaken_at(const struct person_state *state, const char *associa
     return person_is_mistaken(state, person_held_by(state, association), association);
 }
 
-/* A registry has made the name of an endorsed person public. */
+/* A stranger's name is shown if they are endorsed, since a registry has published it. */
 bool person_shows_name(const struct person_state *state, const char *association,
                        const struct person_associations *keeper_serves)
 {
@@ -215,8 +216,8 @@ bool person_shows_name(const struct person_state *state, const char *association
            (state->keeper[0] && person_associations_have(keeper_serves, association));
 }
 
-/* An ID alone shows nothing, since it may be mistyped.  A registry has made an endorsed person's name public, but
- * the name is withheld too once the portal has described someone who may be another. */
+/* An ID alone may be mistyped, so it does not reveal the name.  An endorsed person's name is
+ * public, but is withheld too while the association's letters to them are held. */
 bool person_name_is_in_doubt(const struct person_state *state, const char *association,
                              const struct person_associations *keeper_serves,
                              const struct person_associations *proven)
@@ -234,7 +235,7 @@ bool person_name_is_in_doubt(const struct person_state *state, const char *assoc
            !person_enrolment_at(state, association);
 }
 
-/* Memberships and enrollments say nothing, because an ended record copies those of the one that continues. */
+/* Ignores memberships and enrollments, which a joined record copies from the continuing one. */
 bool person_was_known_at(const struct person_state *ended, const char *association,
                          const struct person_associations *keeper_serves)
 {

@@ -1,5 +1,5 @@
-/* person_belonging_core.h - whose person it is: the one answer for the acts and reads of portals and staff.  Pure.
- * SPEC 3.2. */
+/* person_belonging_core.h - which associations a person belongs to, and so what portals and staff
+ * may read and change.  Pure.  See SPEC.md, "Whose person it is". */
 #ifndef PERSON_BELONGING_CORE_H
 #define PERSON_BELONGING_CORE_H
 
@@ -44,12 +44,13 @@ bool person_name_is_in_doubt(const struct person_state *state, const char *assoc
 /* True if the association has named them as a rater or a provider, and they have no endorsement, membership,
  * enrollment, or open application there. */
 bool person_is_only_named(const struct person_state *state, const char *association);
-/* The association whose coordinator has yet to say whether this rater or provider is endorsed, or "".  SPEC 3.5. */
+/* The association whose coordinator has yet to say whether this rater or provider is endorsed, or
+ * "". */
 const char *person_unchecked_at(const struct person_state *state);
 /* Whether the association had this record before it was joined into another. */
 bool person_was_known_at(const struct person_state *ended, const char *association,
                          const struct person_associations *keeper_serves);
-/* True if the record says nothing about who the person is or whose they are. */
+/* True if the record has no name, address, keeper, or association, as when it was only named. */
 bool person_is_unclaimed(const struct person_state *state);
 
 /* Returns the index of what is known of a portal, with `association` "", or of an association.  -1: nothing is. */
@@ -80,24 +81,24 @@ bool person_manages_hours(const struct person_state *state, const struct person_
 bool person_is_mistaken(const struct person_state *state, const char *actor,
                         const char *association);
 
-/* Returns the name or the address with which the actor's is compared, or NULL if nothing is left to find out. */
+/* The stored name or address to compare the actor's with, or NULL if no comparison is needed. */
 const struct person_sealed *person_compared_with(const struct person_state *state,
                                                  const char *actor, bool is_name);
 
 /* True while the association's letters do not go to the address on record. */
 bool person_is_held_at(const struct person_state *state, const char *association);
-/* The portal whose word led to that, or "". */
+/* The portal whose name or address caused the association's letters to be held, or "". */
 const char *person_held_by(const struct person_state *state, const char *association);
 /* True if the portal names, by ID alone, someone whom neither it nor the association is known to have. */
 bool person_is_undescribed(const struct person_state *state, const char *portal,
                            const char *association,
                            const struct person_associations *keeper_serves);
 
-/* Why an operator should look at a record.  SPEC 3.13. */
+/* Why an operator should look at a record. */
 enum person_doubt {
     PERSON_NO_DOUBT,
     PERSON_DOUBT_UNPROVEN, /* the association may mean someone else */
-    PERSON_DOUBT_LEFT      /* it does, and still has an open application or an endorsement here */
+    PERSON_DOUBT_LEFT      /* it means someone else, but still has an open case here */
 };
 enum person_doubt person_doubt_at(const struct person_state *state, const char *association,
                                   const struct person_associations *keeper_serves);

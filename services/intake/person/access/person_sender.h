@@ -1,5 +1,5 @@
 /* person_sender.h - whom the sender of an event serves, and the findings that person_sender_check.h
- * leaves in the journal.  SPEC 3.2. */
+ * leaves in the journal.  See SPEC.md, "Whose person it is". */
 #ifndef PERSON_SENDER_H
 #define PERSON_SENDER_H
 
@@ -15,7 +15,7 @@ enum { PERSON_CHECKED_FIELD = 1000 };
  * endorse__v1__sender_checked__free_unpacked(). */
 Endorse__V1__SenderChecked *person_check_take(const ProtobufCMessage *payload);
 
-/* Call it before person_served_by(). */
+/* Reloads the portals' cards.  Call it before person_served_by(). */
 int person_check_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 /* The associations of a portal ("portal/<id>") or of staff.  Anyone else has none. */
 void person_served_by(const struct intake *intake, const char *actor,

@@ -1,5 +1,6 @@
-/* person_contact_view.h - what a person's page and copy show beside the record itself.  It needs a fresh directory.
- * SPEC 3.8, 3.16. */
+/* person_contact_view.h - what a person's page and copy show beside the record itself.  It needs a
+ * fresh directory.  See SPEC-identity.md, "Two records of one person", and
+ * SPEC.md, "Phone, mailing address, and notes". */
 #ifndef PERSON_CONTACT_VIEW_H
 #define PERSON_CONTACT_VIEW_H
 

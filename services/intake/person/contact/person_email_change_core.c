@@ -1,4 +1,5 @@
-/* What follows when a person's email address changes, whichever event changes it.  SPEC 3.14. */
+/* What follows when a person's email address changes, whichever event changes it.  See
+ * SPEC.md, "A new email address". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"
@@ -10,7 +11,7 @@ bool person_is_same_text(const struct person_sealed *one, const struct person_se
     return one->length == other->length && memcmp(one->bytes, other->bytes, one->length) == 0;
 }
 
-/* A report about a letter that left before the address changed is about the former one. */
+/* Ignores the bounce of a letter that was sent before the address changed. */
 struct wf_verdict person_rule_bounced(struct person_work *work)
 {
     if (work->after->has_bounced || work->event->is.sent_at < work->after->addressed_at)
@@ -28,7 +29,8 @@ static const char *if_writes(const struct person_state *state, const char *assoc
                : association;
 }
 
-/* The association of the staff who acted, or else the first one that `record` names; "" if there is none. */
+/* Picks the association in whose name the former address is emailed: that of the staff who acted,
+ * or else the first in `record` that may write to the person; "" if there is none. */
 static void name_sender(const struct person_work *work, const struct person_state *record,
                         char association[static 32])
 {
@@ -52,7 +54,8 @@ static void name_sender(const struct person_work *work, const struct person_stat
     memcpy(association, found, strlen(found));
 }
 
-/* Of the staff who acted, or else of an association that has released its import.  NULL: none can write to them. */
+/* Picks the standing that decides on the letter to the former address.  It prefers one whose import
+ * is released, and then the acting staff's.  NULL: no standing's association may write. */
 static const struct person_standing *standing_to_ask(const struct person_work *work)
 {
     const struct person_state *state = work->after;
@@ -74,12 +77,13 @@ static bool may_be_written_to(const struct person_state *state)
            (!state->unreleased[0] || state->link_count > 0);
 }
 
-/* A standing knows more: imports and bounces from before the record began to note them. */
+/* Emails the replaced address.  If there is a standing, renewal decides on the letter, because it
+ * knows of unreleased imports and bounces that an older record lacks. */
 static void tell_replaced(struct person_work *work, const struct person_state *before)
 {
     const struct person_standing *standing = standing_to_ask(work);
     const char *actor = work->event->meta.actor;
-    /* Whoever asks about the letter must reach the staff who made the change. */
+    /* The letter should come from the acting staff's association, so that replies reach them. */
     if (standing && (!wf_is_staff(actor) || wf_is_staff_of(actor, standing->association) ||
                      !may_be_written_to(before)))
         memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association, standing->association,
@@ -88,7 +92,7 @@ static void tell_replaced(struct person_work *work, const struct person_state *b
         name_sender(work, work->after, person_push(work, PERSON_TELL_FORMER, 0)->association);
 }
 
-/* One that has endorsed the ended record and has the other too, if possible where that is still active; or else "". */
+/* An association that endorsed `ended` and also has `stays`, preferably still active; or "". */
 static const char *association_of_both(const struct person_state *stays,
                                        const struct person_state *ended)
 {
@@ -101,7 +105,7 @@ static const char *association_of_both(const struct person_state *stays,
     return found;
 }
 
-/* The record that continues writes for the one that ended, whose address is used no more. */
+/* After a join, emails the ended record's address if it differs, since it is no longer used. */
 static void tell_joined(struct person_work *work, const struct person_state *before)
 {
     const struct person_state *said = &work->event->is.said;
@@ -128,7 +132,7 @@ void person_follow_address(struct person_work *work, const struct person_state *
     after->has_bounced = false;
     if (after->state != PERSON_KNOWN || before->email.length == 0 || after->email.length == 0)
         return;
-    if (work->event->kind == PERSON_EVENT_ADDRESS) /* not if a stranger's address is taken back */
+    if (work->event->kind == PERSON_EVENT_ADDRESS) /* not when a wrong address is rolled back */
         tell_replaced(work, before);
     person_push(work, PERSON_END_LISTING_LINKS, 0);
 }

@@ -33,7 +33,8 @@ static void send_letter(struct wf_plan *plan, const char *person, const char *as
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
 }
 
-/* After a bounce the standing gets no address, and only forgets that bounce. */
+/* Lets the standing send the letter.  After a bounce it gets no address, and just clears the
+ * bounce. */
 static void pass_to_standing(struct wf_plan *plan, const char *person, const char *association,
                              const struct person_state *before)
 {

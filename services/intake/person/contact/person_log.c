@@ -12,14 +12,14 @@
 #include <string.h>
 
 #define LOG "steps"
-enum { LOG_STEPS = 1000, SLICE_ROWS = 20 }; /* so many of the longest notes fit one answer */
+enum { LOG_STEPS = 1000, SLICE_ROWS = 20 }; /* 20 of the longest notes fit one answer */
 
 static bool is_replaced(const struct person_sealed *was, const struct person_sealed *is)
 {
     return was->length > 0 && !person_is_same_text(was, is);
 }
 
-/* A standing logs all that concerns an endorsement. */
+/* The event's name in the person's log, or NULL. Renewal logs what concerns an endorsement. */
 static const char *step_of(const struct person_event *event, const struct person_state *before,
                            const struct person_state *after)
 {
@@ -102,7 +102,7 @@ static bool has_record(const struct reading *reading, const char *id)
     return has;
 }
 
-/* Who changed a name for another association, or through which portal, is not this one's to know. */
+/* Adds a step if the association may see it.  The actor is shown only if they are its own staff. */
 static void add_row(struct reading *reading, json_t *step)
 {
     const char *association = wf_text_in(step, "association"), *actor = wf_text_in(step, "actor");
@@ -111,7 +111,7 @@ static void add_row(struct reading *reading, json_t *step)
         : record[0]    ? !has_record(reading, record)
                        : !person_entry_is_open_to(reading->entry, reading->association))
         return;
-    if (id[0] && json_object_get(reading->seen, id)) /* it was removed after a join */
+    if (id[0] && json_object_get(reading->seen, id)) /* the note was removed after a join */
         return;
     wf_put_flag(reading->seen, id, true);
     if (strcmp(wf_text_in(step, "writer"), reading->association) == 0)

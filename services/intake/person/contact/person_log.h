@@ -1,4 +1,5 @@
-/* person_log.h - notes, and the changes of a record that a person's page tells of (wf_steps.h).  SPEC 3.16. */
+/* person_log.h - notes, and the changes of a record that a person's page tells of (wf_steps.h).
+ * See SPEC.md, "Phone, mailing address, and notes". */
 #ifndef PERSON_LOG_H
 #define PERSON_LOG_H
 

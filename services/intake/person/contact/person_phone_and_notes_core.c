@@ -1,4 +1,5 @@
-/* What staff keep about a person beside their case: a phone number, a mailing address, and notes.  SPEC 3.16. */
+/* What staff keep about a person beside their case: a phone number, a mailing address, and notes.
+ * See SPEC.md, "Phone, mailing address, and notes". */
 #include "person_rules.h"
 
 #include <string.h>
@@ -58,7 +59,7 @@ struct wf_verdict person_rule_contact(struct person_work *work)
     return wf_applied();
 }
 
-/* The texts stay sealed for the ended record, which is erased wherever this one is. */
+/* The texts stay sealed under the ended record's key.  That is safe: erasing either erases both. */
 void person_take_contacts(struct person_state *after, const struct person_state *said)
 {
     for (int32_t i = 0; i < said->contact_count; i++) {

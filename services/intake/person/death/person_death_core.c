@@ -1,4 +1,4 @@
-/* A death, as an association recorded it.  SPEC 3.15. */
+/* A death, as an association recorded it.  See SPEC-erasure.md, "A death". */
 #include "person_rules.h"
 
 #include <string.h>
@@ -22,7 +22,7 @@ void person_pass_death(struct person_work *work, const char *association)
     memcpy(person_push(work, PERSON_PASS_DEATH, 0)->association, association, strlen(association));
 }
 
-/* The application has let go of the record, so only this list can tell it of an Undo. */
+/* An ended application unsubscribes, so the Undo of the death finds it only through `closed`. */
 void person_note_closed(struct person_state *state, const struct person_link *link)
 {
     if (link->role == LINKED_APPLICANT && person_died_on(state, link->association) != WF_NO_DATE &&
@@ -66,7 +66,7 @@ static void undo(struct person_work *work, const char *association)
     person_drop_death(after, association);
 }
 
-/* A record that was joined into this one has applications of its own. */
+/* A joined record has its own applications, so it too must reopen them when a death is undone. */
 void person_follow_deaths(struct person_work *work, const struct person_state *said)
 {
     struct person_state *after = work->after;
@@ -79,7 +79,8 @@ void person_follow_deaths(struct person_work *work, const struct person_state *s
     memcpy(after->deaths, said->deaths, sizeof after->deaths);
 }
 
-/* Letters stop for everyone.  Endorsements and applications end only here: each association decides on its own. */
+/* A death stops every association's letters to the person, but ends endorsements and applications
+ * only at the association that recorded it. */
 struct wf_verdict person_rule_death(struct person_work *work)
 {
     struct person_state *after = work->after;

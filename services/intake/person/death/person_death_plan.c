@@ -49,7 +49,7 @@ int person_seal_death(void *service, const struct wf_event_meta *meta, struct wf
     return result;
 }
 
-/* Both get what the record now says, so a repeat does no harm. */
+/* The standing and the watcher get the record's current state, so the message is idempotent. */
 void person_death_plan(const struct person_state *after, const struct person_event *event,
                        const struct person_effect *effect, struct wf_plan *plan)
 {

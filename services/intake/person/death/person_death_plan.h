@@ -1,4 +1,5 @@
-/* person_death_plan.h - the messages that follow from a death, and from its Undo.  SPEC 3.15. */
+/* person_death_plan.h - the messages that follow from a death, and from its Undo.  See
+ * SPEC-erasure.md, "A death". */
 #ifndef PERSON_DEATH_PLAN_H
 #define PERSON_DEATH_PLAN_H
 

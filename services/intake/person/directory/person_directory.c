@@ -134,7 +134,7 @@ static void list_endorsers(const struct person_state *state, struct wf_buffer *w
     }
 }
 
-/* Everything that person_tie_to() and person_doubt_at() depend on, as one text. */
+/* A fingerprint of what person_tie_to() and person_doubt_at() read, to detect a stale cache. */
 static const char *say_ties(const struct person_state *state, struct wf_buffer *words)
 {
     struct person_associations all;
@@ -265,7 +265,8 @@ static int read_earlier_addresses(const struct intake *intake, const char *id, G
     return result;
 }
 
-/* In the commit of the change itself, so that no moment comes in which the record is not its owner's. */
+/* Indexes the replaced address in the same commit as the change.  Otherwise a staff member's own
+ * record would briefly not match their address, and they could act on it. */
 static void keep_earlier_address(struct wf_plan *plan, const char *id,
                                  const struct person_state *before,
                                  const struct person_state *after)
@@ -286,7 +287,7 @@ const GSList *person_directory_ever_at(const struct intake *intake, const char *
     return g_hash_table_lookup(intake->person->directory->addresses, lower);
 }
 
-/* ---- endorsed professionals (SPEC 3.6) ---- */
+/* ---- endorsed professionals ---- */
 
 static void note_endorsed(struct person_entry *entry, const struct person_state *state)
 {
@@ -384,7 +385,7 @@ static void free_ended(struct person_ended *ended)
     g_free(ended);
 }
 
-/* NULL: see the error. */
+/* Reads the name and address that a record had when it was joined.  NULL: see the error. */
 static struct person_ended *read_ended(const struct intake *intake, const char *id,
                                        struct wf_error *error)
 {
@@ -587,7 +588,8 @@ static bool is_sorted_under(const struct person_entry *entry, const char *associ
     return entry && (!association[0] || person_entry_is_at(entry, association));
 }
 
-/* Sorting all again after each change would slow every page during an import. */
+/* Moves one entry in the sorted lists.  A full sort for each change would slow an import's
+ * pages. */
 static void keep_sorted(GHashTable *lists, const struct person_entry *old,
                         struct person_entry *entry)
 {
@@ -641,7 +643,8 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
 }
 
-/* The machine never opens these texts, so it would find no cause for a dead letter. */
+/* Raises a condition for a name or address that cannot be decrypted.  The core never decrypts them,
+ * so no dead letter would report the damage. */
 static void note_unopened(struct intake *intake, const char *id, bool is_damaged)
 {
     GHashTable *unopened = intake->person->directory->unopened;
@@ -696,7 +699,8 @@ static int take_person(struct intake *intake, const struct wf_load *load,
     return ended || !state->joined[0] ? 0 : -1;
 }
 
-/* One key that does not open must not hide everyone else. */
+/* Opens the people's names.  If the batch fails, reads each alone, so one bad key hides no
+ * others. */
 static int read_cards(const struct intake *intake, struct wf_person_card *cards, size_t count,
                       struct wf_error *error)
 {

@@ -1,6 +1,8 @@
-/* person_directory.h - everyone's name, opened in memory for the staff's lists and searches.  SPEC 3.11.
+/* person_directory.h - everyone's name, opened in memory for the staff's lists and searches.  See
+ * SPEC.md, "Names for the staff".
  *
- * It is read at the first refresh, and covers all partitions.  Entries live until the next refresh. */
+ * It is read at the first refresh, and covers all partitions.  Entries live until the next
+ * refresh. */
 #ifndef PERSON_DIRECTORY_H
 #define PERSON_DIRECTORY_H
 
@@ -43,14 +45,14 @@ struct person_entry {
     const char *named_at;         /* use person_entry_is_named_at */
     bool has_died;                /* as any association recorded it */
     char **others;                /* the IDs of the records that ended in this one; NULL: none */
-    char **postals; /* by turns an association and its sealed mailing address; NULL: none */
+    char **postals; /* pairs of an association and its sealed mailing address, or NULL */
     struct person_ended *ended; /* NULL unless this record ended in another */
     char *endorsed_at;          /* use person_entry_is_endorsed; may be NULL */
     char **name_pairs;          /* of such a person, as wf_name_pairs gives them; else NULL */
     char **recognized;          /* use person_entry_recognized_as */
 };
 
-/* Call it once in each answer, before any of the following. */
+/* Updates the cache.  Call it once in each answer, before any of the functions below. */
 int person_directory_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 /* False until the first refresh. */
 bool person_directory_is_read(const struct intake *intake);
@@ -75,10 +77,10 @@ void person_directory_search_ended(const struct intake *intake, const char *sear
 /* A new list of the entries that ended in this record, also by way of another, and that the association had. */
 GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
                                    const char *association);
-/* Whether one of those had this name, or this email address. */
+/* Whether a record that was joined into this one had this name or email address. */
 bool person_directory_ended_as(const struct intake *intake, const struct person_entry *entry,
                                const char *association, const char *text);
-/* Whether the record, or one of those, has or had this email address, and the association may know that. */
+/* Whether this or a joined record has or had the address, as far as the association may know. */
 bool person_directory_had_address(const struct intake *intake, const struct person_entry *entry,
                                   const char *association, const char *email);
 /* By the former names of their profiles, which no other search finds. */
@@ -86,8 +88,8 @@ void person_directory_search_former(const struct intake *intake, const char *sea
                                     wf_names_found *found, void *context);
 /* The entries that have this email address, or had it before a change or a join. */
 const GSList *person_directory_ever_at(const struct intake *intake, const char *email);
-/* A new list of the endorsed people to whom a name leads, whatever its titles, letters, and initials.  A name is no
- * proof, so they are only suggestions for the coordinator.  SPEC 3.6. */
+/* A new list of the endorsed people to whom a name leads, whatever its titles, letters, and
+ * initials.  A name is no proof, so they are only suggestions for the coordinator. */
 GPtrArray *person_directory_suggest(const struct intake *intake, const char *name,
                                     const char *association, const char *except);
 /* True for those who are or were on any registry, and for those whose endorsement this association has verified. */
@@ -118,7 +120,7 @@ bool person_entry_awaits_erasure(const struct person_entry *entry, const char *a
 #define PERSON_EMAIL_HELD "(gets no email until operations confirms who this is)"
 const char *person_entry_withheld(const struct person_entry *entry, const char *association);
 
-/* Its stamps follow every change of whose person someone is, so other views can share them. */
+/* Marks a person as changed whenever their associations change.  Other caches can share it. */
 extern const struct wf_mirror_source person_directory_source;
 
 void person_directory_plan(struct wf_plan *plan, const char *id, const struct person_state *before,

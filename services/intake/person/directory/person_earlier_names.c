@@ -1,5 +1,5 @@
-/* The names that records had before they were renamed or joined.  Without them, an applicant could end the question
- * about her own record by changing her name in the portal. */
+/* The names that records had before they were renamed or joined.  Without them, a staff member
+ * could evade the check for their own case by changing their name in the portal. */
 #include "person_directory.h"
 
 #include "person_core.h"

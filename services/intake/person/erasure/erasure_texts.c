@@ -1,4 +1,4 @@
-/* Whose a free text is, and so which key seals it. */
+/* Finds whom a free text is about, which decides the key that seals it. */
 #include "erasure_texts.h"
 
 #include "intake_part.h"
@@ -36,7 +36,7 @@ int erasure_find_owner(const struct intake *intake, const char *kind, const char
     return find ? find(intake, id, is_current, about, error) : 0;
 }
 
-/* The one that the event names, or else the only one that its sender speaks for. */
+/* Finds the text's association: the one that the event names, or else the sender's only one. */
 static int find_association(struct wf_store *store, const char *actor,
                             const ProtobufCMessage *message, struct wf_about *about,
                             struct wf_error *error)
@@ -126,7 +126,7 @@ static int show_judgement(const struct intake *intake, const struct wf_about *ab
     return result;
 }
 
-/* An application has a mark of its own, so its record need not be read. */
+/* An erased application has its own erasure mark, so its applicant need not be looked up. */
 int erasure_show(void *service, const struct wf_address *aggregate, enum wf_shown_as form,
                  struct wf_bytes stored, struct wf_buffer *shown, struct wf_error *error)
 {

@@ -1,4 +1,5 @@
-/* Erasing a person: at one association, and everywhere with the last.  SPEC 3.7. */
+/* Erasing a person: at one association, and everywhere with the last.  See
+ * SPEC-erasure.md, "Erasure". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"
@@ -65,7 +66,7 @@ static wf_date last_day(const struct person_work *work, const char *association)
                  : wf_time_to_utc_date(work->now);
 }
 
-/* False: nothing is left of it. */
+/* Ends the period on `last` at the latest.  False: no day of the period is left. */
 static bool cut_span(struct person_span *span, wf_date last)
 {
     if (span->until == WF_NO_DATE || span->until > last)
@@ -81,7 +82,7 @@ bool person_cut_span_for(const struct person_state *state, const char *associati
            cut_span(span, state->erasures[place].done_on);
 }
 
-/* NULL: at every association. */
+/* Ends today the periods at the association, or with NULL at every association. */
 static void end_spans(struct person_work *work, const char *association)
 {
     struct person_state *after = work->after;
@@ -116,7 +117,7 @@ void person_tell_standings(struct person_work *work, enum person_effect_id kind)
     }
 }
 
-/* Without an erasure at one association, the person's own key goes. */
+/* Destroys the key of the erasure's association or, with NULL, the person's own.  Sets a retry. */
 static void destroy_key(struct person_work *work, struct person_erasure *erasure)
 {
     struct person_effect *effect = person_push(work, PERSON_DESTROY_KEY, 0);
@@ -169,7 +170,7 @@ struct wf_verdict person_erase_all(struct person_work *work)
 
 /* ---- at some associations ---- */
 
-/* NULL: there is no room. */
+/* Finds or adds the association's erasure.  NULL: there is no room. */
 static struct person_erasure *note(struct person_state *state, const char *association)
 {
     int32_t place = find(state, association);
@@ -197,7 +198,7 @@ static bool any_holds(const struct person_state *state, const struct person_asso
     return does;
 }
 
-/* Tries the erasure on the state, and takes it back. */
+/* True if no association would still have the person after an erasure at those in `here`. */
 static bool are_last(struct person_state *state, const struct person_associations *here,
                      const struct person_associations *keeper_serves)
 {
@@ -212,7 +213,8 @@ static bool are_last(struct person_state *state, const struct person_association
     return !is_held;
 }
 
-/* An association that accepts any membership goes on counting the one that is erased. */
+/* Removes the erasing association's membership.  Another association that counted it under
+ * `own_or_other` gets a membership of its own with the same end date. */
 static void hand_on_membership(struct person_work *work, const char *association)
 {
     struct person_state *after = work->after;
@@ -232,7 +234,8 @@ static void hand_on_membership(struct person_work *work, const char *association
     }
 }
 
-/* Its portals and standings stay on the record, so that the portals hear of the end and credentials stay revoked. */
+/* Erases the person at one association.  Its portals and standings stay on the record, so that the
+ * portals can be told and the credentials stay revoked. */
 static void erase_at(struct person_work *work, struct person_erasure *erasure)
 {
     struct person_state *after = work->after;
@@ -258,7 +261,8 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     destroy_key(work, erasure);
 }
 
-/* A keeper that has no one left here makes way for a portal of the associations that go on. */
+/* Once none of the keeper's associations has the person, removes its profile.  The keeper goes too,
+ * unless the association that would inherit the record has no proof. */
 static void release_keeper(struct person_state *after, const struct person_associations *here,
                            const struct person_associations *keeper_serves)
 {
@@ -280,7 +284,8 @@ static void release_keeper(struct person_state *after, const struct person_assoc
         memset(after->keeper, 0, sizeof after->keeper);
 }
 
-/* Those that never had the address lose nothing if it goes, and then nothing is left to mistake. */
+/* If only associations with held letters remain, they may mean someone else.  So this removes the
+ * address and profile, which they never saw, and gives the record to the first of them. */
 static void leave_to_held(struct person_work *work, const struct person_associations *keeper_serves)
 {
     struct person_state *after = work->after;
@@ -302,7 +307,7 @@ static void leave_to_held(struct person_work *work, const struct person_associat
         person_hand_over(work, others.ids[0]);
 }
 
-/* Each of the associations has its row by now. */
+/* Erases the person at each association in `here`.  Each must already be in `erasures`. */
 static struct wf_verdict erase_some(struct person_work *work,
                                     const struct person_associations *here,
                                     const struct person_associations *keeper_serves)
@@ -343,7 +348,7 @@ static bool may_erase_at(const struct person_state *state, const struct person_e
     enum person_tie tie = person_tie_to(state, association, &event->sender.keeper_serves);
     if (tie != PERSON_UNPROVEN)
         return tie >= PERSON_ENTERED && person_speaks_for(state, event, association);
-    /* Whoever they mean, they erase only their own, and the record's first association keeps the name. */
+    /* Even without proof, an association may erase its own case, since the others keep the name. */
     return person_is_portal(actor) ? person_associations_have(&event->sender.serves, association)
                                    : !wf_is_staff(actor) || wf_is_staff_of(actor, association);
 }
@@ -380,7 +385,8 @@ static struct wf_verdict erase_for_portal(struct person_work *work)
     return erase(work, &here, &event->sender.keeper_serves);
 }
 
-/* It was not the last one then, so the name stays for an association whose events the backup lacks. */
+/* Repeats an erasure after a restore.  An erasure at one association never becomes a full one here,
+ * because another association may have had the person in events that the backup lacks. */
 static struct wf_verdict erase_again(struct person_work *work)
 {
     const char *association = work->event->is.erasure.association;
@@ -402,7 +408,7 @@ struct wf_verdict person_rule_erase(struct person_work *work)
     return wf_is_staff(actor) ? person_rule_schedule(work) : erase_for_portal(work);
 }
 
-/* Someone who came after the backup must stay erased too, because their portal will send their events again. */
+/* After a restore, erases even an ID that the backup lacks, since its portal will resend events. */
 struct wf_verdict person_rule_erase_unknown(struct person_work *work)
 {
     if (strncmp(work->event->meta.actor, "operator/", strlen("operator/")) != 0)
@@ -421,7 +427,8 @@ static struct wf_verdict undo(struct person_work *work, const char *association)
     return wf_applied();
 }
 
-/* A deadline has no sender, so the keeper's associations are kept for it, each with a space behind it. */
+/* Stores the keeper's associations, each followed by a space, for when the erasure is due: a
+ * deadline has no sender for whom intake would look them up. */
 static void keep_served(struct person_erasure *erasure, const struct person_associations *serves)
 {
     size_t at = 0;
@@ -444,7 +451,7 @@ static void take_served(struct person_erasure *erasure, struct person_associatio
     memset(erasure->keeper_serves, 0, sizeof erasure->keeper_serves);
 }
 
-/* An operator can also erase someone who is no association's. */
+/* Schedules or undoes an erasure.  Only an operator can erase someone whom no association has. */
 struct wf_verdict person_rule_schedule(struct person_work *work)
 {
     const struct person_event *event = work->event;
@@ -491,14 +498,14 @@ struct wf_verdict person_rule_erasure_due(struct person_work *work)
 
 /* ---- when the key is gone ---- */
 
-/* `place` is of the erasure whose event the outcome names, if it was this portal's; -1: none. */
+/* Tells a portal of the erasure, once.  `place` is the index of the erasure it asked for, or -1. */
 static void tell_once(struct person_work *work, const char *portal, int32_t place)
 {
     const struct person_state *after = work->after;
     bool is_told = !person_is_portal(portal);
     for (int32_t i = 0; i < work->effects->count; i++)
         is_told |= strcmp(work->effects->list[i].portal, portal) == 0;
-    for (int32_t i = 0; i < after->erasure_count; i++) /* it hears when its last key has gone */
+    for (int32_t i = 0; i < after->erasure_count; i++) /* wait for the last key */
         is_told |= after->erasures[i].key_due && strcmp(after->erasures[i].portal, portal) == 0;
     if (!is_told)
         memcpy(person_push(work, PERSON_TELL_ERASED, place)->portal, portal, strlen(portal));

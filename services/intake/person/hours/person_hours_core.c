@@ -1,4 +1,5 @@
-/* Hours for renewals, and what their providers were endorsed as.  SPEC 3.5, 3.6. */
+/* Hours for renewals, and what their providers were endorsed as.  See SPEC.md, "Hours for renewals"
+ * and "Endorsements of raters and providers". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_bulk_key.h"
@@ -9,7 +10,7 @@
 
 enum { HUNDREDTHS_OF_A_DAY = 2400, KEPT_MONTHS = 48 };
 
-/* ---- hours for renewals (SPEC 3.5) ---- */
+/* ---- hours for renewals ---- */
 
 static void pass_to_all(struct person_work *work, int32_t activity)
 {
@@ -54,7 +55,8 @@ int32_t person_find_meant(const struct person_state *state, const char *sent_to,
     return -1;
 }
 
-/* The same ID and figures make the same entry on whichever record, also if a join has put a number behind the ID. */
+/* The index of the entry that the event means, or -1.  If no ID or former ID matches, an entry with
+ * equal figures matches under the ID, even if a join has appended a number to it. */
 static int32_t find_told(const struct person_state *state, const struct person_event *event)
 {
     const struct person_activity *told = &event->is.activity;
@@ -104,7 +106,8 @@ static void note_origin(const struct person_work *work, struct person_activity *
     }
 }
 
-/* An operator serves no association, and neither does the person. */
+/* True if the sender manages these hours.  Operators and the person serve no association, and
+ * may. */
 static bool may_withdraw(const struct person_work *work, const struct person_activity *activity)
 {
     const struct person_sender *sender = &work->event->sender;
@@ -121,7 +124,7 @@ static struct wf_verdict refuse_foreign(const struct person_work *work)
                                                               : PERSON_REASON_OTHER_PORTAL);
 }
 
-/* The same provider's hours of the same days would count twice.  The entry at `replaced` is left out. */
+/* True if another entry than `replaced` has supervision by this provider on any of these days. */
 static bool overlaps(const struct person_state *state, const struct person_activity *activity,
                      int32_t replaced)
 {
@@ -194,7 +197,7 @@ void person_forget_activities(struct person_work *work)
     memset(&work->after->removed_hours, 0, sizeof work->after->removed_hours);
 }
 
-/* No cycle is longer than three years and its grace. */
+/* Drops hours that ended over 48 months ago: no renewal counts more than three years plus grace. */
 static void drop_old_activities(struct person_work *work)
 {
     wf_date from = wf_date_add_months(wf_time_to_utc_date(work->now), -KEPT_MONTHS);
@@ -236,7 +239,7 @@ static bool is_bulk_step(const struct person_work *work)
     return wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);
 }
 
-/* The entry keeps its place, and stays with whoever entered it.  Renewal hears only of new figures. */
+/* Edits an entry in place, keeping who entered it.  Renewal is told only if its figures change. */
 static struct wf_verdict edit(struct person_work *work, int32_t place)
 {
     const struct person_activity *told = &work->event->is.activity;
@@ -262,8 +265,8 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
     return wf_applied();
 }
 
-/* The entry gets a number behind its ID if that is taken.  Another record's also gets one if this record has withdrawn
- * that ID, since the withdrawal may come again. */
+/* Appends the entry, with a number after its ID if the ID is taken.  For an entry from a joined
+ * record, a withdrawn ID counts as taken, since a resent withdrawal would remove the entry. */
 static struct person_activity *append(struct person_state *state,
                                       const struct person_activity *activity, bool is_of_other)
 {
@@ -317,8 +320,8 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     return wf_applied();
 }
 
-/* True if the entry is on record under this ID, or under another if whoever joins the records says so.  Two alike on
- * one record are two real ones. */
+/* In a join, true if the ending record's entry duplicates one here: overlapping supervision, or
+ * equal figures under the same ID (any ID with `same_hours`).  Duplicates pair up one to one. */
 static bool is_there(const struct person_work *work, const struct person_activity *activity)
 {
     const struct person_state *state = work->after;
@@ -334,7 +337,7 @@ static bool is_there(const struct person_work *work, const struct person_activit
     return alike > 0;
 }
 
-/* Of hours that count once, only the record that ends may have had the title. */
+/* Copies a duplicate's details, such as its title, to the entry that stays if that has none. */
 static void take_details(struct person_state *state, const struct person_activity *activity)
 {
     FOR_EACH (one, activities, state) {
@@ -351,7 +354,8 @@ static void note_former(struct person_work *work, struct person_activity *own,
     wf_former_take(&own->former, work->event->meta.from.id, theirs->id, &theirs->former);
 }
 
-/* Alike hours with the same ID pair up first.  Under different IDs, they do if the join says so or they overlap. */
+/* Equal entries with the same ID pair up first.  Those with different IDs pair up only with
+ * `same_hours`, or if they are supervision by the same provider. */
 void person_note_twins(struct person_work *work)
 {
     const struct person_state *said = &work->event->is.said;
@@ -370,7 +374,7 @@ void person_note_twins(struct person_work *work)
                 note_former(work, own, theirs);
                 if (strcmp(own->id, theirs->id) != 0)
                     wf_former_add(&own->former, wf_former_id("", theirs->id));
-                if (!own->is_asked) /* An exception of the record that ends may wait for it. */
+                if (!own->is_asked) /* An exception in renewal may name the former ID. */
                     pass_to_all(work, k);
             }
         }
@@ -390,7 +394,7 @@ struct person_activity *person_take_activity(struct person_work *work,
     if (after->activity_count == PERSON_ACTIVITIES)
         drop_old_activities(work);
     if (after->activity_count == PERSON_ACTIVITIES)
-        return NULL; /* as many hours as any renewal needs */
+        return NULL; /* the rest is dropped: no renewal needs more */
     struct person_activity *taken = append(after, activity, true);
     note_former(work, taken, activity);
     ask_or_pass(work, after->activity_count - 1);
@@ -412,7 +416,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
     if (!may_withdraw(work, &after->activities[place]))
         return refuse_foreign(work);
     const struct person_activity *one = &after->activities[place];
-    if (!is_bulk_step(work)) /* an import's Undo */
+    if (!is_bulk_step(work)) /* an import's Undo leaves no trace */
         wf_removed_add(&after->removed_hours, one->id,
                        (struct wf_removed_entry){.on = one->from,
                                                  .until = one->until,
@@ -425,7 +429,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
     return wf_applied();
 }
 
-/* ---- what a provider was endorsed as (SPEC 3.6) ---- */
+/* ---- what a provider was endorsed as ---- */
 
 static uint32_t endorsed_on(const struct person_span *spans, int32_t count, wf_date on)
 {
@@ -437,7 +441,7 @@ static uint32_t endorsed_on(const struct person_span *spans, int32_t count, wf_d
     return categories;
 }
 
-/* A gap can only begin on the day after a span. */
+/* A category can only be lost on the day after a period ends, so only those days are checked. */
 uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date from,
                             wf_date until)
 {
@@ -449,7 +453,7 @@ uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_d
     return categories;
 }
 
-/* The asker becomes a link, so they also get later changes. */
+/* Sends the provider's periods to someone they supervised, and subscribes them to later changes. */
 struct wf_verdict person_rule_provider_asked(struct person_work *work)
 {
     const struct person_link *link = &work->event->is.asked.link;

@@ -34,7 +34,7 @@ static bool refers_to(const struct person_state *state, int64_t digest)
     return ANY(activity, activities, state, activity->details == digest);
 }
 
-/* A record that ends in another keeps its rows, which the other one reads. */
+/* Updates the index of details.  A joined record keeps its rows, which the continuing one reads. */
 void person_details_plan(struct wf_plan *plan, const struct person_event *event,
                          const struct person_state *before, const struct person_state *after)
 {

@@ -1,5 +1,6 @@
-/* person_hours_details.h - the titles and other details of a person's hours.  They are sealed and kept as those of an
- * application's entries are (application_details.h).  SPEC 3.5. */
+/* person_hours_details.h - the titles and other details of a person's hours.  They are sealed and
+ * kept as those of an application's entries are (application_details.h).  See
+ * SPEC.md, "Hours for renewals". */
 #ifndef PERSON_HOURS_DETAILS_H
 #define PERSON_HOURS_DETAILS_H
 
@@ -8,7 +9,7 @@
 
 #include <jansson.h>
 
-/* What an entry refers to its sealed details by. */
+/* The digest under which an entry's sealed details are stored in the index. */
 int64_t person_details_digest(const char *sealed);
 void person_details_plan(struct wf_plan *plan, const struct person_event *event,
                          const struct person_state *before, const struct person_state *after);

@@ -1,4 +1,4 @@
-/* Who a person is, and whose record it is.  SPEC 3.2. */
+/* Who a person is, and whose record it is.  See SPEC.md, "Whose person it is". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"
@@ -27,7 +27,8 @@ void person_meet(struct person_work *work)
     person_note_keeper(work);
 }
 
-/* NULL unless the event is the keeper's, has a time, and replaces the one before it. */
+/* Where the time of the keeper's newest event of this kind is stored.  NULL if the event is not the
+ * keeper's, has no time, or is of a kind that is not ordered. */
 static wf_time *newest_time(const struct person_work *work)
 {
     struct person_times *times = &work->after->known.said_at;
@@ -43,7 +44,7 @@ static wf_time *newest_time(const struct person_work *work)
                : NULL;
 }
 
-/* A time that is more than a day ahead is a mistake, and must not hold back the events with right ones. */
+/* A time more than a day ahead is a mistake: after a name dated 2099, one dated today counts. */
 bool person_is_outdated(const struct person_work *work)
 {
     const wf_time *newest = newest_time(work);

@@ -1,4 +1,4 @@
-/* Seals names, addresses, and profiles under the person's key.  SPEC 3.1. */
+/* Seals names, addresses, and profiles under the person's key.  See SPEC.md, "Sealing". */
 #include "person_seal.h"
 
 #include "intake.h"
@@ -142,7 +142,7 @@ int person_seal_profile(void *service, const struct wf_event_meta *meta, struct 
 
 enum { SAID_ARENA = 512 * 1024 };
 
-/* ---- resealing for a joined record, so that no plain text reaches a journal (SPEC 3.8) ---- */
+/* ---- resealing for a joined record, so that no plain text reaches a journal ---- */
 
 /* Appends nothing if the other record was erased. */
 static int seal_anew(const struct intake *intake, const struct wf_event_meta *meta,

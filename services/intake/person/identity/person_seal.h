@@ -1,4 +1,5 @@
-/* person_seal.h - seals personal data in messages.  Sealed text fields are hexadecimal.  SPEC 3.1. */
+/* person_seal.h - seals personal data in messages.  Sealed text fields are hexadecimal.  See
+ * SPEC.md, "Sealing". */
 #ifndef PERSON_SEAL_H
 #define PERSON_SEAL_H
 

@@ -1,10 +1,11 @@
-/* What a person's record knows of imports.  SPEC 3.9. */
+/* An import's claim on a person's record, and whether the import is released.  See
+ * SPEC-identity.md, "Finding existing people". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 
 #include <string.h>
 
-/* The import has looked whose number this is, but another association may have been faster since. */
+/* Claims the record for the importing association, unless another has taken the ID meanwhile. */
 struct wf_verdict person_rule_import_claimed(struct person_work *work)
 {
     struct person_state *after = work->after;

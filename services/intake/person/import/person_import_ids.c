@@ -58,7 +58,8 @@ static bool is_named_only_here(const struct listed *row, const struct person_sta
                                                 : strcmp(link->association, row->association) != 0);
 }
 
-/* The import is then refused, and does not bring them back under another ID. */
+/* True if the erased person was this association's.  The row then keeps the ID and is refused, so
+ * that an import cannot bring them back under a new one. */
 static bool was_own(const struct listed *row, const struct person_state *state)
 {
     return ANY(portal, portals, state, strcmp(portal->association, row->association) == 0);
@@ -71,7 +72,7 @@ static bool is_usable(const struct listed *row, const char *id, const struct per
     if (state->state == PERSON_ERASED)
         return was_own(row, state);
     if (person_is_erased_at(state, row->association))
-        return true; /* The same holds if another association has kept the record. */
+        return true; /* The row is refused too if the erasure was only at this association. */
     if (state->state == PERSON_JOINED)
         return is_own(row, state->joined) && may_be(row, id);
     if ((owner && !portal_card_allows_association(owner, row->association)) ||
@@ -130,7 +131,7 @@ int person_number_of(struct intake *intake, const char *association, const json_
                     sizeof number->holder);
     if (!listed.cards)
         return -1;
-    /* A record that was made from name and address does not stand for a number that someone else has. */
+    /* If someone else here has the row's number, do not fall back on the ID made from the name. */
     bool is_disputed = number->holder[0] && is_own(&listed, by_name) &&
                        strcmp(person_directory_continued(intake, by_name), number->holder) != 0;
     for (size_t i = 0; given[0] && i < G_N_ELEMENTS(candidates) - is_disputed; i++) {
@@ -175,7 +176,7 @@ struct namesake {
     const struct person_entry *best;
 };
 
-/* One with the row's address goes first.  A stranger's address alone is no reason to ask. */
+/* Picks a namesake at another association, preferring one who also has the row's address. */
 static void take_namesake(void *context, void *found, enum wf_name_match match)
 {
     struct namesake *search = context;

@@ -1,4 +1,5 @@
-/* What imports have replaced in a person's record, and their Undo.  SPEC 3.17. */
+/* What imports have replaced in a person's record, and their Undo.  See
+ * SPEC-identity.md, "What imports replaced". */
 #include "person_rules.h"
 #include "wf_bulk_key.h"
 
@@ -90,7 +91,7 @@ static void forget(struct person_state *state, int32_t part, const char *associa
         cut(state, find(state, 0, part, association, NULL));
 }
 
-/* Whoever says the same again has confirmed it, and that counts as a change. */
+/* True if the event states this part again.  Even the same value then keeps an Undo from it. */
 static bool confirms(const struct person_event *event, int32_t part, const char *association)
 {
     if (event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED)
@@ -110,7 +111,7 @@ static bool has_changed(const struct person_work *work, const struct person_stat
            was->membership.association[0] != is.membership.association[0];
 }
 
-/* A name, an address, and hours name no association. */
+/* Finds the importing association: the acting staff's, or else the one that the event names. */
 static void name_association(const struct person_event *event, char association[static 32])
 {
     if (wf_staff_association(event->meta.actor, association)[0])
@@ -131,7 +132,8 @@ static void note_import(struct person_work *work, const struct person_state *bef
     memcpy(change.import, import, strlen(import));
     if (before->state == PERSON_NONE)
         keep(work, &change);
-    /* The name and the address of someone new go with the record, or stay with it. */
+    /* A new person's name and address are not saved: an Undo removes the whole record or keeps
+     * both. */
     bool is_new = has(work->after, PERSON_PART_RECORD, "", import);
     for (int32_t part = PERSON_PART_MEMBERSHIP;
          part < (is_new ? PERSON_PART_EMAIL : PERSON_PART_RECORD); part++) {
@@ -142,7 +144,7 @@ static void note_import(struct person_work *work, const struct person_state *bef
     }
 }
 
-/* What only reports on the record, or leaves a trace that is_needed() finds. */
+/* Events that do not keep an Undo from removing the record, except through is_needed(). */
 static bool leaves_untouched(enum person_event_id kind)
 {
     return kind == PERSON_EVENT_TICK || kind == PERSON_EVENT_STANDING_FACT ||
@@ -213,7 +215,8 @@ static bool is_needed(const struct person_state *state, const char *association)
     return is;
 }
 
-/* A record that a later import still needs goes with the Undo of that one. */
+/* Removes a record that the import added.  If it is still in use, as by a later import, it stays
+ * and is marked so that the association's next Undo can remove it. */
 static struct wf_verdict undo_record(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -270,7 +273,8 @@ struct wf_verdict person_rule_import_undone(struct person_work *work)
         restore(work, &change);
         return wf_applied();
     }
-    /* What a later import brought stays, and the Undo of that one goes back all the way. */
+    /* A later import replaced the value again.  Its value stays, and its Undo restores the
+     * oldest. */
     memcpy(after->changes[place].former, change.former, sizeof change.former);
     after->changes[place].membership = change.membership;
     return wf_applied();

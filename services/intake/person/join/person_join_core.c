@@ -1,10 +1,10 @@
-/* Joining two records of one person.  SPEC 3.8. */
+/* Joining two records of one person.  See SPEC-identity.md, "Two records of one person". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 
 #include <string.h>
 
-/* ---- joining two records: the one that continues (SPEC 3.8) ---- */
+/* ---- joining two records: the one that continues ---- */
 
 /* Staff and operators can join records whoever keeps them. */
 static bool is_another_portals(const struct person_work *work)
@@ -77,7 +77,7 @@ static void take_spans(struct person_state *after, const struct person_state *sa
 {
     for (int32_t i = 0; i < said->span_count && after->span_count < PERSON_SPANS; i++) {
         const struct person_span *theirs = &said->spans[i];
-        bool is_known = theirs->linked_at[0]; /* a link ends with its record */
+        bool is_known = theirs->linked_at[0]; /* linked periods are not taken over */
         for (int32_t j = 0; j < after->span_count && !is_known; j++) {
             const struct person_span *own = &after->spans[j];
             is_known = own->category == theirs->category && own->age_line == theirs->age_line &&
@@ -132,18 +132,19 @@ static void take_keeper(struct person_work *work, const char *association)
 {
     struct person_state *after = work->after;
     bool has_portal = false;
-    if (!person_belongs_to(after, association)) /* a portal on record would open a case there */
+    if (!person_belongs_to(after, association)) /* listing a portal would give it the person */
         return;
     FOR_EACH (one, portals, after)
         has_portal |= person_is_portal(one->portal) && strcmp(one->association, association) == 0;
-    /* This record's keeper got the outcomes for want of a portal on record, and must not lose them. */
+    /* The keeper gets outcomes only while no portal is listed there, so list it before the
+     * other. */
     if (!has_portal && person_associations_have(&work->event->sender.keeper_serves, association))
         person_remember_portal(after, association, after->keeper);
     person_remember_portal(after, association, work->event->is.said.keeper);
 }
 
-/* A transfer leaves no proof on a record whose keeper serves both associations.  If one association owns both records, its word
- * holds for the others of that keeper, as it would for a transfer after the join. */
+/* Carries over the proof that the ended record's associations mean this person, which they had only
+ * through its keeper.  That needs one association that owns both records. */
 static void take_proofs(struct person_work *work, const struct person_associations *kept_at)
 {
     const struct person_sender *sender = &work->event->sender;
@@ -160,7 +161,8 @@ static void take_proofs(struct person_work *work, const struct person_associatio
         person_vouch(work, proven.ids[i]);
 }
 
-/* The hours of another keeper must not pass for those of this record's. */
+/* Takes over the ended record's keeper as a portal, and its hours.  Hours that this other keeper
+ * entered are assigned to its association, so that this record's keeper does not manage them. */
 static void take_keeper_and_hours(struct person_work *work, const struct person_state *said)
 {
     struct person_associations kept_at = {0};
@@ -233,8 +235,8 @@ void person_try_join(const struct intake_policy *policy, const struct person_eve
 
 /* ---- joining two records: the one that ends, and forwards from then on ---- */
 
-/* A record with a sanction or a leave must continue, because the event that ends either goes to the
- * continuing record. */
+/* True if the record has a sanction or a leave.  Such a record must be the one that continues,
+ * because the event that ends either goes to the continuing record. */
 static bool is_inactive(const struct person_state *state)
 {
     FOR_EACH (standing, standings, state) {
@@ -255,7 +257,8 @@ enum person_reason_id person_why_it_continues(const struct person_state *state)
                                   : PERSON_REASON_COUNT;
 }
 
-/* Another association's endorsement must not move to someone whom it does not know. */
+/* True if the join would move an association's person to a record that the association lacks, and
+ * the sender does not serve that association. */
 static bool strands_others(const struct person_work *work)
 {
     const struct person_event *event = work->event;

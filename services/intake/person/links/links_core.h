@@ -1,5 +1,5 @@
-/* links_core.h - a page of a busy person's links, which forwards the person's changes to each link.  A
- * full page overflows into another.  Pure.  SPEC 3.3. */
+/* links_core.h - a page of a busy person's links, which forwards the person's changes to each link.
+ * A full page overflows into another.  Pure.  See SPEC.md, "Links". */
 #ifndef LINKS_CORE_H
 #define LINKS_CORE_H
 
@@ -20,9 +20,9 @@ struct page_state {
 struct page_event {
     struct wf_event_meta meta;
     char person[WF_ID_MAX + 1];
-    struct person_link link; /* comes or ends; application "": none */
+    struct person_link link; /* to add or remove; none if its application is "" */
     bool ended;
-    uint32_t roles; /* of what follows; bits by role */
+    uint32_t roles; /* the roles whose links are notified, as bits */
     char association[32];
     bool moved;
     uint32_t size;

@@ -1,4 +1,4 @@
-/* A page of links: stored fields, message, and what it sends.  SPEC 3.3. */
+/* A page of links: stored fields, message, and what it sends.  See SPEC.md, "Links". */
 
 #include "links_core.h"
 #include "outcome_plan.h"

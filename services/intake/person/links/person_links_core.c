@@ -1,4 +1,4 @@
-/* The applications, papers, and people that follow a person.  SPEC 3.3. */
+/* The applications, papers, and people that follow a person.  See SPEC.md, "Links". */
 #include "person_rules.h"
 
 #include <string.h>
@@ -128,7 +128,7 @@ bool person_note_opposed(struct person_state *state, const struct person_link *l
     return true;
 }
 
-/* ---- the open applications of records that were joined (SPEC 3.8) ---- */
+/* ---- the open applications of records that were joined ---- */
 
 const struct person_link *person_next_application(const struct person_state *state, int32_t *at)
 {
@@ -158,7 +158,7 @@ void person_take_applications(struct person_state *state, const struct person_st
         add_joint(state, one);
 }
 
-/* The record that goes on keeps the order, and those that ended in it get a copy. */
+/* Syncs the list of open applications, which the continuing record keeps for all joined ones. */
 static void tell_joined(struct person_work *work, const struct person_link *link)
 {
     struct person_state *after = work->after;
@@ -171,7 +171,7 @@ static void tell_joined(struct person_work *work, const struct person_link *link
         person_push(work, PERSON_SAY_OTHERS, 0);
 }
 
-/* The application still follows the record that it was made under. */
+/* Notes an application of a joined record.  The application stays subscribed to that record. */
 static struct wf_verdict take_passed_link(struct person_work *work, const struct person_link *link)
 {
     struct person_state *after = work->after;
@@ -199,7 +199,7 @@ struct wf_verdict person_rule_linked(struct person_work *work)
                    person_note_opposed(work->after, link, work->event->is.linked.is_opposed);
     struct wf_verdict dropped =
         work->event->is.linked.ended ? person_drop_link(work, link) : wf_ignored();
-    is_news |= is_own && dropped.step == WF_APPLIED; /* a later one may have waited for it */
+    is_news |= is_own && dropped.step == WF_APPLIED; /* a later application may wait for it */
     if (is_news)
         person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
     if (is_news && work->event->is.linked.ended)

@@ -1,11 +1,12 @@
-/* A person's enrollment as an exam reader, and the address at which they sign in.  SPEC 12.2. */
+/* A person's enrollment as an exam reader, and the address at which they sign in.  See
+ * exam/reader/SPEC.md, "Whose reader it is". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"
 
 #include <string.h>
 
-/* An earlier release did not note who enrolled a reader, so their keeper stands in. */
+/* Who enrolled the exam reader.  Older records do not say, so their keeper is assumed. */
 static const char *enroller_of(const struct person_state *state)
 {
     return state->enroller[0] ? state->enroller : state->keeper;
@@ -45,7 +46,7 @@ struct wf_verdict person_rule_reader_amended(struct person_work *work)
     return wf_applied();
 }
 
-/* ---- a reader whom a chief reader invited.  SPEC 12.4 ---- */
+/* ---- a reader whom a chief reader invited ---- */
 
 bool person_only_reads(const struct person_state *state)
 {

@@ -1,9 +1,9 @@
-/* Memberships, and enrollments as reviewer.  SPEC 3.4. */
+/* Memberships, and enrollments as reviewer.  See SPEC.md, "Standing". */
 #include "person_rules.h"
 
 #include <string.h>
 
-/* ---- memberships (SPEC 3.4) ---- */
+/* ---- memberships ---- */
 
 static int32_t find_membership(const struct person_state *state, const char *association)
 {
@@ -39,7 +39,7 @@ wf_date person_member_until(const struct wf_policy_book *book, const struct pers
     return until;
 }
 
-/* A standing keeps the latest date that it was told, so an earlier one goes as an expiration. */
+/* Sends the end date that counts.  Renewal keeps the latest date, so `cuts` sends an expiration. */
 static void pass(struct person_work *work, const char *association, bool cuts)
 {
     wf_date until = person_member_until(work->policy->book, work->after, association,
@@ -105,8 +105,9 @@ static void drop_ended(struct person_work *work)
     memset(&after->memberships[after->membership_count], 0, sizeof after->memberships[0]);
 }
 
-/* Staff and imports correct the date.  A portal's events give what they would have given in the order of their times:
- * a verification only lengthens, and an expiration only shortens. */
+/* Applies a membership's end date.  Staff and imports replace it.  A portal's events count in the
+ * order of their times: a verification only lengthens, and an expiration only shortens.  So with
+ * December 31 on record, a portal's June 30 changes nothing, but June 30 from staff does. */
 static void order(struct person_work *work, struct person_membership *one, wf_date until)
 {
     const struct wf_event_meta *meta = &work->event->meta;
@@ -118,14 +119,14 @@ static void order(struct person_work *work, struct person_membership *one, wf_da
         return;
     if (!is_expiry && at < one->cut_at && until > one->cut_until)
         until = one->cut_until;
-    /* A membership that is stored without its time may have a later date at the standing. */
+    /* Without `verified_at`, renewal may hold a later date, so any date from staff corrects it. */
     bool corrects =
         !is_portal && one->until != WF_NO_DATE && (until < one->until || one->verified_at == 0);
     if (is_expiry ? until < one->until || until != one->cut_until : corrects) {
         one->cut_at = at;
         one->cut_until = until;
     }
-    /* The same date is no repeat after a lapse, since staff then also say whether it began in time. */
+    /* After a lapse, even the same date is news: staff also confirm that it began in time. */
     bool is_answer =
         !is_portal && person_has_status_at(work->after, one->association, PERSON_LAPSED);
     if (!is_expiry && (until > one->until || corrects || is_answer))

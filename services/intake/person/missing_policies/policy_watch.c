@@ -48,7 +48,7 @@ bool policy_watch_files(struct intake *intake)
     (void)json_array_clear(watch->gone);
     if (wf_policy_each_file(wf_config_text(wf_worker_config(intake->worker), "policy_dir"),
                             add_path, paths, &error))
-        return false; /* The reading of the rules reports that. */
+        return false; /* Loading the policies reports this error. */
     json_object_foreach(watch->paths, name, path)
     {
         if (!g_file_test(json_string_value(path), G_FILE_TEST_EXISTS))

@@ -1,4 +1,5 @@
-/* policy_watch.h - notices policy files that are gone.  proto/SPEC.md 9.1. */
+/* policy_watch.h - notices policy files that are gone.  See
+ * proto/SPEC-operations.md, "Reloading". */
 #ifndef POLICY_WATCH_H
 #define POLICY_WATCH_H
 
@@ -10,7 +11,7 @@ struct person_state;
 /* Call it whenever the files have been read and take effect.  True if one is gone. */
 bool policy_watch_files(struct intake *intake);
 void policy_watch_person(struct intake *intake, const struct person_state *state);
-/* Whether that notes the association.  A record must be read again when this changes. */
+/* True if the person has a case there, which needs its policy.  A change must reload the record. */
 bool policy_watch_is_needed(const struct person_state *state, const char *association);
 /* Reads the staff's roles and sets the condition.  Call it only when every person has been noted. */
 int policy_watch_look(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;

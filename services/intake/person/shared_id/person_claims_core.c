@@ -1,4 +1,5 @@
-/* Finds out who means this person by their ID: from names, addresses, transfers, and operators.  SPEC 3.13. */
+/* Finds out who means this person by their ID: from names, addresses, transfers, and operators.
+ * See SPEC-identity.md, "One ID, two people". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 
@@ -7,7 +8,7 @@
 /* A portal that changes a name now and the address months later reports two changes, not another person. */
 #define COMPARED_WITHIN (7 * WF_DAY)
 
-/* A full list gives up what refuses no one first. */
+/* Drops the oldest claim that is not PERSON_DIFFERENT, since those keep a wrong portal out. */
 static void make_room(struct person_known *known)
 {
     int32_t place = 0;
@@ -59,7 +60,7 @@ static void admit_association(struct person_work *work, const char *portal, cons
     person_end_hold(work, association);
 }
 
-/* The portal's word also holds for the cases that its associations already have on the record. */
+/* Records that the portal means this person, and so do its associations with unproven cases. */
 static void recognize(struct person_work *work, const char *portal)
 {
     struct person_state *after = work->after;
@@ -104,7 +105,7 @@ void person_note_helper(struct person_work *work, const char *portal, const char
         memcpy(known->named[known->named_count++].association, association, strlen(association));
 }
 
-/* The name is the one that its portal told, and it never saw the rest. */
+/* This is safe: the name matches what the association's portal sent, and the address is gone. */
 void person_hand_over(struct person_work *work, const char *association)
 {
     const char *portal = person_held_by(work->after, association);
@@ -126,7 +127,8 @@ void person_take_claims(struct person_state *after, const struct person_state *s
 
 /* ---- another person ---- */
 
-/* The portal's associations lose the person too, unless they have them on other grounds. */
+/* Records that the portal means someone else by the ID, and holds its associations' letters.  They
+ * also lose the person, unless they have them on other grounds. */
 static void set_apart(struct person_work *work, const char *portal)
 {
     struct person_state *after = work->after;
@@ -204,7 +206,8 @@ struct wf_verdict person_compare_only(struct person_work *work)
     return refuse_and_keep(work, PERSON_REASON_OTHER_PORTAL);
 }
 
-/* The first difference was applied, because it may have been the only one. */
+/* A new keeper's name and address have both differed, so it means someone else.  Restores the one
+ * that it changed first, and removes it as keeper. */
 static void take_back(struct person_work *work)
 {
     struct person_state *after = work->after;

@@ -1,10 +1,11 @@
-/* An association whose portal may mean someone else by the ID does not write to the address on record.  SPEC 3.13. */
+/* Holds an association's letters while its portal may mean someone else by the ID. See
+ * SPEC-identity.md, "One ID, two people". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 
 #include <string.h>
 
-/* A name and the address that follows it make a hold too brief to stop a letter. */
+/* A hold shorter than this, as between a portal's name and address, is taken to stop no letter. */
 #define UNNOTICED_FOR (1 * WF_MINUTE)
 
 static int32_t find(const struct person_known *known, const char *association)
@@ -26,7 +27,7 @@ const char *person_held_by(const struct person_state *state, const char *associa
     return place < state->known.hold_count ? state->known.holds[place].portal : "";
 }
 
-/* Links that went to the address on record stop working, since they may be with a stranger. */
+/* With `ends_links`, rating links already sent stop working, since a stranger may have them. */
 void person_hold(struct person_work *work, const char *portal, const char *association,
                  bool ends_links)
 {

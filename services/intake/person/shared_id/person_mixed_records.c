@@ -82,7 +82,7 @@ static json_t *rows_of(const struct intake *intake, const char *id,
 void person_doubts_note(struct intake *intake, const char *id, const struct person_state *state)
 {
     json_auto_t *rows = rows_of(intake, id, state);
-    policy_watch_person(intake, state); /* It shares this reading of all people. */
+    policy_watch_person(intake, state); /* saves it a scan of all people */
     if (json_array_size(rows) > 0)
         g_tree_insert(doubts_of(intake)->records, g_strdup(id), json_incref(rows));
     else
@@ -131,7 +131,7 @@ static struct person_doubts *doubts_of(struct intake *intake)
     return intake->person->doubts;
 }
 
-/* A portal that was refused has been told, and has mixed nothing, so it alone is no condition.  Its row comes last. */
+/* Raises `people-mixed`.  A record whose only rows are "refused" (listed last) mixes no one. */
 static void tell_condition(struct intake *intake)
 {
     struct wf_buffer ids = {0};
@@ -151,7 +151,7 @@ static void tell_condition(struct intake *intake)
     wf_buffer_fini(&ids);
 }
 
-/* Once the workspace has needed the directory, that reads the same records, and tells of each. */
+/* Once the directory is loaded, it reports each changed record here, which saves a second read. */
 static int refresh(struct intake *intake, struct wf_error *error)
 {
     struct wf_mirror *own = doubts_of(intake)->mirror;

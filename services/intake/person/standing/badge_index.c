@@ -1,4 +1,5 @@
-/* Which place an entry has in the status lists, and whether its bit is set.  SPEC 9.2. */
+/* Which place an entry has in the status lists, and whether its bit is set.  See
+ * registry/badge/SPEC.md, "What is kept". */
 #include "badge_index.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
-/* badge_index.h - what the commit of a standing's change notes for the status lists of credentials.  SPEC 9.2. */
+/* badge_index.h - what the commit of a standing's change notes for the status lists of credentials.
+ * See registry/badge/SPEC.md, "What is kept". */
 #ifndef BADGE_INDEX_H
 #define BADGE_INDEX_H
 

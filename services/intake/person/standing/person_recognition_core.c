@@ -1,4 +1,5 @@
-/* Linking the record of a rater or a provider to an endorsed professional.  SPEC 3.6. */
+/* Linking the record of a rater or a provider to an endorsed professional.  See
+ * SPEC.md, "Endorsements of raters and providers". */
 #include "person_rules.h"
 
 #include <string.h>
@@ -27,7 +28,8 @@ static void drop_linked_spans(struct person_state *state, const char *associatio
     }
 }
 
-/* Applications hear of a new link only with its periods, or they would take it for one that is of no use. */
+/* Stores or undoes who the association says this person is.  Applications hear of a new link only
+ * when its periods arrive, or they would conclude that the person was never endorsed. */
 struct wf_verdict person_rule_recognized(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -51,7 +53,7 @@ struct wf_verdict person_rule_recognized(struct person_work *work)
     return wf_applied();
 }
 
-/* What the other record has by a link of its own is left out, so links make no chain and no circle. */
+/* The sender leaves out periods that it has through links itself, so links never chain or loop. */
 struct wf_verdict person_take_linked(struct person_work *work)
 {
     struct person_state *after = work->after;

@@ -1,4 +1,4 @@
-/* What the person's applications must know of a sanction.  SPEC 3.4. */
+/* What the person's applications must know of a sanction.  See SPEC.md, "Standing". */
 #include "person_rules.h"
 
 #include <string.h>
@@ -12,7 +12,7 @@ static int32_t find_sanction(const struct person_state *state, const char *assoc
     return place;
 }
 
-/* A sanction leaves no endorsement active. */
+/* True if the person has standings there but none is active, as a sanction would leave them. */
 static bool may_be_sanctioned(const struct person_state *state, const char *association)
 {
     return !person_has_status_at(state, association, STANDING_ACTIVE) &&

@@ -1,4 +1,5 @@
-/* Standings, periods of endorsement, and facts for renewal.  SPEC 3.4, 3.6. */
+/* Standings, periods of endorsement, and facts for renewal.  See SPEC.md, "Standing" and
+ * "Endorsements of raters and providers". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"
@@ -52,7 +53,7 @@ struct wf_verdict person_rule_transferred(struct person_work *work)
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
     if (reason == PERSON_REASON_NONE)
         reason = person_may_pass_on(work, work->event->is.fact.target);
-    /* A sanction, a death, or an erasure there would end the endorsement.  The first association is not told of it. */
+    /* Any of these at the target would end the endorsement.  The refusal does not say which. */
     if (reason == PERSON_REASON_NONE &&
         (person_sanction_at(work->after, work->event->is.fact.target).state == SANCTION_IN_FORCE ||
          person_is_erased_at(work->after, work->event->is.fact.target) ||
@@ -66,7 +67,7 @@ struct wf_verdict person_rule_transferred(struct person_work *work)
     return wf_applied();
 }
 
-/* ---- periods of endorsement (SPEC 3.6) ---- */
+/* ---- periods of endorsement ---- */
 
 static bool is_of(const struct person_span *span, const struct person_standing *standing)
 {
@@ -149,8 +150,8 @@ static void person_note_span(struct person_work *work, const struct person_stand
     if (standing->status == STANDING_WITHDRAWN) {
         if (!forget_span(after, standing))
             return;
-    } else if (work->event->held_from != 0) { /* a reinstatement needs the time that it was held */
-        (void)forget_span(after, standing);   /* of the import that this one corrects */
+    } else if (work->event->held_from != 0) { /* an endorsement imported as ended */
+        (void)forget_span(after, standing);   /* from an earlier import, if any */
         begin_span(after, standing);
         span = &after->spans[after->span_count - 1];
         span->from = work->event->held_from;
@@ -165,7 +166,8 @@ static void person_note_span(struct person_work *work, const struct person_stand
     person_tell_spans(work);
 }
 
-/* The periods go over to the corrected endorsement, so hours that the person supervised are judged by it. */
+/* Moves the periods to the corrected endorsement, so hours that the person supervised count by
+ * it. */
 static void correct_spans(struct person_work *work, const struct person_standing *standing)
 {
     const struct person_mistake *mistake = &work->event->mistake;
@@ -228,7 +230,7 @@ struct wf_verdict person_rule_verified_withdrawn(struct person_work *work)
     return wf_applied();
 }
 
-/* ---- standings, SPEC 3.4 ---- */
+/* ---- standings ---- */
 
 void person_tell_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
                          const char *association)
@@ -276,7 +278,8 @@ bool person_has_given_up(const struct person_state *state, const struct person_s
     return false;
 }
 
-/* Ending a lapsed endorsement, and the Undo of that, change no period, but an open reinstatement must hear of it. */
+/* True if an inactive endorsement was given up, or that was undone.  No period changes, but an open
+ * application for reinstatement must be told. */
 static bool changes_only_cause(const struct person_state *state,
                                const struct person_standing *standing)
 {

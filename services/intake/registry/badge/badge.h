@@ -1,4 +1,5 @@
-/* badge.h - registry entries as credentials that anyone can verify offline.  SPEC 9. */
+/* badge.h - registry entries as credentials that anyone can verify offline.  See
+ * SPEC.md, "Credentials". */
 #ifndef BADGE_H
 #define BADGE_H
 
@@ -29,7 +30,7 @@ struct badge_signer {
 struct badge_entry {
     const struct wf_association *association;
     const char *name;   /* of the person */
-    const char *handle; /* the entry's public name (SPEC 9.3) */
+    const char *handle; /* the entry's public name */
     const char *label;  /* what the association calls the category */
     int category, age_line;
     wf_time from, until;

@@ -1,4 +1,4 @@
-/* The gateway's questions about credentials.  SPEC 9. */
+/* The gateway's questions about credentials.  See SPEC.md, "Credentials". */
 #include "badge.h"
 
 #include "intake.h"
@@ -33,7 +33,7 @@ static void reply_text(const char *text, struct wf_buffer *reply)
     wf_pack(&message.base, reply);
 }
 
-/* Takes the document. */
+/* Replies with the document, and takes ownership of it. */
 static int reply_json(json_t *document, struct wf_buffer *reply, struct wf_error *error)
 {
     char *text = json_dumps(document, JSON_COMPACT);
@@ -44,7 +44,7 @@ static int reply_json(json_t *document, struct wf_buffer *reply, struct wf_error
     return text ? 0 : not_there(error);
 }
 
-/* Takes the document; replies with it signed. */
+/* Replies with the document signed, and takes ownership of it. */
 static int reply_signed(const struct badge_signer *signer, const struct wf_jws_key *key,
                         json_t *document, struct wf_buffer *reply, struct wf_error *error)
 {
@@ -78,7 +78,7 @@ static const struct person_standing *active_standing(const struct person_state *
                      standing->status == (int32_t)ENDORSE__V1__STANDING_STATUS__STANDING_ACTIVE);
 }
 
-/* Renewal reports the day once it has moved a date.  Until then, the policy gives it. */
+/* The last day on the registry: as renewal reported it after moving a date, or else by policy. */
 static wf_date listed_until(const struct wf_association *association,
                             const struct person_standing *standing)
 {
@@ -109,7 +109,7 @@ static wf_time valid_from(const struct intake *intake, const struct wf_associati
     return from <= now ? from : wf_policy_midnight(intake->policy.book, association, since - 1);
 }
 
-/* Is it unexpired, and from the time in which the standing is active now?  SPEC 9.7. */
+/* True if the credential has not expired, and the endorsement has not ended since it was issued. */
 static bool is_current(const char *credential, unsigned number, wf_time now)
 {
     struct wf_buffer payload = {0};

@@ -1,4 +1,5 @@
-/* The bitstring of a status list.  SPEC 9.5.  The one place that knows zlib. */
+/* The bitstring of a status list.  See SPEC.md, "The status list".  The one place that knows
+ * zlib. */
 #include "badge.h"
 
 #include "wf_error.h"

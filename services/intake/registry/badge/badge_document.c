@@ -1,4 +1,5 @@
-/* Open Badges 3.0 and Bitstring Status List 1.0, as JSON.  SPEC 9.4 to 9.6. */
+/* Open Badges 3.0 and Bitstring Status List 1.0, as JSON. See SPEC.md, "The credential" and "The
+ * status list". */
 #include "badge.h"
 
 #include "wf_category_names.h"

@@ -41,7 +41,8 @@ static struct wf_verdict rule_invite(struct work *work)
         return wf_refused(LISTING_REASON_SENT);
     *work->after = *work->before;
     uint32_t until = (uint32_t)((work->now + LISTING_LINK_LASTS) / WF_MINUTE);
-    /* The minute is all that tells two links apart. */
+    /* Links differ only in their minute of expiry, so a new link must expire later than the
+     * last. */
     work->after->link_until =
         until > work->before->link_until ? until : work->before->link_until + 1;
     work->after->is_ended = false;

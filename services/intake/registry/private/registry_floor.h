@@ -5,7 +5,7 @@
 #include "badge.h"
 
 struct registry_floor {
-    struct badge_signer badge; /* signs credentials (SPEC 9) */
+    struct badge_signer badge; /* signs credentials */
 };
 
 #endif

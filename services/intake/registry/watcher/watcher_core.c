@@ -64,7 +64,8 @@ static struct wf_verdict rule_nothing(struct work *work)
     return wf_ignored();
 }
 
-/* The new address would be sealed with the key that is being destroyed. */
+/* Postpones the event while the key is being destroyed, which would also destroy the new
+ * address. */
 static struct wf_verdict rule_later(struct work *work)
 {
     (void)work;
@@ -148,7 +149,8 @@ static struct wf_verdict rule_tell(struct work *work)
 
 /* ---- signing in to an applicant's pages ---- */
 
-/* Beyond the limit, a link leaves only once the last has run out.  So no one can fill the mailbox, or lock its owner out. */
+/* Sends a sign-in link.  After too many unused ones, the next is sent only once the last has
+ * expired.  So no one can flood the mailbox or lock its owner out. */
 static struct wf_verdict rule_link(struct work *work)
 {
     struct watcher *after = work->after;
@@ -195,7 +197,7 @@ static struct wf_verdict rule_sign_out(struct work *work)
 
 /* ---- the end ---- */
 
-/* The watches stay, in case this is undone. */
+/* Records a death, which stops the letters, or its Undo.  The watches stay for the Undo. */
 static struct wf_verdict rule_hush(struct work *work)
 {
     if (work->after->has_died == work->event->has_died)

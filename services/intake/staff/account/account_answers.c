@@ -103,7 +103,7 @@ int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     return 0;
 }
 
-/* Only those who can end the role are told. */
+/* Flags the association's staff who have died, so that a colleague there can end their roles. */
 static int add_deaths(struct intake *intake, const char *association, const json_t *rows,
                       struct wf_error *error)
 {

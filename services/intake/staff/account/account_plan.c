@@ -231,7 +231,7 @@ static int account_plan(void *service, const void *before, const void *event,
     return leave_applicants(service, act->meta.self.id, before, after, plan, error);
 }
 
-/* Where it fails, the account's deadline comes back to it. */
+/* Destroys an erased account's key.  On failure, the account's deadline retries. */
 static void destroy_key(struct intake *intake, const struct wf_address *account, wf_time erased_at)
 {
     Endorse__V1__AccountAct done = ENDORSE__V1__ACCOUNT_ACT__INIT;

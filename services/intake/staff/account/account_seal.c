@@ -40,7 +40,8 @@ static int admit_again(struct intake *intake, const char *id, struct wf_error *e
                : 0;
 }
 
-/* An association's first coordinator has no colleague yet, so everyone who watches over it hears of them. */
+/* True if this staff member is emailed about the act.  An association's first coordinator has no
+ * colleague, so everyone with a role there or in operations is told. */
 static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__AccountAct *act,
                      const json_t *member)
 {
@@ -58,7 +59,8 @@ static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__Accoun
     return is_here && role == STAFF_COORDINATOR;
 }
 
-/* Adds those who hear of what someone does near their own case. */
+/* Adds who is emailed when someone with an own case gives a role, or denies that a record is
+ * theirs. */
 static int add_witnesses(struct intake *intake, const struct wf_event_meta *meta,
                          Endorse__V1__AccountAct *act, GPtrArray *ids, struct wf_error *error)
 {
@@ -107,8 +109,8 @@ static int spare_the_dead(struct intake *intake, const char *id, Endorse__V1__Ac
     return 0;
 }
 
-/* A member's own paper is closed to them.  So whoever could call themselves by an examinee's name, or claim their record,
- * would see which paper closes. */
+/* Keeps staff who see papers from renaming themselves or claiming a record.  Their own paper is
+ * hidden from them, so posing as an examinee would show which paper is that examinee's. */
 static int keep_blind(struct intake *intake, const struct wf_event_meta *meta,
                       const Endorse__V1__AccountAct *act, struct wf_error *error)
 {

@@ -45,7 +45,7 @@ static struct wf_verdict rule_set(const struct work *work)
     return wf_applied();
 }
 
-/* It changes nothing that the branding's form shows, so it leaves the version alone. */
+/* Turns the inactive registry on or off.  The branding's form lacks this, so the version stays. */
 static struct wf_verdict rule_list(const struct work *work)
 {
     if (!wf_is_staff_of(work->event->meta.actor, work->event->meta.self.id))

@@ -159,7 +159,7 @@ static void tell_reviewer(const struct staff_log_event *event, struct wf_plan *p
     act.day = (char *)event->due;
     act.is_reminder = event->is_reminder;
     act.is_over = event->is_over;
-    /* The courier only needs to tell one reviewer's cases apart.  Courier SPEC 2.17. */
+    /* The courier only needs to tell one reviewer's cases apart, so it gets a hash of the ID. */
     g_autofree char *digest =
         g_compute_checksum_for_string(G_CHECKSUM_SHA256, event->meta.from.id, -1);
     act.line = g_str_hash(digest);

@@ -111,7 +111,8 @@ static void add_row(struct reading *reading, const Endorse__V1__Deed *line, json
     wf_buffer_fini(&reason);
 }
 
-/* Notes that never find their entry make room, oldest first. */
+/* Remembers a time for an older entry that is yet to be read.  A full list drops its oldest
+ * note. */
 static void note(json_t *notes, const char *key, wf_time time)
 {
     if (json_object_size(notes) >= OPEN_MOST)

@@ -5,7 +5,7 @@
 #include "person_directory.h"
 #include "wf_views.h"
 
-/* An address that is invited again has the same ID, so the time decides. */
+/* Flags an entry from before its account's erasure.  The ID alone cannot tell: it can be reused. */
 static void mark_erased(const struct own *own, json_t *row, const char *account, const char *flag)
 {
     const struct account_member *member = g_hash_table_lookup(own->members, account);
@@ -13,7 +13,7 @@ static void mark_erased(const struct own *own, json_t *row, const char *account,
         wf_put_flag(row, flag, true);
 }
 
-/* Only that something happened is left, and when. */
+/* The row for an entry about the reader's own case: only its subject, association, and time. */
 static json_t *blank_row(const json_t *row, enum own_kind kind)
 {
     return json_pack("{s:s s:s s:I s:s}", "about", wf_text_in(row, "about"), "association",
@@ -37,7 +37,7 @@ static int judge_subject(const struct own *own, json_t *known, const char *about
     return 0;
 }
 
-/* Only for those whom the association has.  What cannot be read stays a number. */
+/* Adds the subject's name if the association knows them.  Otherwise the row shows only the ID. */
 static void add_name(const struct own *own, json_t *names, json_t *row)
 {
     const char *about = wf_text_in(row, "about");
@@ -88,7 +88,7 @@ int staff_log_screen(struct intake *intake, const Endorse__V1__StaffQuestion *qu
             add_name(&own, names, row);
         if (kind == OWN_OTHER || strcmp(actor, account) == 0)
             continue;
-        if (is_search || kind == OWN_OUTSIDE) /* that it matches would tell what it says */
+        if (is_search || kind == OWN_OUTSIDE) /* a match would reveal the hidden text */
             (void)json_array_remove(rows, i);
         else
             (void)json_array_set_new(rows, i, blank_row(row, kind));

@@ -26,7 +26,7 @@ static json_t *address_hint(const char *email)
               : NULL;
 }
 
-/* Whom the member can ask to confirm their "no": colleagues, or else operations. */
+/* Adds who can confirm that a namesake's record is not the member's: colleagues, or operations. */
 static void add_whom_to_ask(const struct own *own, json_t *row, const char *person)
 {
     g_autoptr(GPtrArray) confirmers = own_confirmers(own, person);
@@ -102,7 +102,7 @@ static void add_questions(const struct own *own, const struct account_member *me
     }
 }
 
-/* The colleagues' "no"s that the member can confirm. */
+/* Colleagues' statements that a namesake's record is not theirs, which this member can confirm. */
 static json_t *questions_for(const struct own *own)
 {
     g_autoptr(GList) ids = g_list_sort(g_hash_table_get_keys(own->members), (GCompareFunc)strcmp);

@@ -1,5 +1,5 @@
-/* The one gate for every request of the workspace.  It goes by whom a request is about, so a new act or question is
- * covered without a line here. */
+/* Keeps staff off their own cases.  Every request of the workspace is checked by whom it is about,
+ * so a new act or question is covered without a change here. */
 #include "own_witness.h"
 
 #include "office.h"
@@ -187,7 +187,7 @@ static int judge(const struct own *own, struct wf_staff_request *request, const 
                                                                   : 0;
 }
 
-/* Writing down what a person paid, sent, or signed leaves nothing to the coordinator's judgement. */
+/* True for acts that only record what a person paid, sent, or signed, and need no judgement. */
 static bool is_bookkeeping(const struct wf_staff_request *request)
 {
     enum wf_message message = request->message;
@@ -249,9 +249,9 @@ static bool decides(const struct wf_staff_request *request)
     }
 }
 
-/* Whoever sets a rater's address can answer in their place, whoever erases them silences them, and whoever changes
- * their endorsement or its standing decides what their rating counts for.  So a new act on a person is refused until
- * it is listed as bookkeeping. */
+/* Refuses acts on the raters, supervisors, and advisor of the asker's own application.  With them,
+ * the asker could answer in a rater's place, erase a rater, or change what a rating counts for.
+ * Every act on such a person is refused unless is_bookkeeping() lists it. */
 static int judge_helpers(struct own *own, const struct wf_staff_request *request,
                          struct wf_error *error)
 {
@@ -267,7 +267,8 @@ static int judge_helpers(struct own *own, const struct wf_staff_request *request
     return is_helper ? refuse(error, TEXT_OWN_HELPER) : 0;
 }
 
-/* A rater can get a reviewer's address at any time, and a portal assigns reviewers by their IDs alone. */
+/* Refuses a review by someone involved in the application.  The assignment cannot ensure this: a
+ * portal assigns by ID alone, and a rater can get the reviewer's address later. */
 static int judge_review(const struct own *own, const struct wf_staff_request *request,
                         struct wf_error *error)
 {
@@ -288,7 +289,7 @@ static bool is_inactive_at(const struct person_state *person, const char *associ
                     standing->status == STATUS(INACTIVE_SANCTION)));
 }
 
-/* Turning the inactive registry off is an act on each of the people whom it names. */
+/* Refuses to turn the inactive registry off if it lists the asker. */
 static int judge_hiding(struct own *own, struct wf_error *error)
 {
     g_autoptr(GPtrArray) closed = own_closed_records(own);
@@ -365,8 +366,8 @@ static int judge_portal_set(const Endorse__V1__PortalSet *set, struct wf_error *
                : refuse(error, TEXT_OWN_TERMINAL_ONLY);
 }
 
-/* Reading what has changed costs more than a step of a bulk act, so those go by what was read in the last second, and
- * since their bulk act began.  Dry runs and questions that arrive together share one reading. */
+/* Refreshes the caches of staff and people.  That costs more than a bulk act's step, so steps reuse
+ * a refresh for a second.  Dry runs and questions that arrive together share one. */
 static int refresh(struct intake *intake, const struct wf_staff_request *request,
                    struct wf_error *error)
 {
@@ -381,7 +382,8 @@ static int refresh(struct intake *intake, const struct wf_staff_request *request
     return 0;
 }
 
-/* The search for namesakes grows with the people, so an import would take ever longer for each row. */
+/* Caches for a second which records are closed to the actor.  The search for namesakes grows with
+ * the number of people, and would slow each row of an import. */
 static void recall_closed(struct own *own, const char *actor)
 {
     struct intake *intake = own->intake;

@@ -1,4 +1,5 @@
-/* What no one settles alone: that a record with their name is another's, and who else gets at their own case. */
+/* A second person must confirm that a record with a staff member's name is not theirs, and hears
+ * when someone with an own case gives a role. */
 #include "own_witness.h"
 
 #include "person_directory.h"
@@ -96,7 +97,7 @@ bool own_tell_of_denial(const struct own *own, const char *person, GPtrArray *id
     return !confirmers->len;
 }
 
-/* A coordinator whom the member invited may be the member again, so they do not count. */
+/* True if there is an independent coordinator.  One whom the member invited may be the member. */
 static bool has_witness(const struct own *own, const char *invited)
 {
     g_autoptr(GList) members = g_hash_table_get_values(own->members);

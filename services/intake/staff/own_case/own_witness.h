@@ -5,14 +5,15 @@
 
 #include "own_case.h"
 
-/* Whether the asker may say whose a record is that has the name of `member`. */
+/* Whether the asker may confirm that `person`, a namesake of `member`, is someone else. */
 bool own_may_confirm(const struct own *own, const struct account_member *member,
                      const char *person);
-/* A new array of the members who may say that of a record with the asker's name. */
+/* A new array of the staff who may confirm that `person`, the asker's namesake, is someone else. */
 GPtrArray *own_confirmers(const struct own *own, const char *person);
-/* These add copies of the IDs of those who are emailed.  True: no colleague can confirm the asker's "no". */
+/* Adds copies of the IDs to email when the asker says that a namesake's record is not theirs.
+ * True: no colleague can confirm that. */
 bool own_tell_of_denial(const struct own *own, const char *person, GPtrArray *ids);
-/* True: the asker, who gives a role, has a case here. */
+/* Adds the IDs to email when the asker gives a role.  True: the asker has an own case here. */
 bool own_tell_of_role(struct own *own, const char *invited, GPtrArray *ids);
 /* Keeps the condition up to date, and drops erased names.  Returns the monotonic time of its next turn. */
 wf_time own_turn(struct intake *intake, wf_time now);

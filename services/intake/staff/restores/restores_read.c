@@ -54,7 +54,7 @@ static int add_act(const struct own *own, const Endorse__V1__StaffQuestion *ques
         person_directory_get(own->intake, person_directory_continued(own->intake, person));
     bool is_known = person_entry_is_known_at(entry, own->place);
     bool is_case = person[0] || g_str_has_prefix(act->about, "application/");
-    /* The name and the ties of a lost record are gone, so it may have been the asker's own. */
+    /* A record that the restore lost may have been the asker's own, so the act on it is hidden. */
     bool is_veiled = is_case && !is_known && strcmp(act->actor, "self") != 0 &&
                      strcmp(wf_staff_account(act->actor), question->account) != 0;
     json_t *row = json_pack("{s:I, s:s, s:s}", "time", (json_int_t)act->wall_ms, "about",
